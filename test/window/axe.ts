@@ -5,7 +5,7 @@
 import axe from "axe-core";
 import type { Page } from "playwright-core";
 
-interface Look {
+interface Scope {
   /** the rules to run; all if empty */
   readonly rules?: readonly string[];
   readonly without?: readonly string[];
@@ -16,7 +16,7 @@ interface Look {
 /** @returns one line for each violated rule, with the offending elements */
 export async function violations(
   page: Page,
-  { rules = [], without = [], within = "html" }: Look = {},
+  { rules = [], without = [], within = "html" }: Scope = {},
 ): Promise<string[]> {
   if (!(await page.evaluate<boolean>("'axe' in window"))) await page.evaluate(axe.source);
   const options = {
@@ -25,7 +25,7 @@ export async function violations(
     ...(rules.length > 0 ? { runOnly: { type: "rule", values: rules } } : {}),
   };
   return page.evaluate<string[]>(`(async () => {
-    // colours on their way to other colours would be judged half way
+    // wait for CSS transitions, or axe would check intermediate colors
     await Promise.all(document.getAnimations().filter((one) => one instanceof CSSTransition).map((one) => one.finished.catch(() => undefined)));
     const { violations } = await axe.run(${JSON.stringify(within)}, ${JSON.stringify(options)});
     return violations.map((one) => one.id + ": " + one.nodes.map((node) => node.target.join(" ")).join("; "));

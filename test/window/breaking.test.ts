@@ -7,7 +7,7 @@ import { chromiumPath } from "./browser.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 describe.skipIf(chromiumPath === undefined)(
-  "breaking things in Chromium (apt-get install chromium)",
+  "fault injection in Chromium (apt-get install chromium)",
   { timeout: 60_000 },
   () => {
     let browser: Browser;
@@ -42,12 +42,12 @@ describe.skipIf(chromiumPath === undefined)(
     const between = (side: readonly string[], rest: readonly string[]): string[] =>
       side.flatMap((a) => rest.flatMap((b) => [`${a}>${b}`, `${b}>${a}`])).sort();
 
-    test("a member that is dragged away is cut off, another beside it keeps it company, and back home both are with the rest", async () => {
+    test("dragging a member away isolates it, a second one joins its partition, and dragging back rejoins the rest", async () => {
       await open();
       const homes = { m3: await middle("m3"), m4: await middle("m4") };
       const away = { x: homes.m3.x + 10, y: homes.m3.y - 150 };
       await carry("m3", away);
-      await page.getByTestId("carry").getByText("m3 is cut off from all others").waitFor();
+      await page.getByTestId("carry").getByText("Drop here to isolate m3.").waitFor();
       expect(cuts()).toEqual([]);
       await page.mouse.up();
       await expect.poll(cuts).toEqual(between(["m3"], ["m1", "m2", "m4", "m5"]));
@@ -55,12 +55,12 @@ describe.skipIf(chromiumPath === undefined)(
       expect(Math.hypot((await middle("m3")).x - away.x, (await middle("m3")).y - away.y)).toBeLessThan(30);
       await expect.poll(() => page.getByTestId("details").count()).toBe(0);
       await carry("m4", { x: away.x - 90, y: away.y });
-      await page.getByTestId("carry").getByText("m3 and m4 are cut off from the others together").waitFor();
+      await page.getByTestId("carry").getByText("Drop here to partition m3 and m4 from the others.").waitFor();
       await page.mouse.up();
       await expect.poll(cuts).toEqual(between(["m3", "m4"], ["m1", "m2", "m5"]));
-      await page.getByTestId("sentence").getByText("m1 leads term 2").waitFor();
+      await page.getByTestId("sentence").getByText("m1 is leader in term 2").waitFor();
       await carry("m3", homes.m3);
-      await page.getByTestId("carry").getByText("m3 is with the others").waitFor();
+      await page.getByTestId("carry").getByText("Drop here to keep m3 connected to the others.").waitFor();
       await page.mouse.up();
       await expect.poll(cuts).toEqual(between(["m4"], ["m1", "m2", "m3", "m5"]));
       await page.keyboard.press("h");
@@ -70,11 +70,11 @@ describe.skipIf(chromiumPath === undefined)(
         .toBeLessThan(4);
     });
 
-    test("Escape lets go of what is carried; I on a member cuts it off, and Escape on it lets it back", async () => {
+    test("Escape cancels a drag; I isolates the focused member, and Escape rejoins it", async () => {
       await open();
       const home = await middle("m2");
       await carry("m2", { x: home.x - 160, y: home.y + 120 });
-      await page.getByTestId("carry").getByText("m2 is cut off").waitFor();
+      await page.getByTestId("carry").getByText("Drop here to isolate m2.").waitFor();
       await page.keyboard.press("Escape");
       await page.mouse.up();
       await expect.poll(() => middle("m2")).toEqual(home);
@@ -86,21 +86,21 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(cuts).toEqual([]);
     });
 
-    test("a host that is switched off starts nothing until it is on again", async () => {
+    test("a powered-off host starts nothing until it is powered on", async () => {
       await open(3);
       await node("m2").click({ button: "right" });
-      await page.getByRole("menuitem", { name: "Switch m2 off" }).click();
+      await page.getByRole("menuitem", { name: "Power off m2" }).click();
       await faults().getByText("m2 is switched off").waitFor();
-      await page.getByTestId("sentence").getByText("2 of 3 members serve.").waitFor();
+      await page.getByTestId("sentence").getByText("2 of 3 members serving.").waitFor();
       await node("m2").click({ button: "right" });
       await expect
         .poll(() => page.getByRole("menuitem", { name: "Start m2", exact: true }).getAttribute("title"))
         .toContain("m2 is switched off");
-      await page.getByRole("menuitem", { name: "Switch m2 on" }).click();
-      await page.getByTestId("sentence").getByText("3 of 3 members serve.").waitFor();
+      await page.getByRole("menuitem", { name: "Power on m2" }).click();
+      await page.getByTestId("sentence").getByText("3 of 3 members serving.").waitFor();
     });
 
-    test("everything that can be broken on a member is in one window, and what cannot be has its reason", async () => {
+    test("one dialog lists all faults of a member, with the reason for each unavailable one", async () => {
       await open(3);
       await page.keyboard.press("b");
       const list = page.getByTestId("break-list");
@@ -109,28 +109,28 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(() => page.getByTestId("break-torn-write-m1").getAttribute("aria-disabled")).toBe("true");
       expect(await window.violations()).toEqual([]);
       await page.getByTestId("break-kill-m1").click();
-      await page.getByTestId("sentence").getByText("2 of 3 members serve.").waitFor();
+      await page.getByTestId("sentence").getByText("2 of 3 members serving.").waitFor();
       await page.getByTestId("break").click();
       await page.getByTestId("break-torn-write-m1").click();
       await faults().getByText("torn-write on m1").waitFor();
-      await window.palette("delete the data-dir of m1");
+      await window.palette("delete the data directory of m1");
       await faults().getByText("data-deleted on m1").waitFor();
       await page.keyboard.press("h");
       await expect.poll(() => faults().count()).toBe(0);
       // the context menu gives the same reason
       await node("m2").click({ button: "right" });
       await expect
-        .poll(() => page.getByRole("menuitem", { name: "Let the certificate of m2 expire" }).getAttribute("title"))
+        .poll(() => page.getByRole("menuitem", { name: "Expire the certificate of m2" }).getAttribute("title"))
         .toContain("without TLS");
     });
 
-    test("a bit is flipped where the dialog says, which says what notices it; a clock is skewed either way", async () => {
+    test("the bit flip dialog explains how corruption is detected; clock skew can be negative", async () => {
       await open(3);
-      await window.palette("flip a bit in a file of m1");
-      await page.getByTestId("flip-notice").getByText("m1 runs and has read its files").waitFor();
+      await window.palette("flip a bit in a file on m1");
+      await page.getByTestId("flip-notice").getByText("m1 is running and has already read its files").waitFor();
       await page.getByTestId("flip-host").selectOption("m2");
       await expect.poll(() => page.getByTestId("flip-file").inputValue()).toContain(".wal");
-      await page.getByText("Every record of the log carries a checksum").waitFor();
+      await page.getByText("Each WAL record has a rolling checksum").waitFor();
       expect(await window.violations()).toEqual([]);
       await page.getByTestId("flip-file").selectOption("member/snap/db");
       await page.getByRole("radio", { name: "Newest value" }).click();
@@ -140,7 +140,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("skew-seconds").fill("5");
       await page.getByRole("radio", { name: "Behind" }).click();
       await page.getByTestId("skew-go").click();
-      await faults().getByText("the clock of m3 is -5 s ahead").waitFor();
+      await faults().getByText("the clock of m3 is 5 s behind").waitFor();
       expect(await window.violations()).toEqual([]);
     });
   },

@@ -26,7 +26,7 @@ function token(name: string, scheme: Scheme, contrast = false): Rgb {
     new RegExp(`--${name}: (?:light-dark\\((#\\w{6}), (#\\w{6})\\)|(#\\w{6}))`).exec(sheet);
   const match = (contrast ? found(more) : null) ?? found(usual);
   const hex = match?.[3] ?? match?.[scheme === "light" ? 1 : 2];
-  if (hex === undefined) throw new Error(`no colour --${name}`);
+  if (hex === undefined) throw new Error(`no color --${name}`);
   return linear(hex);
 }
 
@@ -69,14 +69,14 @@ function times(rows: readonly [Rgb, Rgb, Rgb], [r, g, b]: Rgb): Rgb {
 
 /** Distance in OKLab (Ottosson 2020), in hundredths: 2 is barely noticeable side by side, 10 is clearly different. */
 function distance(a: Rgb, b: Rgb): number {
-  const lab = (colour: Rgb): Rgb => {
+  const lab = (color: Rgb): Rgb => {
     const cone = times(
       [
         [0.4122214708, 0.5363325363, 0.0514459929],
         [0.2119034982, 0.6806995451, 0.1073969566],
         [0.0883024619, 0.2817188376, 0.6299787005],
       ],
-      colour,
+      color,
     );
     const root = cone.map((one) => Math.cbrt(Math.max(0, one))) as unknown as Rgb;
     return times(
@@ -95,8 +95,8 @@ function distance(a: Rgb, b: Rgb): number {
 const terms = [0, 1, 2, 3, 4, 5, 6];
 const pairs = terms.flatMap((a) => terms.filter((b) => b > a).map((b) => [a, b] as const));
 
-describe("the colours of terms", () => {
-  test.each(Object.entries(sights))("are told apart with %s", (_, sight) => {
+describe("the colors of terms", () => {
+  test.each(Object.entries(sights))("are distinguishable with %s", (_, sight) => {
     for (const [a, b] of pairs) {
       const apart = distance(times(sight, token(`term-${a}`, "light")), times(sight, token(`term-${b}`, "light")));
       // consecutive terms appear side by side; the others are also distinguished by their printed number
@@ -105,7 +105,7 @@ describe("the colours of terms", () => {
     }
   });
 
-  test("carry their number legibly, and their strokes are seen on the ground", () => {
+  test("keep their number legible, and their strokes visible on the background", () => {
     for (const term of terms) {
       expect(
         contrastOf(token(term === 4 ? "term-ink-4" : "term-ink", "light"), token(`term-${term}`, "light")),
@@ -126,7 +126,7 @@ describe("the colours of terms", () => {
 });
 
 describe.each([false, true])("text (more contrast: %s)", (contrast) => {
-  test.each(["light", "dark"] as const)("is read on every surface, %s", (scheme) => {
+  test.each(["light", "dark"] as const)("is legible on every surface, %s", (scheme) => {
     for (const ink of ["ink", "ink-2", "ink-3", "good", "warn", "bad", "accent"]) {
       for (const surface of ["ground", "surface", "raised", "sunken"]) {
         expect(

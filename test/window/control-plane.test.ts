@@ -75,8 +75,8 @@ const kubectl = { from: "http", agent: "kubectl/v1", command: "kubectl scale", c
 const scale = written(20, 0, 0, { ...kubectl, verb: "patch", subresource: "scale", at: 100 }, ["m2", "m1"]);
 const states = (followed: readonly FollowedRequest[]) => journey(followed).map(({ name, state }) => `${name} ${state}`);
 
-describe("the way of a command", () => {
-  it("goes on as more is told of it", () => {
+describe("the stages of a command", () => {
+  it("advance as more of the trace arrives", () => {
     expect(states([scale])).toEqual([
       "client reached",
       "server reached",
@@ -91,17 +91,17 @@ describe("the way of a command", () => {
       written(24, 21, 2, { agent: "default-scheduler", at: 190 }),
     ]);
     expect(stops.map(({ words }) => words)).toEqual([
-      "asks to patch the scale",
+      "patch scale request",
       "m1: 200",
       "revision 20",
       "m1, m2",
       "deployment, scheduler",
-      "2 more revisions, to 24",
+      "2 more revisions, up to 24",
     ]);
     expect(stops.map(({ after }) => after)).toEqual([0, 0, 1, 5, 50, 92]);
   });
 
-  it("ends where it was answered: in etcd, in a cache, or not at all", () => {
+  it("stop where the request was served (etcd or a cache) or failed", () => {
     const read = (what: Partial<KubeRequest>): FollowedRequest => ({
       request: request({ ...kubectl, verb: "list", ...what }),
       depth: 0,
@@ -132,7 +132,7 @@ describe("the way of a command", () => {
   });
 });
 
-describe("what came of it", () => {
+describe("the effects of a command", () => {
   const set = written(21, 20, 1, { resource: "replicasets", name: "web-1" });
   const pods = [
     written(22, 21, 2, { resource: "pods", name: "a" }),
@@ -142,7 +142,7 @@ describe("what came of it", () => {
   const event = written(24, 22, 3, { resource: "events", name: "a.1" });
   const followed = [scale, set, ...pods, event, bound];
 
-  it("stands below what brought it about, however late it came", () => {
+  it("are nested under their cause, regardless of arrival order", () => {
     expect(causeTree(followed, false).map(({ one, lines }) => [one.written[0]!.revision, lines])).toEqual([
       [21, [false]],
       [22, [false, true]],
@@ -151,12 +151,12 @@ describe("what came of it", () => {
     ]);
   });
 
-  it("has Events only when they are asked for", () => {
+  it("include Events only on request", () => {
     expect(causeTree(followed, true)).toHaveLength(5);
   });
 });
 
-it("a command is named by what it was made for, not by how it got to know the server", () => {
+it("a command is named after its main request, not its discovery requests", () => {
   const own = { ...kubectl, session: "s" };
   const [command] = commandsOf([
     request({ ...own, verb: "get", resource: "", uri: "/api" }),
@@ -166,7 +166,7 @@ it("a command is named by what it was made for, not by how it got to know the se
   expect(command).toMatchObject({ words: "kubectl scale", main: { verb: "patch", resource: "deployments" } });
 });
 
-describe("an API server beside etcd", () => {
+describe("the health of an API server relative to etcd", () => {
   const etcd = { revision: 40, answeredAt: 1, highest: 90, forgotten: 0, failure: "", failedAt: 0, refused: "" };
   const server = (what: Partial<ApiserverView>): ApiserverView => ({
     host: "m1",
@@ -182,8 +182,8 @@ describe("an API server beside etcd", () => {
   });
 
   it.each([
-    ["ahead", "its caches remember what a restore took back", {}, 40],
-    ["serves", "members tell their revision a moment later", { etcd: { ...etcd, revision: 90 } }, 89],
+    ["ahead", "its caches hold revisions that a restore rolled back", {}, 40],
+    ["serves", "members report their revision slightly later", { etcd: { ...etcd, revision: 90 } }, 89],
     [
       "haunted",
       "etcd has passed what it had seen",
@@ -198,7 +198,7 @@ describe("an API server beside etcd", () => {
   });
 });
 
-it("experiments take as many members away as a quorum bears no more", () => {
+it("experiments pause just enough members to lose quorum", () => {
   const paused = (hosts: string[]): string => experiments(hosts)[1]!.lines[0]!;
   expect(paused(["m1"])).toBe("fault pause m1");
   expect(paused(["m1", "m2", "m3"])).toBe("fault pause m2; fault pause m3");

@@ -113,7 +113,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.getByTestId("drill-figures").waitFor();
     }
 
-    test("on systemd: a hint is taken, the check goes green by itself, the debrief tells RPO and RTO and is saved", async () => {
+    test("on systemd: takes a hint, sees the check pass live, and exports a debrief with RPO and RTO", async () => {
       await page.getByTestId("view-drills").click();
       await page.getByTestId("drills-list").waitFor();
       expect(await violations()).toEqual([]);
@@ -134,7 +134,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await press("Enter");
       const debrief = page.getByTestId("debrief");
       await debrief.getByText("Passed: 95 of 100 points").waitFor();
-      await debrief.getByText("Nothing that was acknowledged is lost.").waitFor();
+      await debrief.getByText("No acknowledged write was lost.").waitFor();
       await page.getByTestId("debrief-timeline").getByText(`etcdctl put color ${value}`).waitFor();
       expect(await violations()).toEqual([]);
       for (const [format, expected] of [
@@ -146,12 +146,12 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         expect(text.toLowerCase()).toContain(expected.toLowerCase());
       }
       await page.getByTestId("drill-leave").click();
-      await page.getByTestId("drill-leave-ask").getByText("Your points stay in your record.").waitFor();
+      await page.getByTestId("drill-leave-ask").getByText("Your score is kept.").waitFor();
       await page.getByTestId("drill-leave-go").click();
       await page.getByTestId("drill-one-key").getByText("95 points").waitFor();
     });
 
-    test("on kubeadm: kubectl scale is seen to travel through the control plane, and the drill is passed", async () => {
+    test("on kubeadm: traces kubectl scale through the control plane, and passes the drill", async () => {
       await begin("one-scale", "");
       await type("kubectl label deployment shop seen=before");
       await page.getByTestId("terminal").getByText("deployment.apps/shop labeled").first().waitFor();
@@ -188,7 +188,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         .waitFor();
       expect(await violations()).toEqual([]);
       await press("8", "Tab", "ArrowRight");
-      await page.getByTestId("revisions").getByText("serves").waitFor();
+      await page.getByTestId("revisions").getByText("serving").waitFor();
       expect(await violations()).toEqual([]);
       // finishing before the check passes would ask for confirmation
       await state("check-done", "passed", "true").first().waitFor();
@@ -203,9 +203,9 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.getByTestId("drill-one-scale").getByText("100 points").waitFor();
     });
 
-    test("an exam: tasks on one clock, no check and no hint while it lasts, marks at its end", async () => {
+    test("an exam has one clock, no checks or hints, and a score at the end", async () => {
       await page.getByTestId("exam-wish").click();
-      await page.getByText("2 drills to draw from.").waitFor();
+      await page.getByText("2 drills to choose from.").waitFor();
       expect(await violations()).toEqual([]);
       await page.getByTestId("exam-draw").click();
       await page.getByTestId("exam").getByText("02:00 left").waitFor();
@@ -213,18 +213,18 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       const pane = page.getByTestId("drill-pane");
       const value = await pane.locator("td").nth(1).innerText();
       await type(`etcdctl put color ${value}; drill check`);
-      await page.getByTestId("terminal").getByText("there is no check in an exam").first().waitFor();
+      await page.getByTestId("terminal").getByText("check is not available in an exam").first().waitFor();
       expect([await page.getByTestId("drill-hint").count(), await page.getByTestId("check-done").count()]).toEqual([
         0, 0,
       ]);
       expect(await violations()).toEqual([]);
       await page.getByTestId("drill-finish").click();
       await page.getByTestId("drill-finish").click();
-      await page.getByTestId("exam").getByText("handed in").waitFor();
+      await page.getByTestId("exam").getByText("submitted").waitFor();
       await page.getByTestId("exam-hand-in").click();
       await page.getByText("1 task would get no points.").waitFor();
       await page.getByTestId("exam-hand-in").click();
-      await page.getByTestId("exam-result").getByText("Not passed: 33 %").waitFor();
+      await page.getByTestId("exam-result").getByText("Not passed: 33%").waitFor();
       expect(await violations()).toEqual([]);
       await page.getByTestId("exam-close").click();
       await page.getByTestId("drills-list").waitFor();

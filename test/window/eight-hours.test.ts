@@ -19,7 +19,7 @@ describe.skipIf(chromiumPath === undefined)(
     });
     afterAll(() => browser.close());
 
-    test("neither memory nor elements nor listeners grow while all views are looked at again and again", async () => {
+    test("memory, DOM nodes and listeners do not grow while all views are opened repeatedly", async () => {
       let now = Date.now() - 8 * HOUR;
       const begin = now;
       const window = await RecordedWindow.open(

@@ -44,7 +44,7 @@ describe.skipIf(electronPath === undefined)(
       page.setDefaultTimeout(PATIENCE_MS);
       await page
         .getByTestId("sentence")
-        .getByText(`${members} of ${members} ${members === 1 ? "member serves" : "members serve"}.`)
+        .getByText(`${members} of ${members} ${members === 1 ? "member" : "members"} serving.`)
         .waitFor();
       return page;
     }
@@ -199,7 +199,7 @@ describe.skipIf(electronPath === undefined)(
       expect(stderr).toContain("tlsv13 alert certificate required");
     });
 
-    test("is packed in an archive, with all that its processes run beside it", () => {
+    test("is packaged as an archive, next to the files that its processes run", () => {
       const resources = join(dirname(installed), "resources");
       expect(readdirSync(resources)).toEqual(expect.arrayContaining(["app.asar", "drills", "licences", "window"]));
       for (const part of ["bin", "lib"])
@@ -208,7 +208,7 @@ describe.skipIf(electronPath === undefined)(
         );
     });
 
-    test("installed, it runs members, an API server and a second lab; its members end with it, also when it is killed, and their data stay", async () => {
+    test("installed, it runs members, an API server and a second lab; members exit with it, even on SIGKILL, and keep their data", async () => {
       const first = await openedInstalled();
       let app = first;
       try {

@@ -38,7 +38,7 @@ function explained(selected: LogEntryView, term: number, ...members: readonly Me
 
 test("the vote rule compares the last term first, then the length", () => {
   expect(explained(entry(2, 2), 2, { terms: [1, 2], commit: 2 }, { terms: [1, 2] }, { terms: [1] })).toMatch(
-    /at least as up to date as its own: the later last term wins, and only with equal last terms the longer log/,
+    /at least as up to date as its own: the later last term wins, and only with equal last terms does the longer log win/,
   );
   for (const refusal of ["MsgVoteResp", "MsgPreVoteResp"])
     expect(text.messages.refusals[refusal]).toContain("a later last term, or the same last term and more entries");
@@ -47,19 +47,19 @@ test("the vote rule compares the last term first, then the length", () => {
 test("a majority commits an entry of the current term only", () => {
   const members = [{ terms: [1, 2] }, { terms: [1, 2] }, { terms: [1] }];
   expect(explained(entry(2, 2), 2, ...members)).toBe(text.log.unheard);
-  expect(explained(entry(2, 2), 4, ...members)).toContain("may still be overwritten");
+  expect(explained(entry(2, 2), 4, ...members)).toContain("can still be overwritten");
 });
 
 test("a learner's copy does not count toward a majority", () => {
   expect(
     explained(entry(2, 2), 2, { terms: [1, 2] }, { terms: [1] }, { terms: [1] }, { terms: [1, 2], role: "learner" }),
-  ).toMatch(/on disk at 1 of the 2 members.*Learners do not count/);
+  ).toMatch(/on disk on 1 of the 2 members.*Learners do not count/);
 });
 
 test("an entry that was overwritten on one member is lost only when no other member has it", () => {
   const overwritten = { terms: [1, 3], overwritten: [entry(2, 2)] };
   expect(explained(entry(2, 2), 3, overwritten, { terms: [1, 2] }, { terms: [1] })).toContain(
-    "still on disk at m2, so a future leader may yet commit it",
+    "still on disk on m2, so a future leader may still commit it",
   );
   expect(explained(entry(2, 2), 3, overwritten, { terms: [1, 3] }, { terms: [1] })).toBe(text.log.lost);
 });

@@ -120,8 +120,8 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.getByTestId(`fire-${host}`).waitFor();
     }
 
-    test("an old entry on a majority is overwritten; what is committed by a leader's own entry stays (figure 8)", async () => {
-      await page.getByTestId("sentence").getByText("5 of 5 members serve.").waitFor();
+    test("an old-term entry on a majority is overwritten; one committed by a current-term entry is kept (figure 8)", async () => {
+      await page.getByTestId("sentence").getByText("5 of 5 members serving.").waitFor();
       // bootstrap's last entry sets the cluster version, up to four seconds later; it must not take the figure's index
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type(
@@ -132,7 +132,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         .getByText(/^founded/)
         .waitFor();
       await page.getByTestId("view-log").click();
-      await palette("step through raft by hand");
+      await palette("enter step mode");
       await page.getByTestId("mail-room").waitFor();
       const roles = await Promise.all(hosts.map(async (host) => ({ host, leads: (await role(host)) === "leader" })));
       const s1 = roles.find((one) => one.leads)!.host;
@@ -161,7 +161,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await lane(s2)
         .getByRole("gridcell", { name: `entry ${index},` })
         .click();
-      await why(/on disk at 2 of the 3 members that a majority takes/);
+      await why(/on disk on 2 of the 3 members needed for a majority/);
 
       // (b) S1 crashes; S5 is elected by S3 and S4 and appends a different entry at that index
       await crash(s1);
@@ -180,7 +180,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         async () => (await cell(s3, index)) === old,
         s1,
       );
-      await why(/^A majority has it on disk, and it may still be overwritten/);
+      await why(/^A majority has it on disk, but it can still be overwritten/);
       expect(await Promise.all([s1, s2, s3].map((host) => cell(host, index)))).toEqual([old, old, old]);
 
       // (d) S1 crashes; S5 restarts, is elected by S2 and S4, and its entry overwrites the old one
@@ -188,7 +188,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await restart(s5);
       await elect(s5, [s2, s4]);
       const overwritten = (host: string) => async () =>
-        (await cell(host, index)).endsWith(`an entry of term ${term} stood here and was overwritten`);
+        (await cell(host, index)).endsWith(`overwrote an entry from term ${term}`);
       await play(
         "the old entry is overwritten on S2",
         (from, to) => [from, to].sort().join() === [s2, s5].sort().join(),
@@ -215,7 +215,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await play(
         "S1 is refused",
         (from, to, words) => {
-          if (to === s1 && words.includes("would not vote for it")) refusals.add(from);
+          if (to === s1 && words.includes("pre-vote rejected")) refusals.add(from);
           return from === s1 || to === s1;
         },
         () => Promise.resolve([s2, s3].every((host) => refusals.has(host))),

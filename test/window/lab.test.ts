@@ -22,7 +22,7 @@ async function eventually<T>(
   for (const deadline = Date.now() + timeoutMs; ;) {
     const value = await found();
     if (value !== undefined) return value;
-    if (Date.now() > deadline) throw new Error(`waited in vain for ${what}`);
+    if (Date.now() > deadline) throw new Error(`timed out waiting for ${what}`);
     await new Promise((done) => setTimeout(done, 50));
   }
 }
@@ -102,7 +102,7 @@ describe.skipIf(chromiumPath === undefined)(
       );
 
     test("shows three members and one leader, and prints where they listen", async () => {
-      await sentence(/^3 of 3 members serve\. m[123] leads term \d+/);
+      await sentence(/^3 of 3 members serving\. m[123] is leader in term \d+/);
       await expect.poll(() => page.locator('[data-testid^="node-"]').count()).toBe(3);
       await expect.poll(() => page.locator('[data-role="leader"]').count()).toBe(1);
       await eventually("the members' addresses", () =>
@@ -110,7 +110,7 @@ describe.skipIf(chromiumPath === undefined)(
       );
     });
 
-    test("the playbook's first two plays are typed as they are written", async () => {
+    test("the playbook's first two plays work as written", async () => {
       await type("./etcdctl set key1 value1", /lab: read as ETCDCTL_API=2/);
       await type("clear");
       await type("./etcdctl get key1", /^value1\s*$/m);
@@ -125,10 +125,10 @@ describe.skipIf(chromiumPath === undefined)(
       await type("ETCDCTL_API=3 etcdctl snapshot status snapshot.db", /^[0-9a-f]{1,8}, \d+, \d+, /m);
     });
 
-    test("the leader is killed with its button, another leads, and what is written then appears among the keys", async () => {
+    test("killing the leader with its button elects another, and later writes appear in the Keys view", async () => {
       const killed = await leader();
       await page.getByTestId(`kill-${killed}`).first().click();
-      await sentence(/^2 of 3 members serve\./);
+      await sentence(/^2 of 3 members serving\./);
       const next = await eventually("another leader", async () => {
         const name = await leader();
         return name === killed ? undefined : name;
@@ -141,14 +141,14 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("key-list").getByText("written/").first().waitFor();
       await page.getByTestId("view-cluster").click();
       await page.getByTestId(`start-${killed}`).first().click();
-      await sentence(/^3 of 3 members serve\./);
+      await sentence(/^3 of 3 members serving\./);
       await page.getByTestId("terminal-tab-m1").click();
     });
 
-    test("the snapshot that was saved in the terminal is found sound, and compared with the cluster as it is now", async () => {
+    test("a snapshot saved in the terminal is valid, and can be compared with the live cluster", async () => {
       await page.getByTestId("view-snapshots").click();
       const file = page.getByTestId("snapshot-list").getByRole("option").filter({ hasText: "/root/snapshotdb" });
-      await file.getByText("sound").waitFor();
+      await file.getByText("valid", { exact: true }).waitFor();
       await file.click();
       await page.getByTestId("snapshot-compare").click();
       await page.getByTestId("diff-list").getByRole("option").filter({ hasText: "written/after-the-kill" }).click();
@@ -156,7 +156,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.screenshot({ path: join(screens, "lab-snapshots-compared.png") });
     });
 
-    test("what the terminal wrote stands in the member's log and database, on its disk", async () => {
+    test("a write from the terminal appears in the member's WAL and database", async () => {
       await page.getByTestId("view-members").click();
       await page.getByRole("radio", { name: "Disk" }).click();
       const files = page.getByTestId("disk-files").getByRole("option");
@@ -184,7 +184,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("chart-memory").getByRole("img").waitFor();
     });
 
-    test("a watcher of the terminal and a lease are seen where they are, and the lease is revoked with its keys", async () => {
+    test("shows a watcher and a lease created in the terminal; revoking the lease deletes its keys", async () => {
       await page.getByTestId("view-watchers").click();
       await page.getByTestId("terminal-tab-m2").click();
       await page.getByTestId("terminal-input-m2").focus();
@@ -201,7 +201,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("view-cluster").click();
       await page.getByTestId("lease-deletes").getByText("this key is deleted").waitFor();
       await page.getByTestId("lease-revoke").click();
-      await page.getByText("This lease is gone").waitFor();
+      await page.getByText("This lease has expired or was revoked").waitFor();
       await page.getByTestId("view-watchers").click();
       await lease.waitFor({ state: "detached" });
       await type("clear");
@@ -213,7 +213,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("terminal-tab-m1").click();
     });
 
-    test("the third play restores the cluster: what was saved is there, what came later is not", async () => {
+    test("the third play restores the cluster: saved keys are back, later writes are gone", async () => {
       await type("clear");
       await type("service kube-apiserver stop");
       await type(
@@ -230,7 +230,7 @@ describe.skipIf(chromiumPath === undefined)(
       await type("systemctl daemon reload", /read as systemctl daemon-reload/);
       await type("service etcd restart", /the old data is in/);
       await type("service kube-apiser start", /read as service kube-apiserver start/);
-      await sentence(/^3 of 3 members serve\./);
+      await sentence(/^3 of 3 members serving\./);
       await type("clear");
       await type("etcdctl get before", /^kept\s*$/m);
       await type("clear");
@@ -240,7 +240,7 @@ describe.skipIf(chromiumPath === undefined)(
       await type("etcdctl member list", /http:\/\/host1:2380/);
     });
 
-    test("every view has its picture in both themes", async () => {
+    test("takes a screenshot of every view in both themes", async () => {
       for (const theme of ["light", "dark"] as const) {
         await page.emulateMedia({ colorScheme: theme });
         for (const view of ["cluster", "log", "keys", "timeline", "members", "watchers", "snapshots"] as const) {
@@ -253,7 +253,7 @@ describe.skipIf(chromiumPath === undefined)(
       }
     });
 
-    test("from the moment when the cluster asks who reads, the keys view asks for a user", async () => {
+    test("the Keys view asks for credentials once auth is enabled", async () => {
       await page.getByTestId("view-keys").click();
       await page.getByTestId("key-list").getByRole("option").first().waitFor();
       await type("clear");

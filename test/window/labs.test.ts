@@ -31,7 +31,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
     const led = (members: number): Promise<void> =>
       page
         .getByTestId("sentence")
-        .getByText(`${members} of ${members} ${members === 1 ? "member serves" : "members serve"}.`)
+        .getByText(`${members} of ${members} ${members === 1 ? "member" : "members"} serving.`)
         .waitFor();
 
     async function fromMenu(item: string): Promise<void> {
@@ -39,20 +39,20 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.getByRole("menuitem", { name: item }).click();
     }
 
-    test("a lab is made from a template and shown: it is led, and the first one goes on", async () => {
+    test("creates a lab from a template and switches to it, while the first keeps running", async () => {
       await led(1);
       await shown("lab");
       await fromMenu("New lab...");
       await page.getByTestId("lab-name").fill("With certificates");
       await page.getByTestId("template-tls").check();
       await page.getByTestId("lab-members").fill("0");
-      await page.getByText("a lab has 1 to 9 hosts").waitFor();
+      await page.getByText("a lab must have 1 to 9 hosts").waitFor();
       await expect.poll(() => page.getByTestId("lab-create").isDisabled()).toBe(true);
       await page.getByTestId("lab-members").fill("1");
       await page.getByRole("radiogroup", { name: "etcd" }).getByRole("radio", { name: "3.6" }).click();
       expect(await violations()).toEqual([]);
       await page.getByTestId("lab-create").click();
-      await page.getByText("It is started, and this window shows it from now on.").waitFor();
+      await page.getByText("This lab will start, and this window will switch to it.").waitFor();
       expect(await violations()).toEqual([]);
       await page.getByTestId("lab-go").click();
       await shown("With certificates");
@@ -67,26 +67,26 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.getByTestId("key-list").getByText("only/").first().waitFor();
     });
 
-    test("back in the first lab nothing of the other is there; both run", async () => {
-      await fromMenu("Show lab");
+    test("the first lab has none of the other's data, and both are running", async () => {
+      await fromMenu("Switch to lab");
       await page.getByTestId("lab-go").click();
       await shown("lab");
       await led(1);
-      await page.getByTestId("keys").getByText("No keys here").waitFor();
+      await page.getByTestId("keys").getByText("No keys", { exact: true }).waitFor();
       await page.getByTestId("view-cluster").click();
       await fromMenu("All labs...");
       await row("With certificates").getByText("running").waitFor();
       await row("With certificates").getByText("etcd 3.6").waitFor();
-      await row("lab").getByText("shown here").waitFor();
+      await row("lab").getByText("this window").waitFor();
       expect(await violations()).toEqual([]);
     });
 
-    test("by keyboard alone: it is copied while it runs, the copy is deleted by typing its name", async () => {
+    test("by keyboard: clones a running lab, and deletes the clone by typing its name", async () => {
       await page.getByTestId("labs-list").focus();
       await page.keyboard.press("End");
       await page.getByTestId("labs-clone").focus();
       await page.keyboard.press("Enter");
-      await page.getByText("With certificates runs. Its members are stopped for the copy").waitFor();
+      await page.getByText("With certificates is running. Its members are stopped for a consistent copy").waitFor();
       await page.keyboard.type("Copy");
       await page.keyboard.press("Enter");
       await row("Copy").getByText("stopped").waitFor();
@@ -104,7 +104,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.keyboard.type("Copy");
       expect(await violations()).toEqual([]);
       await page.keyboard.press("Enter");
-      await page.getByText("Copy is deleted.").waitFor();
+      await page.getByText("Deleted Copy.").waitFor();
       await row("With certificates").getByText("running").waitFor();
       expect(readdirSync(join(window.base, "labs"))).toEqual(["with-certificates"]);
       await page.keyboard.press("Escape");
@@ -118,7 +118,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await page.getByRole("button", { name: "Open a saved lab..." }).click();
       await page.getByTestId("lab-path").fill(path);
       await page.getByTestId("lab-go").click();
-      await page.getByText(/Unpacking and checking: \d+%/).waitFor();
+      await page.getByText(/Extracting and verifying: \d+%/).waitFor();
       await page.getByRole("button", { name: "Cancel" }).click();
       await served;
       await expect

@@ -62,7 +62,7 @@ describe.skipIf(chromiumPath === undefined)(
     }
     const options = (list: string): ReturnType<Page["getByRole"]> => page.getByTestId(list).getByRole("option");
 
-    test("snapshots are listed with what they hold; a damaged one says where, what was expected and what was found", async () => {
+    test("lists snapshots; a corrupt one shows the offset, and the expected and actual values", async () => {
       await open();
       await page.getByTestId("view-snapshots").click();
       await expect.poll(() => options("snapshot-list").count()).toBe(3);
@@ -111,7 +111,7 @@ describe.skipIf(chromiumPath === undefined)(
       expect((await terminal.innerText()).match(/root@m1/g)).toHaveLength(1);
     });
 
-    test("a member's page is opened from the inspector and shows charts, configuration and its log live, by level and words", async () => {
+    test("a member's page opens from the inspector, with charts, configuration and a live log filtered by level and text", async () => {
       await open();
       await page.getByTestId("node-m2").click();
       await page.getByTestId("page-m2").click();
@@ -135,7 +135,7 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(() => lab.views.looked.size).toBe(0);
     });
 
-    test("the data-dir is explored: WAL records, a raft snapshot, buckets with their pairs, pages with what they hold", async () => {
+    test("explores the data directory: WAL records, a Raft snapshot, buckets and pages", async () => {
       await open();
       await page.getByTestId("view-members").click();
       await page.getByRole("radio", { name: "Disk" }).click();
@@ -159,7 +159,7 @@ describe.skipIf(chromiumPath === undefined)(
       await clean("pages");
     });
 
-    test("watchers say how far behind they are; a lease counts down, names the keys it takes along, and is revoked", async () => {
+    test("watchers show their lag; a lease counts down, lists its keys, and can be revoked", async () => {
       await open();
       await page.getByTestId("view-watchers").click();
       const first = options("watcher-list").first();
@@ -174,13 +174,13 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(left).toBeLessThan(before);
       await clean("watchers");
       await page.getByTestId("lease-revoke").click();
-      await page.getByText("This lease is gone").waitFor();
+      await page.getByText("This lease has expired or was revoked").waitFor();
       await options("lease-list").first().click();
       await page.keyboard.press("Delete");
       await expect.poll(() => options("lease-list").count()).toBe(1);
     });
 
-    test("step mode is a fault in force, and H ends it", async () => {
+    test("step mode is listed as an active fault, and H exits it", async () => {
       await open();
       await page.getByTestId("step").click();
       await page.getByTestId("mail-room").waitFor();
@@ -190,7 +190,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("faults").getByText("step mode").waitFor({ state: "detached" });
     });
 
-    test("the user that keys are read as is given once, in a dialog that says when it is refused", async () => {
+    test("the sign-in dialog reports rejected credentials and closes on success", async () => {
       await open();
       await page.keyboard.press("F1");
       await page.keyboard.type("read keys as a user");
@@ -204,7 +204,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByRole("dialog").waitFor({ state: "detached" });
     });
 
-    test("without members each view says what belongs there, and without a connection nothing can be asked", async () => {
+    test("views show an empty state without members, and disable actions while disconnected", async () => {
       await open({ empty: true });
       await page.getByTestId("view-members").click();
       await page.getByText("No members", { exact: true }).waitFor();
@@ -224,12 +224,12 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(() => page.getByTestId("snapshot-save").isDisabled()).toBe(true);
       // a view that is not loaded yet is not requested while the backend is down
       await page.getByTestId("view-log").click();
-      await page.getByText("This part of the window is still with the lab").waitFor();
+      await page.getByText("This part of the UI is not loaded yet").waitFor();
       served = await serveWindow({ host: lab, folder, port: served.port, token: served.token });
       await page.getByText("No entries yet").waitFor();
     });
 
-    test("what cannot be read says why, in each view; what was told before the lab went away stays, and its leases stand still", async () => {
+    test("each view reports why a read failed; leases stay listed after a disconnect", async () => {
       await open({});
       const execute = lab.execute.bind(lab);
       lab.execute = (name, args) =>
@@ -237,16 +237,20 @@ describe.skipIf(chromiumPath === undefined)(
           ? Promise.reject(new CommandError("unavailable", "no member answered"))
           : execute(name, args);
       for (const [view, words] of [
-        ["keys", "The keys could not be read."],
-        ["snapshots", "The snapshots could not be listed."],
-        ["members", "It could not be read."],
-        ["kubernetes", "The objects cannot be read."],
-        ["drills", "The drills could not be read."],
+        ["keys", "Could not read the keys."],
+        ["snapshots", "Could not list the snapshots."],
+        ["members", "Could not load the data."],
+        ["kubernetes", "Could not read the objects."],
+        ["drills", "Could not load the drills."],
       ] as const) {
         await page.getByTestId(`view-${view}`).click();
         await page.getByTestId(view).getByText(words).waitFor();
         await page.getByTestId(view).getByText("no member answered").first().waitFor();
-        await page.getByTestId(view).getByRole("button", { name: /again/ }).first().waitFor();
+        await page
+          .getByTestId(view)
+          .getByRole("button", { name: view === "members" ? "Refresh" : "Try again" })
+          .first()
+          .waitFor();
       }
       await page.getByTestId("view-watchers").click();
       const leases = page.getByTestId("lease-list").getByRole("option");

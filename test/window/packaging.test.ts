@@ -10,7 +10,7 @@ interface BuilderConfig {
   readonly mac: { readonly minimumSystemVersion: string };
 }
 
-describe("what is packed", () => {
+describe("the packaged app", () => {
   const config = parse(readFileSync(resolve("electron-builder.yml"), "utf8")) as BuilderConfig;
 
   test("nothing of node_modules, and so none of just-bash's optional runtimes, is packed", () => {
@@ -33,7 +33,7 @@ describe("what is packed", () => {
 });
 
 describe("the app's options", () => {
-  test("are found among switches of others", () => {
+  test("are found among the flags of Electron and Chromium", () => {
     expect(readOptions(["electron", "--inspect=0", ".", "--members", "5", "--lab=/x/y", "--no-sandbox"], 2)).toEqual({
       lab: "/x/y",
       members: 5,
@@ -48,7 +48,7 @@ describe("the app's options", () => {
     });
   });
 
-  test("a port to be opened to others is told clearly, or it is an error", () => {
+  test("--publish is parsed, and an invalid value is an error", () => {
     const port = { address: undefined, port: 12379, host: "m1", hostPort: 2379 };
     expect(readOptions(["electron", ".", "--publish", "12379:m1:2379", "--publish=12379:m1:2379"], 2)).toMatchObject({
       published: [port, port],

@@ -39,7 +39,7 @@ try {
   await page.goto(await addressOf(lab));
   await page.getByTestId("welcome-close").click();
   const sentence = page.getByTestId("sentence");
-  await sentence.getByText("5 of 5 members serve.").waitFor();
+  await sentence.getByText("5 of 5 members serving.").waitFor();
   await type(page, "for i in 1 2 3 4 5 6; do etcdctl put /shop/carts/$i full; done; clear");
   await page.getByTestId("faults").waitFor();
   await type(page, "fault delay m2 m4 40");
@@ -47,7 +47,7 @@ try {
     (await page.locator('[data-role="leader"]').first().getAttribute("data-testid"))?.replace("member-", "") ?? "m1";
   await page.getByTestId(`node-${leader}`).click({ button: "right" });
   await page.getByRole("menuitem", { name: `Kill ${leader}`, exact: true }).click();
-  await sentence.getByText("4 of 5 members serve.").waitFor();
+  await sentence.getByText("4 of 5 members serving.").waitFor();
   await page.locator('[data-role="leader"]').first().waitFor({ state: "attached" });
   await type(
     page,
@@ -55,11 +55,7 @@ try {
     leader === "m1" ? "m2" : "m1",
   ); // a host whose member is running
   await page.locator(".xterm-rows").first().getByText("started").first().waitFor();
-  await page
-    .getByTestId("happened")
-    .getByText(/became leader|was elected/)
-    .first()
-    .click();
+  await page.getByTestId("happened").getByText("was elected leader").first().click();
   await page.mouse.move(5, SIZE.height - 5);
   // keep writing: the screenshot is taken while an append is in flight and after the menu has closed
   const busy = leader === "m5" ? "m4" : "m5";

@@ -29,14 +29,14 @@ describe.skipIf(chromiumPath === undefined)(
         await page.addInitScript(`localStorage["quorum-lab.window"] ??= ${JSON.stringify(stored)}`);
       });
 
-    test("those of 0.1.0 are found", async () => {
+    test("reads the settings of 0.1.0", async () => {
       const window = await openWith(RELEASED);
       await window.page.getByTestId("key-list").waitFor();
       await expect.poll(() => window.page.locator("html").getAttribute("data-theme")).toBe("dark");
       await window.close();
     });
 
-    test("are the same on another port and in another browser, and what only a browser had is taken over", async () => {
+    test("persist across ports and browsers, and migrate from local storage", async () => {
       const folder = mkdtempSync(join(tmpdir(), "quorum-preferences-"));
       const file = join(folder, "data", "window.json");
       /** Starts a server on a new port, and a fresh browser context that has only `stored` in its local storage. */
@@ -78,7 +78,7 @@ describe.skipIf(chromiumPath === undefined)(
       '{"view":"constructor","memberTab":"gone","layout":"gone","dockSide":"gone","theme":7}',
       "null",
       "{",
-    ])("a window that finds %s opens with the cluster", async (stored) => {
+    ])("the UI opens on the Cluster view when the stored settings are %s", async (stored) => {
       const window = await openWith(stored);
       await window.page.getByTestId("node-m1").waitFor();
       await window.close();

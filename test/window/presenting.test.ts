@@ -27,7 +27,7 @@ describe.skipIf(chromiumPath === undefined)(
     const width = (selector: string): Promise<number> =>
       page.evaluate<number>(`document.querySelector(${JSON.stringify(selector)})?.getBoundingClientRect().width ?? 0`);
 
-    test("presenter mode is large and bare, shows what is pressed but not what is typed, and Escape leaves it", async () => {
+    test("presenter mode is large and minimal, shows shortcuts but not typed text, and exits on Escape", async () => {
       await open();
       const before = await width('[data-testid="node-m1"]');
       await page.keyboard.press("p");
@@ -53,12 +53,12 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(() => page.getByTestId("presenter").count()).toBe(0);
     });
 
-    test("a view has a window of its own, on the same lab, and what is chosen there stays there", async () => {
+    test("a view opens in a new window on the same lab, with its own view selection", async () => {
       await open();
       await page.getByTestId("view-log").click({ button: "right" });
       const [own] = await Promise.all([
         window.context.waitForEvent("page"),
-        page.getByRole("menuitem", { name: "Open Log in a window of its own" }).click(),
+        page.getByRole("menuitem", { name: "Open Log in a new window" }).click(),
       ]);
       window.watch(own);
       await own.getByTestId("log").waitFor();
@@ -67,12 +67,12 @@ describe.skipIf(chromiumPath === undefined)(
       await own.keyboard.press("3");
       await own.getByTestId("keys").waitFor();
       await page.getByTestId("kill-m1").first().click();
-      await own.getByTestId("sentence").getByText("2 of 3 members serve.").waitFor();
+      await own.getByTestId("sentence").getByText("2 of 3 members serving.").waitFor();
       await page.reload();
       await page.getByTestId("cluster").waitFor();
       const [shell] = await Promise.all([
         window.context.waitForEvent("page"),
-        window.palette("open the terminals in a window"),
+        window.palette("open the terminals in a new window"),
       ]);
       window.watch(shell);
       await shell.getByTestId("terminal-input-m1").focus();
@@ -80,7 +80,7 @@ describe.skipIf(chromiumPath === undefined)(
       await shell.locator(".xterm-rows").getByText("etcdctl get none").waitFor();
     });
 
-    test("panes stand where they are put, keep their sizes, and are there again after a reload", async () => {
+    test("panes can be moved and resized, and keep their layout after a reload", async () => {
       await open({}, { viewport: { width: 1600, height: 900 } });
       await window.palette("terminals on the right");
       await window.palette("inspector on the left");
@@ -90,10 +90,10 @@ describe.skipIf(chromiumPath === undefined)(
       const dock = await box("section.dock");
       expect(dock.x + dock.width).toBe(1600);
       expect(dock.height).toBeGreaterThan(700);
-      await page.getByRole("separator", { name: "Width of the terminal" }).focus();
+      await page.getByRole("separator", { name: "Terminal width" }).focus();
       await page.keyboard.press("ArrowLeft");
       await expect.poll(async () => (await box("section.dock")).width).toBe(dock.width + 16);
-      await page.getByRole("separator", { name: "Width of the inspector" }).focus();
+      await page.getByRole("separator", { name: "Inspector width" }).focus();
       const side = await box("aside");
       await page.keyboard.press("ArrowRight");
       await expect.poll(async () => (await box("aside")).width).toBe(side.width + 16);
@@ -106,7 +106,7 @@ describe.skipIf(chromiumPath === undefined)(
       expect(await window.violations()).toEqual([]);
     });
 
-    test("what the terminal names leads to its view: by a click, and by keys from a menu", async () => {
+    test("terminal links open their view, by click and from a keyboard menu", async () => {
       await open();
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type("etcdctl put linked/key 1 # m2, revision 3\n");
@@ -122,9 +122,9 @@ describe.skipIf(chromiumPath === undefined)(
           return page.getByRole("menuitem", { name: "Show key linked/key" }).count();
         })
         .toBe(1);
-      await page.getByRole("menuitem", { name: "Show the keys as of revision 3" }).click();
-      await page.getByTestId("keys-at").getByText("as of revision 3").waitFor();
-      await page.getByRole("button", { name: "Show now" }).click();
+      await page.getByRole("menuitem", { name: "Show keys at revision 3" }).click();
+      await page.getByTestId("keys-at").getByText("at revision 3").waitFor();
+      await page.getByRole("button", { name: "Show latest" }).click();
       const at = await page.evaluate<{ x: number; y: number }>(`(() => {
       const walk = document.createTreeWalker(document.querySelector(".xterm-rows"), NodeFilter.SHOW_TEXT);
       for (let node = walk.nextNode(); node !== null; node = walk.nextNode()) {
@@ -144,7 +144,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("details").getByRole("heading", { name: "m2" }).waitFor();
     });
 
-    test("more contrast is a setting and the system's wish, and axe finds nothing in it", async () => {
+    test("high contrast follows the system preference or the setting, and passes axe", async () => {
       await open({}, { contrast: "more" });
       const wish = (): Promise<string | undefined> =>
         page.evaluate<string | undefined>("document.documentElement.dataset.contrast");
@@ -157,7 +157,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.emulateMedia({ contrast: "no-preference" });
       await expect.poll(wish).toBe(undefined);
       await page.getByRole("button", { name: "Settings" }).click();
-      await page.getByRole("radio", { name: "More" }).click();
+      await page.getByRole("radio", { name: "High" }).click();
       await expect.poll(wish).toBe("more");
       await page.keyboard.press("Escape");
       await page.emulateMedia({ forcedColors: "active" });
@@ -165,7 +165,7 @@ describe.skipIf(chromiumPath === undefined)(
       expect(await page.evaluate("getComputedStyle(document.activeElement).outlineStyle")).toBe("solid");
     });
 
-    test("the terminal's code that could not be had while the host was away is had when it is back", async () => {
+    test("the terminal's code loads after a reconnect if it failed to load before", async () => {
       let refused = 0;
       await open({}, {}, async (fresh) => {
         await fresh.addInitScript(WITHOUT_QUIET);

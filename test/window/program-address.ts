@@ -9,6 +9,6 @@ export function addressOf(lab: ChildProcess): Promise<string> {
       const url = /^Quorum Lab: (\S+)$/m.exec(output)?.[1];
       if (url !== undefined) found(url);
     });
-    lab.once("exit", () => reject(new Error(`the lab ended:\n${output}`)));
+    lab.once("exit", () => reject(new Error(`the lab exited:\n${output}`)));
   });
 }

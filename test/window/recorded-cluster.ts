@@ -21,7 +21,7 @@ import type {
 } from "../../core/contract/state.ts";
 import { type RecordedKeys, toBase64 } from "./recorded-keys.ts";
 
-interface Mind {
+interface RaftState {
   term: number;
   role: RaftView["role"];
   lead: string;
@@ -58,7 +58,7 @@ export class RecordedCluster {
   /** the newest entry's index */
   last = 1180;
   readonly keys: RecordedKeys;
-  readonly #minds = new Map<string, Mind>();
+  readonly #raftStates = new Map<string, RaftState>();
   readonly #now: () => number;
   readonly #onChange: (change: Change) => void;
   #random: number;
@@ -86,7 +86,7 @@ export class RecordedCluster {
       ]),
       terminals: [],
     };
-    names.forEach((host, index) => this.#think(host, index));
+    names.forEach((host, index) => this.#initRaftState(host, index));
     this.state = { ...this.state, members: names.map((host, index) => this.#newMember(host, index, at)) };
     if (members > 0) this.#past(names, at);
   }
@@ -106,11 +106,11 @@ export class RecordedCluster {
       if (this.steps % 5 === 0) this.#heartbeat(leader);
       if (this.steps % 7 === 0) this.write(`/shop/carts/${1 + (this.steps % 9)}`, `{"items":${this.steps % 5}}`);
     }
-    for (const [host, mind] of this.#minds) {
+    for (const [host, raft] of this.#raftStates) {
       if (!this.#runs(host)) continue;
-      mind.elapsed = mind.role === "leader" ? 0 : Math.min(mind.timeout, mind.elapsed + 1);
-      if (mind.applied < mind.commit) mind.applied = Math.min(mind.commit, mind.applied + 60);
-      this.#tell(host);
+      raft.elapsed = raft.role === "leader" ? 0 : Math.min(raft.timeout, raft.elapsed + 1);
+      if (raft.applied < raft.commit) raft.applied = Math.min(raft.commit, raft.applied + 60);
+      this.#emitStatus(host);
     }
   }
 
@@ -148,7 +148,7 @@ export class RecordedCluster {
     if (leader === null) return false;
     const revision = this.keys.put(key, value);
     this.last += 1;
-    const term = this.mind(leader).term;
+    const term = this.raftState(leader).term;
     const entry: LogEntryView = {
       index: this.last,
       term,
@@ -159,7 +159,7 @@ export class RecordedCluster {
     };
     for (const member of this.state.members) {
       if (member.host !== leader && !this.#reaches(leader, member.host)) continue;
-      const mind = this.mind(member.host);
+      const raft = this.raftState(member.host);
       const slow = this.state.faults.some((fault) => fault.host === member.host && fault.kind === "slow-fsync");
       this.add({
         type: "log",
@@ -169,7 +169,7 @@ export class RecordedCluster {
         firstIndex: 0,
         durableIndex: slow ? this.last - 6 : this.last,
       });
-      mind.match = slow ? this.last - 6 : this.last;
+      raft.match = slow ? this.last - 6 : this.last;
       if (member.host !== leader) {
         this.#message(leader, member.host, "MsgApp", { index: this.last - 1, entries: 1, bytes: entry.bytes });
         this.#message(member.host, leader, "MsgAppResp", { index: this.last });
@@ -181,10 +181,10 @@ export class RecordedCluster {
     return true;
   }
 
-  mind(host: string): Mind {
-    const mind = this.#minds.get(host);
-    if (mind === undefined) throw new CommandError("unknown-host", `no host is called ${host}`);
-    return mind;
+  raftState(host: string): RaftState {
+    const raft = this.#raftStates.get(host);
+    if (raft === undefined) throw new CommandError("unknown-host", `unknown host ${host}`);
+    return raft;
   }
 
   #runs(host: string): boolean {
@@ -201,67 +201,68 @@ export class RecordedCluster {
 
   #leader(): string | null {
     let best: string | null = null;
-    for (const [host, mind] of this.#minds) {
-      if (mind.role === "leader" && this.#runs(host) && (best === null || mind.term > this.mind(best).term))
+    for (const [host, raft] of this.#raftStates) {
+      if (raft.role === "leader" && this.#runs(host) && (best === null || raft.term > this.raftState(best).term))
         best = host;
     }
     return best;
   }
 
   #quorumOf(host: string): string[] {
-    return [...this.#minds.keys()].filter((other) => other === host || this.#reaches(host, other));
+    return [...this.#raftStates.keys()].filter((other) => other === host || this.#reaches(host, other));
   }
 
   #elect(): void {
-    const majority = Math.floor(this.#minds.size / 2) + 1;
+    const majority = Math.floor(this.#raftStates.size / 2) + 1;
     const leader = this.#leader();
     if (leader !== null && this.#quorumOf(leader).length >= majority) {
       this.#electionAt = -1;
       return;
     }
     if (leader !== null) {
-      const mind = this.mind(leader);
-      mind.role = "follower";
-      mind.lead = "";
-      this.#event(leader, "leader", mind.term, "stepped down: no quorum answers", "warn");
+      const raft = this.raftState(leader);
+      raft.role = "follower";
+      raft.lead = "";
+      this.#event(leader, "leader", raft.term, "stepped down as leader (lost quorum)", "warn");
     }
-    if (this.#minds.size === 0) return;
+    if (this.#raftStates.size === 0) return;
     if (this.#electionAt < 0) this.#electionAt = this.steps + 9;
     if (this.steps < this.#electionAt) return;
     this.#electionAt = this.steps + 12;
-    const term = Math.max(...[...this.#minds.values()].map((mind) => mind.term)) + 1;
-    const candidates = [...this.#minds.keys()].filter((host) => this.#runs(host));
+    const term = Math.max(...[...this.#raftStates.values()].map((raft) => raft.term)) + 1;
+    const candidates = [...this.#raftStates.keys()].filter((host) => this.#runs(host));
     const candidate = candidates.sort(
-      (a, b) => this.mind(b).match - this.mind(a).match || this.mind(a).timeout - this.mind(b).timeout,
+      (a, b) =>
+        this.raftState(b).match - this.raftState(a).match || this.raftState(a).timeout - this.raftState(b).timeout,
     )[0];
     if (candidate === undefined) return;
     const voters = this.#quorumOf(candidate);
-    const mind = this.mind(candidate);
-    for (const other of this.#minds.keys()) {
+    const raft = this.raftState(candidate);
+    for (const other of this.#raftStates.keys()) {
       if (other === candidate) continue;
-      this.#message(candidate, other, "MsgPreVote", { index: mind.match });
+      this.#message(candidate, other, "MsgPreVote", { index: raft.match });
       if (this.#reaches(candidate, other)) this.#message(other, candidate, "MsgPreVoteResp", {});
     }
     if (voters.length < majority) {
-      mind.role = "pre-candidate";
-      mind.lead = "";
-      mind.votes = { [candidate]: true };
+      raft.role = "pre-candidate";
+      raft.lead = "";
+      raft.votes = { [candidate]: true };
       return;
     }
     for (const voter of voters)
-      Object.assign(this.mind(voter), {
+      Object.assign(this.raftState(voter), {
         term,
         lead: candidate,
         role: voter === candidate ? "leader" : "follower",
         elapsed: 0,
       });
-    mind.votes = {};
-    this.#event(candidate, "election", term, "stood for election: heard nothing from a leader for 1.2 s", "plain");
-    this.#event(candidate, "leader", term, `became leader of term ${term} with votes of ${voters.join(", ")}`, "good");
+    raft.votes = {};
+    this.#event(candidate, "election", term, "started an election (no heartbeat for 1200 ms)", "plain");
+    this.#event(candidate, "leader", term, `was elected leader in term ${term}`, "good");
     this.last += 1;
     const entry: LogEntryView = { index: this.last, term, operation: "no-op", key: "", bytes: 12, at: this.#now() };
     for (const voter of voters) {
-      this.mind(voter).match = this.last;
+      this.raftState(voter).match = this.last;
       this.add({
         type: "log",
         host: voter,
@@ -276,28 +277,28 @@ export class RecordedCluster {
 
   #commit(leader: string): void {
     const matches = this.#quorumOf(leader)
-      .map((host) => this.mind(host).match)
+      .map((host) => this.raftState(host).match)
       .sort((a, b) => b - a);
-    const commit = matches[Math.floor(this.#minds.size / 2)];
+    const commit = matches[Math.floor(this.#raftStates.size / 2)];
     if (commit === undefined) return;
     for (const host of this.#quorumOf(leader))
-      this.mind(host).commit = Math.max(this.mind(host).commit, Math.min(commit, this.mind(host).match));
+      this.raftState(host).commit = Math.max(this.raftState(host).commit, Math.min(commit, this.raftState(host).match));
   }
 
   #heartbeat(leader: string): void {
-    for (const other of this.#minds.keys()) {
+    for (const other of this.#raftStates.keys()) {
       if (other === leader) continue;
       this.#message(leader, other, "MsgHeartbeat", {});
       if (!this.#reaches(leader, other)) continue;
-      const mind = this.mind(other);
+      const raft = this.raftState(other);
       this.#message(other, leader, "MsgHeartbeatResp", {});
       // A member that rejoins adopts the leader's term and catches up.
-      Object.assign(mind, { elapsed: 0, term: this.mind(leader).term, lead: leader, role: "follower" });
+      Object.assign(raft, { elapsed: 0, term: this.raftState(leader).term, lead: leader, role: "follower" });
       const behind =
-        this.state.logs.find((log) => log.host === leader)?.entries.filter((entry) => entry.index > mind.match) ?? [];
+        this.state.logs.find((log) => log.host === leader)?.entries.filter((entry) => entry.index > raft.match) ?? [];
       const slow = this.state.faults.some((fault) => fault.host === other && fault.kind === "slow-fsync");
       if (behind.length > 0 && !slow) {
-        mind.match = this.last;
+        raft.match = this.last;
         this.add({
           type: "log",
           host: other,
@@ -326,7 +327,7 @@ export class RecordedCluster {
       from,
       to,
       type,
-      term: this.mind(from).term,
+      term: this.raftState(from).term,
       index: 0,
       entries: 0,
       bytes: 20,
@@ -339,11 +340,11 @@ export class RecordedCluster {
   }
 
   setProcess(host: string, process: ProcessState, tone: TimelineEvent["tone"], text: string): null {
-    const mind = this.mind(host);
+    const raft = this.raftState(host);
     const member = this.state.members.find((one) => one.host === host);
-    if (member === undefined) throw new CommandError("unknown-host", `no host is called ${host}`);
+    if (member === undefined) throw new CommandError("unknown-host", `unknown host ${host}`);
     if (process === "running" && member.process !== "paused")
-      Object.assign(mind, { role: "follower", lead: "", elapsed: 0 });
+      Object.assign(raft, { role: "follower", lead: "", elapsed: 0 });
     this.add({
       type: "member",
       member: {
@@ -354,7 +355,7 @@ export class RecordedCluster {
         impossible: impossible(process === "running" || process === "paused"),
       },
     });
-    this.#event(host, "process", mind.term, text, tone, this.#now(), { what: process === "running" ? "" : "down" });
+    this.#event(host, "process", raft.term, text, tone, this.#now(), { what: process === "running" ? "" : "down" });
     const active =
       process === "running" || process === "paused"
         ? ("active" as const)
@@ -369,8 +370,8 @@ export class RecordedCluster {
   }
 
   linkFault(args: Commands["fault.link"]["args"]): ActiveFault {
-    this.mind(args.from);
-    this.mind(args.to);
+    this.raftState(args.from);
+    this.raftState(args.to);
     return this.addFault({
       id: `${args.kind}-${args.from}-${args.to}`,
       kind: args.kind,
@@ -391,10 +392,10 @@ export class RecordedCluster {
   undo(id: string): null {
     if (id === "step-mode") this.add({ type: "mail", mail: { stepping: false, letters: [] } });
     const fault = this.state.faults.find((one) => one.id === id);
-    if (fault === undefined) throw new CommandError("unknown-fault", `no fault is called ${id}`);
+    if (fault === undefined) throw new CommandError("unknown-fault", `unknown fault ${id}`);
     this.add({ type: "faults", faults: this.state.faults.filter((one) => one.id !== id) });
-    if (fault.kind === "powered-off") this.setProcess(fault.host, "running", "good", "started");
-    this.#event(fault.host, "fault", 0, `${fault.text}: healed`, "good");
+    if (fault.kind === "powered-off") this.setProcess(fault.host, "running", "good", "etcd is running");
+    this.#event(fault.host, "fault", 0, `fault removed: ${fault.text}`, "good");
     return null;
   }
 
@@ -418,8 +419,8 @@ export class RecordedCluster {
     return (0x8e9e05c52164694dn + BigInt(Number(host.slice(1))) * 0x1111111111n).toString(16);
   }
 
-  #think(host: string, index: number): void {
-    this.#minds.set(host, {
+  #initRaftState(host: string, index: number): void {
+    this.#raftStates.set(host, {
       term: 2,
       role: host === "m1" ? "leader" : "follower",
       lead: "m1",
@@ -449,31 +450,31 @@ export class RecordedCluster {
   }
 
   #raft(host: string): RaftView {
-    const mind = this.mind(host);
+    const raft = this.raftState(host);
     const slow = this.state.faults.some((fault) => fault.host === host && fault.kind === "slow-fsync");
     this.#random = (this.#random * 1103515245 + 12345) % 2147483648;
     return {
-      role: mind.role,
-      term: mind.term,
-      vote: mind.lead === "" ? "" : this.idOf(mind.lead),
-      lead: mind.lead === "" ? "" : this.idOf(mind.lead),
+      role: raft.role,
+      term: raft.term,
+      vote: raft.lead === "" ? "" : this.idOf(raft.lead),
+      lead: raft.lead === "" ? "" : this.idOf(raft.lead),
       firstIndex: FIRST_INDEX,
-      lastIndex: mind.match,
-      commit: mind.commit,
-      applied: mind.applied,
+      lastIndex: raft.match,
+      commit: raft.commit,
+      applied: raft.applied,
       revision: this.keys.revision,
       compactRevision: 0,
-      electionElapsed: mind.elapsed,
-      electionTimeout: mind.timeout,
+      electionElapsed: raft.elapsed,
+      electionTimeout: raft.timeout,
       tickMs: 100,
       stepping: this.state.mail.stepping,
-      votes: mind.votes,
+      votes: raft.votes,
       progress:
-        mind.role === "leader"
-          ? [...this.#minds.keys()].map((other) => ({
+        raft.role === "leader"
+          ? [...this.#raftStates.keys()].map((other) => ({
               id: this.idOf(other),
-              match: this.mind(other).match,
-              next: this.mind(other).match + 1,
+              match: this.raftState(other).match,
+              next: this.raftState(other).match + 1,
               state: this.#reaches(host, other) || host === other ? ("replicate" as const) : ("probe" as const),
               active: this.#reaches(host, other) || host === other,
               inflight: 0,
@@ -491,7 +492,7 @@ export class RecordedCluster {
     };
   }
 
-  #tell(host: string): void {
+  #emitStatus(host: string): void {
     const member = this.state.members.find((one) => one.host === host);
     if (member !== undefined) this.add({ type: "member", member: { ...member, raft: this.#raft(host) } });
   }
@@ -500,38 +501,23 @@ export class RecordedCluster {
   #past(names: readonly string[], at: number): void {
     const leader = names[0] ?? "m1";
     const other = names[1] ?? leader;
-    for (const host of names) this.#event(host, "process", 0, "started", "plain", at - 158_000);
-    this.#event(other, "election", 1, "stood for election: nobody led", "plain", at - 156_200);
-    this.#event(
-      other,
-      "leader",
-      1,
-      `became leader of term 1 with votes of ${names.slice(0, Math.floor(names.length / 2) + 1).join(", ")}`,
-      "good",
-      at - 156_100,
-    );
+    for (const host of names) this.#event(host, "process", 0, "etcd is running", "plain", at - 158_000);
+    this.#event(other, "election", 1, "started an election", "plain", at - 156_200);
+    this.#event(other, "leader", 1, "was elected leader in term 1", "good", at - 156_100);
     this.#event(names.at(-1) ?? leader, "membership", 1, "cluster version is 3.6", "plain", at - 155_900);
-    this.#event(other, "process", 1, "paused for 3 s from the m1 terminal", "warn", at - 92_400, { what: "down" });
+    this.#event(other, "process", 1, "etcd was paused with SIGSTOP", "warn", at - 92_400, { what: "down" });
     this.#event(
       leader,
       "election",
       2,
-      `stood for election: heard nothing from ${other} for 1.31 s`,
+      `started an election (no heartbeat from ${other} for 1310 ms)`,
       "plain",
       at - 91_100,
       { what: "campaign", peer: other },
     );
-    this.#event(
-      leader,
-      "leader",
-      2,
-      `became leader of term 2 with votes of ${names.filter((one) => one !== other).join(", ")}`,
-      "good",
-      at - 91_000,
-      {
-        what: "leader-elected",
-      },
-    );
+    this.#event(leader, "leader", 2, "was elected leader in term 2", "good", at - 91_000, {
+      what: "leader-elected",
+    });
     this.#event(leader, "snapshot", 2, "saved snapshot.db: revision 98, 102 keys", "plain", at - 60_000);
     this.#event(other, "storage", 2, "fsync took 11 ms", "warn", at - 30_500);
     this.#event(leader, "command", 2, "etcdctl put /registry/minions/m1 from the m1 terminal", "plain", at - 12_700);
@@ -561,20 +547,20 @@ export class RecordedCluster {
 
   /** Gives a follower entries that a later leader overwrote. */
   overwrite(host: string): void {
-    const mind = this.mind(host);
+    const raft = this.raftState(host);
     const from = this.last - 5;
     const lost = this.state.logs.find((log) => log.host === host)?.entries.filter((entry) => entry.index >= from) ?? [];
     this.add({ type: "log", host, appended: [], truncatedFrom: from, firstIndex: 0, durableIndex: 0 });
     this.#event(
       host,
       "storage",
-      mind.term,
+      raft.term,
       `entries ${from} to ${from + lost.length - 1} overwritten by the leader`,
       "warn",
     );
-    mind.match = from - 1;
-    mind.commit = Math.min(mind.commit, from - 1);
-    mind.applied = Math.min(mind.applied, from - 4);
-    this.#tell(host);
+    raft.match = from - 1;
+    raft.commit = Math.min(raft.commit, from - 1);
+    raft.applied = Math.min(raft.applied, from - 4);
+    this.#emitStatus(host);
   }
 }

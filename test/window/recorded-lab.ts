@@ -131,7 +131,7 @@ export class RecordedLab implements LabHost {
   /** Advances the lab by 100 ms. */
   step(): void {
     this.#cluster.step();
-    for (const change of this.views.tell(this.#cluster.steps)) this.#cluster.add(change);
+    for (const change of this.views.changesAt(this.#cluster.steps)) this.#cluster.add(change);
     this.#flush();
   }
 
@@ -161,18 +161,18 @@ export class RecordedLab implements LabHost {
     const a = args as Record<string, never> & { host: string; id: string; key: string; value: string; data: string };
     switch (name) {
       case "member.kill":
-        return this.#cluster.setProcess(a.host, "killed", "bad", "killed with -9 from this window");
+        return this.#cluster.setProcess(a.host, "killed", "bad", "etcd was killed with SIGKILL");
       case "member.pause":
-        return this.#cluster.setProcess(a.host, "paused", "warn", "paused from this window");
+        return this.#cluster.setProcess(a.host, "paused", "warn", "etcd was paused with SIGSTOP");
       case "member.resume":
-        return this.#cluster.setProcess(a.host, "running", "plain", "continues");
+        return this.#cluster.setProcess(a.host, "running", "plain", "etcd is running");
       case "member.stop":
-        return this.#cluster.setProcess(a.host, "stopped", "warn", "stopped by the service manager");
+        return this.#cluster.setProcess(a.host, "stopped", "warn", "etcd stopped");
       case "member.start":
-        return this.#cluster.setProcess(a.host, "running", "good", "started");
+        return this.#cluster.setProcess(a.host, "running", "good", "etcd is running");
       case "member.restart":
-        this.#cluster.setProcess(a.host, "stopped", "plain", "restarts");
-        return this.#cluster.setProcess(a.host, "running", "good", "started");
+        this.#cluster.setProcess(a.host, "stopped", "plain", "etcd stopped");
+        return this.#cluster.setProcess(a.host, "running", "good", "etcd is running");
       case "fault.link":
         return this.#cluster.linkFault(args as Commands["fault.link"]["args"]);
       case "fault.disk": {
@@ -189,7 +189,7 @@ export class RecordedLab implements LabHost {
         });
       }
       case "fault.power":
-        this.#cluster.setProcess(a.host, "stopped", "bad", "switched off");
+        this.#cluster.setProcess(a.host, "stopped", "bad", "etcd stopped");
         this.#cluster.addFault({
           id: `off:${a.host}`,
           kind: "powered-off",
@@ -201,7 +201,7 @@ export class RecordedLab implements LabHost {
         });
         return null;
       case "fault.isolate":
-        this.#cluster.mind(a.host);
+        this.#cluster.raftState(a.host);
         for (const other of this.state.members) {
           if (other.host === a.host) continue;
           this.#cluster.linkFault({ from: a.host, to: other.host, kind: "cut", amount: 0 });
@@ -230,7 +230,7 @@ export class RecordedLab implements LabHost {
           to: "",
           amount,
           since: this.#now(),
-          text: `the clock of ${host} is ${amount / 1000} s ahead`,
+          text: `the clock of ${host} is ${Math.abs(amount) / 1000} s ${amount > 0 ? "ahead" : "behind"}`,
         });
         return null;
       }
@@ -268,7 +268,7 @@ export class RecordedLab implements LabHost {
             to: "",
             amount: slowdown,
             since: this.#now(),
-            text: `raft goes ${slowdown} times slower`,
+            text: `Raft runs ${slowdown} times slower`,
           });
         else this.#cluster.undo("slow-motion");
         return null;
@@ -305,7 +305,7 @@ export class RecordedLab implements LabHost {
           to: "",
           amount: 0,
           since: this.#now(),
-          text: "step mode: raft's clocks stand still, its messages wait",
+          text: "step mode: Raft messages and timers are paused",
         };
         this.#cluster.add({ type: "faults", faults: stepping ? [...others, fault] : others });
         return null;
@@ -370,7 +370,7 @@ export class RecordedLab implements LabHost {
       default: {
         const reply = this.views.execute(name, args);
         if (name === "snapshots.save") this.#cluster.add(this.views.changed());
-        if (reply === undefined) throw new CommandError("failed", `the recorded lab does not know ${name}`);
+        if (reply === undefined) throw new CommandError("failed", `the recorded lab does not support ${name}`);
         return reply;
       }
     }
@@ -384,7 +384,7 @@ export class RecordedLab implements LabHost {
   }
 
   #openTerminal(host: string): { id: string } {
-    this.#cluster.mind(host);
+    this.#cluster.raftState(host);
     this.#terminalId += 1;
     const id = `t${this.#terminalId}`;
     this.#cluster.add({ type: "terminals", terminals: [...this.state.terminals, { id, host }] });
@@ -399,7 +399,7 @@ export class RecordedLab implements LabHost {
 
   #shell(id: string): RecordedShell {
     const shell = this.#shells.get(id);
-    if (shell === undefined) throw new CommandError("unknown-terminal", `no terminal is called ${id}`);
+    if (shell === undefined) throw new CommandError("unknown-terminal", `unknown terminal ${id}`);
     return shell;
   }
 

@@ -48,7 +48,7 @@ export class RecordedViews {
   }
 
   /** The changes of one step of 100 ms. @param steps the number of steps so far */
-  tell(steps: number): Change[] {
+  changesAt(steps: number): Change[] {
     if (steps % 10 !== 0) return [];
     const changes: Change[] = steps % 150 === 0 ? [this.changed()] : [];
     for (const { host } of this.options.hosts()) {
@@ -177,8 +177,8 @@ export class RecordedViews {
       case "disk.page": {
         const row = pageRow(Number(a.page));
         const facts = [
-          ["id in its header", String(row.id)],
-          ["type in its header", row.kind],
+          ["header ID", String(row.id)],
+          ["header type", row.kind],
           ["count", String(row.count)],
           ["overflow", "0"],
         ] as const;
@@ -230,7 +230,7 @@ export class RecordedViews {
             this.#line("info", "starting an etcd server", "etcd-version=3.6.14  name=m1  data-dir=/var/lib/etcd"),
             this.#line("info", "elected leader at term 2", "raft-node-id=8e9e05c52164694d"),
             this.#line("warn", "apply request took too long", "took=132ms  expected-duration=100ms"),
-            this.#line("error", "lost leader; no quorum answers", "term=2"),
+            this.#line("error", "lost leader; no quorum", "term=2"),
             this.#line("info", "ready to serve client requests", ""),
           ],
         };
@@ -257,7 +257,7 @@ export class RecordedViews {
 
   #find({ host, path }: SnapshotSide): SnapshotView {
     const found = this.#snapshots().find((one) => one.host === host && one.path === path);
-    if (found === undefined) throw new CommandError("failed", `${path} on ${host} is no snapshot that could be found`);
+    if (found === undefined) throw new CommandError("failed", `no snapshot found at ${path} on ${host}`);
     return found;
   }
 
@@ -417,7 +417,7 @@ function walRow(at: number): WalRow {
     operation: "",
     words: "",
   };
-  if (at === 0) return { ...row, type: "crc", words: "the CRC that this segment goes on from" };
+  if (at === 0) return { ...row, type: "crc", words: "initial CRC of this segment" };
   if (at === 1) return { ...row, type: "metadata", words: "member 8e9e05c52164694d of cluster cdf818194e3a8c32" };
   if (at === 2)
     return {

@@ -40,7 +40,7 @@ export class RecordedWindow {
     await before?.(page);
     await page.goto(served.url);
     await page.getByTestId("live").or(page.getByTestId("sentence")).first().waitFor();
-    await page.getByTestId("sentence").getByText("serve.").or(page.getByText("No members yet.")).first().waitFor();
+    await page.getByTestId("sentence").getByText("serving.").or(page.getByText("No members yet.")).first().waitFor();
     return opened;
   }
 

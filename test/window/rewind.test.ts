@@ -55,7 +55,7 @@ describe.skipIf(chromiumPath === undefined)(
         if (step === 200) await lab.execute("member.start", { host: "m1" });
         lab.step();
       }
-      await sentence().getByText("leads term 3").waitFor();
+      await sentence().getByText("is leader in term 3").waitFor();
       lab.executed.length = 0;
     }
 
@@ -76,7 +76,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.dispatchEvent("body", "drop", { dataTransfer: transfer });
     }
 
-    test("by keyboard alone: back to the leader that was killed, nothing can be done there, and back to live", async () => {
+    test("by keyboard: rewinds to before the leader was killed, with actions disabled, and returns to live", async () => {
       await open();
       await page.keyboard.press("r");
       await then().getByText("Not live:").waitFor();
@@ -91,10 +91,12 @@ describe.skipIf(chromiumPath === undefined)(
       await then()
         .getByText(`Not live: ${clock(began + 11_000)}`)
         .waitFor();
-      await sentence().getByText("m1 leads term 2").waitFor();
+      await sentence().getByText("m1 is leader in term 2").waitFor();
       await expect.poll(() => page.getByTestId("role-m1").textContent()).toBe("leader");
       await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
-      await expect.poll(() => page.getByTestId("kill-m1").first().getAttribute("title")).toContain("This is the past");
+      await expect
+        .poll(() => page.getByTestId("kill-m1").first().getAttribute("title"))
+        .toContain("Not available while rewound");
       await expect.poll(() => scrub().getAttribute("aria-valuetext")).toMatch(/ ago$/);
       // jump to the next event, then past it
       await page.keyboard.press(".");
@@ -121,7 +123,7 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(() => lease.textContent()).not.toBe(left);
       await axe("watchers then", ["light"]);
       await page.keyboard.press("7");
-      await page.getByText("Nobody had searched for snapshot files by then").waitFor();
+      await page.getByText("No snapshot search had run by this time").waitFor();
       await scrub().focus();
       await page.keyboard.press("Shift+ArrowRight");
       await page.getByTestId("snapshot-list").getByRole("option").first().click();
@@ -133,10 +135,10 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("not-then").getByText("Kubernetes: not recorded").waitFor();
       await page.keyboard.press("2");
       await page.getByTestId("entry-list").getByRole("option").nth(3).click();
-      await page.getByTestId("way").getByText("put it in its log").first().waitFor();
+      await page.getByTestId("way").getByText("appended it to its log").first().waitFor();
       // the keys come from the recording
       await page.keyboard.press("3");
-      await page.getByTestId("keys-at").getByText("as of revision").waitFor();
+      await page.getByTestId("keys-at").getByText("at revision").waitFor();
       await page.getByTestId("key-list").getByRole("option").first().waitFor();
       await page.getByTestId("keys-recorded").waitFor();
       await page.keyboard.press("5");
@@ -145,11 +147,11 @@ describe.skipIf(chromiumPath === undefined)(
       expect(window.lab.executed.filter((name) => !/^(recording|view|window|terminal)\./.test(name))).toEqual([]);
       await page.keyboard.press("r");
       await live();
-      await sentence().getByText("leads term 3").waitFor();
+      await sentence().getByText("is leader in term 3").waitFor();
       await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(false);
     });
 
-    test("dragged to and fro it follows the hand, terminals show what they showed, and playing goes on to live", async () => {
+    test("scrubbing follows the pointer, terminals show their past output, and playback continues to live", async () => {
       await open();
       const box = (await scrub().boundingBox())!;
       const y = box.y + box.height / 2;
@@ -186,7 +188,7 @@ describe.skipIf(chromiumPath === undefined)(
     test.each([
       { name: "a pause", keys: [" "], typed: true },
       { name: "a jump to the beginning", keys: [" ", "Home"], typed: false },
-    ])("$name counts while playing asks the lab whether this is now", async ({ keys, typed }) => {
+    ])("$name takes effect while playback waits for the recording's time span", async ({ keys, typed }) => {
       await open();
       await scrub().focus();
       await page.keyboard.press("ArrowLeft");
@@ -210,7 +212,7 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(async () => (await page.getByText("etcdctl put secret 42").count()) > 0).toBe(typed);
     });
 
-    test("a recording is saved without what was typed, opened by dropping it, and a damaged one is refused with the place", async () => {
+    test("a recording is saved without terminal contents and opened by dropping it; a corrupt one is rejected with an offset", async () => {
       await open();
       await page.keyboard.press("r");
       await then().waitFor();
@@ -236,25 +238,25 @@ describe.skipIf(chromiumPath === undefined)(
       await drop("broken.qrec", bytes.subarray(0, bytes.length - 9));
       await page
         .getByText(
-          /It cannot be opened: broken\.qrec: at offset \d+: expected \d+ bytes, found \d+: the file is cut off/,
+          /Could not open the recording: broken\.qrec: at offset \d+: expected \d+ bytes, found \d+: the file is truncated/,
         )
         .waitFor();
       await live();
       await drop("lesson.qrec", bytes);
       await then().getByText("from lesson.qrec").waitFor();
       await then().getByText("m1 is killed at 12 s").waitFor();
-      await page.getByText("was left out of this recording").waitFor();
+      await page.getByText("was excluded from this recording").waitFor();
       await scrub().focus();
       await page.keyboard.press("PageUp");
       await page.keyboard.press("2");
       await page.getByTestId("entry-list").getByRole("option").nth(3).click();
-      await page.getByTestId("way").getByText("put it in its log").first().waitFor();
+      await page.getByTestId("way").getByText("appended it to its log").first().waitFor();
       // the file contains the keys, and their values up to the size limit
       await page.keyboard.press("3");
       await page.getByTestId("keys-filter").fill("secret");
       await scrub().focus();
       await page.keyboard.press("Home");
-      await page.getByText('Nothing contains "secret".').waitFor();
+      await page.getByText('No keys contain "secret".').waitFor();
       await page.keyboard.press("PageUp");
       await page.getByTestId("key-list").getByRole("option").first().click();
       await page.getByTestId("details").getByText("42", { exact: true }).first().waitFor();
@@ -263,7 +265,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.keyboard.press("1");
       await expect
         .poll(() => page.getByTestId("kill-m1").first().getAttribute("title"))
-        .toContain("no cluster behind it");
+        .toContain("Not available in a recording");
       await page.getByTestId("close-recording").click();
       await live();
 
@@ -282,10 +284,10 @@ describe.skipIf(chromiumPath === undefined)(
           await then()
             .getByText(`Recording: ${clock(began)}`)
             .waitFor();
-          await sentence().getByText("m1 leads term 2").waitFor();
+          await sentence().getByText("m1 is leader in term 2").waitFor();
           await scrub().focus();
           await page.keyboard.press("End");
-          await sentence().getByText("leads term 3").waitFor();
+          await sentence().getByText("is leader in term 3").waitFor();
           await expect.poll(() => page.getByTestId("close-recording").count()).toBe(0);
           await expect.poll(() => page.getByTestId("welcome").count()).toBe(0);
           await page.getByTestId("welcome-open").click();

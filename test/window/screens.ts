@@ -18,7 +18,7 @@ const sizes = asked.filter((one) => /^\d+x\d+$/.test(one)).map((one) => one.spli
 const themes = THEMES.filter((one) => asked.includes(one));
 const names = asked.filter((one) => !/^\d+x\d+$/.test(one) && !(THEMES as readonly string[]).includes(one));
 
-interface Scene {
+interface Scenario {
   readonly name: string;
   readonly lab?: RecordedLabOptions;
   readonly sizes?: readonly (readonly [number, number])[];
@@ -45,7 +45,7 @@ async function lines(page: Page): Promise<void> {
 }
 
 /** Fast-forwards the lab by 40 s, then rewinds and opens this view. */
-function past(view: "keys" | "watchers" | "snapshots", row: string): Scene {
+function past(view: "keys" | "watchers" | "snapshots", row: string): Scenario {
   let now = Date.now() - 40_000;
   return {
     name: `past-${view}`,
@@ -68,7 +68,7 @@ function past(view: "keys" | "watchers" | "snapshots", row: string): Scene {
   };
 }
 
-const scenes: readonly Scene[] = [
+const scenarios: readonly Scenario[] = [
   past("keys", "key-list"),
   past("watchers", "lease-list"),
   past("snapshots", "snapshot-list"),
@@ -88,7 +88,7 @@ const scenes: readonly Scene[] = [
       await lab.execute("fault.disk", { host: "m4", kind: "slow-fsync", amount: 10 });
       await lines(page);
       await page.waitForTimeout(1500);
-      await page.getByText("became leader of term 2").first().click();
+      await page.getByText("was elected leader in term 2").first().click();
       await page.waitForTimeout(200);
     },
   },
@@ -214,7 +214,7 @@ const scenes: readonly Scene[] = [
       await page.getByTestId("snapshot-save").click()
     ),
   },
-  ...(["metrics", "configuration", "log", "disk"] as const).map((tab): Scene => ({
+  ...(["metrics", "configuration", "log", "disk"] as const).map((tab): Scenario => ({
     name: `member-${tab}`,
     sizes: tab === "metrics" ? [...both, [1024, 700]] : usual,
     prepare: async (page) => {
@@ -271,14 +271,14 @@ const scenes: readonly Scene[] = [
     name: "delay",
     prepare: async (page) => (
       await page.keyboard.press("F1"),
-      await page.keyboard.type("delay m1 to m2"),
+      await page.keyboard.type("latency m1 to m2"),
       void (await page.keyboard.press("Enter"))
     ),
   },
 ];
 
-async function shoot(browser: Browser, scene: Scene): Promise<void> {
-  const lab = new RecordedLab(scene.lab);
+async function shoot(browser: Browser, scenario: Scenario): Promise<void> {
+  const lab = new RecordedLab(scenario.lab);
   const served = await serveWindow({ host: lab, folder: resolve("dist/window"), port: 0 });
   let ended = false;
   const end = async (): Promise<void> => {
@@ -293,14 +293,14 @@ async function shoot(browser: Browser, scene: Scene): Promise<void> {
     (message) =>
       message.type() === "error" &&
       !/WebSocket/.test(message.text()) &&
-      console.log(`${scene.name}: ${message.text()}`),
+      console.log(`${scenario.name}: ${message.text()}`),
   );
-  page.on("pageerror", (error) => console.log(`${scene.name}: ${error.message}`));
+  page.on("pageerror", (error) => console.log(`${scenario.name}: ${error.message}`));
   try {
     await page.goto(served.url);
     await page.getByTestId("live").getByText("Live").waitFor();
-    await scene.prepare(page, lab, end);
-    for (const [width, height] of sizes.length > 0 ? sizes : (scene.sizes ?? usual)) {
+    await scenario.prepare(page, lab, end);
+    for (const [width, height] of sizes.length > 0 ? sizes : (scenario.sizes ?? usual)) {
       await page.setViewportSize({ width, height });
       for (const theme of themes.length > 0 ? themes : (["light", "dark"] as const)) {
         await page.emulateMedia({
@@ -308,12 +308,12 @@ async function shoot(browser: Browser, scene: Scene): Promise<void> {
           contrast: theme.endsWith("-more") ? "more" : "no-preference",
         });
         await page.waitForTimeout(250);
-        await page.screenshot({ path: `${folder}/${scene.name}-${theme}-${width}.png` });
+        await page.screenshot({ path: `${folder}/${scenario.name}-${theme}-${width}.png` });
       }
     }
   } catch (error) {
-    console.log(`${scene.name}: ${String(error)}`);
-    await page.screenshot({ path: `${folder}/${scene.name}-failed.png` });
+    console.log(`${scenario.name}: ${String(error)}`);
+    await page.screenshot({ path: `${folder}/${scenario.name}-failed.png` });
   } finally {
     await context.close();
     lab.stop();
@@ -323,5 +323,6 @@ async function shoot(browser: Browser, scene: Scene): Promise<void> {
 
 mkdirSync(folder, { recursive: true });
 const browser = await launchChromium();
-for (const scene of scenes.filter((one) => names.length === 0 || names.includes(one.name))) await shoot(browser, scene);
+for (const scenario of scenarios.filter((one) => names.length === 0 || names.includes(one.name)))
+  await shoot(browser, scenario);
 await browser.close();

@@ -39,7 +39,7 @@ function cut(host: string, to: string): ActiveFault {
   return { id: `${host}${to}`, kind: "cut", host, to, amount: 0, since: 0, text: "" };
 }
 
-describe("the member of which a snapshot is saved", () => {
+describe("the source member of a snapshot", () => {
   const all = (raft: Partial<RaftView>) => Object.fromEntries(base.members.map(({ host }) => [host, { raft }]));
   const told = (state: LabState, host: string): [string | undefined, string] => {
     const { leader } = standingOf(state);
@@ -55,7 +55,7 @@ describe("the member of which a snapshot is saved", () => {
   const leads = standingOf(base).leader!.host;
   const other = base.members.find(({ host }) => host !== leads)!.host;
 
-  test("is the leader; one that is cut off and behind is warned of, and one that follows is not", () => {
+  test("is the leader; an isolated, lagging member gets a warning, and a follower does not", () => {
     const behind = (raft: Partial<RaftView>): LabState =>
       withMembers({ ...all({ revision: 9 }), [other]: { raft: { revision: 4, ...raft } } });
     expect(told(behind({}), other)).toEqual([leads, ""]);
@@ -65,7 +65,7 @@ describe("the member of which a snapshot is saved", () => {
     ]);
   });
 
-  test("is without a leader who has most of those that run", () => {
+  test("is the running member with the highest revision when there is no leader", () => {
     const lost = { role: "follower", lead: "" } as const;
     const state = withMembers({
       ...all({ ...lost, revision: 4 }),
@@ -77,8 +77,8 @@ describe("the member of which a snapshot is saved", () => {
   });
 });
 
-describe("what stands beside every view", () => {
-  test("the sentence tells the worst that is amiss in the control plane", () => {
+describe("the frame around the views", () => {
+  test("the status bar reports the most serious control-plane problem", () => {
     const pods = ["m1", "m2"].flatMap((host) =>
       ["kube-apiserver", "kube-controller-manager", "kube-scheduler"].map(
         (name) => ({ host, name, pod: true }) as const,
@@ -98,45 +98,45 @@ describe("what stands beside every view", () => {
       });
     expect(without(/none/)).toBe(say(base));
     expect(without(/m1/)).toMatch(
-      /^warn: 5 of 5 members serve. The API server is down on m1; it runs on m2, behind the load balancer. In etcd m\d leads/,
+      /^warn: 5 of 5 members serving. The API server is down on m1 and up on m2, behind the load balancer. m\d is the etcd leader/,
     );
     expect(without(/m1 kube-sch/)).toContain("The scheduler is down on m1.");
-    expect(without(/m1|scheduler/)).toMatch(/^bad: .* No scheduler runs: new pods stay Pending/);
+    expect(without(/m1|scheduler/)).toMatch(/^bad: .* No scheduler is running: new pods stay Pending/);
     expect(without(/haproxy/)).toContain(
-      "The load balancer on m5 is down: kubectl through it is refused; API servers run on m1 and m2.",
+      "The load balancer on m5 is down: kubectl cannot connect through it. API servers are up on m1 and m2.",
     );
-    expect(without(/none/, /scheduler/)).toContain("No scheduler runs");
+    expect(without(/none/, /scheduler/)).toContain("No scheduler is running");
     expect(without(/none/, /m2 kube-api/)).toContain("The API server is down on m2");
-    expect(without(/./)).toContain("No API server runs");
+    expect(without(/./)).toContain("No API server is running");
   });
 
-  test("the sentence tells of expired certificates, though all members serve, and where they cannot elect", () => {
+  test("the status bar reports expired certificates, both when all members serve and when they cannot elect a leader", () => {
     const expiring = (state: LabState, counts: Readonly<Record<string, number>>): string =>
       say({
         ...state,
         members: state.members.map((one) => (one.host in counts ? { ...one, expired: counts[one.host]! } : one)),
       });
     expect(expiring(base, { m2: 1 })).toMatch(
-      /^warn: 5 of 5 members serve. A certificate has expired on m2. In etcd m\d leads/,
+      /^warn: 5 of 5 members serving. A certificate has expired on m2. m\d is the etcd leader/,
     );
     expect(expiring(base, { m1: 3, m4: 1 })).toContain("4 certificates have expired on m1 and m4.");
     const all = (change: { process?: ProcessState; raft?: Partial<RaftView> }): LabState =>
       withMembers(Object.fromEntries(base.members.map(({ host }) => [host, change])));
     expect(expiring(all({ raft: { role: "pre-candidate", lead: "" } }), { m1: 1 })).toMatch(
-      /^warn: No leader. A certificate has expired on m1. Writes wait/,
+      /^warn: No leader. A certificate has expired on m1. Writes are blocked/,
     );
     const cuts = base.members.flatMap((one) =>
       base.members.flatMap((other) => (one === other ? [] : cut(one.host, other.host))),
     );
     const apart = { ...all({ raft: { role: "pre-candidate", lead: "" } }), faults: cuts };
-    expect(expiring(apart, { m1: 1 })).toMatch(/^bad: No leader. .* have found each other/);
+    expect(expiring(apart, { m1: 1 })).toMatch(/^bad: No leader. .* can reach each other/);
     expect(expiring(all({ raft: { role: "follower", lead: "", term: 1 } }), { m1: 1 })).toContain(
-      "The cluster starts.",
+      "The cluster is starting.",
     );
-    expect(expiring(all({ process: "killed" }), { m1: 1 })).toContain("No member runs.");
+    expect(expiring(all({ process: "killed" }), { m1: 1 })).toContain("All members are down.");
   });
 
-  test("cuts that belong together are one fault to read and to undo", () => {
+  test("related cuts are shown and undone as one fault", () => {
     const hosts = ["m1", "m2", "m3", "m4"];
     const both = (a: string, b: string): ActiveFault[] => [cut(a, b), cut(b, a)];
     const slow: ActiveFault = { ...cut("m2", ""), id: "slow", kind: "slow-fsync" };
@@ -154,7 +154,7 @@ describe("what stands beside every view", () => {
     expect(said([...both("m1", "m3"), ...both("m1", "m4"), ...both("m2", "m3"), ...both("m2", "m4")])).toHaveLength(4);
   });
 
-  test("what several members tell in the same words is said once, and links that come up are left to the timeline", () => {
+  test("identical events from several members are merged, and link-up events are omitted", () => {
     const event = (at: number, host: string, what: TimelineEvent["what"], text: string): TimelineEvent => ({
       id: at,
       at,
@@ -188,7 +188,7 @@ describe("what stands beside every view", () => {
     ]);
   });
 
-  test("a link that fails again and again is one line, whatever each of its streams says", () => {
+  test("a link that fails repeatedly is one line, whichever stream reports it", () => {
     const down = (at: number, host: string, stream: string): TimelineEvent => ({
       id: at,
       at,
@@ -214,20 +214,20 @@ describe("what stands beside every view", () => {
   });
 });
 
-describe("the sentence on top", () => {
-  test("counts who follows the leader in its term, and how many losses are left", () => {
+describe("the status bar", () => {
+  test("counts the members that follow the leader in its term, and the failures that can be tolerated", () => {
     expect(say(base)).toBe(
-      "good: 5 of 5 members serve. m1 leads term 2; writes and reads are served. Two more losses are survivable.",
+      "good: 5 of 5 members serving. m1 is leader in term 2; reads and writes work. Tolerates 2 more failures.",
     );
     expect(say(withMembers({ m5: { process: "killed" } }))).toBe(
-      "warn: 4 of 5 members serve. m1 leads term 2; writes and reads are served. One more loss is survivable.",
+      "warn: 4 of 5 members serving. m1 is leader in term 2; reads and writes work. Tolerates 1 more failure.",
     );
     expect(say(withMembers({ m4: { process: "paused" }, m5: { process: "killed" } }))).toContain(
-      "The next loss stops writes.",
+      "One more failure loses quorum.",
     );
   });
 
-  test("does not count hosts on which etcd is still to be set up", () => {
+  test("does not count hosts without etcd", () => {
     const spare = (one: LabState["members"][number]): LabState["members"][number] => ({
       ...one,
       spare: true,
@@ -236,36 +236,38 @@ describe("the sentence on top", () => {
       raft: null,
     });
     expect(say({ ...base, members: base.members.map((one, at) => (at < 3 ? one : spare(one))) })).toContain(
-      "3 of 3 members serve.",
+      "3 of 3 members serving.",
     );
     expect(wordFor(spare(base.members[0]!))).toBe("no etcd yet");
     expect(say({ ...base, members: base.members.map(spare) })).toBe(
-      "plain: No etcd yet. 5 hosts wait for it: set it up in the terminal; its programs lie in /root.",
+      "plain: No etcd yet. 5 hosts are ready. Set up etcd in the terminal; the binaries are in /root.",
     );
   });
 
-  test("does not believe a leader whom no majority follows", () => {
+  test("reports no leader when a majority does not follow it", () => {
     const alone = { lead: "" };
     expect(say(withMembers({ m2: { raft: alone }, m3: { raft: alone }, m4: { raft: alone } }))).toBe(
-      "warn: No leader. m1 was elected in term 2, and 2 of the 3 members that a majority takes follow it; writes wait.",
+      "warn: No leader. m1 was elected in term 2 but has only 2 of the 3 members needed for quorum; writes are blocked.",
     );
   });
 
-  test("counts who leads or follows though it is not ready for clients yet, and not what it said in an earlier life", () => {
+  test("counts a starting member that leads or follows, but not its status from before the restart", () => {
     const again = (observedAt: number): LabState => withMembers({ m1: { process: "starting", raft: { observedAt } } });
-    expect(say(again(base.members[0]!.processSince + 1))).toMatch(/^good: 5 of 5 members serve\. m1 leads/);
+    expect(say(again(base.members[0]!.processSince + 1))).toMatch(/^good: 5 of 5 members serving\. m1 is leader/);
     expect(say(again(base.members[0]!.processSince))).toMatch(/^warn: No leader\./);
   });
 
-  test("says what is lost with the quorum and what still works", () => {
+  test("reports what stops and what still works without quorum", () => {
     const dead = { process: "killed" as const };
     expect(say(withMembers({ m1: dead, m2: dead, m3: dead }))).toBe(
-      "bad: Quorum lost: 2 of 5 members run. Writes and linearizable reads stop until 3 run; serializable reads still work.",
+      "bad: Quorum lost: 2 of 5 members running. Writes and linearizable reads need 3 members; serializable reads still work.",
     );
-    expect(say(withMembers({ m1: dead, m2: dead, m3: dead, m4: dead, m5: dead }))).toMatch(/^bad: No member runs\./);
+    expect(say(withMembers({ m1: dead, m2: dead, m3: dead, m4: dead, m5: dead }))).toMatch(
+      /^bad: All members are down\./,
+    );
   });
 
-  test("tells those who can elect from those who are cut off", () => {
+  test("distinguishes members that can elect a leader from partitioned ones", () => {
     const lost = { raft: { role: "follower" as const, lead: "" } };
     const state = (faults: readonly ActiveFault[]): LabState =>
       withMembers({ m1: lost, m2: lost, m3: lost, m4: lost, m5: lost }, faults);
@@ -276,26 +278,28 @@ describe("the sentence on top", () => {
     const pieces = ["m1>m3", "m1>m4", "m1>m5", "m2>m3", "m2>m4", "m2>m5", "m3>m4", "m3>m5"].map((way) =>
       cut(way.slice(0, 2), way.slice(3)),
     );
-    expect(say(state(pieces))).toContain("no 3 of them have found each other");
+    expect(say(state(pieces))).toContain("no 3 of them can reach each other");
   });
 
-  test("does not claim that writes are served while somebody lets messages go by hand, unless one member is a majority", () => {
+  test("does not report writes as working in step mode, unless a single member is a majority", () => {
     const mail = { stepping: true, letters: [] };
     expect(say({ ...base, mail })).toBe(
-      "warn: Raft goes by hand. m1 leads term 2; writes and reads wait until you let their messages go.",
+      "warn: Step mode. m1 is leader in term 2; reads and writes wait until you deliver their Raft messages.",
     );
-    expect(say({ ...base, mail, members: base.members.slice(0, 1) })).toMatch(/^good: 1 of 1 member serves\./);
+    expect(say({ ...base, mail, members: base.members.slice(0, 1) })).toMatch(/^good: 1 of 1 member serving\./);
   });
 
-  test("a full disk refuses writes although a leader leads, and nothing is claimed without a connection", () => {
-    expect(say(withMembers({ m3: { raft: { alarms: ["NOSPACE"] } } }))).toContain("NOSPACE on m3: writes are refused");
+  test("reports rejected writes on a NOSPACE alarm, and no cluster status while disconnected", () => {
+    expect(say(withMembers({ m3: { raft: { alarms: ["NOSPACE"] } } }))).toContain(
+      "NOSPACE alarm on m3: writes are rejected",
+    );
     expect(say(base, false)).toMatch(/Connecting|Not connected/);
     expect(say(null)).toMatch(/^plain: Connecting/);
   });
 });
 
-describe("an entry's fate", () => {
-  test("is committed where a member says so, and hatched where a leader overwrote it", () => {
+describe("an entry's status", () => {
+  test("is committed if a member reports so, and overwritten where a leader replaced it", () => {
     const lab = new RecordedLab({ members: 3, live: false, now: () => 0 });
     lab.overwrite("m3");
     const log = lab.state.logs.find((one) => one.host === "m3");
@@ -313,7 +317,7 @@ describe("an entry's fate", () => {
   });
 });
 
-describe("the strip's history", () => {
+describe("the time slider's history", () => {
   test("has a span for each election and each leader, and closes faults that are healed", () => {
     expect(spansOfTimeline(base).map((span) => [span.term, span.led])).toEqual([
       [1, false],
@@ -342,7 +346,7 @@ describe("the strip's history", () => {
   });
 });
 
-describe("small pure parts", () => {
+describe("helpers", () => {
   test("a diff keeps what is the same and marks the rest", () => {
     expect(diffLines("a\nb\nc", "a\nx\nc").map((line) => `${line.kind} ${line.text}`)).toEqual([
       "same a",
@@ -353,7 +357,7 @@ describe("small pure parts", () => {
     expect(diffLines("", "a")).toEqual([{ kind: "new", text: "a" }]);
   });
 
-  test("of a recording is drawn from its states, the last one too", () => {
+  test("a recording's time axis includes all its states, also the last", () => {
     const fault = cut("m1", "m2");
     const elected: TimelineEvent = {
       id: 9000,
@@ -376,7 +380,7 @@ describe("small pure parts", () => {
     expect(axis.faults).toEqual([{ id: fault.id, since: fault.since, until: null }]);
   });
 
-  test("one to nine members stand inside their room, and nine are too many for whole facts", () => {
+  test("one to nine members fit in the view, and nine use the compact layout", () => {
     for (let count = 1; count <= 9; count += 1) {
       for (const place of ringPlaces(count, 904, 430)) {
         expect(place.x).toBeGreaterThan(36);
@@ -391,7 +395,7 @@ describe("small pure parts", () => {
   });
 });
 
-test("a tab keeps its lab over a reload, and not over another start of the program", () => {
+test("a tab keeps its lab across a reload, but not across a restart of the program", () => {
   const kept = new Map<string, string>();
   vi.stubGlobal("sessionStorage", {
     getItem: (key: string) => kept.get(key) ?? null,

@@ -8,7 +8,7 @@ import { FloodedLab } from "./flooded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 describe.skipIf(chromiumPath === undefined)(
-  "large things in Chromium (apt-get install chromium)",
+  "large data in Chromium (apt-get install chromium)",
   { timeout: 120_000 },
   () => {
     let browser: Browser;
@@ -17,7 +17,7 @@ describe.skipIf(chromiumPath === undefined)(
     });
     afterAll(() => browser.close());
 
-    test("a million log entries and as many events pass by, and each view stays small and answers", async () => {
+    test("each view stays small and responsive through a million log entries and as many messages", async () => {
       const lab = new FloodedLab();
       const served = await serveWindow({ host: lab, folder: resolve("dist/window"), port: 0 });
       const page = await browser.newPage(CALM);
@@ -50,7 +50,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("entry-list").getByRole("option").first().click();
       await page
         .getByTestId("entry-why")
-        .getByText(/^It is committed: a leader has replicated an entry of its own term/)
+        .getByText(/^It is committed: a leader has replicated an entry from its own term/)
         .waitFor();
       const devtools = await page.context().newCDPSession(page);
       await devtools.send("HeapProfiler.collectGarbage");
@@ -60,7 +60,7 @@ describe.skipIf(chromiumPath === undefined)(
       await served.close();
     });
 
-    test("a value of a mebibyte is shown in part and says so; of its history one sees what changed", async () => {
+    test("a 1 MiB value is truncated with a notice, and its history shows only the changes", async () => {
       const window = await RecordedWindow.open(browser, { live: false });
       const { page, lab } = window;
       const lines = Object.fromEntries(Array.from({ length: 40_000 }, (_, at) => [`line-${at}`, "0123456789"]));
@@ -70,7 +70,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("view-keys").click();
       await page.getByTestId("keys-filter").fill("large");
       await page.getByTestId("key-list").getByRole("option").first().click();
-      await page.getByText(/^The first 65,536 of 1,\d+,\d+ bytes\.$/).waitFor();
+      await page.getByText(/^Showing the first 65,536 of 1,\d+,\d+ bytes\.$/).waitFor();
       await page.getByTestId("key-history").getByRole("button").first().click();
       await page.getByTestId("key-history").getByText('+  "line-30000": "careful",').waitFor();
       await expect.poll(() => page.getByTestId("key-history").getByRole("paragraph").allInnerTexts()).toHaveLength(11);

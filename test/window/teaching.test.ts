@@ -11,8 +11,8 @@ const cut = (a: string, b: string) => [
   { kind: "cut" as const, host: b, to: a },
 ];
 
-describe("the sides of a cluster", () => {
-  test("are told apart by cuts of both directions, the largest first", () => {
+describe("the sides of a partition", () => {
+  test("are separated by cuts in both directions, and listed largest first", () => {
     const faults = ["m1", "m2", "m3"].flatMap((one) => [...cut(one, "m4"), ...cut(one, "m5")]);
     expect(sidesOf(hosts, faults)).toEqual([
       ["m1", "m2", "m3"],
@@ -23,7 +23,7 @@ describe("the sides of a cluster", () => {
     expect(sidesOf([], [])).toEqual([]);
   });
 
-  test("are joined by where a member is put: home, beside those who are away, or alone", () => {
+  test("depend on where a member is dropped: at its position, beside isolated members, or alone", () => {
     const homes = new Map(hosts.map((host, at) => [host, { x: at * 200, y: 0 }]));
     const away = new Map([["m4", { x: 600, y: 300 }]]);
     expect(sideAt("m5", { x: 800, y: 10 }, homes, away)).toEqual(["m1", "m2", "m3", "m5"]);
@@ -52,7 +52,7 @@ describe("panes", () => {
     ],
     ["no inspector", { inspector: "hidden" }, '"banner" "main" "dock"', "minmax(0, 1fr)"],
     [
-      "a closed dock is a line below, wherever it was",
+      "a closed dock is a bar at the bottom, wherever it was",
       { dock: "right", dockOpen: false },
       '"banner banner" "main side" "dock side"',
       "minmax(0, 1fr) 304px",
@@ -61,7 +61,7 @@ describe("panes", () => {
     expect(arrange({ ...usual, ...some }, 1208, 720)).toMatchObject({ areas, columns });
   });
 
-  test("leave the view its room in a small window", () => {
+  test("leave enough space for the view in a small window", () => {
     const { side, dock } = arrange({ ...usual, sideWidth: 640, dockHeight: 900 }, 952, 620);
     expect([952 - side, 620 - dock]).toEqual([560, 260]);
   });
@@ -75,7 +75,7 @@ describe("a line of the terminal", () => {
   const named = (line: string): string[] =>
     linksIn(line, known).map(({ kind, value, start, end }) => `${kind} ${value} ${line.slice(start, end)}`);
 
-  test("names members by name and id, keys, revisions and places in the log", () => {
+  test("links member names and IDs, keys, revisions and log indexes", () => {
     expect(named("8e9e05c52164694d, started, m1: see /shop/a")).toEqual([
       "member m1 8e9e05c52164694d",
       "member m1 m1",
@@ -89,13 +89,13 @@ describe("a line of the terminal", () => {
     expect(named('"Revision" : 12')).toEqual(["revision 12 12"]);
   });
 
-  test("leaves alone what only looks like it", () => {
+  test("ignores text that only resembles a link", () => {
     expect(named("root@m1:~# echo prevision 3, revision 0, m11 /shop/abc")).toEqual([]);
     expect(named("m1 ".repeat(2000))).toEqual([]);
   });
 });
 
-describe("keys in words", () => {
+describe("keystroke labels", () => {
   const press = (key: string, held: Partial<Record<"ctrlKey" | "altKey" | "metaKey" | "shiftKey", boolean>> = {}) => ({
     key,
     ctrlKey: false,
@@ -104,7 +104,7 @@ describe("keys in words", () => {
     shiftKey: false,
     ...held,
   });
-  test("say what was pressed with what was held, and nothing of what is typed", () => {
+  test("show the key with its modifiers, and never typed text", () => {
     expect(keyWords(press("h"), false)).toBe("H");
     expect(keyWords(press("k", { ctrlKey: true }), true)).toBe("Ctrl K");
     expect(keyWords(press("F", { ctrlKey: true, shiftKey: true }), true)).toBe("Ctrl Shift F");

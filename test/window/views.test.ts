@@ -15,7 +15,7 @@ import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
 const folder = resolve("dist/window");
 
 describe.skipIf(chromiumPath === undefined)(
-  "the window in Chromium (apt-get install chromium)",
+  "the UI in Chromium (apt-get install chromium)",
   { timeout: 240_000 },
   () => {
     let browser: Browser;
@@ -71,23 +71,23 @@ describe.skipIf(chromiumPath === undefined)(
 
     const sentence = (): ReturnType<Page["getByTestId"]> => page.getByTestId("sentence");
 
-    test("the cluster shows who leads; killing the leader with its button brings another", async () => {
+    test("the Cluster view shows the leader; killing it with its button elects another", async () => {
       await open();
-      await sentence().getByText("3 of 3 members serve.").waitFor();
+      await sentence().getByText("3 of 3 members serving.").waitFor();
       await expect.poll(() => page.getByTestId("role-m1").textContent()).toBe("leader");
       await page.getByTestId("kill-m1").first().click();
-      await sentence().getByText("2 of 3 members serve.").waitFor();
-      await sentence().getByText("leads term 3").waitFor();
+      await sentence().getByText("2 of 3 members serving.").waitFor();
+      await sentence().getByText("is leader in term 3").waitFor();
       await expect.poll(() => page.getByTestId("member-m1").getAttribute("data-process")).toBe("killed");
       await page.getByTestId("start-m1").first().click();
-      await sentence().getByText("3 of 3 members serve.").waitFor();
+      await sentence().getByText("3 of 3 members serving.").waitFor();
     });
 
-    test("a lost quorum is said on top for as long as it lasts", async () => {
+    test("the status bar reports a lost quorum", async () => {
       await open();
       await page.getByTestId("kill-m1").first().click();
       await page.getByTestId("kill-m2").first().click();
-      await sentence().getByText("Quorum lost: 1 of 3 members runs.").waitFor();
+      await sentence().getByText("Quorum lost: 1 of 3 members running.").waitFor();
       await expect.poll(() => page.getByTestId("top").getAttribute("data-tone")).toBe("bad");
     });
 
@@ -105,7 +105,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("faults").getByText("m2 to m1 is cut").waitFor({ state: "detached" });
     });
 
-    test("the terminal takes lines, and what it writes appears among the keys and in the log", async () => {
+    test("a write in the terminal appears in the Keys and Log views", async () => {
       await open();
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type("etcdctl put hello/world 1");
@@ -120,18 +120,18 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("entry-list").getByRole("option").filter({ hasText: "hello/world" }).click();
       await page
         .getByTestId("way-summary")
-        .getByText("Answered after 4.2 ms. The longest wait, 1.5 ms, was until m2 had it on disk.")
+        .getByText("Completed in 4.2 ms. The longest step took 1.5 ms, until m2 synced it to its WAL.")
         .waitFor();
       await page.getByTestId("entry-to-key").click();
       await page.getByTestId("key-value").getByText("1", { exact: true }).waitFor();
     });
 
-    test("raft goes slower by a slider, and healing brings real time back", async () => {
+    test("a slider slows Raft down, and healing restores real time", async () => {
       await open();
       const pace = page.getByTestId("pace");
       await pace.focus();
       for (let times = 0; times < 3; times++) await page.keyboard.press("ArrowRight");
-      await page.getByTestId("faults").getByText("raft goes 10 times slower").waitFor();
+      await page.getByTestId("faults").getByText("Raft runs 10 times slower").waitFor();
       await expect.poll(() => pace.getAttribute("aria-valuetext")).toBe("1/10");
       // shortcuts still work while a slider has the focus
       await page.keyboard.press("h");
@@ -156,7 +156,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("key-history").getByRole("button").first().click();
       await page.getByRole("button", { name: "Delete" }).click();
       await page.getByTestId("delete-go").click();
-      await page.getByText("This key is gone.").waitFor();
+      await page.getByText("This key no longer exists.").waitFor();
     });
 
     test("a hundred thousand keys open by prefix, and few rows exist at a time", async () => {
@@ -171,7 +171,7 @@ describe.skipIf(chromiumPath === undefined)(
       expect(await page.getByTestId("key-list").getByRole("option").count()).toBeLessThan(60);
     });
 
-    test("keys that change faster than they can be read are shown all the same, with their history", async () => {
+    test("keys that change faster than they can be read are still shown, with their history", async () => {
       await open();
       await page.getByTestId("view-keys").click();
       const put = (key: string, value: string): Promise<unknown> =>
@@ -191,7 +191,7 @@ describe.skipIf(chromiumPath === undefined)(
       }
     });
 
-    test("a window that only shows asks for nothing, in any view", async () => {
+    test("an idle UI sends no commands, in any view", async () => {
       await open();
       lab.freeze();
       for (const view of ["cluster", "log", "keys", "timeline"] as const) {
@@ -212,7 +212,7 @@ describe.skipIf(chromiumPath === undefined)(
       expect(asked()).toBeLessThan(30);
     });
 
-    test("the row under the pointer stays there while entries come, and the newest are back when it leaves", async () => {
+    test("the row under the pointer stays in place while entries arrive; the list scrolls back when it leaves", async () => {
       await open();
       await page.getByTestId("view-log").click();
       const list = page.getByTestId("entry-list");
@@ -247,35 +247,39 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(() => list.evaluate((element) => element.scrollTop)).toBe(0);
     });
 
-    test("step mode keeps messages until each is let go or lost, by keyboard too", async () => {
+    test("step mode holds each message until it is delivered or dropped, also by keyboard", async () => {
       await open();
       await page.getByTestId("step").click();
       const letters = page.getByTestId("letters").getByRole("option");
       await expect.poll(() => letters.count()).toBe(2);
-      await page.getByTestId("mail-count").getByText("2 messages wait").waitFor();
+      await page.getByTestId("mail-count").getByText("2 messages held").waitFor();
       await letters.filter({ hasText: "append put /shop/carts/7 (term 2)" }).click();
       await page.keyboard.press("Enter");
-      await page.getByTestId("mail-count").getByText("1 message waits").waitFor();
-      await letters.first().getByText("Lose", { exact: true }).click();
-      await page.getByTestId("mail-count").getByText("nothing waits").waitFor();
+      await page.getByTestId("mail-count").getByText("1 message held").waitFor();
+      await letters.first().getByText("Drop", { exact: true }).click();
+      await page.getByTestId("mail-count").getByText("empty").waitFor();
       expect(await violations(page)).toEqual([]);
       await page.getByTestId("step").click();
       await expect.poll(() => page.getByTestId("mail-room").count()).toBe(0);
     });
 
-    test("an event says what brought it about, and what followed from it", async () => {
+    test("an event shows its causes and effects", async () => {
       await open();
       await page.getByTestId("view-timeline").click();
       await page.getByRole("button", { name: "Explain the last election" }).click();
-      await page.getByTestId("details").getByText("became leader of term 2").first().waitFor();
-      await page.getByTestId("event-list").getByRole("option").filter({ hasText: "became leader of term 2" }).click();
-      await page.getByTestId("event-cause").getByText("stood for election: heard nothing from m2").click();
-      await page.getByTestId("event-effects").getByText("became leader of term 2").waitFor();
-      await page.getByTestId("event-cause").getByText("paused for 3 s").click();
-      await page.getByTestId("event-effects").getByText("stood for election").waitFor();
+      await page.getByTestId("details").getByText("was elected leader in term 2").first().waitFor();
+      await page
+        .getByTestId("event-list")
+        .getByRole("option")
+        .filter({ hasText: "was elected leader in term 2" })
+        .click();
+      await page.getByTestId("event-cause").getByText("started an election (no heartbeat from m2").click();
+      await page.getByTestId("event-effects").getByText("was elected leader in term 2").waitFor();
+      await page.getByTestId("event-cause").getByText("etcd was paused with SIGSTOP").click();
+      await page.getByTestId("event-effects").getByText("started an election").waitFor();
     });
 
-    test("a message that flies by says what it carried, and what the two said before and after", async () => {
+    test("a message in flight shows its entries and the nearby messages between the two members", async () => {
       await open(3, 0, {}, { reducedMotion: "no-preference" });
       await page.locator(".flight").first().dispatchEvent("click");
       await page.getByTestId("message-words").waitFor();
@@ -300,16 +304,16 @@ describe.skipIf(chromiumPath === undefined)(
         .waitFor();
     });
 
-    test("the palette reaches an action by its name", async () => {
+    test("the palette runs an action by name", async () => {
       await open();
       await page.keyboard.press("F1");
       await page.keyboard.type("isolate m3");
       await page.keyboard.press("Enter");
       await page.getByTestId("heal").getByText("Heal 1 fault").waitFor();
-      await page.getByTestId("faults").getByText("m3 is cut off from all others").waitFor();
+      await page.getByTestId("faults").getByText("m3 is isolated from all other members").waitFor();
     });
 
-    test("the palette reaches what stands in any view: filters, pages, leases, and every button in sight", async () => {
+    test("the palette reaches filters, pages and leases of any view, and every visible button", async () => {
       await open();
       const palette = async (words: string): Promise<void> => {
         await page.keyboard.press("F1");
@@ -328,21 +332,21 @@ describe.skipIf(chromiumPath === undefined)(
       await palette("compare two snapshots");
       await page.locator("[data-testid=compare] select:focus").first().waitFor();
       // a button that only this view has
-      await palette("members' own files");
+      await palette("include member files");
       await expect.poll(() => page.getByTestId("snapshots-own").getAttribute("aria-pressed")).toBe("true");
-      await palette("follow the end of the log");
+      await palette("follow the end of the raft log");
       await page.getByTestId("log").getByRole("button", { name: "Follow", pressed: true }).waitFor();
     });
 
-    test("every fault that a link can have is set in a dialog, one direction or both", async () => {
+    test("every link fault can be set in a dialog, in both directions", async () => {
       await open();
       for (const [words, amount, told] of [
-        ["delay m1 to m2", "120", "is 120 ms slower"],
-        ["lose messages m1 to m2", "7", "loses 7% of its messages"],
-        ["double messages m1 to m2", "8", "doubles 8% of its messages"],
+        ["latency m1 to m2", "120", "has 120 ms of added latency"],
+        ["packet loss m1 to m2", "7", "has 7% packet loss"],
+        ["duplicate messages m1 to m2", "8", "duplicates 8% of its messages"],
         ["reorder messages m1 to m2", "9", "reorders 9% of its messages"],
-        ["delay m1 to m2 by chance", "30", "is up to 30 ms slower, by chance"],
-        ["narrow m1 to m2", "1024", "carries 1024 bytes a second"],
+        ["jitter m1 to m2", "30", "has up to 30 ms of jitter"],
+        ["limit bandwidth m1 to m2", "1024", "is limited to 1024 bytes per second"],
       ] as const) {
         await page.keyboard.press("F1");
         await page.keyboard.type(words);
@@ -355,7 +359,7 @@ describe.skipIf(chromiumPath === undefined)(
       }
     });
 
-    test("when the host goes away all is marked as not live, and it comes back by itself", async () => {
+    test("the UI is marked as not live when the backend stops, and reconnects automatically", async () => {
       await open();
       // The terminal's code loads after the first paint. It must not be loading when the backend stops.
       await page.getByTestId("terminal-input-m1").waitFor({ state: "attached" });
@@ -369,7 +373,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("disconnected").waitFor({ state: "detached" });
     });
 
-    test("a host that stands still is not shown as live, though its connection stays open", async () => {
+    test("an unresponsive backend is not shown as live, although its connection stays open", async () => {
       await open();
       let still = false;
       await page.routeWebSocket(/contract/, (window) => {
@@ -384,17 +388,17 @@ describe.skipIf(chromiumPath === undefined)(
       still = true;
       await page.getByTestId("live").getByText("Not live").waitFor();
       await page.getByText("Configuration", { exact: true }).click();
-      await page.getByText("Not read yet").waitFor();
+      await page.getByText("Not loaded yet").waitFor();
       still = false;
       await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
       await page.getByText("config file").waitFor();
     });
 
-    test("a link of an earlier start says so and does not try again", async () => {
+    test("a link from an earlier run is reported as such, and not retried", async () => {
       await open();
       await page.goto(`${served.url.split("#")[0]}#wrong`);
       await page.reload();
-      await sentence().getByText("This link is from an earlier start.").waitFor();
+      await sentence().getByText("This link is from an earlier run.").waitFor();
     });
 
     test("the theme is chosen, and remembered over a reload", async () => {
@@ -411,7 +415,7 @@ describe.skipIf(chromiumPath === undefined)(
       await lab.execute("member.kill", { host: "m5" });
       await lab.execute("fault.link", { from: "m2", to: "m4", kind: "cut", amount: 0 });
       await lab.execute("fault.link", { from: "m1", to: "m3", kind: "delay", amount: 40 });
-      await sentence().getByText("4 of 5 members serve.").waitFor();
+      await sentence().getByText("4 of 5 members serving.").waitFor();
       lab.freeze();
       const clean = async (place: string): Promise<void> => {
         expect([place, await violationsInThemes(page)]).toEqual([place, []]);
@@ -445,25 +449,25 @@ describe.skipIf(chromiumPath === undefined)(
       await dialog("settings", () => page.getByRole("button", { name: "Settings" }).click());
     });
 
-    test("an empty lab says what belongs there", async () => {
+    test("an empty lab shows an empty state in each view", async () => {
       await open(3, 0, { empty: true });
       await sentence().getByText("No members yet.").waitFor();
       for (const [view, words] of [
         ["log", "No entries yet"],
-        ["timeline", "Nothing has happened yet"],
+        ["timeline", "No events yet"],
       ] as const) {
         await page.getByTestId(`view-${view}`).click();
-        await page.getByText(words).waitFor();
+        await page.getByTestId(view).getByText(words).waitFor();
       }
       expect(await violations(page)).toEqual([]);
     });
 
-    test("while hosts have no etcd, views that need one say so instead of failing to ask it", async () => {
+    test("while hosts have no etcd, views that need it show an empty state instead of an error", async () => {
       await open(3, 0, { bare: true });
       for (const view of ["log", "keys", "watchers"] as const) {
         await page.getByTestId(`view-${view}`).click();
         await page.getByTestId(view).getByText("No etcd yet.").waitFor();
-        await expect.poll(() => page.getByTestId(view).getByText("could not be read").count()).toBe(0);
+        await expect.poll(() => page.getByTestId(view).getByText("Could not read").count()).toBe(0);
       }
     });
   },

@@ -82,21 +82,21 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
 
     async function backHome(): Promise<void> {
       await shows("lab-menu", /^lab$/);
-      await shows("sentence", "m1 leads term 2");
+      await shows("sentence", "m1 is leader in term 2");
       expect(library()).toEqual([]);
     }
 
-    test("the first page makes five offers and is in nobody's way: what the terminal's greeting names works beside it", async () => {
-      await shows("sentence", "1 of 1 member serves.");
+    test("the welcome page has five options and does not take the focus; the terminal's suggested commands work", async () => {
+      await shows("sentence", "1 of 1 member serving.");
       await shows("terminal", "Try etcdctl put hello world, etcdctl member list or help.");
       await expect
         .poll(() => page.getByTestId("welcome").locator("li b").allInnerTexts())
         .toEqual([
-          "See a cluster lose its leader",
-          "Type your first keys",
-          "Practise a restore",
+          "Watch a leader election",
+          "Write your first keys",
+          "Practice a restore",
           "Start a Kubernetes control plane",
-          "Look into a snapshot of mine",
+          "Inspect your own snapshot",
         ]);
       expect(await page.evaluate("document.activeElement.tagName")).toBe("BODY");
       await look("page");
@@ -108,7 +108,7 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await shows("terminal", "Snapshot saved at my.db");
     });
 
-    test("a cluster loses its leader, by keyboard alone", async () => {
+    test("the leader election tour, by keyboard", async () => {
       await page.keyboard.press("F1");
       await page.keyboard.type("tours\n");
       await enter("offer-leader");
@@ -124,24 +124,29 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await expect.poll(() => page.evaluate(pointedAt), PATIENCE).toBe(`kill-${first}`);
       await look("tour");
       await enter();
-      await step("The others vote");
-      await shows("sentence", "2 of 3 members serve.");
-      await shows("tour", new RegExp(`(?!${first})m\\d has won`));
-      for (const title of ["Ask why", "Two of three are enough", "Bring the old leader back", "Nothing was lost"]) {
+      await step("The others elect a leader");
+      await shows("sentence", "2 of 3 members serving.");
+      await shows("tour", new RegExp(`(?!${first})m\\d won`));
+      for (const title of [
+        "See why it happened",
+        "Two of three are enough",
+        "Bring the old leader back",
+        "Nothing was lost",
+      ]) {
         await enter();
         await step(title);
       }
-      await shows("sentence", "3 of 3 members serve.");
+      await shows("sentence", "3 of 3 members serving.");
       await enter();
       await backHome();
     });
 
     test.runIf(everyOffer)(
-      "WELCOME=all: first keys are typed, in words of one's own too, through a reload and a rewind; a tour starts over, and is left at its first step",
+      "WELCOME=all: the keys tour accepts the user's own values, survives a reload and a rewind, and can be restarted and left",
       async () => {
         await click("offer-keys");
         await step("Write a key");
-        await shows("sentence", "3 of 3 members serve.");
+        await shows("sentence", "3 of 3 members serving.");
         await type("etcdctl put hello red");
         await step("Change it");
         await page.keyboard.type("et");
@@ -150,13 +155,13 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
         await page.reload();
         await step("Read it on another host");
         await click("rewind");
-        await shows("tour", "This is the past");
+        await shows("tour", "Viewing the past");
         await click("go-live");
         await haveTyped("m2");
-        await step("See its past");
+        await step("View its history, then delete it");
         await shows("key-history", "red");
         await haveTyped("m2");
-        await step("It is all in the log");
+        await step("It is all in the Raft log");
         await click("tour-again");
         await step("Write a key");
         await click("tour-leave");
@@ -164,36 +169,36 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       },
     );
 
-    test("a file that is no snapshot is refused; a snapshot is checked, restored and read, and no copy stays", async () => {
+    test("the snapshot tour rejects other files, verifies and restores a snapshot, and leaves no copy", async () => {
       const choose = async (name: string, buffer: Buffer): Promise<void> => {
         const [chooser] = await Promise.all([page.waitForEvent("filechooser"), click("tour-go")]);
         await chooser.setFiles({ name, mimeType: "application/octet-stream", buffer });
       };
       await click("offer-snapshot");
       await choose("notes.txt", Buffer.from("no snapshot"));
-      await shows("tour", "notes.txt is damaged, or no snapshot.");
+      await shows("tour", "notes.txt is corrupt or is not a snapshot.");
       if (everyLook) await look("no-snapshot");
       await choose("my.db", readFileSync(join(window.base, "first/hosts/m1/root/my.db")));
-      await step("See whether it is sound");
-      await shows("tour", "holds 2 keys at revision 3");
+      await step("Verify its integrity");
+      await shows("tour", "contains 2 keys at revision 3");
       await click("tour-go");
       await step("Restore it");
       await enter("terminal-input-m1");
-      await step("Look around");
+      await step("Explore the data");
       await page.getByTestId("key-list").getByText("hello").click();
       await shows("key-value", "world");
       await click("tour-go");
       await backHome();
     });
 
-    test("the user's own lab is as it was", async () => {
+    test("the user's own lab is unchanged", async () => {
       await click("terminal-tab-m1");
       await type("clear; etcdctl get hello -w fields | grep -e Value -e '\"Revision'");
       await shows("terminal", '"Revision" : 3');
       await shows("terminal", '"Value" : "world"');
     });
 
-    test("that the page was closed is remembered, and it comes back from the menu", async () => {
+    test("closing the welcome page is remembered, and the menu reopens it", async () => {
       await click("welcome-close");
       await page.getByTestId("welcome").waitFor({ state: "detached" });
       await expect
@@ -204,31 +209,34 @@ describe.skipIf(chromiumPath === undefined || !programIsThere)(
       await focused("offer-leader");
     });
 
-    test.runIf(everyOffer)("WELCOME=all: a control plane starts in a lab that stays", async () => {
-      await click("offer-kubernetes");
-      await step("A control plane starts");
-      await shows("terminal", "Try kubectl get pods -A, crictl ps or help.");
-      await click("tour-go");
-      await step("Create a Deployment");
-      await haveTyped();
-      await step("An object is a key");
-      await shows("object-yaml", "kind: Deployment");
-      await haveTyped();
-      await step("Follow the command");
-      await shows("command-list", "kubectl scale");
-      await click("tour-go");
-      await step("The lab is yours");
-      await click("tour-go");
-      await page.locator("[data-pane=drill]").waitFor({ state: "detached" });
-      expect(library()).toEqual(["kubernetes"]);
-    });
+    test.runIf(everyOffer)(
+      "WELCOME=all: the Kubernetes tour starts a control plane in a lab that is kept",
+      async () => {
+        await click("offer-kubernetes");
+        await step("A control plane starts");
+        await shows("terminal", "Try kubectl get pods -A, crictl ps or help.");
+        await click("tour-go");
+        await step("Create a Deployment");
+        await haveTyped();
+        await step("An object is a key");
+        await shows("object-yaml", "kind: Deployment");
+        await haveTyped();
+        await step("Follow the command");
+        await shows("command-list", "kubectl scale");
+        await click("tour-go");
+        await step("The lab is yours");
+        await click("tour-go");
+        await page.locator("[data-pane=drill]").waitFor({ state: "detached" });
+        expect(library()).toEqual(["kubernetes"]);
+      },
+    );
 
     test.runIf(everyOffer)(
-      "WELCOME=all: a restore is practised and passed; meanwhile the page offers nothing that would lead away",
+      "WELCOME=all: the restore drill is passed; meanwhile the welcome page's options are disabled",
       async () => {
         await click("welcome-open");
         await click("offer-restore");
-        await shows("drill-pane", "Restore a single member");
+        await shows("drill-pane", "Restore a single-member cluster");
         await click("welcome-open");
         await shows("welcome", "A drill is open.");
         await page.locator("[data-testid=offer-leader][aria-disabled=true]:focus").waitFor();
