@@ -1,4 +1,4 @@
-/** Makes the program that plays seeds, if asked with a fault that etcd or somebody else once had: its lines are changed while bundling. */
+/** Bundles the worker that runs seeds. A reintroduced bug is patched into the source while bundling. */
 import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -6,21 +6,21 @@ import { build, type Plugin } from "esbuild";
 import type { Bug, OutsideBug } from "./bugs/bug.ts";
 import { withThresholds } from "./world/thresholds.ts";
 
-/** folder of the project, where players run */
+/** the project root, which is the working directory of the workers */
 export const project = fileURLToPath(new URL("../..", import.meta.url));
 
-/** The source with the fault in it. @throws Error when the lines that it changes are no longer there */
+/** Returns the source with the bug patched in. @throws Error if the text to replace does not occur exactly once */
 export function withBug(path: string, source: string, { name, edits }: Bug | OutsideBug): string {
   return edits
     .filter(({ file }) => path.endsWith(`/${file}`))
     .reduce((text, { file, from, to }) => {
       if (text.split(from).length !== 2)
-        throw new Error(`bug ${name}: ${file} does not have these lines once: ${from}`);
+        throw new Error(`bug ${name}: ${file} does not contain this text exactly once: ${from}`);
       return text.replace(from, () => to);
     }, source);
 }
 
-/** @throws Error when a line that the fault changes is no longer there */
+/** @throws Error if the bug's patch no longer applies */
 export function checkBug(bug: Bug | OutsideBug): void {
   for (const { file } of bug.edits) withBug(join(project, file), readFileSync(join(project, file), "utf8"), bug);
 }
@@ -40,11 +40,11 @@ function plugin(bug: Bug | undefined): Plugin {
   };
 }
 
-/** @returns path of the bundle, which only this process writes */
+/** @returns the path of the bundle, which is unique to this process */
 export async function bundlePlayer(bug?: Bug): Promise<string> {
-  const folder = join(project, "node_modules", ".cache", "simulation");
-  mkdirSync(folder, { recursive: true });
-  const outfile = join(folder, `player-${bug?.name ?? "whole"}-${process.pid}.mjs`);
+  const directory = join(project, "node_modules", ".cache", "simulation");
+  mkdirSync(directory, { recursive: true });
+  const outfile = join(directory, `player-${bug?.name ?? "whole"}-${process.pid}.mjs`);
   await build({
     entryPoints: [join(project, "test", "simulation", "player.ts")],
     outfile,

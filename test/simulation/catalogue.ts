@@ -1,10 +1,10 @@
-/** The scenes and bugs that there are: each is one file of its folder. */
+/** Lists the scenarios and the reintroduced bugs. Each is one file in its directory. */
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import type { Bug, OutsideBug } from "./bugs/bug.ts";
 
-const filesOf = (folder: string, without: string): string[] =>
-  readdirSync(fileURLToPath(new URL(folder, import.meta.url)))
+const filesOf = (directory: string, without: string): string[] =>
+  readdirSync(fileURLToPath(new URL(directory, import.meta.url)))
     .filter((name) => name.endsWith(".ts") && !name.endsWith(".test.ts") && name !== without)
     .map((name) => name.slice(0, -".ts".length))
     .sort();
@@ -17,7 +17,7 @@ export async function bugNamed(name: string): Promise<Bug | OutsideBug> {
   return { name, ...bug };
 }
 
-/** Neighbouring seeds play different scenes; the same seed always plays the same, as long as no scene is added. */
+/** Consecutive seeds run different scenarios. A seed keeps its scenario until one is added, removed or renamed. */
 export function sceneOf(seed: number): string {
   return sceneNames[seed % sceneNames.length]!;
 }

@@ -7,11 +7,11 @@ import { limitProcess } from "./limit.ts";
 
 const LIMIT_MS = 1000;
 
-/** What becomes of a program of this text: ended by the limit, or by itself. */
+/** Runs this script, and returns whether it exceeded the limit ("over") or exited by itself ("ended"). */
 async function outcomeOf(text: string): Promise<"over" | "ended"> {
   const child = spawn(process.execPath, ["-e", text], { stdio: ["ignore", "pipe", "inherit"] });
   const ended = once(child, "exit");
-  // its start is no part of what it does
+  // startup time does not count
   await once(child.stdout, "data");
   let stop = (): void => {};
   const over = new Promise<"over">((resolve) => {
@@ -25,15 +25,15 @@ async function outcomeOf(text: string): Promise<"over" | "ended"> {
 }
 
 describe.concurrent("a seed's process", () => {
-  it("is over when it computes for ever", async () => {
+  it("exceeds the limit if it computes forever", async () => {
     expect(await outcomeOf("console.log('here'); for (;;);")).toBe("over");
   });
 
-  it("is over when it waits for ever", async () => {
+  it("exceeds the limit if it waits forever", async () => {
     expect(await outcomeOf("console.log('here'); setInterval(() => {}, 1e9);")).toBe("over");
   });
 
-  it.skipIf(platform !== "linux")("goes on while it gets a little of the processor now and then", async () => {
+  it.skipIf(platform !== "linux")("keeps running while it gets a little CPU time", async () => {
     const text = `
       console.log("here");
       const end = Date.now() + ${3 * LIMIT_MS};
@@ -46,11 +46,11 @@ describe.concurrent("a seed's process", () => {
   });
 });
 
-it("a seed's process is not over when the machine has slept", async () => {
+it("a seed's process does not exceed the limit because the computer was suspended", async () => {
   const child = spawn(process.execPath, ["-e", "setInterval(() => {}, 1e9)"], { stdio: "ignore" });
   let over = false;
   const stop = limitProcess(child, LIMIT_MS, () => (over = true));
-  // who watches sleeps too
+  // the supervising process is suspended too
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2.2 * LIMIT_MS);
   await pause(LIMIT_MS / 4);
   stop();

@@ -1,16 +1,16 @@
-/** How long one seed may take, whatever else the machine does: one that computes for ever or does nothing is over. */
+/** A time limit for one seed that does not depend on system load. It catches processes that spin or hang. */
 import type { ChildProcess } from "node:child_process";
 import { readFileSync } from "node:fs";
 
-/** Share of the time that a process which works gets even beside much other work. */
+/** The minimum share of CPU time that a working process gets, even under heavy load. */
 const WORKS = 0.01;
-/** Time is counted in looks, this many in a limit: a laptop's sleep, or Ctrl-Z, passes between two of them, however long it is. */
-const LOOKS = 10;
+/** Time is counted in polls, this many per limit. A suspend or Ctrl-Z of any length falls between two polls. */
+const POLLS = 10;
 
-/** Time that a process has had of the processors, ms; undefined where nobody tells. */
+/** The CPU time that a process has used, in ms; undefined if the system does not report it. */
 function processorMs({ pid }: ChildProcess): number | undefined {
   try {
-    // user and system time, in hundredths of a second; the name before them may hold anything
+    // user and system time, in hundredths of a second; the process name before them may contain any character
     const fields = readFileSync(`/proc/${pid}/stat`, "utf8")
       .replace(/^.*\) /s, "")
       .split(" ");
@@ -21,20 +21,20 @@ function processorMs({ pid }: ChildProcess): number | undefined {
 }
 
 /**
- * Calls `over` when the process has had the processor for `limitMs` from now, or nearly did nothing as long as that. Where the system tells
- * no processor's time, the clock's counts.
- * @returns ends the watch
+ * Calls `over` when the process has used `limitMs` of CPU time from now, or has been almost idle for that long. If the
+ * system does not report CPU time, wall-clock time is used.
+ * @returns a function that cancels the limit
  */
 export function limitProcess(child: ChildProcess, limitMs: number, over: () => void): () => void {
   const begun = processorMs(child);
   const seen = [begun];
   const timer = setInterval(() => {
     const now = processorMs(child);
-    if (seen.push(now) <= LOOKS) return;
+    if (seen.push(now) <= POLLS) return;
     const before = seen.shift();
     if (now !== undefined && before !== undefined && now - before >= limitMs * WORKS && now - begun! < limitMs) return;
     clearInterval(timer);
     over();
-  }, limitMs / LOOKS);
+  }, limitMs / POLLS);
   return () => clearInterval(timer);
 }

@@ -1,4 +1,7 @@
-/** Hunts a fault of the past that no scene can show: a copy of the project is built with it, and the test that is to find it runs there. */
+/**
+ * Tests a reintroduced bug that no scenario can reach: builds a copy of the project with the bug, and runs the test
+ * that should find it.
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +18,7 @@ interface Report {
   }[];
 }
 
-/** @returns the name of the first test that fails; undefined: none does */
+/** @returns the name of the first failing test, or undefined if none fails */
 export function testThatFinds(bug: OutsideBug): string | undefined {
   const cwd = mkdtempSync(join(tmpdir(), "quorum-lab-bug-"));
   try {

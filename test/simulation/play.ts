@@ -1,4 +1,4 @@
-/** One seed from beginning to end. */
+/** Runs one seed from start to finish. */
 import { Violation } from "./checkers/violation.ts";
 import { Recording } from "./recording.ts";
 import type { Scene } from "./scenarios/scene.ts";
@@ -6,14 +6,14 @@ import { Stage } from "./stage.ts";
 
 export interface PlayOptions {
   readonly verbose?: boolean;
-  /** where a recording of it is to lie, for the window */
+  /** path at which to save a recording that the UI can open */
   readonly record?: string | undefined;
 }
 
 export interface Outcome {
-  readonly scene: string;
+  readonly scenario: string;
   readonly seed: number;
-  /** undefined: every promise was kept */
+  /** undefined: all invariants held */
   readonly broken: { readonly promise: string; readonly detail: string } | undefined;
   readonly events: number;
   readonly simulatedMs: number;
@@ -24,18 +24,18 @@ export interface Outcome {
 }
 
 export async function play(name: string, seed: number, options: PlayOptions = {}): Promise<Outcome> {
-  const { scene } = (await import(`./scenarios/${name}.ts`)) as { readonly scene: Scene };
+  const { scenario } = (await import(`./scenarios/${name}.ts`)) as { readonly scenario: Scene };
   const recording = options.record === undefined ? undefined : new Recording();
-  const stage = new Stage(seed, { verbose: options.verbose === true, onlooker: recording });
+  const stage = new Stage(seed, { verbose: options.verbose === true, listener: recording });
   recording?.begin(stage.world);
   let broken: Outcome["broken"];
-  // what nobody catches ends a real process
+  // an uncaught error would crash a real process
   const uncaught = (error: Error): void =>
-    stage.break(new Violation("no healthy member ends", `uncaught ${error.stack ?? error.message}`));
+    stage.break(new Violation("no healthy member exits", `uncaught ${error.stack ?? error.message}`));
   process.on("unhandledRejection", uncaught);
   process.on("uncaughtException", uncaught);
   try {
-    await scene.play(stage);
+    await scenario.play(stage);
     await stage.finish();
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
@@ -49,11 +49,11 @@ export async function play(name: string, seed: number, options: PlayOptions = {}
   await recording?.save(
     options.record!,
     `${name} ${seed}`,
-    broken === undefined ? "every promise was kept" : `${broken.promise}: ${broken.detail}`,
+    broken === undefined ? "all invariants held" : `${broken.promise}: ${broken.detail}`,
   );
   const { world, history } = stage;
   return {
-    scene: name,
+    scenario: name,
     seed,
     broken,
     events: world.steps,

@@ -1,15 +1,15 @@
-/** The process that plays seeds: `runner.ts` bundles it, with or without a fault of the past, and sends it one seed after the other. */
+/** The worker process. `runner.ts` bundles it, with or without a reintroduced bug, and sends it one seed at a time. */
 import { play } from "./play.ts";
 
 export interface PlayRequest {
-  readonly scene: string;
+  readonly scenario: string;
   readonly seed: number;
   readonly verbose: boolean;
   readonly record?: string | undefined;
 }
 
-process.on("message", ({ scene, seed, ...options }: PlayRequest) => {
-  void play(scene, seed, options).then(
+process.on("message", ({ scenario, seed, ...options }: PlayRequest) => {
+  void play(scenario, seed, options).then(
     (outcome) => process.send!(outcome),
     (error: Error) => {
       console.error(error);

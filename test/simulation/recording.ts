@@ -1,4 +1,4 @@
-/** A played seed as a recording of a lab: what members tell goes the way that it goes in a lab, and the window opens the file. */
+/** Saves a run as a recording that the UI can open. Member telemetry takes the same path as in a lab. */
 import { writeFile } from "node:fs/promises";
 import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
 import { writeFileParts } from "../../core/contract/recording-file.ts";
@@ -115,8 +115,8 @@ export class Recording implements Onlooker {
     this.parts!.feed.observed(observed);
   }
 
-  /** Looks at a host's process anew. */
-  private see(host: Host, news: Partial<MemberView> = {}): void {
+  /** Updates the view of a host's process. */
+  private see(host: Host, update: Partial<MemberView> = {}): void {
     const { clock, feed } = this.parts!;
     const { name } = host;
     const before = this.views.get(name);
@@ -135,11 +135,11 @@ export class Recording implements Onlooker {
       host: name,
       clientUrl: peerUrl(name).replace("2380", "2379"),
       peerUrl: peerUrl(name),
-      process: news.id === undefined ? process : "running",
+      process: update.id === undefined ? process : "running",
       processSince: before?.process === process ? before.processSince : clock.now(),
       pid: host.up ? host.life : null,
       failure: host.ended ?? "",
-      ...news,
+      ...update,
     };
     this.views.set(name, view);
     feed.member(view);

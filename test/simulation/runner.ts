@@ -1,4 +1,4 @@
-/** Plays seeds in processes of their own, as many at once as asked: one that never ends is ended, and counts as failed. */
+/** Runs seeds in parallel worker processes. A worker that exceeds the time limit is killed, and its seed fails. */
 import { type ChildProcess, fork } from "node:child_process";
 import { rmSync } from "node:fs";
 import { bundlePlayer, project } from "./bundle.ts";
@@ -13,19 +13,19 @@ export interface RunOptions {
   /** file for a recording of the seed */
   readonly record?: string | undefined;
   readonly bug?: Bug | undefined;
-  /** time that one seed may take: the processor's where the system tells it, else that of the clock */
+  /** time limit for one seed: CPU time if the system reports it, otherwise wall-clock time */
   readonly limitMs?: number;
-  /** called with each outcome; true: enough, the rest is left */
+  /** called with each outcome; return true to skip the remaining seeds */
   readonly onOutcome: (outcome: Outcome) => boolean | void;
 }
 
-/** Nearly all that a seed allocates dies young: with a larger young generation it takes a seventh less time. */
-const PLAYER_FLAGS = ["--enable-source-maps", "--min-semi-space-size=32", "--max-semi-space-size=64"];
+/** Almost all allocations are short-lived: a larger young generation saves a seventh of the time. */
+const WORKER_FLAGS = ["--enable-source-maps", "--min-semi-space-size=32", "--max-semi-space-size=64"];
 
-type Seed = Pick<PlayRequest, "scene" | "seed">;
+type Seed = Pick<PlayRequest, "scenario" | "seed">;
 
-const failed = ({ scene, seed }: Seed, promise: string, detail: string): Outcome => ({
-  scene,
+const failed = ({ scenario, seed }: Seed, promise: string, detail: string): Outcome => ({
+  scenario,
   seed,
   broken: { promise, detail },
   events: 0,
@@ -52,19 +52,19 @@ export async function runSeeds(
       const stopLimit = limitProcess(child, limitMs, () => {
         child.kill("SIGKILL");
         dead.add(child);
-        over(failed(seed, "every seed ends", `not within ${limitMs / 1000} s`));
+        over(failed(seed, "every seed terminates", `not within ${limitMs / 1000} s`));
       });
       child.once("message", (outcome) => over(outcome as Outcome));
       child.once("exit", (code, signal) => {
         dead.add(child);
-        over(failed(seed, "the simulator itself", `ended with ${code ?? signal}`));
+        over(failed(seed, "the simulator itself", `exited with ${code ?? signal}`));
       });
       child.send({ ...seed, verbose, record } satisfies PlayRequest);
     });
   const worker = async (): Promise<void> => {
     let child: ChildProcess | undefined;
     for (let next = left.next(); next.done !== true && !enough; next = left.next()) {
-      if (child === undefined || dead.has(child)) child = fork(program, { cwd: project, execArgv: PLAYER_FLAGS });
+      if (child === undefined || dead.has(child)) child = fork(program, { cwd: project, execArgv: WORKER_FLAGS });
       if (onOutcome(await playOne(child, next.value)) === true) enough = true;
     }
     child?.kill();

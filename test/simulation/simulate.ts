@@ -1,8 +1,7 @@
 /**
- * `npm run simulate -- --seeds N --from S [--within SECONDS] [--scene NAME] [--bug NAME] [--verbose]`: plays the seeds S to S+N-1 on whole
- * members, or as many as there is time for, prints a line for each that fails, with the command that plays it again, and closes with
- * `N passed, N failed`. With --verbose everything that happens; with --record FILE.qrec a recording of one seed, which the window opens;
- * with --bug until the fault is found.
+ * `npm run simulate -- --seeds N --from S [--within SECONDS] [--scenario NAME] [--bug NAME] [--verbose]` runs the seeds
+ * S to S+N-1, or as many as fit in the time. It prints each failure with the command that reproduces it, and finally `N
+ * passed, N failed`. docs/simulation.md describes all options.
  */
 import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
@@ -22,11 +21,11 @@ function wholeNumber(name: string, text: string): number {
   const value = Number(text);
   return Number.isSafeInteger(value) && value >= 0
     ? value
-    : refuse(`--${name} wants a whole number, not ${JSON.stringify(text)}`);
+    : refuse(`--${name} must be a whole number, not ${JSON.stringify(text)}`);
 }
 
 function known(kind: string, name: string, names: readonly string[]): string {
-  return names.includes(name) ? name : refuse(`no such ${kind}: ${name}; there are ${names.join(", ")}`);
+  return names.includes(name) ? name : refuse(`unknown ${kind}: ${name}; choose from ${names.join(", ")}`);
 }
 
 const { values } = parseArgs({
@@ -34,6 +33,8 @@ const { values } = parseArgs({
     seeds: { type: "string", default: "200" },
     from: { type: "string", default: "1" },
     within: { type: "string" },
+    scenario: { type: "string" },
+    // an alias of --scenario
     scene: { type: "string" },
     bug: { type: "string" },
     processes: { type: "string", default: String(availableParallelism()) },
@@ -45,19 +46,20 @@ const { values } = parseArgs({
 const seeds = wholeNumber("seeds", values.seeds);
 const from = wholeNumber("from", values.from);
 const end = values.within === undefined ? Infinity : performance.now() + 1000 * wholeNumber("within", values.within);
-if (values.record !== undefined && seeds !== 1) refuse("--record wants --seeds 1");
+if (values.record !== undefined && seeds !== 1) refuse("--record requires --seeds 1");
 const bug = values.bug === undefined ? undefined : await bugNamed(known("bug", values.bug, bugNames));
 if (bug !== undefined && "test" in bug) {
   const failing = testThatFinds(bug);
-  console.log(failing === undefined ? `no test of ${bug.test} fails` : `FAIL ${bug.test}: ${failing}`);
+  console.log(failing === undefined ? `no test in ${bug.test} fails` : `FAIL ${bug.test}: ${failing}`);
   process.exit(failing === undefined ? 0 : 1);
 }
-const scene = values.scene === undefined ? bug?.scene : known("scene", values.scene, sceneNames);
+const chosen = values.scenario ?? values.scene;
+const scenario = chosen === undefined ? bug?.scene : known("scenario", chosen, sceneNames);
 
-function* wanted(): Iterable<{ readonly scene: string; readonly seed: number }> {
+function* wanted(): Iterable<{ readonly scenario: string; readonly seed: number }> {
   if (values["once-failed"]) yield* onceFailed;
   for (let seed = from; seed < from + seeds && performance.now() < end; seed++)
-    yield { scene: scene ?? sceneOf(seed), seed };
+    yield { scenario: scenario ?? sceneOf(seed), seed };
 }
 
 let passed = 0;
@@ -65,7 +67,7 @@ let failed = 0;
 let simulatedMs = 0;
 let answered = 0;
 
-function tell(outcome: Outcome): boolean {
+function report(outcome: Outcome): boolean {
   simulatedMs += outcome.simulatedMs;
   answered += outcome.answered;
   if (outcome.broken === undefined) {
@@ -74,8 +76,8 @@ function tell(outcome: Outcome): boolean {
   }
   failed++;
   const { promise, detail } = outcome.broken;
-  const again = `npm run simulate -- --scene ${outcome.scene} --from ${outcome.seed} --seeds 1${bug === undefined ? "" : ` --bug ${bug.name}`} --record failed.qrec`;
-  console.log(`FAIL ${outcome.scene} ${outcome.seed}: ${promise}: ${detail}\n  again: ${again}`);
+  const again = `npm run simulate -- --scenario ${outcome.scenario} --from ${outcome.seed} --seeds 1${bug === undefined ? "" : ` --bug ${bug.name}`} --record failed.qrec`;
+  console.log(`FAIL ${outcome.scenario} ${outcome.seed}: ${promise}: ${detail}\n  reproduce: ${again}`);
   return bug !== undefined;
 }
 
@@ -84,7 +86,7 @@ await runSeeds(wanted(), {
   verbose: values.verbose,
   record: values.record === undefined ? undefined : resolve(values.record),
   bug,
-  onOutcome: tell,
+  onOutcome: report,
 });
 console.log(`${(simulatedMs / 60_000).toFixed(0)} minutes simulated, ${answered} requests answered`);
 console.log(`${passed} passed, ${failed} failed`);

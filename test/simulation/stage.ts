@@ -1,6 +1,6 @@
 /**
- * What scenes are written with: hosts to hurt, clients that write and watch all the while, time to let pass; and the judges, who look
- * at everything, to the end. Quantities that a scene leaves to the seed are drawn with `some`.
+ * The API that scenarios use: hosts to inject faults into, clients that write and watch throughout, and simulated time.
+ * It also runs the checkers. A scenario draws its random quantities with `some`.
  */
 import type { Event } from "../../core/base/proto/gen/mvccpb.ts";
 import { Client, type Load } from "./clients/client.ts";
@@ -17,16 +17,16 @@ import { checkWatcher } from "./checkers/watches.ts";
 import type { Host } from "./world/host.ts";
 import { World, type WorldOptions } from "./world/world.ts";
 
-/** Simulated time that a mended cluster may take to serve again, everywhere the same. */
-const MENDED_WITHIN_MS = 30_000;
+/** Simulated time within which a healed cluster must serve requests again. */
+const RECOVERY_LIMIT_MS = 30_000;
 
 export class Stage {
   readonly world: World;
   history = new History();
   ledger = new Ledger();
-  readonly load: Load = { everyMs: 25, avoided: new Set(), patienceMs: 4000 };
+  readonly load: Load = { everyMs: 25, avoided: new Set(), timeoutMs: 4000 };
   readonly operator: Operator;
-  /** after so long a wait for chores their hosts' disks become fast; undefined: never */
+  /** after waiting this long for maintenance requests, their hosts' disks become fast again; undefined: never */
   reliefAfterMs: number | undefined;
   private elections = new Elections();
   private clients: Client[] = [];
@@ -51,7 +51,7 @@ export class Stage {
     return this.hosts.filter(({ leads }) => leads).sort((a, b) => b.member!.term() - a.member!.term())[0];
   }
 
-  /** @param others who is not meant */
+  /** @param others hosts to exclude */
   any(...others: readonly (Host | undefined)[]): Host {
     return this.one(this.hosts.filter((host) => !others.includes(host)));
   }
@@ -64,7 +64,7 @@ export class Stage {
     return among[this.world.random.below(among.length)] as T;
   }
 
-  /** A whole number that the seed chooses, both ends included. */
+  /** A random integer, including both bounds. */
   some(least: number, most: number): number {
     return least + this.world.random.below(most - least + 1);
   }
@@ -73,7 +73,7 @@ export class Stage {
     return this.world.random.float() < probability;
   }
 
-  /** A new cluster with clients and watchers. */
+  /** Starts a new cluster with clients and watchers. */
   async begin(members = 3, settings: Host["settings"] = {}): Promise<void> {
     const { world } = this;
     world.founders = Array.from({ length: members }, (_, at) => `m${at + 1}`);
@@ -82,7 +82,7 @@ export class Stage {
     this.serve();
   }
 
-  /** What an earlier release has stored is opened, with clients and watchers that go on from there. */
+  /** Starts a cluster from the data that an earlier release stored, with clients and watchers. */
   async reopen({ revision, disks }: StoredCluster): Promise<void> {
     const { world, ledger } = this;
     world.founders = Object.keys(disks);
@@ -105,8 +105,8 @@ export class Stage {
   }
 
   /**
-   * Everything is lost but a snapshot. Each host gets a member of a new cluster from it, and clients go on from there. What was before is
-   * judged first: nobody can be promised to keep what came after the snapshot.
+   * Loses all data and restores a new cluster from a snapshot. The history so far is checked first, because writes
+   * after the snapshot are legitimately lost.
    */
   async restore({ file, least }: Backup, bump = 0): Promise<void> {
     await this.finish();
@@ -117,10 +117,10 @@ export class Stage {
     );
     if (revision < least || revision > lost.last)
       throw new Violation(
-        "a snapshot holds what its member had",
-        `revision ${revision}, and its member had ${least} when it was asked`,
+        "a snapshot contains its member's revisions",
+        `it is at revision ${revision}, but its member was at ${least} when it was requested`,
       );
-    world.note(undefined, `restored from revision ${revision}${bump === 0 ? "" : `, which is ${revision + bump} now`}`);
+    world.note(undefined, `restored from revision ${revision}${bump === 0 ? "" : `, bumped to ${revision + bump}`}`);
     this.ledger.goOnFrom(revision + bump, lost.heldAt(revision));
     for (const host of this.hosts) host.start();
     await this.whenFounded();
@@ -128,9 +128,9 @@ export class Stage {
   }
 
   /**
-   * All members die as they are, and one goes on alone with --force-new-cluster. It may lack the last writes, but holds what the cluster
-   * once held.
-   * @param deaths so often it dies in its first moments, and is started so again
+   * Stops all members abruptly, and restarts one with --force-new-cluster. It may lack the last writes, but must hold a
+   * state that the cluster once had.
+   * @param deaths how often it fails right after starting, and is started with the flag again
    */
   async forceNewCluster(survivor: Host, deaths: number): Promise<void> {
     const { world, history } = this;
@@ -138,7 +138,7 @@ export class Stage {
     const lost = this.loseAll();
     checkHistory(history, lost);
     for (const host of this.hosts.filter((one) => one !== survivor)) world.retire(host);
-    // what it applies again belongs to the old cluster
+    // the entries that it replays belong to the old cluster
     this.ledger = lost;
     this.heal();
     survivor.settings = { ...survivor.settings, forceNewCluster: true };
@@ -146,7 +146,7 @@ export class Stage {
       survivor.start();
       await this.pass(this.some(0, 20 * survivor.syncMs));
       survivor.stop(this.one(["kill", "crash"]));
-      // each such start drops what is not known to be committed
+      // each such start drops the entries that are not known to be committed
       this.elections = new Elections();
     }
     survivor.start();
@@ -156,20 +156,20 @@ export class Stage {
       15_000,
     );
     const revision = survivor.member!.revision();
-    world.note(undefined, `goes on from revision ${revision} of ${lost.last}`);
+    world.note(undefined, `continues from revision ${revision} of ${lost.last}`);
     this.ledger = new Ledger();
     this.ledger.goOnFrom(revision, lost.heldAt(revision));
     this.serve();
   }
 
-  /** Ends a member in order, for a start with --force-new-cluster. */
+  /** Shuts a member down gracefully before a start with --force-new-cluster. */
   async shutDownToForce(host: Host): Promise<void> {
     const member = host.member!;
     await this.world.settled(host.shutDown());
     this.elections.mayDropBehind(member.appliedIndex());
   }
 
-  /** All members die, and the judges begin anew. @returns what was written until then */
+  /** Stops all members abruptly and resets the checkers. @returns the ledger up to that point */
   private loseAll(): Ledger {
     const { ledger } = this;
     for (const watcher of this.watchers) watcher.stop();
@@ -199,20 +199,20 @@ export class Stage {
     for (const one of [...this.clients, ...this.watchers]) one.start();
   }
 
-  /** Lets time pass, in which clients do what they do. */
+  /** Advances simulated time while the clients run. */
   async pass(ms: number): Promise<void> {
     await this.world.runFor(ms);
     this.check();
   }
 
-  /** @throws Violation when it has not happened in time */
+  /** @throws Violation if the condition does not hold in time */
   async until(what: string, happened: () => boolean, withinMs: number): Promise<void> {
     const done = await this.world.until(() => this.broken !== undefined || happened(), withinMs);
     this.check();
     if (!done) throw new Violation("progress", `${what}: not within ${withinMs / 1000} s`);
   }
 
-  /** Waits for something that may also not come about. */
+  /** Waits for a condition that may never hold. */
   async perhaps(happened: () => boolean, withinMs: number): Promise<boolean> {
     const done = await this.world.until(() => this.broken !== undefined || happened(), withinMs);
     this.check();
@@ -232,10 +232,10 @@ export class Stage {
     for (const client of this.clients) client.start();
   }
 
-  /** Nothing goes to or from these hosts. */
+  /** Partitions these hosts from all others. */
   isolate(...hosts: readonly Host[]): void {
     const apart = new Set(hosts);
-    this.world.note(undefined, `cut off ${hosts.map(({ name }) => name).join()}`);
+    this.world.note(undefined, `partitioned ${hosts.map(({ name }) => name).join()}`);
     for (const one of this.hosts) {
       for (const other of this.hosts)
         if (apart.has(one) !== apart.has(other)) this.world.network.cut(one.name, other.name);
@@ -243,14 +243,14 @@ export class Stage {
   }
 
   heal(): void {
-    this.world.note(undefined, "links are whole");
+    this.world.note(undefined, "links are healed");
     this.world.network.heal();
   }
 
-  /** Mends everything, and judges. @throws Violation */
+  /** Heals all faults and runs the final checks. @throws Violation */
   async finish(): Promise<void> {
     const { world, load } = this;
-    world.note(undefined, "everything is mended");
+    world.note(undefined, "all faults are healed");
     this.heal();
     world.network.latencyMs = 1;
     load.avoided.clear();
@@ -258,9 +258,9 @@ export class Stage {
       host.recover();
       host.start();
     }
-    const mendedAt = world.timeline.now;
+    const healedAt = world.timeline.now;
     const answered = this.history.answered;
-    await this.until("clients are served again", () => this.history.answered > answered + 5, MENDED_WITHIN_MS);
+    await this.until("clients are served again", () => this.history.answered > answered + 5, RECOVERY_LIMIT_MS);
     this.quiet();
     let lack = "";
     const done = async (): Promise<boolean> => {
@@ -268,10 +268,10 @@ export class Stage {
       return lack === "";
     };
     while (!(await done())) {
-      if (world.timeline.now > mendedAt + 2 * MENDED_WITHIN_MS)
+      if (world.timeline.now > healedAt + 2 * RECOVERY_LIMIT_MS)
         throw new Violation(
           "progress",
-          `${((world.timeline.now - mendedAt) / 1000).toFixed(0)} s after everything was mended ${lack}`,
+          `${((world.timeline.now - healedAt) / 1000).toFixed(0)} s after all faults were healed, ${lack}`,
         );
       await this.pass(250);
     }
@@ -285,10 +285,10 @@ export class Stage {
   }
 
   private ended(host: Host, why: string): void {
-    if (!host.mayEnd) throw new Violation("no healthy member ends", `${host.name}: ${why}`);
+    if (!host.mayEnd) throw new Violation("no healthy member exits", `${host.name}: ${why}`);
   }
 
-  /** Observers are called from within members: what they find is thrown to the scene. */
+  /** Observers are called from inside members, so a violation is stored here and thrown later, in the scenario. */
   private guarded(look: () => void): void {
     try {
       look();
@@ -298,7 +298,7 @@ export class Stage {
     }
   }
 
-  /** Something went wrong where no scene can catch it. */
+  /** Reports a violation from code that the scenario does not await. */
   break(violation: Violation): void {
     this.broken ??= violation;
   }

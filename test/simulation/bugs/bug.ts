@@ -1,30 +1,30 @@
-/** A fault that etcd or another implementation of raft once had, as a change of our own lines. Only tests are ever built with one. */
+/** A bug that etcd or another Raft implementation once had, as a patch to our source. Only tests are built with one. */
 interface Fault {
   readonly name: string;
   /** what goes wrong, in one sentence */
   readonly about: string;
-  /** where it was first seen: an issue, a paper, a postmortem */
+  /** where it was first seen: an issue, a paper or a postmortem */
   readonly origin: string;
   readonly edits: readonly {
-    /** path from the project's root */
+    /** path relative to the project root */
     readonly file: string;
-    /** lines that stand there once */
+    /** text that occurs exactly once in the file */
     readonly from: string;
     readonly to: string;
   }[];
 }
 
-/** One that lies where nothing is simulated: in real files and ports, or between ours and real programs. */
+/** A bug in code that is not simulated: real files and ports, or interoperation with real programs. */
 export interface OutsideBug extends Fault {
-  /** the file of the test that finds it */
+  /** the test file that finds it */
   readonly test: string;
 }
 
 export interface Bug extends Fault {
-  /** the scene that finds it soonest */
+  /** the scenario that finds it soonest */
   readonly scene: string;
-  /** how many seeds it took, from 1 on, when that was last measured */
+  /** number of seeds, starting at 1, that it took to find the bug when last measured */
   readonly seeds: number;
-  /** where `npm test` begins to look, if a seed before it takes long to show the fault */
+  /** the first seed that `npm test` tries, if an earlier seed is slow to show the bug */
   readonly quickSeed?: number;
 }

@@ -1,11 +1,11 @@
-/** What members hold beside keys is the same on all that have applied the same: in memory, by which they decide, and in their databases. */
+/** Checks that members at the same applied index have the same state, both in memory and in their databases. */
 import { bucketNames } from "../../../core/etcd/backend/backend.ts";
 import type { MemberState } from "../../../core/etcd/server/state.ts";
 import { AlarmType } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { Host } from "../world/host.ts";
 import { Violation } from "./violation.ts";
 
-/** Keys are judged by their hash, and `meta` tells how far each has come with its own chores. */
+/** The `key` bucket is compared by its hash, and `meta` holds each member's own progress. */
 const shared = bucketNames.filter((name) => name !== "key" && name !== "meta");
 
 const shown = (value: unknown): string =>
@@ -33,9 +33,9 @@ function heldBy({ auth, lessor, cluster, alarms, backend, store }: MemberState):
     ["removed members", shown(cluster.removed())],
     ["versions", shown([cluster.version(), cluster.downgradeInfo()])],
     ["alarms", inOrder(alarms.list(AlarmType.NONE))],
-    // a database may be right, and the index that was read from it wrong
+    // the database can be correct while the key index built from it is wrong
     [
-      "counts of keys",
+      "key metadata",
       inOrder(
         kvs.map(({ key, createRevision, modRevision, version, lease }) => [
           key.toString(),
@@ -65,7 +65,7 @@ export function checkAlike(hosts: readonly Host[]): void {
     for (const [what, text] of first!.held) {
       if (held.get(what) !== text)
         throw new Violation(
-          "members hold the same",
+          "members have the same state",
           `${what}: ${text} on ${first!.name}, and ${held.get(what)} on ${name}`,
         );
     }

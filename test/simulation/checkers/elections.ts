@@ -1,10 +1,16 @@
-/** One leader a term, ever; and each has what was committed before it (the Raft paper's Election Safety and Leader Completeness). */
+/**
+ * Checks Election Safety and Leader Completeness from the Raft paper: a term has at most one leader, and that leader
+ * has every entry committed before its term.
+ */
 import type { Host } from "../world/host.ts";
 import { Violation } from "./violation.ts";
 
 export class Elections {
   private readonly leaders = new Map<number, string>();
-  /** The last entry that anybody knew to be committed, and in which term he knew it: a log that has it has all before it. */
+  /**
+   * The last entry that any member knew to be committed, and that member's term. A log that has it has all earlier
+   * ones.
+   */
   private committed = { index: 0, term: 0, knownIn: 0 };
 
   /** @throws Violation */
@@ -15,11 +21,11 @@ export class Elections {
       const { term, commit } = hardState;
       if (softState.role === "StateLeader" && this.isNew(name, term) && term > this.committed.knownIn) {
         const { index, term: wanted } = this.committed;
-        // what lies before its own commit may be compacted away
+        // entries before the leader's own commit index may have been compacted
         const has = raft.termAt(index) ?? (index < commit ? wanted : undefined);
         if (has !== wanted)
           throw new Violation(
-            "a leader has what was committed",
+            "a leader has all committed entries",
             `${name} leads in term ${term} with ${has === undefined ? "no entry" : `an entry of term ${has}`} at ${index}, where one of term ${wanted} is committed`,
           );
       }
@@ -28,7 +34,7 @@ export class Elections {
     }
   }
 
-  /** A start with --force-new-cluster may drop a commit that came too late to be applied, and only such a one. */
+  /** A start with --force-new-cluster may drop a committed entry only if it was not yet applied. */
   mayDropBehind(applied: number): void {
     if (this.committed.index > applied) this.committed = { index: 0, term: 0, knownIn: 0 };
   }
@@ -37,7 +43,7 @@ export class Elections {
   private isNew(leader: string, term: number): boolean {
     const known = this.leaders.get(term);
     if (known !== undefined && known !== leader)
-      throw new Violation("one leader a term", `${known} and ${leader} both led in term ${term}`);
+      throw new Violation("one leader per term", `${known} and ${leader} both led in term ${term}`);
     this.leaders.set(term, leader);
     return known === undefined;
   }

@@ -1,4 +1,4 @@
-/** Each judge finds what it is there for, in a few lines made by hand. */
+/** Each checker detects the violations that it is meant to, on small fixed histories. */
 import { describe, expect, it } from "vitest";
 import type { BasicStatus } from "../../../core/etcd/raft/index.ts";
 import { type Event, Event_EventType, KeyValue } from "../../../core/base/proto/gen/mvccpb.ts";
@@ -52,12 +52,12 @@ function historyOf(...operations: readonly Partial<Operation>[]): History {
 
 describe("the ledger", () => {
   const two = ledgerOf(put("a", "1", 2), put("a", "2", 3));
-  it("takes the same from every member and every life, and nothing else", () => {
+  it("accepts the same revision from every member and after restarts, and rejects a different one", () => {
     two.applied("m2", 50, 2, [put("a", "1", 2)]);
-    expect(() => two.applied("m2", 60, 3, [put("a", "3", 3)])).toThrow("all members apply the same");
+    expect(() => two.applied("m2", 60, 3, [put("a", "3", 3)])).toThrow("all members apply the same changes");
   });
-  it("wants every revision, and every request once", () => {
-    expect(() => two.applied("m1", 70, 5, [put("b", "5", 5)])).toThrow("no revision is left out");
+  it("rejects a skipped revision and a request that is applied twice", () => {
+    expect(() => two.applied("m1", 70, 5, [put("b", "5", 5)])).toThrow("no revision is skipped");
     expect(() => two.applied("m1", 70, 4, [put("a", "2", 4)])).toThrow("a request takes effect once");
   });
 });
@@ -75,7 +75,7 @@ describe("a history", () => {
     ...more,
   });
 
-  it("that one copy of the store could have given is good, answers that never came included", () => {
+  it("passes if a single copy of the store could have produced it, including unanswered requests", () => {
     checkHistory(
       historyOf(first, second, get(3, "2"), get(2, "1", { mayBeOld: true }), {
         changes: [{ key: "a", value: "lost" }],
@@ -84,30 +84,30 @@ describe("a history", () => {
       ledger,
     );
   });
-  it("is bad where an acknowledged write is gone", () => {
+  it("fails if an acknowledged write is lost", () => {
     expect(() => checkHistory(historyOf(first, { ...second, revision: 4 }), ledger)).toThrow(
-      "what was acknowledged is kept",
+      "acknowledged writes are durable",
     );
   });
-  it("is bad where a read is older than what was acknowledged before it, or of no state at all", () => {
+  it("fails if a read is stale or matches no state of the store", () => {
     expect(() => checkHistory(historyOf(first, second, get(2, "1")), ledger)).toThrow(
       "later requests see earlier ones",
     );
-    expect(() => checkHistory(historyOf(first, second, get(3, "1")), ledger)).toThrow("reads are of one state");
+    expect(() => checkHistory(historyOf(first, second, get(3, "1")), ledger)).toThrow("reads match one revision");
   });
-  it("is bad where a write was there before it was asked for", () => {
+  it("fails if a write took effect before it was sent", () => {
     expect(() => checkHistory(historyOf(first, { ...second, called: 21 }), ledger)).toThrow(
-      "nothing takes effect before it is asked for",
+      "no request takes effect before it is sent",
     );
   });
-  it("is bad where a key vanishes by itself, or before its lease", () => {
+  it("fails if a key disappears without a delete, or before its lease expires", () => {
     expect(() => checkHistory(historyOf(first), ledgerOf(put("a", "1", 2), del("a", 3)))).toThrow(
       "keys stay until they are removed",
     );
     const leased = ledgerOf(put("a", "1", 2, 7n), del("a", 3));
     const history = historyOf(first);
     history.leases.set(7n, { id: 7n, ttlMs: 1000, renewals: [{ called: 1, returned: 2 }], revoked: Infinity });
-    expect(() => checkHistory(history, leased)).toThrow("leases are never early");
+    expect(() => checkHistory(history, leased)).toThrow("leases never expire early");
     history.leases.get(7n)!.revoked = 15;
     checkHistory(history, leased);
   });
@@ -123,14 +123,14 @@ describe("a watch", () => {
       seen: events.map((event) => ({ revision: event.kv!.modRevision, events: [event] })),
     }) as never;
 
-  it("tells everything, in order, once", () => {
+  it("delivers every revision once and in order", () => {
     checkWatcher(told(put("a", "1", 2), put("a", "2", 3), put("a", "3", 4)), ledger);
-    expect(() => checkWatcher(told(put("a", "1", 2), put("a", "3", 4)), ledger)).toThrow("watches leave nothing out");
+    expect(() => checkWatcher(told(put("a", "1", 2), put("a", "3", 4)), ledger)).toThrow("watches skip no revision");
     expect(() =>
       checkWatcher(told(put("a", "1", 2), put("a", "2", 3), put("a", "2", 3), put("a", "3", 4)), ledger),
     ).toThrow("watches are in order");
     expect(() => checkWatcher(told(put("a", "1", 2), put("a", "x", 3), put("a", "3", 4)), ledger)).toThrow(
-      "watches tell what happened",
+      "watch events match the store",
     );
     expect(() => checkWatcher(told(put("a", "1", 2), put("a", "2", 3)), ledger)).toThrow("watches catch up");
   });
@@ -152,17 +152,17 @@ describe("elections", () => {
     elections.look([next]);
   };
 
-  it("have one winner a term", () =>
+  it("have one winner per term", () =>
     expect(after(host("m2", "StateLeader", 3, 2, [1, 3]))).toThrow("m1 and m2 both led in term 3"));
 
-  it("are not won without what is committed", () => {
+  it("cannot be won without all committed entries", () => {
     expect(after(host("m2", "StateLeader", 4, 1, [1, 2, 2, 4]))).toThrow(
       "with an entry of term 2 at 2, where one of term 3 is committed",
     );
     expect(after(host("m2", "StateLeader", 4, 1, [1]))).toThrow("with no entry at 2");
   });
 
-  it("may be won late in an earlier term, or with a log that is compacted", () => {
+  it("may be won late in an earlier term, or with a compacted log", () => {
     expect(after(host("m2", "StateLeader", 2, 1, [1, 2]))).not.toThrow();
     expect(after(host("m2", "StateLeader", 4, 3, [undefined, undefined, 3, 4]))).not.toThrow();
   });

@@ -1,6 +1,7 @@
 /**
- * What each revision holds, as the first member that applied it has it. Every other member, and every later life of the same one, has
- * to apply the same: so the ledger is the one order of all writes, and all other judges go by it.
+ * The changes of each revision, as recorded by the first member that applied it. Every other member, and the same
+ * member after a restart, must apply the same changes. The ledger is therefore the total order of all writes, and the
+ * other checkers use it as their reference.
  */
 import { type Event, Event_EventType } from "../../../core/base/proto/gen/mvccpb.ts";
 import { Violation } from "./violation.ts";
@@ -32,7 +33,7 @@ export function textOf(events: readonly Event[]): string {
 }
 
 export class Ledger {
-  /** the first revision that is judged: 1 is an empty store */
+  /** the first revision that is checked; revision 1 is the empty store */
   first = 2;
   private readonly revisions: Revision[] = [];
   /** by key, ascending: the revisions that changed it */
@@ -40,7 +41,7 @@ export class Ledger {
   /** by the value written, which is unique */
   private readonly byValue = new Map<string, Revision>();
 
-  /** The store is not new: this is what it holds at `revision`. */
+  /** Starts from an existing store that contains `held` at `revision`. */
   goOnFrom(revision: number, held: readonly Change[]): void {
     this.first = revision + 1;
     for (const change of held) this.byKey.set(change.key, [{ revision, change }]);
@@ -62,7 +63,7 @@ export class Ledger {
     return this.byValue.get(value);
   }
 
-  /** @returns what a key holds once `revision` is applied; undefined: nothing */
+  /** @returns the key's state once `revision` is applied, or undefined if it does not exist */
   stateAt(key: string, revision: number): Change | undefined {
     const history = this.byKey.get(key) ?? [];
     const found = history.findLast((one) => one.revision <= revision)?.change;
@@ -85,14 +86,14 @@ export class Ledger {
     if (known !== undefined) {
       if (known.text !== text)
         throw new Violation(
-          "all members apply the same",
+          "all members apply the same changes",
           `revision ${revision} is "${known.text}" on ${known.by} and "${text}" on ${by}`,
         );
       return;
     }
     if (revision !== this.last + 1)
       throw new Violation(
-        "no revision is left out",
+        "no revision is skipped",
         `${by} applies revision ${revision}, and no member ever applied ${this.last + 1}`,
       );
     const changes = events.map(({ type, kv }): Change => ({

@@ -1,6 +1,6 @@
 /**
- * Whether clients could have talked to one copy of the store. Each answer names its revision, and the ledger knows the order of all
- * revisions, so there is nothing to search: every operation has its place, and its place has to fit what was told and when.
+ * Checks that the clients' history is linearizable. Each response carries its revision and the ledger has the order of
+ * all revisions, so no search is needed: each operation's position must match its response and its timing.
  */
 import type { History, KeyValue, Operation } from "../clients/history.ts";
 import type { Ledger, Revision } from "./ledger.ts";
@@ -13,8 +13,8 @@ export function checkHistory(history: History, ledger: Ledger): void {
     const place = placeOf(operation, ledger);
     if (operation.refused && place !== undefined)
       throw new Violation(
-        "what is refused has no effect",
-        `${lineOf(operation)} was refused, and is revision ${place.revision}`,
+        "rejected requests have no effect",
+        `${lineOf(operation)} was rejected, but was applied as revision ${place.revision}`,
       );
     if (operation.returned < Infinity) checkAnswer(operation, ledger);
     if (place !== undefined && operation.changes.every(({ value }) => value === undefined))
@@ -24,7 +24,7 @@ export function checkHistory(history: History, ledger: Ledger): void {
   checkRemovals(history, ledger, removals);
 }
 
-/** Where it took effect; undefined: it changed nothing, or nobody knows. */
+/** The revision at which the operation took effect, or undefined if it changed nothing or its outcome is unknown. */
 function placeOf(operation: Operation, ledger: Ledger): Revision | undefined {
   if (operation.changes.length === 0) return undefined;
   if (operation.returned < Infinity) return ledger.at(operation.revision);
@@ -41,21 +41,21 @@ function checkAnswer(operation: Operation, ledger: Ledger): void {
       changes.every(({ key, value }) => place.changes.some((one) => one.key === key && one.value === value));
     if (!same)
       throw new Violation(
-        "what was acknowledged is kept",
-        `${lineOf(operation)}, but revision ${revision} is "${place?.text ?? "not there"}"`,
+        "acknowledged writes are durable",
+        `${lineOf(operation)}, but revision ${revision} is "${place?.text ?? "missing"}"`,
       );
   }
   for (const { key, value } of found) {
     const state = ledger.stateAt(key, changes.length > 0 ? revision - 1 : revision)?.value;
     if (state !== value)
       throw new Violation(
-        "reads are of one state",
+        "reads match one revision",
         `${lineOf(operation)}: it found ${printed({ key, value })}, and the store had ${printed({ key, value: state })}`,
       );
   }
 }
 
-/** Whoever begins after another has ended comes after it. */
+/** An operation that starts after another has returned must be ordered after it. */
 function checkOrder(operations: readonly Operation[], ledger: Ledger): void {
   const answered = operations.filter(({ returned }) => returned < Infinity).sort((a, b) => a.returned - b.returned);
   let next = 0;
@@ -76,11 +76,11 @@ function checkOrder(operations: readonly Operation[], ledger: Ledger): void {
       );
     }
     if (place !== undefined && place.at < operation.called)
-      throw new Violation("nothing takes effect before it is asked for", lineOf(operation));
+      throw new Violation("no request takes effect before it is sent", lineOf(operation));
   }
 }
 
-/** Keys vanish because somebody removed them, or with their lease. */
+/** A key may disappear only because a client deleted it, or because its lease expired or was revoked. */
 function checkRemovals({ operations, leases }: History, ledger: Ledger, known: ReadonlySet<number>): void {
   const perhaps = operations.filter(
     ({ returned, changes }) => returned === Infinity && changes.some(({ value }) => value === undefined),
@@ -92,19 +92,19 @@ function checkRemovals({ operations, leases }: History, ledger: Ledger, known: R
       if (perhaps.some((one) => one.called <= at && one.changes.some((change) => change.key === key))) continue;
       const id = ledger.stateAt(key, revision - 1)?.lease ?? 0n;
       const lease = leases.get(id);
-      // a lease whose grant was never answered has no note
+      // a lease whose grant got no response has no record
       if (lease === undefined && id !== 0n) continue;
       if (lease === undefined)
         throw new Violation(
           "keys stay until they are removed",
-          `${key} vanished at revision ${revision}, and nobody had asked for it`,
+          `${key} disappeared at revision ${revision}, but no client deleted it`,
         );
       const until =
         Math.max(...lease.renewals.filter(({ returned }) => returned <= at).map(({ called }) => called)) + lease.ttlMs;
       if (at < until && at < lease.revoked) {
         throw new Violation(
-          "leases are never early",
-          `${key} vanished at ${at.toFixed(0)} ms with lease ${id.toString(16)}, which was to live until ${until.toFixed(0)} ms at least`,
+          "leases never expire early",
+          `${key} disappeared at ${at.toFixed(0)} ms with lease ${id.toString(16)}, which was valid until at least ${until.toFixed(0)} ms`,
         );
       }
     }
@@ -116,7 +116,7 @@ const printed = ({ key, value }: KeyValue): string => `${key}=${value ?? "(nothi
 function lineOf({ client, text, called, returned, revision }: Operation): string {
   const when =
     returned === Infinity
-      ? `${called.toFixed(1)} ms, no answer`
+      ? `${called.toFixed(1)} ms, no response`
       : `${called.toFixed(1)} to ${returned.toFixed(1)} ms, revision ${revision}`;
   return `${client} "${text}" (${when})`;
 }

@@ -1,8 +1,8 @@
-/** Something that etcd promises was broken. */
+/** One of etcd's guarantees was violated. */
 export class Violation extends Error {
   override readonly name = "Violation";
   constructor(
-    /** which promise, in a few words */
+    /** the invariant, in a few words */
     readonly promise: string,
     readonly detail: string,
   ) {

@@ -1,4 +1,4 @@
-/** etcd's promises for watches: in order, each revision once and whole, none left out that was not compacted. */
+/** Checks etcd's watch guarantees: each revision arrives in order, once and complete, unless it was compacted. */
 import type { Watcher } from "../clients/watcher.ts";
 import { type Ledger, textOf } from "./ledger.ts";
 import { Violation } from "./violation.ts";
@@ -9,22 +9,19 @@ export function checkWatcher({ name, seen, missed, reached }: Watcher, ledger: L
   const compacted = (revision: number): boolean => missed.some(({ from, to }) => revision >= from && revision <= to);
   for (const { revision, events } of seen) {
     if (revision < next)
-      throw new Violation("watches are in order", `${name} was told of revision ${revision} after ${next - 1}`);
+      throw new Violation("watches are in order", `${name} received revision ${revision} after ${next - 1}`);
     for (; next < revision; next++)
       if (!compacted(next))
-        throw new Violation(
-          "watches leave nothing out",
-          `${name} was told of revision ${revision} and never of ${next}`,
-        );
+        throw new Violation("watches skip no revision", `${name} received revision ${revision} but never ${next}`);
     const told = textOf(events);
     const known = ledger.at(revision)?.text;
     if (told !== known)
       throw new Violation(
-        "watches tell what happened",
-        `${name} was told "${told}" of revision ${revision}, which is "${known ?? "not there"}"`,
+        "watch events match the store",
+        `${name} received "${told}" for revision ${revision}, which is "${known ?? "missing"}"`,
       );
     next = revision + 1;
   }
   if (reached < ledger.last)
-    throw new Violation("watches catch up", `${name} has come to revision ${reached} of ${ledger.last}`);
+    throw new Violation("watches catch up", `${name} has reached revision ${reached} of ${ledger.last}`);
 }

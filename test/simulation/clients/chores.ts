@@ -1,4 +1,7 @@
-/** What cron jobs and monitoring ask of members, without waiting for each other. Each ends well, unless its member's process ends first. */
+/**
+ * Concurrent maintenance requests, as cron jobs and monitoring send them. Each must succeed, unless the member's
+ * process stops first.
+ */
 import { openBackend } from "../../../core/etcd/backend/open-backend.ts";
 import type { RequestContext } from "../../../core/etcd/server/api.ts";
 import type { MemberServer } from "../../../core/etcd/server/etcd-server.ts";
@@ -10,12 +13,12 @@ import { Violation } from "../checkers/violation.ts";
 import type { Stage } from "../stage.ts";
 import type { Host } from "../world/host.ts";
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const anybody = (signal = new AbortController().signal): RequestContext => ({ signal, token: undefined });
 
 export class Chores {
   private readonly begun = new Set<{ readonly what: string; readonly host: Host; readonly life: number }>();
-  /** who was told to end may refuse what it is at */
+  /** a member that is shutting down may fail its pending requests */
   private readonly ending = new Map<Host, number>();
 
   constructor(private readonly stage: Stage) {}
@@ -27,7 +30,7 @@ export class Chores {
   compact(host: Host, request: CompactionRequest): void {
     this.begin(`compaction ${request.revision}`, host, ({ kv }) =>
       kv.compact(request, anybody()).catch((error: unknown) => {
-        // others compact too, and it goes through raft, which takes nothing while a leader hands over
+        // other clients compact too, and Raft drops proposals during a leadership transfer
         if (!(error instanceof EtcdError) && (error as Error).message !== "raft proposal dropped") throw error;
       }),
     );
@@ -36,11 +39,11 @@ export class Chores {
   moveLeader(from: Host, to: Host): void {
     const targetID = to.member?.memberId;
     if (targetID === undefined) return;
-    const patience = new AbortController();
-    this.stage.world.timeline.after(2000, () => patience.abort());
-    // who leads, and who can, changes all the time: it is only to end
+    const timeout = new AbortController();
+    this.stage.world.timeline.after(2000, () => timeout.abort());
+    // the leader and the eligible targets keep changing, so the request only has to return
     this.begin(`move-leader ${to.name}`, from, ({ maintenance }) =>
-      maintenance.moveLeader({ targetID }, anybody(patience.signal)).catch(() => undefined),
+      maintenance.moveLeader({ targetID }, anybody(timeout.signal)).catch(() => undefined),
     );
   }
 
@@ -50,7 +53,7 @@ export class Chores {
     );
   }
 
-  /** @param pauseMs its client reads nothing for so long */
+  /** @param pauseMs how long the client waits before it reads the snapshot */
   backUp(host: Host, pauseMs: number): void {
     const { timeline, random } = this.stage.world;
     this.begin("snapshot save", host, async (member) => {
@@ -65,10 +68,12 @@ export class Chores {
       const backend = await openBackend(disk, timeline.clock(), "/backup.db", { readOnly: true });
       await backend.hash(() => false);
       await backend.close();
-      // an empty store is at 1
+      // an empty store is at revision 1
       const revision = Math.max(1, await lastRevision(disk, "/backup.db"));
       if (revision < least)
-        throw new Error(`it holds revision ${revision}, and its member had ${least} when it was asked`);
+        throw new Error(
+          `the snapshot is at revision ${revision}, but its member was at ${least} when it was requested`,
+        );
     });
   }
 
@@ -84,8 +89,8 @@ export class Chores {
     const ended = (withinMs: number): Promise<boolean> => this.stage.perhaps(() => left().length === 0, withinMs);
     const { reliefAfterMs } = this.stage;
     if (reliefAfterMs !== undefined && !(await ended(reliefAfterMs))) for (const { host } of this.begun) host.recover();
-    if (!(await ended(PATIENCE_MS - (reliefAfterMs ?? 0))))
-      throw new Violation("progress", `${left().join(", ")}: not within ${PATIENCE_MS / 1000} s`);
+    if (!(await ended(TIMEOUT_MS - (reliefAfterMs ?? 0))))
+      throw new Violation("progress", `${left().join(", ")}: not within ${TIMEOUT_MS / 1000} s`);
   }
 
   private begin(what: string, host: Host, work: (member: MemberServer) => Promise<unknown>): void {
@@ -93,12 +98,12 @@ export class Chores {
     if (member === undefined) return;
     const chore = { what, host, life };
     this.begun.add(chore);
-    this.stage.world.note(host, `is asked for ${what}`);
+    this.stage.world.note(host, `received a request: ${what}`);
     void work(member)
       .catch((error: Error) => {
         if (host.life === life && this.ending.get(host) !== life)
           this.stage.break(
-            new Violation("a healthy member does its chores", `${what} on ${host.name}: ${error.message}`),
+            new Violation("maintenance succeeds on a healthy member", `${what} on ${host.name}: ${error.message}`),
           );
       })
       .finally(() => this.begun.delete(chore));

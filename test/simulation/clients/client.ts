@@ -1,6 +1,6 @@
 /**
- * One client: asks one member after the other for whatever a client may ask, waits for a while, and goes on. It calls the member where
- * the gRPC services do (core/etcd/server/api.ts).
+ * A client that sends random requests to random members, one at a time and with a timeout. It calls the same interface
+ * as the gRPC services (core/etcd/server/api.ts).
  */
 import { EtcdError } from "../../../core/base/proto/errors.ts";
 import type { EtcdServer, RequestContext } from "../../../core/etcd/server/api.ts";
@@ -12,10 +12,10 @@ import type { History, KeyValue, LeaseNote, Operation } from "./history.ts";
 export interface Load {
   /** mean pause between two requests of one client */
   everyMs: number;
-  /** members that nobody asks */
+  /** members that clients do not contact */
   readonly avoided: Set<Host>;
-  /** how long a client waits for an answer */
-  patienceMs: number;
+  /** the clients' request timeout */
+  timeoutMs: number;
   /** the share of requests that put or delete many keys at once; absent: none */
   bulk?: number;
   /** the share of requests that put, list or delete a few keys under one prefix; absent: none */
@@ -23,7 +23,7 @@ export interface Load {
 }
 
 const KEY_COUNT = 6;
-/** Groups of keys that are written together, and their size, which is the most that a transaction may have. */
+/** The number of groups of keys that are written together, and their size, which is the limit of a transaction. */
 const [bulkCount, bulkSize] = [12, 128];
 const bytes = (text: string): Buffer => Buffer.from(text);
 const textOf = (value: Buffer | undefined): string | undefined => value?.toString();
@@ -79,7 +79,7 @@ export class Client {
     return this.compact();
   }
 
-  /** Asks some member. @returns undefined when no answer came in time, or an error did: the outcome is unknown then */
+  /** Calls a random member. @returns undefined after a timeout or an error: the outcome is then unknown */
   private async call<T>(operation: Operation | undefined, call: Call<T>): Promise<T | undefined> {
     const { world, load } = this;
     const hosts = world.hosts.filter((host) => host.member !== undefined && host.trusted && !load.avoided.has(host));
@@ -87,18 +87,18 @@ export class Client {
     if (host === undefined) return undefined;
     const server = host.member!;
     const { life } = host;
-    const patience = new AbortController();
+    const timeout = new AbortController();
     let waits = true;
     return new Promise<T | undefined>((resolve) => {
-      world.timeline.after(load.patienceMs, () => {
+      world.timeline.after(load.timeoutMs, () => {
         if (!waits) return;
-        patience.abort();
+        timeout.abort();
         resolve(undefined);
       });
-      call(server, { signal: patience.signal, token: undefined, commonName: this.name }).then(
+      call(server, { signal: timeout.signal, token: undefined, commonName: this.name }).then(
         (answer) => {
-          // the answer has a way to go, and a process that is dead answers nobody
-          if (host.life !== life || patience.signal.aborted) return;
+          // a process that has died sends no response, and a client that has timed out receives none
+          if (host.life !== life || timeout.signal.aborted) return;
           if (operation !== undefined) this.history.answer(operation, world.timeline.now);
           resolve(answer);
         },
@@ -151,7 +151,7 @@ export class Client {
     operation.found = [{ key, value: textOf(answer.kvs[0]?.value) }];
   }
 
-  /** Puts where the value is still what was read before. */
+  /** Compare-and-swap: puts only if the key has not changed since it was read. */
   private async swap(): Promise<void> {
     const key = this.key();
     const before = await this.call(undefined, (server, context) =>
@@ -189,7 +189,7 @@ export class Client {
     }
   }
 
-  /** Keys at once: seen together or not at all. @param padding makes the first value longer */
+  /** Puts several keys atomically. @param padding extra bytes for the first value */
   private async putAll(keys: readonly string[], padding = 0): Promise<void> {
     const changes = keys.map((key, at): KeyValue => ({
       key,
@@ -214,7 +214,7 @@ export class Client {
     const { random } = this.world;
     const prefix = `bulk/${random.below(bulkCount)}`;
     const keys = Array.from({ length: bulkSize }, (_, at) => `${prefix}/${at}`);
-    // now and then a value that is larger than a page, and than a file of the log
+    // occasionally a value that is larger than a page and than a WAL segment
     if (random.below(5) > 0) return this.putAll(keys, random.below(8) === 0 ? random.below(40_000) : 0);
     return this.removeAll(prefix, keys);
   }
@@ -224,12 +224,12 @@ export class Client {
     const prefix = `few/${random.below(3)}`;
     const keys = Array.from({ length: 8 }, (_, at) => `${prefix}/${at}`);
     const what = random.below(5);
-    // against their order, so that records do not lie as keys do
+    // in reverse, so that revision order differs from key order
     if (what < 2) return this.putAll(keys.filter((_, at) => at === 0 || random.below(4) > 0).reverse());
     return what < 4 ? this.list(prefix, keys, random.below(2) === 0) : this.removeAll(prefix, keys);
   }
 
-  /** @param keys all that there may be under the prefix */
+  /** @param keys all keys that can exist under the prefix */
   private async list(prefix: string, keys: readonly string[], serializable: boolean): Promise<void> {
     const operation = this.history.begin(
       this.name,
@@ -295,7 +295,7 @@ export class Client {
     }
     switch (world.random.below(6)) {
       case 0:
-        // forgotten: it has to expire
+        // abandon the lease, so that it has to expire
         this.lease = undefined;
         return;
       case 1: {

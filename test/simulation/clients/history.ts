@@ -1,6 +1,6 @@
-/** What clients did and what they were told, in simulated milliseconds. */
+/** The clients' requests and responses. Times are simulated milliseconds. */
 
-/** undefined: the key is not there */
+/** undefined: the key does not exist */
 export type Value = string | undefined;
 
 export interface KeyValue {
@@ -10,29 +10,31 @@ export interface KeyValue {
 
 export interface Operation {
   readonly client: string;
-  /** the request in one line, for people */
+  /** the request as one readable line */
   readonly text: string;
   readonly called: number;
-  /** Infinity: no answer came, so that it may have taken effect, or may still */
+  /** Infinity: there was no response, so the request may have taken effect or may still do so */
   returned: number;
-  /** the answer was that the client may not do this */
+  /** the response was "permission denied" */
   refused: boolean;
-  /** the store's revision in the answer */
+  /** the store's revision in the response */
   revision: number;
   /** what it changes if it takes effect; every value is written once in a run */
   changes: readonly KeyValue[];
-  /** what it found: at its revision, or just before it where it changed something */
+  /** what it read: the state at its revision, or just before it if the operation changed something */
   found: readonly KeyValue[];
-  /** a serializable read may be of the past */
+  /** a serializable read may be stale */
   readonly mayBeOld: boolean;
 }
 
 export interface LeaseNote {
   readonly id: bigint;
   readonly ttlMs: number;
-  /** a granted or renewed lease lives at least so long after these moments, each heard of at `returned` */
+  /**
+   * each grant or renewal keeps the lease alive for at least `ttlMs` after `called`; its response came at `returned`
+   */
   readonly renewals: { readonly called: number; readonly returned: number }[];
-  /** when somebody first asked for its end */
+  /** when a client first tried to revoke it */
   revoked: number;
 }
 
@@ -58,7 +60,7 @@ export class History {
     return operation;
   }
 
-  /** A value that nobody else writes. */
+  /** A value that is unique in this run. */
   freshValue(): string {
     return `v${++this.values}`;
   }

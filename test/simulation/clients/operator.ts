@@ -1,4 +1,4 @@
-/** Whoever runs the cluster: changes its members, and asks again until it is done, as one does after an error or a timeout. */
+/** The cluster's administrator: changes membership, auth and alarms, and retries after errors and timeouts. */
 import { createHash } from "node:crypto";
 import { lastRevision, restoreMember } from "../../../core/programs/etcdutl/restore-member.ts";
 import { bootstrapMembers } from "../../../core/etcd/membership/initial-cluster.ts";
@@ -13,27 +13,27 @@ import type { Host } from "../world/host.ts";
 import { peerUrl } from "../world/member-options.ts";
 import type { World } from "../world/world.ts";
 
-/** Simulated time that a change may take while hosts die and come back. */
-const PATIENCE_MS = 120_000;
+/** Simulated time that a change may take while hosts fail and restart. */
+const TIMEOUT_MS = 120_000;
 
 /** A snapshot as etcdctl saves it, with its digest. */
 export interface Backup {
   readonly file: Buffer;
-  /** the revision that its member had when it was asked */
+  /** the member's revision when the snapshot was requested */
   readonly least: number;
 }
 
 const backupPath = "/backup.db";
-/** disk calls of a restore that change something, about */
+/** approximate number of modifying disk calls in a restore */
 const RESTORE_CHANGES = 60;
 
 export class Operator {
-  /** is neither asked nor waited for */
+  /** a host that the operator neither contacts nor waits for */
   unreachable: Host | undefined;
 
   constructor(
     private readonly world: World,
-    /** lets time pass until something has happened, or has not in time */
+    /** advances time until a condition holds or the timeout expires */
     private readonly wait: (happened: () => boolean, withinMs: number) => Promise<boolean>,
   ) {}
 
@@ -41,7 +41,7 @@ export class Operator {
     return this.world.hosts.filter((host) => host !== this.unreachable);
   }
 
-  /** The member at a host's address, as whoever has applied most knows it. */
+  /** The member at a host's address, according to the member with the highest applied index. */
   memberAt(host: Host): Member | undefined {
     return this.members().find(({ peerUrls }) => peerUrls.includes(peerUrl(host.name)));
   }
@@ -76,30 +76,36 @@ export class Operator {
     await this.whenKnown();
   }
 
-  /** A follower hands a promotion on with its client's token, as etcd does: who is known by a certificate has to ask the leader. */
+  /**
+   * A follower forwards a promotion with the client's token, as in etcd. A client that authenticates by certificate
+   * must therefore call the leader.
+   */
   private securedLeader(): EtcdServer | undefined {
     return this.reachable.find(({ leads, state }) => leads && state!.auth.enabled)?.member;
   }
 
-  /** Starts a host whose member was added, with nothing on its disk. */
+  /** Starts a host whose member was added, with an empty disk. */
   async join(host: Host): Promise<void> {
     host.stop("kill");
     host.disk.become(emptyImage);
     host.trusted = true;
     const names = this.world.hosts.filter((one) => this.memberAt(one) !== undefined).map(({ name }) => name);
     host.settings = { newCluster: false, initialCluster: new Map(names.map((name) => [name, [peerUrl(name)]])) };
-    // whom it asks for the members may not have heard of it yet: then it ends, and is started again
+    // the peer that it asks for the member list may not know of it yet: it then exits and is restarted
     host.mayEnd = true;
     while (host.member === undefined) {
       host.start();
-      if (!(await this.wait(() => host.member !== undefined || !host.up, PATIENCE_MS)))
-        throw new Violation("progress", `${host.name} does not join within ${PATIENCE_MS / 1000} s`);
+      if (!(await this.wait(() => host.member !== undefined || !host.up, TIMEOUT_MS)))
+        throw new Violation("progress", `${host.name} does not join within ${TIMEOUT_MS / 1000} s`);
     }
     host.mayEnd = false;
     await this.whenKnown();
   }
 
-  /** The next change comes when all know of the last one: else whoever dies may be the only one that does, and is needed for ever. */
+  /**
+   * Waits until all members have applied the last change. Otherwise the only member that knows of it could fail, and
+   * the cluster could not recover without it.
+   */
   private async whenKnown(): Promise<void> {
     const shown = (members: readonly Member[]): string =>
       members
@@ -111,11 +117,11 @@ export class Operator {
         ({ state }) => state !== undefined && shown(state.cluster.members()) === shown(this.members()),
       );
     };
-    if (!(await this.wait(known, PATIENCE_MS)))
-      throw new Violation("progress", `not all members know of the last change within ${PATIENCE_MS / 1000} s`);
+    if (!(await this.wait(known, TIMEOUT_MS)))
+      throw new Violation("progress", `not all members applied the last change within ${TIMEOUT_MS / 1000} s`);
   }
 
-  /** A new member at the address of one that is no use any more. */
+  /** Replaces a failed member with a new one at the same address. */
   async replace(host: Host, isLearner = false): Promise<void> {
     host.stop("kill");
     await this.remove(host);
@@ -133,7 +139,7 @@ export class Operator {
     );
   }
 
-  /** As a member does whose quota is used up. */
+  /** Raises the alarm as a member does when its quota is exceeded. */
   async raiseNoSpace(): Promise<void> {
     await this.command("raise NOSPACE", ({ maintenance, memberId }, context) =>
       maintenance.alarm(
@@ -147,7 +153,7 @@ export class Operator {
     );
   }
 
-  /** etcdctl alarm disarm: once for each that there is. They may come again. */
+  /** etcdctl alarm disarm: one request per active alarm. The alarms may be raised again. */
   async disarm(): Promise<void> {
     await this.command("alarm disarm", async ({ maintenance }, context) => {
       const { alarms } = await maintenance.alarm(
@@ -162,7 +168,7 @@ export class Operator {
     });
   }
 
-  /** Turns auth on, for users who show certificates. All may do everything, until `allow` says otherwise. */
+  /** Enables auth for users who authenticate by certificate. All have full access until `allow` revokes it. */
   async secure(users: readonly string[]): Promise<void> {
     const options = UserAddOptions.create({ noPassword: true });
     for (const name of ["root", ...users]) {
@@ -184,7 +190,7 @@ export class Operator {
     await this.command("auth enable", ({ auth }, context) => auth.enable(pb.AuthEnableRequest.create(), context));
   }
 
-  /** Lets a user read and write all keys, or none. */
+  /** Grants or revokes a user's read and write access to all keys. */
   async allow(user: string, isAllowed: boolean): Promise<void> {
     const everything = { key: Buffer.from([0]), rangeEnd: Buffer.from([0]) };
     const perm = Permission.create({ ...everything, permType: Permission_Type.READWRITE });
@@ -201,7 +207,7 @@ export class Operator {
       );
   }
 
-  /** Until it is answered. @param already the refusal of what an earlier try has done */
+  /** Retries until the call succeeds. @param already the error that means that an earlier attempt succeeded */
   private async command(
     what: string,
     call: (server: EtcdServer, context: RequestContext) => Promise<unknown>,
@@ -235,10 +241,10 @@ export class Operator {
   }
 
   /**
-   * etcdutl snapshot restore on every host, whose old data are gone. Where a host loses power meanwhile the folder is cleared, and it is
-   * begun again.
-   * @param powerCut at which change of its disk, if at all
-   * @returns the revision that the snapshot is of
+   * etcdutl snapshot restore on every host, onto an empty disk. If a host loses power meanwhile, its disk is cleared
+   * and the restore starts again.
+   * @param powerCut returns the disk change at which the host loses power, if any
+   * @returns the snapshot's revision
    */
   async restore(file: Buffer, bump: number, powerCut: (changes: number) => number | undefined): Promise<number> {
     const { world } = this;
@@ -275,7 +281,7 @@ export class Operator {
         }
         return true;
       };
-      while (!(await world.settled(restored()))) world.note(undefined, `${name} lost power in the midst of a restore`);
+      while (!(await world.settled(restored()))) world.note(undefined, `${name} lost power during a restore`);
       revision = (await world.settled(lastRevision(disk, "/data/member/snap/db"))) - bump;
     }
     return revision;
@@ -288,35 +294,35 @@ export class Operator {
     return newest?.state?.cluster.members() ?? [];
   }
 
-  /** @throws Violation when it cannot be done */
+  /** @throws Violation if it does not succeed in time */
   private async insist(
     what: string,
     call: (server: EtcdServer, context: RequestContext) => Promise<unknown>,
     done: () => boolean,
   ): Promise<void> {
     const { world } = this;
-    const end = world.timeline.now + PATIENCE_MS;
-    let last = "nobody could be asked";
+    const end = world.timeline.now + TIMEOUT_MS;
+    let last = "no member was reachable";
     while (!done()) {
       if (world.timeline.now > end)
-        throw new Violation("progress", `${what}: not within ${PATIENCE_MS / 1000} s: ${last}`);
+        throw new Violation("progress", `${what}: not within ${TIMEOUT_MS / 1000} s: ${last}`);
       const [server] = this.reachable.flatMap(({ member }) => member ?? []).sort(() => world.random.float() - 0.5);
       let over = server === undefined;
-      const patience = new AbortController();
+      const timeout = new AbortController();
       if (server !== undefined) {
-        world.note(undefined, `${what}, says the operator to ${server.name}`);
+        world.note(undefined, `${what}: the operator calls ${server.name}`);
         const tell = (text: string): void => {
           last = text;
           world.note(undefined, `${what}: ${text}`);
           over = true;
         };
-        call(server, { signal: patience.signal, token: undefined, commonName: "root" }).then(
+        call(server, { signal: timeout.signal, token: undefined, commonName: "root" }).then(
           () => tell("answered"),
           (error: Error) => tell(error.message),
         );
       }
       await this.wait(() => over || done(), 8000);
-      patience.abort();
+      timeout.abort();
       if (!done()) await this.wait(done, 1000);
     }
   }

@@ -1,9 +1,9 @@
-/** A client that watches everything, from one member after the other, and goes on after the last revision that it has seen. */
+/** A client that watches all keys, switches between members, and resumes after the last revision that it received. */
 import type { Event } from "../../../core/base/proto/gen/mvccpb.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 
-/** What one watcher was told, in order. */
+/** One revision as a watcher received it. */
 export interface Seen {
   readonly revision: number;
   readonly events: readonly Event[];
@@ -13,12 +13,12 @@ const everything = { key: Buffer.from([0]), rangeEnd: Buffer.from([0]), noPut: f
 
 export class Watcher {
   readonly seen: Seen[] = [];
-  /** revisions that were compacted before it could see them: it was told so */
+  /** revisions that were reported as compacted before the watcher received them */
   readonly missed: { readonly from: number; readonly to: number }[] = [];
   private host: Host | undefined;
   private life = 0;
   private stopped = false;
-  /** counts its streams: one at a time counts */
+  /** number of streams opened; only the latest is read */
   private streams = 0;
 
   constructor(
@@ -35,7 +35,7 @@ export class Watcher {
     this.stopped = true;
   }
 
-  /** Looks now and then whether the member that it watches is still there. */
+  /** Polls whether the watched member is still running, and occasionally switches to another. */
   start(): void {
     this.world.timeline.after(50 + this.world.random.below(300), () => {
       if (this.stopped) return;
@@ -48,7 +48,7 @@ export class Watcher {
   private begin(): void {
     const hosts = this.world.hosts.filter(({ member, trusted }) => member !== undefined && trusted);
     const host = hosts[this.world.random.below(hosts.length)];
-    // a member that is behind would begin to tell of what it does not have yet: that is its right
+    // a member that lags is a valid choice: it sends the events once it has applied them
     if (host === undefined) return;
     this.host = host;
     this.life = host.life;
@@ -73,7 +73,7 @@ export class Watcher {
     if (host.life === life) stream.close();
   }
 
-  /** One notice holds whole revisions. */
+  /** A notification contains only complete revisions. */
   private take(events: readonly Event[]): void {
     for (let from = 0; from < events.length;) {
       const revision = events[from]!.kv!.modRevision;

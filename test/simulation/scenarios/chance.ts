@@ -2,7 +2,7 @@ import type { Host } from "../world/host.ts";
 import type { Stage } from "../stage.ts";
 import type { Scene } from "./scene.ts";
 
-/** Faults strike one after the other, whatever is broken already; some last, some are mended at once. */
+/** Faults are injected one after another, regardless of earlier ones. Some last, and some are healed at once. */
 const faults: readonly ((stage: Stage, host: Host) => void)[] = [
   (_stage, host) => host.stop("kill"),
   (_stage, host) => host.stop("crash"),
@@ -39,14 +39,14 @@ const faults: readonly ((stage: Stage, host: Host) => void)[] = [
   (_stage, host) => void host.member?.maintenance.defragment().catch(() => undefined),
 ];
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about: "random faults of processes, disks, links and clocks",
   async play(stage) {
     await stage.begin(stage.one([3, 3, 3, 5]));
     for (let round = stage.some(6, 14); round > 0; round--) {
       stage.one(faults)(stage, stage.chance(0.3) ? (stage.leader ?? stage.any()) : stage.any());
       await stage.pass(stage.some(50, 1500));
-      // most come back soon, while what they knew before is still under way
+      // most hosts restart soon, while messages from before are still in flight
       for (const host of stage.hosts) if (!host.up && stage.chance(0.6)) host.start();
     }
   },

@@ -11,9 +11,9 @@ function slowDown(stage: Stage, host: Host): void {
   host.latency = Object.fromEntries(operations.map((operation) => [operation, stage.one([0, 0, 0, 5, 30, 100])]));
 }
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "members with slow disks are defragmented, compacted, hashed, backed up, made leader and shut down while they send or receive a database",
+    "defragmentation, compaction, hashing, backup, leadership transfer and shutdown on members with slow disks while they send or receive a snapshot",
   async play(stage) {
     await stage.begin();
     const { world } = stage;

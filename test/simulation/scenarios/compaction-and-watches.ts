@@ -1,8 +1,8 @@
 import { CompactionRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
-  about: "the store is compacted up to now again and again while watchers catch up on members that were away",
+export const scenario: Scene = {
+  about: "repeated compaction up to the current revision while watchers catch up on members that were offline",
   async play(stage) {
     await stage.begin();
     stage.load.everyMs = 10;

@@ -1,17 +1,17 @@
 import { setThreshold, thresholds } from "../world/thresholds.ts";
-import { scene as forceNewCluster } from "./force-new-cluster.ts";
-import { scene as longAway } from "./long-away.ts";
-import { scene as otherSettings } from "./other-settings.ts";
-import { scene as restore } from "./restore.ts";
+import { scenario as forceNewCluster } from "./force-new-cluster.ts";
+import { scenario as longAway } from "./long-away.ts";
+import { scenario as otherSettings } from "./other-settings.ts";
+import { scenario as restore } from "./restore.ts";
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "another scene in which members work as with much data: in many turns that take time, with caches, queues and messages that are soon full",
+    "another scenario with tiny batches, caches, queues and messages, so that members behave as they do with a lot of data",
   async play(stage) {
     const { world } = stage;
     world.turnMs = stage.one([0, 0.2, 1]);
-    // a compaction of one record at a time, each written page by page to a slow disk, takes a second for each
+    // a compaction of one record at a time, written page by page to a slow disk, takes a second per record
     stage.reliefAfterMs = 30_000;
     for (const [file, names] of Object.entries(thresholds)) {
       for (const [name, values] of Object.entries(names)) {

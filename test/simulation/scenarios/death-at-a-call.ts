@@ -3,8 +3,8 @@ import type { Scene } from "./scene.ts";
 const operations = ["write", "fdatasync", "fsync", "rename", "truncate", "allocate", "unlink", "open", "lock"];
 const paths = ["", "", "/wal/", ".wal", ".tmp", "/snap/", "/snap/db", ".snap"];
 
-export const scene: Scene = {
-  about: "members die before or after a certain call to their disk, also while they recover from the last time",
+export const scenario: Scene = {
+  about: "members are killed or lose power before or after a chosen disk call, including during recovery",
   async play(stage) {
     await stage.begin(stage.one([1, 3, 3]));
     stage.load.everyMs = 12;

@@ -1,8 +1,8 @@
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "a leader is elected, and at that moment it loses power, with some or all of those who voted: votes and terms have to be remembered",
+    "a new leader loses power right after its election, with some or all of its voters; terms and votes must be durable",
   async play(stage) {
     await stage.begin(stage.one([3, 3, 5]));
     stage.load.everyMs = 100;

@@ -3,7 +3,7 @@ import type { Host } from "../world/host.ts";
 import type { Stage } from "../stage.ts";
 import type { Scene } from "./scene.ts";
 
-/** What befalls the disk of one follower. All but the first two make it forget, or damage, what it has acknowledged. */
+/** Disk faults of one follower. All but the first two lose or corrupt data that the follower has acknowledged. */
 const troubles: readonly ((stage: Stage, host: Host) => Promise<void>)[] = [
   async function full(stage, host) {
     host.disk.full = true;
@@ -22,7 +22,7 @@ const troubles: readonly ((stage: Stage, host: Host) => Promise<void>)[] = [
     await stage.pass(stage.some(50, 2000));
     host.stop("crash");
     host.disk.syncLies = false;
-    // of a database whose pages are from different moments nobody can tell, etcd neither
+    // a database with pages from different commits cannot be detected, by etcd either
     host.trusted = false;
   },
   async function oldCopy(stage, host) {
@@ -43,9 +43,9 @@ const troubles: readonly ((stage: Stage, host: Host) => Promise<void>)[] = [
   },
 ];
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "a follower's disk is full, fails, lies, is an old copy or loses bits: it goes on, or says so and ends, and is replaced; nobody else minds",
+    "a follower's disk fills up, fails or ignores fsync, reverts to an old copy, or flips bits; the follower continues, or exits with an error and is replaced, and the others are unaffected",
   async play(stage) {
     await stage.begin();
     stage.load.everyMs = 150;
@@ -56,8 +56,8 @@ export const scene: Scene = {
       host.start();
       const caughtUp = (): boolean =>
         host.member !== undefined && host.member.appliedIndex() >= (stage.leader?.member?.appliedIndex() ?? Infinity);
-      await stage.until(`${host.name} goes on or ends`, () => !host.up || caughtUp(), 30_000);
-      // it may have caught up by what it had before it heard of what it has forgotten
+      await stage.until(`${host.name} catches up or exits`, () => !host.up || caughtUp(), 30_000);
+      // it may appear to have caught up before it detects that it lost entries
       await stage.perhaps(() => !host.up, 1500);
       if (!host.up || !host.trusted) await stage.operator.replace(host);
       host.mayEnd = false;

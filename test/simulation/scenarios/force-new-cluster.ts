@@ -1,8 +1,8 @@
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "all members die under load; one goes on with --force-new-cluster, dies again, starts with or without that flag, and gets a new peer",
+    "all members fail under load; one continues with --force-new-cluster, fails again, restarts with or without the flag, and gets a new peer",
   async play(stage) {
     await stage.begin(stage.one([3, 3, 5]), { snapshotCount: stage.one([5, 50, 1000]) });
     const { world, operator } = stage;
@@ -16,7 +16,7 @@ export const scene: Scene = {
     await stage.forceNewCluster(survivor, stage.some(0, 2));
     for (const forceNewCluster of [stage.chance(0.5), false]) {
       await stage.pass(stage.some(0, 400));
-      // with the flag, a power cut may take the last writes: what is not known to be committed is dropped
+      // with the flag, a power loss may lose the last writes: entries not known to be committed are dropped
       if (forceNewCluster) await stage.shutDownToForce(survivor);
       else survivor.stop(stage.one(["kill", "crash"]));
       survivor.settings = { ...survivor.settings, forceNewCluster };

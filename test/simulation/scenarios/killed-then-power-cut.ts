@@ -1,8 +1,7 @@
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
-  about:
-    "a member is killed between a write and its sync, goes on with what it finds, and then loses power: what it found was not on the disk",
+export const scenario: Scene = {
+  about: "a member is killed between a write and its fsync, restarts with the unsynced data, and then loses power",
   async play(stage) {
     await stage.begin();
     for (let round = stage.some(3, 6); round > 0; round--) {
@@ -11,7 +10,7 @@ export const scene: Scene = {
       const path = stage.one(["/snap/db", ".wal"]);
       host.dieAt({ operation: "fdatasync", path, count: stage.some(1, 2), when: "before", how: "kill" });
       await stage.perhaps(() => !host.up, 1000);
-      // a later write to the log would sync what lies before it
+      // a later WAL write would sync the earlier data
       if (path === ".wal") stage.quiet();
       host.start();
       host.dieAt({ operation: "fdatasync", path, count: stage.some(1, 3), when: "before", how: "crash" });

@@ -1,13 +1,14 @@
 import { setThreshold } from "../world/thresholds.ts";
-import { scene as choresAtOnce } from "./chores-at-once.ts";
-import { scene as compactionAndWatches } from "./compaction-and-watches.ts";
-import { scene as deathAtACall } from "./death-at-a-call.ts";
-import { scene as powerCut } from "./power-cut.ts";
+import { scenario as choresAtOnce } from "./chores-at-once.ts";
+import { scenario as compactionAndWatches } from "./compaction-and-watches.ts";
+import { scenario as deathAtACall } from "./death-at-a-call.ts";
+import { scenario as powerCut } from "./power-cut.ts";
 import type { Scene } from "./scene.ts";
-import { scene as snapshotUnderLoad } from "./snapshot-under-load.ts";
+import { scenario as snapshotUnderLoad } from "./snapshot-under-load.ts";
 
-export const scene: Scene = {
-  about: "another scene in which a range or a deletion of a few keys takes many turns, as one of a million does",
+export const scenario: Scene = {
+  about:
+    "another scenario in which reading or deleting a few keys takes many event loop turns, as it does for a million keys",
   async play(stage) {
     stage.load.prefixes = 0.5;
     stage.world.turnMs = stage.one([0.5, 1]);

@@ -2,7 +2,7 @@ import type { Stage } from "../stage.ts";
 import type { Host } from "../world/host.ts";
 import type { Scene } from "./scene.ts";
 
-/** What was sent to a host before its connections are given up still arrives, and it would need no snapshot. */
+/** Until a host's connections time out, queued messages still arrive, and it would need no snapshot. */
 const CONNECTIONS_END_MS = 6000;
 
 async function succeed(stage: Stage, old: Host, away: Host): Promise<void> {
@@ -15,15 +15,15 @@ async function succeed(stage: Stage, old: Host, away: Host): Promise<void> {
   if (asLearner) await operator.promote(successor);
   old.mayEnd = true;
   await operator.remove(old);
-  await stage.until(`${old.name}, which was removed, ends`, () => !old.up, 60_000);
+  await stage.until(`${old.name} exits after its removal`, () => !old.up, 60_000);
   world.retire(old);
 }
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "a member runs on behind a cut link while users, alarms and perhaps all its peers change, and learns of it all from a snapshot",
+    "a member is partitioned while users, alarms and possibly all its peers change, and then catches up from a snapshot",
   async play(stage) {
-    // else nobody could be added meanwhile
+    // otherwise no member could be added during the partition
     Object.assign(stage.world.settings, { strictReconfigCheck: false });
     await stage.begin(3, { snapshotCount: 20 });
     const { load, operator } = stage;
@@ -49,7 +49,7 @@ export const scene: Scene = {
     load.avoided.clear();
     await stage.perhaps(() => stage.world.noted(away, "applied snapshot"), 10_000);
     operator.unreachable = undefined;
-    // it decides by what it has learnt, also as the leader
+    // it must act on the state from the snapshot, also as leader
     if (stage.chance(0.5) && stage.leader !== away) stage.leader?.restart();
     await stage.pass(stage.some(0, 500));
     await operator.disarm();

@@ -11,16 +11,19 @@ async function grow(stage: Stage): Promise<void> {
   if (asLearner) await stage.operator.promote(host);
 }
 
-/** One that runs hears that it was removed, from its log or from those whom it asks, and ends. */
+/** A running member learns of its removal from the Raft log or from its peers, and exits. */
 async function shrink(stage: Stage, host: Host): Promise<void> {
   const runs = host.up;
   host.mayEnd = true;
   await stage.operator.remove(host);
-  if (runs) await stage.until(`${host.name}, which was removed, ends`, () => !host.up, 60_000);
+  if (runs) await stage.until(`${host.name} exits after its removal`, () => !host.up, 60_000);
   stage.world.retire(host);
 }
 
-/** Somebody forgets to clear the disk, or to end the old process: it must not pass for the new member, and nobody else may suffer. */
+/**
+ * The operator forgets to clear the disk or to stop the old process. It must not be accepted as the new member, and the
+ * other members must be unaffected.
+ */
 async function startOld(stage: Stage, host: Host): Promise<void> {
   host.mayEnd = true;
   if (stage.chance(0.5)) host.stop(stage.one(["kill", "crash"]));
@@ -28,14 +31,14 @@ async function startOld(stage: Stage, host: Host): Promise<void> {
   const isAdded = stage.chance(0.5);
   if (isAdded) await stage.operator.add(host, false);
   host.start();
-  await stage.until(`${host.name}, which was removed, does not go on`, () => !host.up, 60_000);
+  await stage.until(`${host.name} does not keep running after its removal`, () => !host.up, 60_000);
   if (isAdded) await stage.operator.join(host);
   else await stage.operator.replace(host);
 }
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "members are added, promoted, removed and replaced at their address, some with their old disk, while others die and come back",
+    "members are added, promoted, removed and replaced at the same address, some with their old disk, while others are killed and restart",
   async play(stage) {
     await stage.begin();
     stage.load.everyMs = 150;

@@ -1,12 +1,12 @@
-import { scene as choresAtOnce } from "./chores-at-once.ts";
-import { scene as compactionAndWatches } from "./compaction-and-watches.ts";
-import { scene as deathAtACall } from "./death-at-a-call.ts";
-import { scene as restore } from "./restore.ts";
+import { scenario as choresAtOnce } from "./chores-at-once.ts";
+import { scenario as compactionAndWatches } from "./compaction-and-watches.ts";
+import { scenario as deathAtACall } from "./death-at-a-call.ts";
+import { scenario as restore } from "./restore.ts";
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "another scene with over a thousand keys and some large values: compactions, hashes and watchers that catch up need several turns",
+    "another scenario with over a thousand keys and some large values, so that compaction, hashing and watch catch-up take several turns",
   async play(stage) {
     stage.load.bulk = 0.12;
     await stage.one([choresAtOnce, compactionAndWatches, deathAtACall, restore]).play(stage);

@@ -2,9 +2,9 @@ import { AlarmType } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { Chores } from "../clients/chores.ts";
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "members with different quotas run out of space, and the alarm is disarmed and comes again while they die, restart and get snapshots",
+    "members with different quotas run out of space; the alarm is disarmed and raised again while they fail, restart and receive snapshots",
   async play(stage) {
     await stage.begin();
     const { load, operator, hosts } = stage;

@@ -1,20 +1,20 @@
 import type { Stage } from "../stage.ts";
 import type { Host } from "../world/host.ts";
-import { scene as chance } from "./chance.ts";
-import { scene as choresAtOnce } from "./chores-at-once.ts";
-import { scene as compactionAndWatches } from "./compaction-and-watches.ts";
-import { scene as deathAtACall } from "./death-at-a-call.ts";
-import { scene as deathOfTheElected } from "./death-of-the-elected.ts";
-import { scene as deposedLeader } from "./deposed-leader.ts";
-import { scene as killedThenPowerCut } from "./killed-then-power-cut.ts";
-import { scene as membersComeAndGo } from "./members-come-and-go.ts";
-import { scene as powerCut } from "./power-cut.ts";
-import { scene as rollingVersions } from "./rolling-versions.ts";
-import { scene as snapshotThenDeath } from "./snapshot-then-death.ts";
-import { scene as usersAndRoles } from "./users-and-roles.ts";
+import { scenario as chance } from "./chance.ts";
+import { scenario as choresAtOnce } from "./chores-at-once.ts";
+import { scenario as compactionAndWatches } from "./compaction-and-watches.ts";
+import { scenario as deathAtACall } from "./death-at-a-call.ts";
+import { scenario as deathOfTheElected } from "./death-of-the-elected.ts";
+import { scenario as deposedLeader } from "./deposed-leader.ts";
+import { scenario as killedThenPowerCut } from "./killed-then-power-cut.ts";
+import { scenario as membersComeAndGo } from "./members-come-and-go.ts";
+import { scenario as powerCut } from "./power-cut.ts";
+import { scenario as rollingVersions } from "./rolling-versions.ts";
+import { scenario as snapshotThenDeath } from "./snapshot-then-death.ts";
+import { scenario as usersAndRoles } from "./users-and-roles.ts";
 import type { Scene } from "./scene.ts";
 
-const scenes = {
+const scenarios = {
   chance,
   choresAtOnce,
   compactionAndWatches,
@@ -29,7 +29,7 @@ const scenes = {
   usersAndRoles,
 };
 
-/** Each in half of the seeds, so that any few of them meet, and any of them is also missing. */
+/** Each applies to half of the seeds, so that every small combination occurs, and every setting is also absent. */
 const choices = (stage: Stage): Host["settings"][] => [
   { walDir: "/wal" },
   { preVote: false },
@@ -47,12 +47,12 @@ const choices = (stage: Stage): Host["settings"][] => [
   { gates: { LeaseCheckpoint: true, LeaseCheckpointPersist: true } },
 ];
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "one of the other scenes with settings that people change: batches, compactions, checks for corruption, a disk for the log, no pre-vote",
+    "another scenario with commonly changed settings: batching, compaction, corruption checks, a separate WAL directory, no pre-vote",
   async play(stage) {
     for (const settings of choices(stage)) if (stage.chance(0.5)) Object.assign(stage.world.settings, settings);
-    const [name, other] = stage.one(Object.entries(scenes));
+    const [name, other] = stage.one(Object.entries(scenarios));
     stage.world.note(undefined, `${name} with ${JSON.stringify(stage.world.settings)}`);
     await other.play(stage);
   },

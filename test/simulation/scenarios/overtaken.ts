@@ -2,9 +2,9 @@ import { CompactionRequest } from "../../../core/base/proto/gen/etcdserverpb.ts"
 import { Chores } from "../clients/chores.ts";
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "a follower is cut off in the midst of a slow compaction that a client waits for, and gets the leader's database before it is done",
+    "a follower is partitioned during a slow compaction that a client waits for, and receives the leader's snapshot before it finishes",
   async play(stage) {
     Object.assign(stage.world.settings, {
       compactionBatchLimit: 1,
@@ -20,7 +20,7 @@ export const scene: Scene = {
     await stage.pass(stage.some(20, 100));
     stage.isolate(slow);
     stage.load.avoided.add(slow);
-    // what was sent before its connections are given up would still arrive
+    // messages sent before its connections time out would still arrive
     stage.quiet();
     await stage.pass(6000);
     stage.busy();

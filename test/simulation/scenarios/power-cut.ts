@@ -1,8 +1,8 @@
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "all hosts lose power within moments, and come back in any order: what was acknowledged is on a quorum of disks",
+    "all hosts lose power at almost the same time and restart in any order; acknowledged writes must be on a quorum of disks",
   async play(stage) {
     await stage.begin(stage.one([1, 3, 3, 5]));
     for (const host of stage.hosts) host.syncMs = stage.some(1, 60);

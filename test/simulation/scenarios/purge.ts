@@ -1,14 +1,14 @@
 import { ETCD_RELEASES } from "../../../core/base/platform/etcd-versions.ts";
 import type { Scene } from "./scene.ts";
 
-/** after a member's start; hardly a process of the other scenes lives so long */
+/** measured from a member's start; in other scenarios few processes live this long */
 const PURGE_AT_MS = 30_000;
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "old files of log and snapshots are removed while a member with a slow disk makes a snapshot or receives one, and then members die",
+    "old WAL and snapshot files are purged while a member with a slow disk saves or receives a snapshot, and then members fail",
   async play(stage) {
-    // 3.6 needs the file of its last snapshot, and 3.7 does without
+    // 3.6 needs the file of its last snapshot; 3.7 does not
     await stage.begin(3, {
       version: ETCD_RELEASES[stage.one(["3.6", "3.7"] as const)],
       maxWals: stage.some(1, 2),

@@ -1,14 +1,14 @@
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "a snapshot is saved while clients write and members die; then all is lost, and a new cluster is made from it, perhaps by a restore that power cuts interrupt",
+    "a snapshot is saved while clients write and members restart; then all data is lost and a new cluster is restored, sometimes with a power loss during the restore",
   async play(stage) {
     await stage.begin();
     await stage.pass(stage.some(200, 2500));
     if (stage.chance(0.5)) stage.any().restart();
     const host = stage.any();
-    await stage.until(`${host.name} is there`, () => host.member !== undefined, 15_000);
+    await stage.until(`${host.name} is running`, () => host.member !== undefined, 15_000);
     const backup = await stage.operator.save(host);
     await stage.pass(stage.some(0, 1500));
     await stage.restore(backup, stage.chance(0.4) ? 1_000_000 : 0);

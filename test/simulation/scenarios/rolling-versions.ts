@@ -2,9 +2,9 @@ import { ETCD_RELEASES, type EtcdMinor } from "../../../core/base/platform/etcd-
 import type { Stage } from "../stage.ts";
 import type { Scene } from "./scene.ts";
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
-/** Somebody is away for long enough to need a snapshot, or dies. */
+/** A member is partitioned or stopped, possibly for long enough to need a snapshot. */
 async function mishap(stage: Stage): Promise<void> {
   const host = stage.any();
   if (stage.chance(0.5)) stage.isolate(host);
@@ -16,26 +16,28 @@ async function mishap(stage: Stage): Promise<void> {
 
 const allHave = (stage: Stage, minor: EtcdMinor): Promise<void> =>
   stage.until(
-    `all members have storage ${minor}`,
+    `all members have storage version ${minor}`,
     () => stage.hosts.every(({ member }) => member?.maintenance.storageVersion() === `${minor}.0`),
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
-/** As etcd's guides have it: one after the other is stopped, gets the other program, and serves before the next one is touched. */
+/**
+ * As in etcd's upgrade guides: each member is stopped, gets the other version, and serves again before the next one.
+ */
 async function replaceAll(stage: Stage, minor: EtcdMinor): Promise<void> {
   for (const host of stage.hosts) {
-    await stage.until(`${host.name} runs`, () => host.member !== undefined, PATIENCE_MS);
+    await stage.until(`${host.name} runs`, () => host.member !== undefined, TIMEOUT_MS);
     await stage.world.settled(host.shutDown());
     host.settings = { version: ETCD_RELEASES[minor] };
     host.start();
-    await stage.until(`${host.name} runs as ${minor}`, () => host.member !== undefined, PATIENCE_MS);
+    await stage.until(`${host.name} runs as ${minor}`, () => host.member !== undefined, TIMEOUT_MS);
     if (stage.chance(0.3)) await mishap(stage);
   }
 }
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "a cluster of 3.6 is upgraded to 3.7 member by member, and perhaps downgraded again, while members die and get snapshots from the other version",
+    "a rolling upgrade from 3.6 to 3.7, and sometimes a downgrade, while members fail and receive snapshots from the other version",
   async play(stage) {
     await stage.begin(3, { version: ETCD_RELEASES["3.6"] });
     await allHave(stage, "3.6");
@@ -47,9 +49,9 @@ export const scene: Scene = {
     await allHave(stage, "3.6");
     await replaceAll(stage, "3.6");
     await stage.until(
-      "the downgrade ends",
+      "the downgrade finishes",
       () => stage.hosts.every(({ state }) => state?.cluster.downgradeInfo().enabled === false),
-      PATIENCE_MS,
+      TIMEOUT_MS,
     );
   },
 };

@@ -1,8 +1,8 @@
-/** A scene: something that happens to a cluster. The seed varies who, when and how much; the judges look on all the while. */
+/** A sequence of faults and operations. The seed chooses the members, timing and sizes; the checkers run throughout. */
 import type { Stage } from "../stage.ts";
 
 export interface Scene {
-  /** one sentence */
+  /** one sentence, which docs/simulation.md lists */
   readonly about: string;
   play(stage: Stage): Promise<void>;
 }

@@ -1,7 +1,7 @@
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
-  about: "a follower that was away gets a whole database, nobody writes, it dies and comes back",
+export const scenario: Scene = {
+  about: "a follower that was partitioned receives a snapshot while no client writes, then fails and restarts",
   async play(stage) {
     await stage.begin();
     const late = stage.follower();

@@ -1,9 +1,9 @@
 import { storedBy } from "../stored/stored.ts";
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "a cluster that release 0.1.0 has stored is opened, some members later than others, and members die and get snapshots as ever",
+    "members start from the data directories of a cluster that version 0.1.0 stored, then fail, restart and receive snapshots",
   async play(stage) {
     await stage.reopen(storedBy("2b63522"));
     for (let round = stage.some(1, 4); round > 0; round--) {

@@ -1,8 +1,8 @@
 import type { Scene } from "./scene.ts";
 
-export const scene: Scene = {
+export const scenario: Scene = {
   about:
-    "clients lose and regain their rights while they write, and members die, restart or get a snapshot: all members decide alike who may do what",
+    "clients lose and regain permissions while they write, and members fail, restart or receive snapshots; all members must authorize alike",
   async play(stage) {
     await stage.begin();
     await stage.operator.secure(stage.users);

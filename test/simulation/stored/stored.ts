@@ -1,12 +1,12 @@
-/** Disks of clusters that earlier releases have stored, by the release's commit. Files end in holes, as on a real disk. */
+/** Disks of clusters that earlier releases stored, by the release's commit. Files end in holes, as on a real disk. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 
 export interface StoredCluster {
-  /** of the store */
+  /** the store's revision */
   readonly revision: number;
-  /** by host, then by path in the data-dir */
+  /** by host, then by path in the data directory */
   readonly disks: Readonly<
     Record<string, Readonly<Record<string, { readonly size: number; /** base64 */ readonly bytes: string }>>>
   >;

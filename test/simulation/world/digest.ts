@@ -1,4 +1,4 @@
-/** A short number over everything that happened, in order: equal runs have equal digests. */
+/** A short hash of all events, in order: identical runs have the same digest. */
 export class Digest {
   private high = 0x811c9dc5;
   private low = 0x9e3779b9;

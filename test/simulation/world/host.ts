@@ -1,6 +1,6 @@
 /**
- * One machine with one member: the product's own `startMember` on a simulated disk, network and clock. A process that has died does
- * nothing more, and what its disk kept is what its next life finds.
+ * A simulated host with one member: the product's `startMember` on a simulated disk, network and clock. A process that
+ * has died does nothing more, and the next process starts with what the disk kept.
  */
 import { type IncomingMessage, type Server, type ServerResponse, createServer } from "node:http";
 import { plainAddressBook } from "../../../core/base/platform/address-book.ts";
@@ -20,11 +20,11 @@ import type { World } from "./world.ts";
 
 export type Death = "kill" | "crash";
 
-/** Where a process is to die: at the n-th call of a kind that it makes of its disk. */
+/** The point at which a process dies: its n-th disk call of one kind. */
 export interface DeathPoint {
   /** such as "fdatasync", "rename", "write" */
   readonly operation: string;
-  /** part of the path; "" is any */
+  /** part of the path; "" matches any */
   readonly path: string;
   /** 1: the next */
   readonly count: number;
@@ -33,30 +33,32 @@ export interface DeathPoint {
 }
 
 const noPasswords = { hash: async () => Buffer.alloc(0), matches: async () => false, close: async () => undefined };
-/** a file of the log is full after some hundred entries */
+/** a WAL segment is full after a few hundred entries */
 const SEGMENT_BYTES = 16 * 1024;
 /** wall time at which a simulation begins */
 export const BEGINNING = 1_767_000_000_000;
 
 export class Host {
-  /** counts processes */
+  /** changes whenever a process starts or stops */
   life = 0;
   up = false;
-  /** what the lab would ask for; kept over restarts */
+  /** the faults that a lab would inject; kept across restarts */
   faults: MemberFaults = noMemberFaults;
-  /** ms that the time of day is ahead */
+  /** offset of the wall clock, ms */
   clockOffset = 0;
-  /** what an fdatasync takes at most, ms */
+  /** maximum duration of an fdatasync, ms */
   syncMs = 2;
-  /** what any other call may take, by name */
+  /** duration of other disk calls, by name, ms */
   latency: Readonly<Record<string, number>> = {};
-  /** what its member is started with, beside what all have: kept over restarts, as a unit file keeps it */
+  /** options of this member in addition to the common ones; kept across restarts */
   settings: Partial<MemberOptions> = {};
-  /** its present process may end by itself: the scene has made its disk fail, or has removed it */
+  /** the process is allowed to exit by itself, because the scenario made its disk fail or removed the member */
   mayEnd = false;
-  /** what its disk holds is what its member once wrote; else nobody asks it, and what it applies is not judged */
+  /**
+   * false if the disk may be corrupt without the member knowing: clients then avoid it, and its writes are not checked
+   */
   trusted = true;
-  /** why its last process ended by itself */
+  /** why the last process exited by itself */
   ended: string | undefined;
   readonly disk: SimulatedDisk;
   private running: RunningMember | undefined;
@@ -82,7 +84,7 @@ export class Host {
     return this.up ? this.running?.server : undefined;
   }
 
-  /** what its member holds */
+  /** the member's state */
   get state(): MemberState | undefined {
     return this.up ? this.running?.state : undefined;
   }
@@ -95,7 +97,7 @@ export class Host {
     return this.up && this.running?.standing.role === "StateLeader";
   }
 
-  /** Starts a process; the member takes its time. */
+  /** Starts a process. The member becomes available later. */
   start(): void {
     if (this.up) return;
     const life = ++this.life;
@@ -156,13 +158,13 @@ export class Host {
         if (alive()) this.end(`cannot start: ${error.message}`);
       },
     );
-    // until it serves, peers are told that it is starting
+    // until the member serves, peers get a 503
     serve(http, (_request, response) =>
       response.writeHead(503, { connection: "close" }).end("the member is starting\n"),
     );
   }
 
-  /** @param how kill: the process alone dies; crash: the host loses power, and what was not synced with it */
+  /** @param how kill: only the process dies; crash: the host loses power, and unsynced data may be lost */
   stop(how: Death): void {
     if (!this.up) return;
     this.world.note(this, how === "kill" ? "was killed" : "lost power");
@@ -180,7 +182,7 @@ export class Host {
     this.start();
   }
 
-  /** SIGTERM: leadership is handed over, files are closed. */
+  /** SIGTERM: transfers leadership and closes files. */
   async shutDown(): Promise<void> {
     const { life } = this;
     this.world.note(this, "SIGTERM");
@@ -192,13 +194,13 @@ export class Host {
     this.deathPoint = point;
   }
 
-  /** Puts these faults in force beside those that are. */
+  /** Injects these faults in addition to the active ones. */
   suffer(faults: Partial<MemberFaults>): void {
     this.faults = { ...this.faults, ...faults };
     this.tell?.({ type: "faults", faults: this.faults });
   }
 
-  /** Everything that was made to fail works again. */
+  /** Removes all injected faults. */
   recover(): void {
     this.suffer(noMemberFaults);
     this.syncMs = 2;
@@ -211,7 +213,7 @@ export class Host {
 
   private end(why: string): void {
     this.ended = why;
-    this.world.note(this, `ended: ${why}`);
+    this.world.note(this, `exited: ${why}`);
     this.world.endedByItself(this, why);
     this.stop("kill");
   }

@@ -1,8 +1,8 @@
-/** What every simulated member is started with: etcd's defaults, but for logs that are cut soon, so that snapshots are an everyday matter. */
+/** The options of every simulated member: etcd's defaults, except that snapshots are frequent. */
 import type { MemberOptions } from "../../../core/etcd/server/options.ts";
 import { ETCD_VERSION } from "../../../core/base/platform/etcd-versions.ts";
 
-/** Host m300 is at 127.0.2.44, as hosts of labs are: names would be looked up in the world outside. */
+/** Host m300 has the address 127.0.2.44, like a lab host. Names would need a real DNS lookup. */
 function addressOf(name: string): string {
   const number = Number(name.slice(1));
   return `127.0.${1 + (number >> 8)}.${number & 255}`;
@@ -15,7 +15,7 @@ export function nameAt(address: string): string {
 
 export const peerUrl = (name: string): string => `http://${addressOf(name)}:2380`;
 
-/** @param founders the members that a new cluster begins with */
+/** @param founders the initial members of a new cluster */
 export function memberOptions(name: string, founders: readonly string[]): MemberOptions {
   return {
     version: ETCD_VERSION,

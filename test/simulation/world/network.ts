@@ -1,7 +1,8 @@
 /**
- * The network between simulated hosts. Connections are streams, as TCP's: what is cut off waits and arrives late, in order, or never,
- * when one side has given up. A host that loses power answers nobody; one whose process dies hangs up. Single messages that get
- * lost, doubled or overtaken are the members' own link faults (core/etcd/peer/link-faults.ts).
+ * The network between simulated hosts. Connections are streams, as in TCP: data on a cut link arrives late and in
+ * order, or never if one side closes first. A host that loses power does not respond; if only its process dies, its
+ * connections are reset. Loss, duplication and reordering of single messages are injected by the members themselves
+ * (core/etcd/peer/link-faults.ts).
  */
 import type { Random } from "../../../core/base/platform/random.ts";
 import { SimulatedSocket, type Wire } from "./socket.ts";
@@ -12,12 +13,12 @@ export interface Listener {
   accept(socket: SimulatedSocket): void;
 }
 
-/** bytes under way on one connection before its sender has to wait: a socket's buffer */
+/** bytes in flight on one connection before the sender blocks: the socket buffer */
 const windowBytes = 1 << 20;
-/** after a cut is healed TCP tries again at a moment of its own */
+/** after a link is healed, TCP retransmits at a random time within this bound */
 const RETRY_MS = 400;
 
-/** until TCP's probes have told that the other side is not there any more: one second of silence, and ten probes */
+/** time until TCP keepalive detects a dead peer: one second of silence, then ten probes */
 const PROBING_MS = 11_000;
 
 interface End {
@@ -25,15 +26,15 @@ interface End {
   /** the host at the other end */
   readonly other: string;
   readonly socket: SimulatedSocket;
-  /** when the last of what it was sent arrives */
+  /** when the last data sent to this end arrives */
   arrival: number;
   readonly keepAlive: boolean;
-  /** what waits for the way to be free again, in order */
+  /** deliveries that wait for the link to be healed, in order */
   readonly held: (() => void)[];
 }
 
 export class Network {
-  /** mean time on the way, ms */
+  /** mean one-way latency, ms */
   latencyMs = 1;
   private readonly listeners = new Map<string, Listener>();
   private readonly powerless = new Set<string>();
@@ -43,7 +44,7 @@ export class Network {
   constructor(
     private readonly timeline: Timeline,
     private readonly random: Random,
-    /** every arrival, for the digest of a run */
+    /** called for every delivery, for the digest of the run */
     private readonly arrived: (from: string, to: string, bytes: number) => void,
   ) {}
 
@@ -52,7 +53,7 @@ export class Network {
     this.powerless.delete(host);
   }
 
-  /** The process on `host` has ended. @param silently nobody is told: the host has no power */
+  /** The process on `host` has stopped. @param silently the host lost power, so its peers are not notified */
   hangUp(host: string, silently: boolean): void {
     this.listeners.delete(host);
     if (silently) this.powerless.add(host);
@@ -68,7 +69,7 @@ export class Network {
     }
   }
 
-  /** One way. */
+  /** Cuts one direction. */
   cut(from: string, to: string): void {
     this.cuts.add(`${from}>${to}`);
   }
@@ -83,7 +84,7 @@ export class Network {
     return this.cuts.has(`${from}>${to}`);
   }
 
-  /** Opens a connection; the socket says "connect" when the other side has taken it. */
+  /** Opens a connection. The socket emits "connect" once the other side has accepted it. */
   connect(from: string, to: string, keepAlive: boolean): SimulatedSocket {
     const socket = new SimulatedSocket();
     const here: End = { host: from, other: to, socket, arrival: 0, keepAlive, held: [] };
@@ -129,7 +130,7 @@ export class Network {
         send(() => {
           underWay -= chunk.length;
           if (waits) taken();
-          // who is gone, or was started anew, knows nothing of this connection
+          // a process that has stopped or restarted does not know this connection
           if (to.socket.destroyed) from.socket.destroy(hungUp());
           else {
             this.arrived(from.host, to.host, chunk.length);

@@ -1,6 +1,6 @@
 /**
- * The disk as one process sees it. Once the process is dead nothing that it still asks for is answered: code that runs on in the
- * simulator's memory stands still at its next call. Death may strike at any call, before it or after it.
+ * The disk as one process sees it. Once the process is dead, its calls never return, so code that is still in the
+ * simulator's memory blocks at its next call. The process can die before or after any call.
  */
 import type { Disk, DiskFile } from "../../../core/base/platform/disk.ts";
 
@@ -12,7 +12,7 @@ export interface ProcessLife {
 }
 
 export function processDisk(disk: Disk, life: ProcessLife): Disk {
-  // one for each process: whoever waits for it is held in memory as long as it is
+  // one per process, because a promise keeps everything that awaits it in memory
   const never = new Promise<never>(() => undefined);
   const call = async <T>(operation: string, path: string, act: () => Promise<T>): Promise<T> => {
     if (!life.alive || !life.before(operation, path)) return never;

@@ -1,13 +1,13 @@
-/** One end of a connection between two simulated hosts, as node:http wants a socket. Its bytes travel through a `Wire`. */
+/** One end of a simulated connection, with the socket interface that node:http needs. It sends through a `Wire`. */
 import { Duplex } from "node:stream";
 
-/** What carries the bytes of one end to the other. */
+/** Carries bytes from one end to the other. */
 export interface Wire {
-  /** @param taken the sender may go on */
+  /** @param taken called when the sender may continue */
   carry(chunk: Buffer, taken: () => void): void;
   /** nothing more will be sent */
   finish(): void;
-  /** this end is gone, in the midst of whatever was under way */
+  /** this end closed abruptly */
   reset(): void;
 }
 
@@ -53,7 +53,7 @@ export class SimulatedSocket extends Duplex {
     done(error);
   }
 
-  // what node:http asks of a socket beside being a stream: patience goes by the member's own clock
+  // the other socket methods that node:http calls; timeouts use the member's own clock
   setTimeout(): this {
     return this;
   }

@@ -1,9 +1,9 @@
 /**
- * Sizes at which members begin to work in parts, to drop or to forget. No simulated cluster is large enough to reach them, so a scene can
- * make them small: the bundler turns these constants into variables.
+ * Thresholds at which members split work into batches, drop messages or evict from caches. No simulated cluster is
+ * large enough to reach them, so the bundler turns these constants into variables that a scenario can lower.
  */
 
-/** By file under core/etcd: small values that the code has to be right with. */
+/** By file under core/etcd: small values with which the code must still be correct. */
 export const thresholds: Readonly<Record<string, Readonly<Record<string, readonly number[]>>>> = {
   "backend/defragment.ts": {
     PAIRS_PER_TRANSACTION: [7, 40],
@@ -54,11 +54,11 @@ export const thresholds: Readonly<Record<string, Readonly<Record<string, readonl
   "wal/wal.ts": { UNSYNCED_BYTES_MAX: [1], QUICK_BYTES: [0] },
 };
 
-/** Without a value it is the product's own again. */
+/** Without a value, restores the product's default. */
 type Setter = (value?: number) => void;
 const setters = ((globalThis as { thresholdSetters?: Map<string, Setter> }).thresholdSetters ??= new Map());
 
-/** For the bundler. @throws Error when a constant is no longer there */
+/** For the bundler. @throws Error if a constant no longer exists */
 export function withThresholds(path: string, source: string): string {
   const file = Object.keys(thresholds).find((one) => path.endsWith(`/core/etcd/${one}`));
   if (file === undefined) return source;

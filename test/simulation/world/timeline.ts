@@ -1,4 +1,4 @@
-/** Simulated time: what is due, in order of time and, at the same time, of planning. */
+/** Simulated time: a queue of events, ordered by due time and then by the order in which they were scheduled. */
 
 import type { Clock } from "../../../core/base/platform/clock.ts";
 
@@ -31,7 +31,7 @@ export class Timeline {
     heap[at] = due;
   }
 
-  /** For whoever wants to know the time, and to wait. */
+  /** A `Clock` that reads and waits on simulated time. */
   clock(): Clock {
     return {
       now: () => this.now,
@@ -40,7 +40,7 @@ export class Timeline {
     };
   }
 
-  /** Runs what is due next. @returns false when nothing is planned */
+  /** Runs the next event. @returns false if none is scheduled */
   step(): boolean {
     const next = this.take();
     if (next === undefined) return false;

@@ -1,6 +1,6 @@
 /**
- * Some hosts, the network between them, and one timeline: everything that happens follows from one seed. The world tells its judges
- * what members do; it does not judge.
+ * The hosts, the network between them and one timeline, all determined by one seed. The world reports what members do
+ * to the checkers, and checks nothing itself.
  */
 import type { Event } from "../../../core/base/proto/gen/mvccpb.ts";
 import { type Random, seededRandom } from "../../../core/base/platform/random.ts";
@@ -13,43 +13,43 @@ import { Network } from "./network.ts";
 import { resetThresholds } from "./thresholds.ts";
 import { Timeline } from "./timeline.ts";
 
-/** Who watches the members from inside. */
+/** Observes the members' internal state. */
 export interface Observer {
   /** a member has applied a transaction that changed keys */
   applied(host: Host, revision: number, events: readonly Event[]): void;
-  /** a member ended without having been told to */
+  /** a member exited by itself */
   ended(host: Host, why: string): void;
   /** after every event of the timeline */
   stepped(): void;
 }
 
-/** Who is to see all of it, as the window of a lab would. */
+/** Receives all events, as a lab's UI would. */
 export interface Onlooker {
-  /** a member tells its lab */
+  /** a message from a member to its lab */
   told(host: Host, word: MemberWord): void;
-  /** something happened that no member tells: a process begins or dies, a link is cut, a judge speaks */
+  /** an event that no member reports: a process starts or dies, a link is cut, or a check fails */
   noted(host: Host | undefined, text: string): void;
 }
 
 export interface WorldOptions {
   /** prints what happens, as it happens */
   readonly verbose?: boolean;
-  readonly onlooker?: Onlooker | undefined;
+  readonly listener?: Onlooker | undefined;
 }
 
 export class World {
   readonly timeline = new Timeline();
-  /** what all members are started with, unless their host says otherwise */
+  /** options of all members, unless their host overrides them */
   readonly settings: Host["settings"] = {};
   readonly random: Random;
   readonly network: Network;
   readonly digest = new Digest();
   readonly hosts: Host[] = [];
-  /** names of the members that the cluster begins with */
+  /** names of the cluster's initial members */
   founders: readonly string[] = [];
   observer: Observer | undefined;
   steps = 0;
-  /** how long work that is done in parts leaves to others between two of them */
+  /** simulated time between two batches of incremental work */
   turnMs = 0;
   readonly verbose: boolean;
 
@@ -74,13 +74,15 @@ export class World {
     return host;
   }
 
-  /** This host is not needed any more. */
+  /** Stops a host and removes it from the world. */
   retire(host: Host): void {
     host.stop("kill");
     this.hosts.splice(this.hosts.indexOf(host), 1);
   }
 
-  /** Nothing happens here any more. Connections are closed, because node holds on to those that are open, and with them to all this. */
+  /**
+   * Stops the simulation. Closes all connections, because Node keeps open ones, and through them the world, in memory.
+   */
   async end(): Promise<void> {
     for (const host of this.hosts) {
       host.life++;
@@ -89,16 +91,16 @@ export class World {
     await settle();
   }
 
-  /** Lets simulated time pass. */
+  /** Advances simulated time. */
   async runFor(ms: number): Promise<void> {
     await settle();
-    // the end is an event like others, so that time does not leap over it
+    // the end is an ordinary event, so that time cannot jump past it
     let over = false;
     this.timeline.after(ms, () => (over = true));
     while (!over) await this.step();
   }
 
-  /** Lets time pass until something has happened. @returns false when it has not within `withinMs` */
+  /** Advances time until the condition holds. @returns false if it does not within `withinMs` */
   async until(happened: () => boolean, withinMs: number): Promise<boolean> {
     await settle();
     const end = this.timeline.now + withinMs;
@@ -109,7 +111,7 @@ export class World {
     return true;
   }
 
-  /** Lets time pass until a promise is settled. */
+  /** Advances time until a promise is settled. */
   async settled<T>(promise: Promise<T>): Promise<T> {
     let done = false;
     const over = (): void => void (done = true);
@@ -119,7 +121,7 @@ export class World {
     return promise;
   }
 
-  /** Whether the present process of a host has logged this message. */
+  /** Whether the host's current process has logged this message. */
   noted(host: Host, message: string): boolean {
     return this.messages.get(host)?.has(message) ?? false;
   }
@@ -131,7 +133,7 @@ export class World {
     this.observer?.stepped();
   }
 
-  /** A process begins, and its log with it. */
+  /** A process starts, with an empty log. */
   begins(host: Host): void {
     this.messages.set(host, new Set());
     this.note(host, "starts");
@@ -149,7 +151,7 @@ export class World {
   }
 
   told(host: Host, word: MemberWord): void {
-    this.options.onlooker?.told(host, word);
+    this.options.listener?.told(host, word);
   }
 
   logged(host: Host, level: string, message: string, fields: Readonly<Record<string, unknown>> = {}): void {
@@ -163,7 +165,7 @@ export class World {
 
   note(host: Host | undefined, text: string): void {
     this.digest.addText(text);
-    this.options.onlooker?.noted(host, text);
+    this.options.listener?.noted(host, text);
     this.print(host, text);
   }
 
@@ -173,8 +175,8 @@ export class World {
       console.log(`${this.timeline.now.toFixed(1).padStart(9)} ${(host?.name ?? "").padEnd(3)} ${text}`);
   }
 
-  /** Whether members are to tell all that they do. */
+  /** Whether members should send full telemetry. */
   get watched(): boolean {
-    return this.options.onlooker !== undefined;
+    return this.options.listener !== undefined;
   }
 }
