@@ -120,7 +120,7 @@ export class ShellSession {
   private async cutOff(frame: Frame): Promise<number> {
     const { terminal } = this.options;
     if (this.frames.length === 1)
-      writeRemark(terminal, `${frame.host.name} is switched off; fault undo off:${frame.host.name} switches it on`);
+      writeRemark(terminal, `${frame.host.name} is powered off; to power it on, run fault undo off:${frame.host.name}`);
     else await this.dropHost(frame, "client_loop: send disconnect: Broken pipe\n");
     return (this.lastStatus = 255);
   }
@@ -138,7 +138,7 @@ export class ShellSession {
 
   private async untilRebooted(host: ShellHost, signal: AbortSignal): Promise<void> {
     if (this.options.interactive)
-      writeRemark(this.options.terminal, `${host.name} reboots; this line runs when it is back`);
+      writeRemark(this.options.terminal, `${host.name} is rebooting; this command runs when the host is back up`);
     await Promise.race([host.rebooting, signal.aborted || once(signal, "abort")]);
   }
 

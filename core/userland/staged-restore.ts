@@ -18,7 +18,7 @@ export async function stageRestore(shell: ShellControl, cwd: string, restore: Re
     if (host === undefined || host === shell.host) continue;
     const problem = await restoreOn(host, shell, cwd, restore);
     if (problem !== undefined) {
-      shell.remark(`the same restore on ${name} failed: ${problem}`);
+      shell.remark(`the same restore failed on ${name}: ${problem}`);
       return;
     }
     folders[name] = shownPath(host, `${name}.etcd`, cwd);
@@ -26,10 +26,10 @@ export async function stageRestore(shell: ShellControl, cwd: string, restore: Re
   const others = Object.keys(folders).filter((name) => name !== shell.host.name);
   if (others.length > 0)
     shell.remark(
-      `did the same restore on ${others.join(" and ")}: each member of a cluster is restored on its own host`,
+      `ran the same restore on ${others.join(" and ")}: each member of a cluster must be restored on its own host`,
     );
   shell.remark(
-    `the next start of etcd moves ${restore.name}.etcd to ${shell.host.dataDirectory()}, the data folder of its service, and keeps the old one beside it`,
+    `when etcd next starts, the lab moves ${restore.name}.etcd to ${shell.host.dataDirectory()}, the service's data directory, and keeps the old directory next to it`,
   );
   shell.world.memory.stagedRestore = { by: shell.host.name, file: restore.file, folders };
 }
@@ -46,7 +46,7 @@ async function restoreOn(
 ): Promise<string | undefined> {
   const name = restore.words[0]!.split("/").at(-1)!;
   const program = shell.world.programs[name];
-  if (program === undefined) return `there is no ${name}`;
+  if (program === undefined) return `${name}: command not found`;
   const said: string[] = [];
   const quiet = { isTerminal: false, write: (data: Buffer | string) => void said.push(data.toString()) };
   const io: ProgramIo = {
@@ -113,7 +113,7 @@ export class StagedStart {
       onEach(shell, apiservers, "kube-apiserver", "started", (host) => controlApiserver(host, "start"));
     if (!(await onEach(shell, hosts, "etcd", "stopped", stop))) {
       await startApiservers();
-      shell.remark("no data folder was replaced by the restored one: the next start of etcd tries again");
+      shell.remark("no data directory was replaced with the restored one: the lab retries when etcd next starts");
       shell.world.memory.stagedRestore = staged;
       return undefined;
     }
@@ -171,7 +171,7 @@ async function onEach(
     } catch (error) {
       if (!(error instanceof UnitError || isInTheWay(error))) throw error;
       shell.remark(
-        `${service} on ${host.name} was not ${what}: ${error.message.replaceAll(host.files.root, "").split("\n")[0]!}`,
+        `${service} on ${host.name} could not be ${what}: ${error.message.replaceAll(host.files.root, "").split("\n")[0]!}`,
       );
       return false;
     }
@@ -197,5 +197,5 @@ function takePlace(host: ShellHost, folder: string): string {
   const had = existsSync(real);
   if (had) renameSync(real, host.files.real(old));
   renameSync(host.files.real(folder), real);
-  return `${host.name}: ${folder} is now ${data}${had ? `; the old data is in ${old}` : ""}`;
+  return `${host.name}: moved ${folder} to ${data}${had ? `; the old data is in ${old}` : ""}`;
 }

@@ -18,7 +18,7 @@ export async function turnStaticPod(host: ShellHost, pod: string, verb: PodVerb)
   }
   if (verb === "stop") return undefined;
   if (!existsSync(manifest)) {
-    if (!existsSync(parked)) return `there is neither ${places.watched} nor ${places.parked}`;
+    if (!existsSync(parked)) return `neither ${places.watched} nor ${places.parked} exists`;
     renameSync(parked, manifest);
   }
   return (await whenReady(host, pod))

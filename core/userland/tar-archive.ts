@@ -95,7 +95,7 @@ export async function* readTar(
 function entryOf({ name, type, mode, size, linkname, mtime, uname, gname, uid, gid }: Header): TarEntry {
   const path = name.replace(/\/$/, "");
   const kind = kinds.find((one) => TYPES[one] === type);
-  if (kind === undefined) throw new ArchiveError(`${path}: neither a file, nor a folder, nor a link`);
+  if (kind === undefined) throw new ArchiveError(`${path}: not a regular file, directory or link`);
   return {
     ...{ path, kind, mode: mode & 0o777, size: kind === "file" ? size : 0, at: mtime.getTime() / 1000 },
     target: kind === "link" || kind === "twin" ? linkname : "",
@@ -121,6 +121,6 @@ async function* dataOf(entry: AsyncIterable<Buffer>, fed: Promise<void>): AsyncG
 function inOurWords(error: Error): Error {
   if ("code" in error) return error;
   if (error.message === "Unexpected end of data")
-    return new CutArchiveError("the archive ends in the middle: it was not copied whole", { cause: error });
-  return new ArchiveError("this is no tar archive, or it was damaged", { cause: error });
+    return new CutArchiveError("the archive is truncated: it was not copied completely", { cause: error });
+  return new ArchiveError("not a tar archive, or the archive is corrupted", { cause: error });
 }

@@ -31,7 +31,7 @@ export function idsOf({ accounts, shell, io, words }: Tool, user = "", group = "
   };
   const ids = { uid: id("passwd", user), gid: id("group", group) };
   if (passedOver !== "" && (shown === undefined || words.some((name) => statOf(io, name) !== undefined)))
-    shell.remark(`left the files to root: this host has no account ${passedOver}; useradd -r ${passedOver} adds it`);
+    shell.remark(`the files remain owned by root: this host has no user ${passedOver}; create it with useradd -r ${passedOver}`);
   return ids;
 }
 

@@ -42,7 +42,7 @@ const VERBS: Readonly<Record<string, (call: Tool) => string>> = { tracking, sour
 function chronyc(call: Tool): void {
   const [verb = ""] = call.words;
   if (Object.hasOwn(VERBS, verb)) call.write(VERBS[verb]!(call));
-  else call.fail(`of its commands there are ${Object.keys(VERBS).join(", ")} here`);
+  else call.fail(`the lab supports only these commands: ${Object.keys(VERBS).join(", ")}`);
 }
 
 export const commands: Commands = { chronyc: tool("chronyc", "n N a v", chronyc) };

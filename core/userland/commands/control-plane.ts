@@ -9,7 +9,7 @@ import { program } from "./program.ts";
 const kubeadm: ShellCommand = async (io, shell) => {
   const { host } = shell;
   if (host.containers === undefined && io.argv[0] !== "version") {
-    io.stderr.write("lab: this host's services are systemd's units: kubeadm has set up nothing here\n");
+    io.stderr.write("lab: this host was not set up with kubeadm: its services are systemd units\n");
     return 1;
   }
   const versions = {
@@ -22,7 +22,7 @@ const kubeadm: ShellCommand = async (io, shell) => {
 const kubelet: ShellCommand = async (io, { host }) => {
   if (io.argv[0] === "--version")
     io.stdout.write(`Kubernetes ${new Packages(host.files).installed("kubelet").release}\n`);
-  else io.stderr.write("lab: here the kubelet runs as its unit alone: systemctl cat kubelet, journalctl -u kubelet\n");
+  else io.stderr.write("lab: the kubelet can only run as a systemd unit: see systemctl cat kubelet and journalctl -u kubelet\n");
   return Number(io.argv[0] !== "--version");
 };
 
@@ -55,7 +55,7 @@ const CONTAINERD_CONFIG = `version = 2
 
 const containerd: ShellCommand = async (io) => {
   if (io.argv.join(" ") !== "config default")
-    return refused(io, "here containerd runs as its unit alone: systemctl status containerd, crictl ps");
+    return refused(io, "containerd can only run as a systemd unit: see systemctl status containerd and crictl ps");
   io.stdout.write(CONTAINERD_CONFIG);
   return 0;
 };
@@ -67,11 +67,11 @@ export const commands: Commands = {
   containerd,
   "kube-scheduler": part(
     "kube-scheduler",
-    "The lab's scheduler. It takes the flags of Kubernetes' own, and needs --kubeconfig or --config.",
+    "The lab's scheduler. It accepts the flags of the real kube-scheduler and requires --kubeconfig or --config.",
   ),
   "kube-controller-manager": part(
     "kube-controller-manager",
-    "The lab's controllers. They take the flags of Kubernetes' own, and need --kubeconfig.",
+    "The lab's controller manager. It accepts the flags of the real kube-controller-manager and requires --kubeconfig.",
   ),
-  "kube-proxy": part("kube-proxy", "It runs and does nothing, whatever its flags: the lab's pods are pretended."),
+  "kube-proxy": part("kube-proxy", "The lab's kube-proxy. It ignores its flags and does nothing, because the lab's pods are simulated."),
 };

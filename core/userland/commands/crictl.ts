@@ -45,7 +45,7 @@ const crictl: ShellCommand = async (io, shell) => {
     );
     if (!isStopped)
       shell.remark(
-        "the services of this host are systemd's units: there are no containers here (systemctl status etcd)",
+        "this host has no containers: its services are systemd units (try systemctl status etcd)",
       );
     return 1;
   }
@@ -166,7 +166,7 @@ const VERBS: Readonly<Record<string, Verb>> = {
     options: LISTS,
     run: (io) => {
       io.stdout.write(
-        "Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v1.7.27 (pretended by Quorum Lab)\nRuntimeApiVersion:  v1\n",
+        "Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v1.7.27 (simulated by Quorum Lab)\nRuntimeApiVersion:  v1\n",
       );
       return 0;
     },

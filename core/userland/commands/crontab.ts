@@ -11,8 +11,8 @@ import * as asCaller from "../../base/platform/permissions/fs.ts";
 import { fileError } from "../../base/platform/system-words.ts";
 
 const OPTIONS = "u: l e r i";
-const USAGE = `usage: crontab [-u user] FILE     install FILE ("-": what is piped in)
-       crontab [-u user] -l       show what is installed
+const USAGE = `usage: crontab [-u user] FILE     install FILE ("-": standard input)
+       crontab [-u user] -l       print the crontab
        crontab [-u user] -e       edit it
        crontab [-u user] -r       remove it
 `;

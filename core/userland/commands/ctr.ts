@@ -80,7 +80,7 @@ const ctr: ShellCommand = async (io, shell) => {
     if (object === "tasks" && verb === "exec") return await exec(io, shell, rest);
     if (object === undefined || !/^(ls|list)$/.test(verb))
       throw new ContainerError(
-        `the lab has ctr containers ls, tasks ls, images ls and tasks exec, not ${global.words.slice(0, 2).join(" ") || "more"}`,
+        `the lab supports only ctr containers ls, tasks ls, images ls and tasks exec, not ${global.words.slice(0, 2).join(" ") || "other commands"}`,
       );
     const [head, ...rows] = rowsOf(desk, object);
     const seen = (global.value("namespace") ?? io.env["CONTAINERD_NAMESPACE"]) === NAMESPACE ? rows : [];

@@ -85,7 +85,7 @@ function formatted(format: string, cells: Readonly<Record<string, string>>): str
   return format.replaceAll("\\t", "\t").replace(/\{\{\s*(.*?)\s*\}\}/g, (_, field: string) => {
     const cell = cells[field.replace(/^\./, "")];
     if (cell === undefined)
-      throw new DockerError(`the lab's docker has no {{${field}}}; it has ${Object.keys(cells).join(", ")}`);
+      throw new DockerError(`the lab's docker does not support {{${field}}}; supported fields: ${Object.keys(cells).join(", ")}`);
     return cell;
   });
 }
@@ -159,7 +159,7 @@ const docker: ShellCommand = async (io, shell) => {
     return 1;
   }
   if (run === undefined) {
-    io.stderr.write(`docker: the lab has docker ps, logs and exec, not '${given}'\n`);
+    io.stderr.write(`docker: the lab supports only docker ps, logs and exec, not '${given}'\n`);
     return 1;
   }
   const options = new Arguments(rest, run.options, run.wordsBeforeRest);

@@ -18,7 +18,7 @@ const editor =
     if (terminal.lend === undefined || !io.stdout.isTerminal) {
       io.stderr.write(`${program}: standard output is not a terminal\n`);
       shell.remark(
-        "an editor needs a keyboard; in a script, sed -i 's/old/new/' FILE changes a file and cat > FILE writes one",
+        "editors need an interactive terminal; in a script, edit a file with sed -i 's/old/new/' FILE or write one with cat > FILE",
       );
       return 1;
     }

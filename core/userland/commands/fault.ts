@@ -26,17 +26,17 @@ const ofHosts = hostFaultKinds
   .map(({ verb, words = "", usage: does }) => usage(`${verb} A ${words}`, does))
   .join("");
 
-export const FAULT_USAGE = `fault: breaks the lab on purpose, and mends it
-  fault list                          what is broken now
-${ofLinks}                                      with --one-way only from A to B
-  fault slow-motion N                 raft and its messages N times slower, 1 to 100; 1 is real time
-  fault isolate A                     cuts A off from all others
-  fault partition A [B...]            these on one side, all others on the other
-${ofHosts}  fault kill|pause|resume A           the process of A
-  fault power-off A                   the whole host: nobody answers there until this is undone
-  fault undo ID                       one fault, by its name in the list
-  fault heal                          all of them
-  fault forget ID                     takes a file fault off the list: the files stay as they are, their originals are deleted
+export const FAULT_USAGE = `fault: inject and remove faults
+  fault list                          list active faults
+${ofLinks}                                      with --one-way, affect only traffic from A to B
+  fault slow-motion N                 run Raft and its messages N times slower (1 to 100; 1 is real time)
+  fault isolate A                     isolate A from all other hosts
+  fault partition A [B...]            partition these hosts from all other hosts
+${ofHosts}  fault kill|pause|resume A           kill, pause or resume the etcd process on A
+  fault power-off A                   power off host A until the fault is undone
+  fault undo ID                       undo one fault (see "fault list" for IDs)
+  fault heal                          undo all faults
+  fault forget ID                     remove a file fault from the list: keep the damaged files, delete the originals
 `;
 
 const fault: ShellCommand = async (io, shell) => {
@@ -78,33 +78,33 @@ function perform(
       return listed(faults);
     case "isolate":
       faults.isolate(host(0));
-      return `${host(0)} is cut off from all others\n`;
+      return `${host(0)} is isolated from all other hosts\n`;
     case "partition": {
       const side = args.length === 0 ? [host(0)] : args.map((_, at) => host(at));
       faults.partition(side);
-      return `${side.join(", ")} on one side, ${
+      return `partitioned ${side.join(", ")} from ${
         world
           .hostNames()
           .filter((name) => !side.includes(name))
-          .join(", ") || "nobody"
-      } on the other\n`;
+          .join(", ") || "no other host"
+      }\n`;
     }
     case "slow-motion": {
-      const slowdown = number(args[0], "times slower");
+      const slowdown = number(args[0], "slowdown factor");
       faults.pace(slowdown);
-      return slowdown === 1 ? "raft goes at real time\n" : `raft goes ${slowdown} times slower\n`;
+      return slowdown === 1 ? "Raft runs in real time\n" : `Raft runs ${slowdown} times slower\n`;
     }
     case "power-off":
-      return faults.powerOff(host(0)).then(() => `${host(0)} is switched off\n`);
+      return faults.powerOff(host(0)).then(() => `${host(0)} is powered off\n`);
     case "kill":
       faults.kill(host(0));
       return `etcd on ${host(0)} was killed with SIGKILL\n`;
     case "pause":
       faults.pause(host(0));
-      return `etcd on ${host(0)} is stopped with SIGSTOP\n`;
+      return `etcd on ${host(0)} was paused with SIGSTOP\n`;
     case "resume":
       faults.resume(host(0));
-      return `etcd on ${host(0)} goes on\n`;
+      return `etcd on ${host(0)} was resumed\n`;
     case "undo": {
       if (args[0] === undefined) return undefined;
       const remark = faults.undo(args[0]);
@@ -140,7 +140,7 @@ function onHost(
       const seconds = signed(args[0]);
       faults.skew(host, seconds * 1000);
       return seconds === 0
-        ? `the clock of ${host} is true\n`
+        ? `the clock of ${host} is correct\n`
         : `the clock of ${host} is ${Math.abs(seconds)} s ${seconds > 0 ? "ahead" : "behind"}\n`;
     }
   }
@@ -170,42 +170,42 @@ function bitPlace(args: readonly string[]): BitPlace {
       const place = args[++at];
       const named = (["start", "middle", "end"] as const).find((one) => one === place);
       region = named ?? "offset";
-      if (named === undefined) offset = whole(place, "which byte? start, middle, end or its number");
-    } else if (word === "--bit") bit = whole(args[++at], "which bit? 0 to 7", 7);
+      if (named === undefined) offset = whole(place, "--at must be start, middle, end or a byte offset");
+    } else if (word === "--bit") bit = whole(args[++at], "--bit must be a number from 0 to 7", 7);
     else if (file === "" && !word.startsWith("-")) file = word;
-    else throw new Error(`what is ${word}?`);
+    else throw new Error(`unexpected argument: ${word}`);
   }
-  if (file === "") throw new Error("which file? One below the data-dir, such as member/snap/db");
+  if (file === "") throw new Error("missing file: give a path relative to the data directory, such as member/snap/db");
   return { file, region, offset, bit };
 }
 
-function whole(text: string | undefined, question: string, most = Number.MAX_SAFE_INTEGER): number {
-  if (text === undefined || !/^\d+$/.test(text) || Number(text) > most) throw new Error(question);
+function whole(text: string | undefined, message: string, most = Number.MAX_SAFE_INTEGER): number {
+  if (text === undefined || !/^\d+$/.test(text) || Number(text) > most) throw new Error(message);
   return Number(text);
 }
 
 function signed(text: string | undefined): number {
   const value = Number(text);
-  if (text === undefined || text.trim() === "" || !Number.isFinite(value)) throw new Error("how many seconds?");
+  if (text === undefined || text.trim() === "" || !Number.isFinite(value)) throw new Error("expected a number of seconds");
   return value;
 }
 
 function listed(faults: FaultDesk): string {
   const rows = faults.list();
-  return rows.length === 0 ? "nothing is broken\n" : rows.map((row) => `${row.id}\t${row.text}\n`).join("");
+  return rows.length === 0 ? "no active faults\n" : rows.map((row) => `${row.id}\t${row.text}\n`).join("");
 }
 
 function named(world: ShellWorld, name: string | undefined): string {
-  if (name === undefined) throw new Error(`which host? One of ${world.hostNames().join(", ")}`);
+  if (name === undefined) throw new Error(`missing host: choose one of ${world.hostNames().join(", ")}`);
   const host = world.host(name);
-  if (host === undefined) throw new Error(`no host ${name} here: ${world.hostNames().join(", ")}`);
+  if (host === undefined) throw new Error(`unknown host ${name}: choose one of ${world.hostNames().join(", ")}`);
   return host.name;
 }
 
 function number(text: string | undefined, unit: string): number {
   const value = Number(text);
   if (text === undefined || text.trim() === "" || !Number.isFinite(value) || value < 0)
-    throw new Error(`how many ${unit}?`);
+    throw new Error(`expected a non-negative number (${unit})`);
   return value;
 }
 

@@ -26,7 +26,7 @@ function linesOf(call: Tool, database: string, key: string | undefined): string[
   if (database === "hosts")
     return hosts(call, key).map(({ address, names }) => `${address.padEnd(15)} ${names.join(" ")}`);
   if (database !== "ahosts" && database !== "ahostsv4")
-    throw new Refusal(`of databases the lab has passwd, group, hosts and ahosts, not ${database}`);
+    throw new Refusal(`the lab supports only the databases passwd, group, hosts and ahosts, not ${database}`);
   return hosts(call, key).flatMap(({ address, names }) =>
     [`STREAM ${names[0]!}`, "DGRAM  ", "RAW    "].map((kind) => `${address.padEnd(15)} ${kind}`),
   );

@@ -8,7 +8,7 @@ import { Refusal, type Tool, tool } from "./tool.ts";
 const ARMOR = /^-----BEGIN PGP [A-Z ]+-----\r?\n(?:.+\r?\n)*?\r?\n([A-Za-z0-9+/\s]+)/m;
 
 async function gpg(call: Tool): Promise<void> {
-  if (!call.has("dearmor")) throw new Refusal("the lab has gpg --dearmor alone; openssl enc encrypts");
+  if (!call.has("dearmor")) throw new Refusal("the lab supports only gpg --dearmor; to encrypt, use openssl enc");
   const [file = "-"] = call.words;
   const text = await call.text(file);
   const data = ARMOR.exec(text)?.[1];

@@ -266,7 +266,7 @@ function gzip(...first: readonly string[]): ShellCommand {
 const absent =
   (name: string): ShellCommand =>
   (io) => {
-    io.stderr.write(`${name}: hosts of this lab pack with gzip only\n`);
+    io.stderr.write(`${name}: the lab supports only gzip compression\n`);
     return Promise.resolve(1);
   };
 

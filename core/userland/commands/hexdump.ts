@@ -99,7 +99,7 @@ async function hexdump(call: Tool): Promise<void> {
   const units = call.values("e").flatMap(unitsOf);
   if (units.length === 0) return rows(call, dump);
   const round = units.reduce((sum, { times, bytes }) => sum + times * bytes, 0);
-  if (round === 0) throw new Refusal("the format takes no bytes");
+  if (round === 0) throw new Refusal("the format consumes no bytes");
   for await (const batch of dump.batches(round)) call.write(formatted(batch, dump.at, units));
 }
 

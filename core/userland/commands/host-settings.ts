@@ -86,7 +86,7 @@ const unsettable =
   (io, shell) => {
     io.stderr.write(`Failed to set ${what}\n`);
     shell.remark(
-      `clocks of a lab's hosts are set by \`fault skew-clock ${shell.host.name} SECONDS\`, and 0 makes them true again`,
+      `to change this host's clock, run \`fault skew-clock ${shell.host.name} SECONDS\`; 0 restores the correct time`,
     );
     return 1;
   };
@@ -126,7 +126,7 @@ const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-syst
   "set-timezone": (io, shell, [zone = ""]) => {
     if (/^((Etc\/)?(UTC|GMT)|Universal|Zulu)$/.test(zone)) return 0;
     io.stderr.write("Failed to set time zone: Access denied\n");
-    shell.remark("hosts of a lab have UTC; `TZ=Europe/Berlin date` tells another zone's time");
+    shell.remark("lab hosts always use UTC; to show the time in another zone, run `TZ=Europe/Berlin date`");
     return 1;
   },
 });

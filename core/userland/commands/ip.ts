@@ -135,7 +135,7 @@ const ip: ShellCommand = async (io, { host }) => {
   const object = ["address", "link", "route"].find((one) => one.startsWith(given));
   const shows = ["show", "list", "ls"].some((one) => one.startsWith(verb)) && !(object === "link" && verb === "s");
   if (object === undefined || !(shows || (object === "route" && verb === "get")))
-    return refuse("ip: the lab has ip address, ip link and ip route, to look at");
+    return refuse("ip: the lab supports only ip address, ip link and ip route, all read-only");
   // it asks for no names
   if (
     verb === "get" &&

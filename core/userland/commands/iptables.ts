@@ -23,21 +23,21 @@ interface Rule {
 function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[] {
   const { words } = options;
   if (chain !== "INPUT" && chain !== "OUTPUT")
-    throw new Refusal(`the lab drops packets in INPUT and OUTPUT, not in ${chain}`);
+    throw new Refusal(`the lab supports only the INPUT and OUTPUT chains, not ${chain}`);
   const target = options.value("jump") ?? "";
-  if (target === "ACCEPT") throw new Refusal("ACCEPT is what the lab does with all that no DROP rule names");
-  if (target !== "DROP") throw new Refusal(`of targets the lab has DROP, not ${target || "none"}`);
-  if (words.includes("!")) throw new Refusal("the lab has no rules with !");
+  if (target === "ACCEPT") throw new Refusal("ACCEPT rules are not supported: the lab accepts all traffic that no DROP rule matches");
+  if (target !== "DROP") throw new Refusal(`the lab supports only the DROP target, not ${target || "a rule without a target"}`);
+  if (words.includes("!")) throw new Refusal("the lab does not support negation (!) in rules");
   const match = options.values("match").find((one) => !/^(tcp|comment|multiport)$/.test(one));
-  if (match !== undefined) throw new Refusal(`the lab has no match ${match}`);
+  if (match !== undefined) throw new Refusal(`the lab does not support the match ${match}`);
   const protocol = options.value("protocol") ?? "all";
-  if (protocol !== "tcp" && protocol !== "all") throw new Refusal(`between the lab's hosts goes tcp, not ${protocol}`);
+  if (protocol !== "tcp" && protocol !== "all") throw new Refusal(`the lab supports only the protocol tcp, not ${protocol}`);
   const [far, near] = chain === "INPUT" ? (["source", "destination"] as const) : (["destination", "source"] as const);
   const here = options.value(near);
   if (here !== undefined && shell.world.host(here.replace(/\/32$/, ""))?.name !== shell.host.name)
     throw new Refusal(`${here} is not this host`);
   const face = options.value("in-interface") ?? options.value("out-interface") ?? "eth0";
-  if (face !== "eth0") throw new Refusal(`the lab's network is eth0, not ${face}`);
+  if (face !== "eth0") throw new Refusal(`the lab supports only the interface eth0, not ${face}`);
   const port = options.value("dport") ?? options.value("sport") ?? "";
   const side = options.value("dport") === undefined ? "--sport" : "--dport";
   const addresses = options.value(far)?.split(",") ?? [undefined];
@@ -109,7 +109,7 @@ function perform(shell: ShellControl, options: Arguments): string {
   const isTidy = options.has("delete-chain") || options.has("zero") || (options.has("policy") && words[0] === "ACCEPT");
   if (options.has("flush") ? /^(nat|mangle|raw)$/.test(table) : isTidy && words.length <= Number(options.has("policy")))
     return "";
-  if (table !== "filter") throw new Refusal(`of tables the lab has filter, not ${table}`);
+  if (table !== "filter") throw new Refusal(`the lab supports only the filter table, not ${table}`);
   const [chain] = words;
   if (options.has("list") || options.has("list-rules")) return listed(shell, chain, options);
   if (options.has("flush")) {
@@ -132,7 +132,7 @@ function perform(shell: ShellControl, options: Arguments): string {
       );
   } else if (deleted !== undefined) removeRules(shell, found(shell, deleted, options));
   else if (checked !== undefined) found(shell, checked, options);
-  else throw new Refusal("the lab adds, inserts, deletes, checks, lists and flushes rules, and nothing else");
+  else throw new Refusal("the lab supports only appending, inserting, deleting, checking, listing and flushing rules");
   return "";
 }
 

@@ -132,7 +132,7 @@ const journalctl: ShellCommand = async (io, shell) => {
   }
   const form = FORMS[options.value("output") ?? "short"];
   if (form === undefined) {
-    io.stderr.write(`lab: of journalctl's forms there are ${Object.keys(FORMS).join(", ")}\n`);
+    io.stderr.write(`lab: journalctl supports only these output formats: ${Object.keys(FORMS).join(", ")}\n`);
     return 1;
   }
   const units = (options.has("dmesg") ? [KERNEL] : options.values("unit")).map(unitPattern);

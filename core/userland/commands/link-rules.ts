@@ -72,7 +72,7 @@ function othersAt({ host, world }: ShellControl, addresses: readonly string[]): 
   return addresses.map((address) => {
     const other = world.host(address.replace(/\/32$/, ""));
     if (other === undefined || other.name === host.name)
-      throw new Refusal(`the lab parts this host from its other hosts only, and ${address} is none of them`);
+      throw new Refusal(`the lab can block traffic only to and from its other hosts, and ${address} is not one of them`);
     return other.name;
   });
 }
@@ -92,7 +92,7 @@ const PEER_PORT = "2380";
  */
 export function dropped(shell: ShellControl, { addresses, port }: Match): Link[] {
   if (port !== "" && port !== PEER_PORT)
-    throw new Refusal(`the lab drops what members send each other (port ${PEER_PORT}), and not port ${port} alone`);
+    throw new Refusal(`the lab can drop peer traffic (port ${PEER_PORT}), but not port ${port} alone`);
   const own = shell.host.name;
   const cut = (from: string, to: string): Link => ({ from, to, kind: "cut", amount: 0 });
   return othersAt(shell, addresses).flatMap((other) => [cut(own, other), cut(other, own)]);

@@ -82,7 +82,7 @@ function mount(call: Tool): void {
   if (call.words.length > 0) {
     call.fail(`${call.words.at(-1)!}: permission denied.`);
     call.shell.remark(
-      "a host of the lab has one file system, and it stays as it is; `fault` has ways to break its disk",
+      "a lab host has one file system, which cannot be changed; to inject disk faults, use `fault`",
     );
   } else if (!call.has("a") && call.value("t")?.split(",").includes(DISK.type) !== false)
     call.write(`${DISK.source} on ${DISK.target} type ${DISK.type} (${DISK.options})\n`);

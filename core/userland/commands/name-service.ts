@@ -83,7 +83,7 @@ ${records === "" ? "" : `\n;; ANSWER SECTION:\n${records}`}
 const nslookup: ShellCommand = (io, shell) => {
   const name = io.argv.find((word) => !word.startsWith("-"));
   if (name === undefined) {
-    io.stderr.write("nslookup: a name is needed here: nslookup m2\n");
+    io.stderr.write("nslookup: the lab requires a name, for example: nslookup m2\n");
     return Promise.resolve(1);
   }
   const reverse = /^\d+(\.\d+){3}$/.test(name);

@@ -61,7 +61,7 @@ async function talk(call: Tool, socket: Socket, silenceMs: number): Promise<void
 async function nc(call: Tool): Promise<number> {
   const { io } = call;
   const [host, ...ports] = call.words;
-  if (call.has("l") || call.has("u")) throw new Refusal("the lab's dials over TCP; it does not listen, and has no UDP");
+  if (call.has("l") || call.has("u")) throw new Refusal("the lab supports only outgoing TCP connections, not listening or UDP");
   if (host === undefined || ports.length === 0) throw new Refusal("usage: nc [-dNvz] [-w timeout] destination port...");
   if (!/^\d*\.?\d+$/.test(call.value("w") ?? "0")) throw new Refusal(`timeout invalid: ${call.value("w")!}`);
   if (!isInLab(io.addressBook.resolve({ host, port: 0 })) && call.shell.world.host(host) === undefined)

@@ -12,7 +12,7 @@ function matchOf(words: readonly string[]): Match {
     /^\s*(?:ip [sd]addr (\{[^}]*\}|\S+))?\s*(?:tcp [sd]port (\S+))?\s*(.*?)\s*$/.exec(text) ?? [];
   if (rest !== "drop")
     throw new Refusal(
-      `the lab has rules such as \`ip saddr ADDRESS drop\` and \`tcp dport 2380 drop\`, not ${words.join(" ")}`,
+      `the lab supports only rules such as \`ip saddr ADDRESS drop\` and \`tcp dport 2380 drop\`, not ${words.join(" ")}`,
     );
   return { addresses: address.split(/[{},\s]+/).filter((one) => one !== ""), port };
 }
@@ -56,8 +56,8 @@ function perform(shell: ShellControl, [verb = "", object = "", ...rest]: readonl
     if (gone.length === 0) throw new Refusal("Error: Could not process rule: No such file or directory");
     removeRules(shell, gone);
   } else if (!((verb === "add" || verb === "create") && known))
-    throw new Refusal(`the lab has no \`nft ${verb} ${object}\``);
-  else if (/policy drop/.test(words.join(" "))) throw new Refusal("the lab's chains accept what no rule drops");
+    throw new Refusal(`the lab does not support \`nft ${verb} ${object}\``);
+  else if (/policy drop/.test(words.join(" "))) throw new Refusal("the lab supports only the chain policy accept");
   return "";
 }
 
@@ -69,7 +69,7 @@ const nft: ShellCommand = (io, shell) => {
     .split(/\s+/)
     .filter((word) => word !== "");
   try {
-    if (flags.includes("-f")) throw new Refusal("the lab takes rules one by one, not from a file");
+    if (flags.includes("-f")) throw new Refusal("the lab does not support reading rules from a file; add them one at a time");
     io.stdout.write(
       perform(
         shell,

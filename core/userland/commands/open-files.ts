@@ -203,7 +203,7 @@ const ulimit: ShellCommand = (io, shell) => {
   } else if (value === undefined) io.stdout.write(`${limitOf(letter, flags.includes("H"))}\n`);
   else if (letter === "n")
     shell.remark(
-      `left as it is: what counts for etcd as a service is LimitNOFILE= in its unit (\`systemctl cat etcd\`), not the limit of a shell`,
+      `limit not changed: the etcd service uses LimitNOFILE= from its unit (\`systemctl cat etcd\`), not the shell's limit`,
     );
   return Promise.resolve(0);
 };

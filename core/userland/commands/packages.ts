@@ -91,7 +91,7 @@ async function install(
     }
   }
   const passed = asked.filter((name) => PREREQUISITES.test(name));
-  if (passed.length > 0) shell.remark(`passed over, as nothing in a lab needs them: ${passed.join(", ")}`);
+  if (passed.length > 0) shell.remark(`skipped packages that the lab does not need: ${passed.join(", ")}`);
   for (const error of new Set(errors)) io.stderr.write(`E: ${error}\n`);
   return errors.length > 0 ? 100 : 0;
 }
@@ -109,7 +109,7 @@ async function manage(io: ProgramIo, shell: ShellControl, isDebian: boolean): Pr
     return 0;
   }
   shell.remark(
-    "hosts of a lab have no package archive but for Kubernetes, etcd and haproxy: what they have is installed, and etcd's releases come by curl or wget from GitHub's addresses",
+    "the lab has packages only for Kubernetes, etcd and haproxy; all other available tools are already installed. Download etcd releases from their GitHub URLs with curl or wget",
   );
   return verb === "update" || verb === "upgrade" ? 0 : 100;
 }
@@ -177,7 +177,7 @@ const dpkg: ShellCommand = async (io, { host }) => {
     return 0;
   }
   if (io.argv[0] !== "-l" && io.argv[0] !== "--list") {
-    io.stderr.write("dpkg: error: the lab has dpkg -l and dpkg --print-architecture\n");
+    io.stderr.write("dpkg: error: the lab supports only dpkg -l and dpkg --print-architecture\n");
     return 2;
   }
   const packages = new Packages(host.files);

@@ -29,7 +29,7 @@ const command = (name: string, reboots: boolean): ShellCommand =>
 function shutdown(call: Tool): number {
   if (call.has("c")) return 0;
   if (!/^(now|\+0)$/.test(call.words[0] ?? ""))
-    throw new Refusal("a host of the lab goes down at once or not at all: say now");
+    throw new Refusal("the lab does not support scheduled shutdowns: use the time 'now'");
   return shutDown(call.io, call.shell, call.has("r"));
 }
 

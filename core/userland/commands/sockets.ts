@@ -28,7 +28,7 @@ function socketsOf(call: Tool, { listening, connected }: States): Socket[] {
     return [];
   const connections = connected ? connectionsOf(host, world) : [];
   if (connections === undefined && !listening)
-    throw new Refusal("who is connected is known on Linux only; -l tells who listens");
+    throw new Refusal("established connections can be listed only when the lab runs on Linux; -l lists listening sockets");
   return [...(listening ? listenersOf(host) : []), ...(connections ?? [])];
 }
 
@@ -37,7 +37,7 @@ function conditionOf(call: Tool, text: string): (socket: Socket) => boolean {
   const [, side, comparison = "=", name = "", port] =
     /^(sport|dport|src|dst)\s*(==?|!=|eq|ne)?\s*([\w.-]*)(?::([\w-]+))?$/.exec(text.trim()) ?? [];
   if (side === undefined)
-    throw new Refusal(`of its filters there are state, sport, dport, src and dst here, not ${text.trim()}`);
+    throw new Refusal(`the lab supports only the filters state, sport, dport, src and dst, not ${text.trim()}`);
   const [wantedHost, wantedPort] = side.endsWith("port")
     ? ["", port ?? name]
     : [call.shell.world.host(name)?.address ?? name, port];
@@ -61,7 +61,7 @@ const STATES: Readonly<Record<string, States>> = {
 function ss(call: Tool): void {
   if (call.has("i"))
     call.shell.remark(
-      "ss: what the kernel measures of a socket is not known here; ping tells the delay and loss of a link",
+      "ss: kernel socket statistics are not available in the lab; use ping to measure latency and packet loss",
     );
   const [, state, filter = ""] = /^(?:state\s+(\S+))?(.*)$/s.exec(call.words.join(" "))!;
   const states = state === undefined ? statesOf(call) : (STATES[state] ?? { listening: false, connected: false });

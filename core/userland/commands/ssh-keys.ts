@@ -29,10 +29,10 @@ async function ask({ io }: Tool, question: string): Promise<string> {
 async function keygen(call: Tool): Promise<number> {
   const { io, shell } = call;
   const [type, bits] = [call.value("t") ?? "rsa", Number(call.value("b") ?? RSA_BITS.usual)];
-  if (!TYPES.includes(type)) throw new Refusal(`the lab's makes keys of the types ${TYPES.join(" and ")}, not ${type}`);
+  if (!TYPES.includes(type)) throw new Refusal(`the lab supports only the key types ${TYPES.join(" and ")}, not ${type}`);
   if (type === "rsa" && !(Number.isInteger(bits) && bits >= RSA_BITS.least && bits <= RSA_BITS.most))
     throw new Refusal(`Invalid RSA key length: ${RSA_BITS.least} to ${RSA_BITS.most} bits`);
-  if ((call.value("N") ?? "") !== "") throw new Refusal("the lab's makes keys without a passphrase");
+  if ((call.value("N") ?? "") !== "") throw new Refusal("the lab supports only keys without a passphrase");
   const tell = (text: string): void => void (call.has("q") || io.stdout.write(text));
   tell(`Generating public/private ${type} key pair.\n`);
   const usual = `${keysFolder(call)}/id_${type}`;
@@ -95,7 +95,7 @@ export const commands: Commands = {
     return 0;
   },
   "ssh-add": async (io) => {
-    io.stderr.write("lab: no key is added: the hosts of a lab let each other in without one\n");
+    io.stderr.write("lab: no key was added: ssh between lab hosts needs no key\n");
     return 0;
   },
 };

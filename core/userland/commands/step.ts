@@ -3,14 +3,14 @@ import type { ShellWorld, StepDesk } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { asUser, ROOT } from "../../base/platform/permissions/user.ts";
 
-const USAGE = `step: raft by hand
-  step on               clocks stand still, messages wait
-  step off              all that waits goes, clocks run
-  step list             what waits
-  step go ID ...        lets messages go, in this order ("all": as they were written)
-  step drop ID ...      loses them ("all")
-  step timer HOST       fires a member's timer: a leader's heartbeat, anybody else's election
-  step ticks N [HOST]   moves the clocks by N ticks, of one member or of all
+const USAGE = `step: run Raft one message or timer at a time
+  step on               turn on step mode: pause Raft timers and hold Raft messages
+  step off              turn off step mode: deliver held messages and resume timers
+  step list             list held messages
+  step go ID ...        deliver messages in the given order ("all": in the order they were sent)
+  step drop ID ...      drop messages ("all": every held message)
+  step timer HOST       fire a member's timer: the heartbeat on a leader, the election timeout otherwise
+  step ticks N [HOST]   advance the Raft clock of one member, or of all members, by N ticks
 `;
 
 const step: ShellCommand = (io, shell) => {
@@ -35,7 +35,7 @@ function perform(world: ShellWorld, verb: string, args: readonly string[]): stri
     case "on":
     case "off":
       steps.set(verb === "on");
-      return verb === "on" ? "raft's clocks stand still, its messages wait\n" : "raft runs by itself\n";
+      return verb === "on" ? "step mode is on: Raft messages and timers are paused\n" : "step mode is off\n";
     case "list":
       return listed(steps);
     case "go":
@@ -43,17 +43,17 @@ function perform(world: ShellWorld, verb: string, args: readonly string[]): stri
       const ids = args[0] === "all" ? steps.letters().map((letter) => letter.id) : args;
       if (args.length === 0) return undefined;
       steps.settle(ids, verb === "go" ? "delivered" : "dropped");
-      return `${ids.length} ${ids.length === 1 ? "message" : "messages"} ${verb === "go" ? "let go" : "lost"}\n`;
+      return `${ids.length} ${ids.length === 1 ? "message" : "messages"} ${verb === "go" ? "delivered" : "dropped"}\n`;
     }
     case "timer":
       if (args[0] === undefined) return undefined;
       steps.ticks(hostNamed(world, args[0]), 0);
-      return `the timer of ${args[0]} fires\n`;
+      return `fired the timer of ${args[0]}\n`;
     case "ticks": {
       const count = Number(args[0]);
-      if (!Number.isInteger(count) || count < 1 || count > 100) throw new Error("how many ticks? 1 to 100");
+      if (!Number.isInteger(count) || count < 1 || count > 100) throw new Error("the number of ticks must be from 1 to 100");
       steps.ticks(args[1] === undefined ? "" : hostNamed(world, args[1]), count);
-      return `${args[1] ?? "every member"}: ${count} ${count === 1 ? "tick" : "ticks"}\n`;
+      return `${args[1] ?? "all members"}: ${count} ${count === 1 ? "tick" : "ticks"}\n`;
     }
     default:
       return undefined;
@@ -63,13 +63,13 @@ function perform(world: ShellWorld, verb: string, args: readonly string[]): stri
 function listed(steps: StepDesk): string {
   const letters = steps.letters();
   return letters.length === 0
-    ? "no message waits\n"
+    ? "no held messages\n"
     : letters.map((letter) => `${letter.id}\t${letter.text}\n`).join("");
 }
 
 function hostNamed(world: ShellWorld, name: string): string {
   const host = world.host(name);
-  if (host === undefined) throw new Error(`no host ${name} here: ${world.hostNames().join(", ")}`);
+  if (host === undefined) throw new Error(`unknown host ${name}: choose one of ${world.hostNames().join(", ")}`);
   return host.name;
 }
 

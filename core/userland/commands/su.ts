@@ -56,7 +56,7 @@ function sudo(call: Tool): Promise<number> | number {
   const name = call.value("u")?.replace(/^#/, "") ?? "root";
   // as for chown: guides take this user for granted
   const passedOver = name === "etcd" && accounts.login(name) === undefined;
-  if (passedOver) call.shell.remark("ran it as root: this host has no account etcd; useradd -r etcd adds it");
+  if (passedOver) call.shell.remark("ran the command as root: this host has no user etcd; create it with useradd -r etcd");
   const found = accounts.login(passedOver ? "root" : name);
   if (found === undefined) throw new Refusal(`unknown user ${name}`);
   const gid = call.has("g") && !passedOver ? accounts.id("group", call.value("g")!) : found.gid;

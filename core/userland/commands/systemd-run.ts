@@ -107,10 +107,10 @@ async function run(io: ProgramIo, shell: ShellControl): Promise<number> {
   if (options.problem !== undefined) throw new Refusal(options.problem, true);
   const command = options.words;
   const absent = ABSENT.find((one) => options.has(one));
-  if (absent !== undefined) throw new Refusal(`the lab has no ${absent.length > 1 ? "--" : "-"}${absent}`, true);
+  if (absent !== undefined) throw new Refusal(`the lab does not support ${absent.length > 1 ? "--" : "-"}${absent}`, true);
   if (command.length === 0) throw new Refusal("Command line to execute required.");
   if (command.some((one) => one.includes("\n")))
-    throw new Refusal("a unit of the lab takes a command of one line", true);
+    throw new Refusal("the lab supports only single-line commands in a unit", true);
   const names = new Set(services.list().map(({ name }) => name));
   let count = 1;
   while (names.has(`run-u${count}.service`)) count++;

@@ -54,7 +54,7 @@ function readNetem(words: readonly string[]): Amounts {
       amounts[word] = shareOf(word, rest.shift());
     } else if (word === "rate") amounts.bandwidth = rateOf(rest.shift());
     else if (word === "limit") rest.shift();
-    else throw new Refusal(`of netem the lab has delay, loss, duplicate, reorder and rate, not ${word}`);
+    else throw new Refusal(`the lab supports only the netem options delay, loss, duplicate, reorder and rate, not ${word}`);
   }
   return amounts;
 }
@@ -75,11 +75,11 @@ function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]
   if (/^(show|list|ls)$/.test(verb)) return show(shell, device);
   if (!/^(add|change|replace|del|delete)$/.test(verb))
     throw new Refusal(`Command "${verb}" is unknown, try "tc qdisc help".`);
-  if (device !== "eth0") throw new Refusal("the lab's network is eth0");
+  if (device !== "eth0") throw new Refusal("the lab supports only the device eth0");
   const others = words.filter((_, index) => index !== at && index !== at + 1);
   if (others[0] !== "root")
     throw new Refusal(
-      "one queue at the root of eth0 is all there is in the lab; for a single link there is `fault delay A B MS`",
+      "the lab supports only one qdisc, at the root of eth0; to add latency to a single link, use `fault delay A B MS`",
     );
   const there = rulesOf(shell, "tc");
   if (verb.startsWith("del")) {
@@ -91,7 +91,7 @@ function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]
   if (verb === "change" && there.length === 0)
     throw new Refusal("Error: Qdisc not found. To create specify NLM_F_CREATE flag.");
   const [kind = "", ...netem] = others.slice(others[1] === "handle" ? 3 : 1);
-  if (kind !== "netem") throw new Refusal(`of tc's queues the lab has netem, not ${kind || "none"}`);
+  if (kind !== "netem") throw new Refusal(`the lab supports only the netem qdisc, not ${kind || "an unspecified one"}`);
   const links = outgoing(shell, readNetem(netem));
   removeRules(shell, there);
   addRule(shell, "tc", netem.join(" "), links);
@@ -101,7 +101,7 @@ function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]
 const tc: ShellCommand = (io, shell) => {
   const [object = "", ...words] = io.argv.filter((word) => !/^-[a-z]+$/.test(word));
   try {
-    if (!/^q(disc)?$/.test(object)) throw new Refusal(`of tc the lab has \`tc qdisc\`, not ${object || "more"}`);
+    if (!/^q(disc)?$/.test(object)) throw new Refusal(`the lab supports only \`tc qdisc\`, not ${object || "other objects"}`);
     io.stdout.write(qdisc(shell, words));
     return Promise.resolve(0);
   } catch (error) {

@@ -14,8 +14,8 @@ const ufw: ShellCommand = async (io, shell) => {
     io.stdout.write(`${ANSWERS[verb]!}\n`);
     return 0;
   }
-  io.stderr.write(`ERROR: the lab has ufw ${Object.keys(ANSWERS).join(", ")}\n`);
-  shell.remark("a host's ports are all open; iptables -A INPUT -s HOST -j DROP cuts it off from another");
+  io.stderr.write(`ERROR: the lab supports only ufw ${Object.keys(ANSWERS).join(", ")}\n`);
+  shell.remark("all ports of a lab host are open; to block traffic from another host, run iptables -A INPUT -s HOST -j DROP");
   return 1;
 };
 

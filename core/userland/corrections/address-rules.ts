@@ -6,7 +6,7 @@ const PROGRAMS = new Set(["etcd", "etcdctl", "etcdutl"]);
 const EXAMPLE = /\b10\.(?:0\.0\.(\d)|0\.1\.1(\d)|2\.0\.9)\b/g;
 
 export const exampleAddresses: Rule = {
-  name: "addresses of the documentation's examples",
+  name: "example addresses from the documentation",
   apply(command, facts) {
     const program = programOf(command);
     if (!PROGRAMS.has(program)) return undefined;
@@ -21,13 +21,13 @@ export const exampleAddresses: Rule = {
               : facts.host;
         const address = host === undefined ? undefined : facts.addressOf(host);
         if (address === undefined) return written;
-        found.set(written, `${written} as ${host!} (${address})`);
+        found.set(written, `${written} with ${host!} (${address})`);
         return address;
       });
     const changed = changedBy(command, program === "etcd" ? "ETCD_" : "ETCDCTL_", translated);
     return found.size === 0
       ? undefined
-      : { ...changed, remark: `read ${[...found.values()].join(", ")}, as the page's example means it` };
+      : { ...changed, remark: `replaced the documentation's example address ${[...found.values()].join(", ")}` };
   },
 };
 
@@ -40,7 +40,7 @@ const EXAMPLE_IDS: readonly (readonly string[])[] = [
 ];
 
 export const exampleIds: Rule = {
-  name: "ids of the documentation's members",
+  name: "example member IDs from the documentation",
   apply(command, facts) {
     const at = command.words.indexOf("member");
     if (
@@ -55,7 +55,7 @@ export const exampleIds: Rule = {
     if (written === undefined || id === undefined) return undefined;
     return {
       words: command.words.map((word) => (word === written ? id : word)),
-      remark: `read ${written} as ${id}, the member on ${host!}: the page has its own members' ids, \`etcdctl member list\` tells yours`,
+      remark: `replaced the documentation's example ID ${written} with ${id}, the member on ${host!}; \`etcdctl member list\` shows your member IDs`,
     };
   },
 };
@@ -63,7 +63,7 @@ export const exampleIds: Rule = {
 const LISTENS = /^--?listen-(?:client|peer|metrics|client-http)-urls$/;
 
 export const listenNames: Rule = {
-  name: "names of hosts in etcd's --listen-*-urls",
+  name: "host names in etcd's --listen-*-urls",
   apply(command, facts) {
     if (programOf(command) !== "etcd") return undefined;
     const found = new Map<string, string>();
@@ -80,10 +80,10 @@ export const listenNames: Rule = {
       return LISTENS.test(command.words[at - 1] ?? "") ? bound(word) : word;
     });
     if (found.size === 0) return undefined;
-    const list = [...found].map(([name, address]) => `${name} as ${address}`).join(", ");
+    const list = [...found].map(([name, address]) => `${name} with ${address}`).join(", ");
     return {
       words,
-      remark: `read ${list}: etcd listens on addresses, and refuses a name in --listen-client-urls and --listen-peer-urls`,
+      remark: `replaced ${list}: etcd requires IP addresses, not host names, in --listen-client-urls and --listen-peer-urls`,
     };
   },
 };
@@ -91,7 +91,7 @@ export const listenNames: Rule = {
 const CERTIFICATE_FLAGS = { cacert: "ETCDCTL_CACERT", cert: "ETCDCTL_CERT", key: "ETCDCTL_KEY" } as const;
 
 export const givenTwice: Rule = {
-  name: "certificates as flags where the login shell exports them",
+  name: "certificate flags that the login shell also exports as variables",
   apply(command) {
     if (programOf(command) !== "etcdctl") return undefined;
     const twice = Object.entries(CERTIFICATE_FLAGS).filter(
@@ -103,7 +103,7 @@ export const givenTwice: Rule = {
     const names = twice.map(([, variable]) => variable);
     return {
       env: Object.fromEntries(names.map((name) => [name, ""])),
-      remark: `took the flags and left out ${names.join(", ")} of /etc/profile.d: etcdctl refuses what is given twice`,
+      remark: `used the flags and ignored ${names.join(", ")} from /etc/profile.d: etcdctl rejects a setting given as both a flag and a variable`,
     };
   },
 };

@@ -24,7 +24,7 @@ function plainKey(key: string): string {
 }
 
 export const v2Commands: Rule = {
-  name: "commands of the v2 API without ETCDCTL_API=2",
+  name: "v2 API commands without ETCDCTL_API=2",
   apply(command, facts) {
     const parsed = etcdctlWords(command);
     const [verb, key, ...more] = parsed?.positional ?? [];
@@ -39,7 +39,7 @@ export const v2Commands: Rule = {
     if (V2_ONLY.has(verb)) {
       return {
         env: { ETCDCTL_API: "2" },
-        remark: `read as ETCDCTL_API=2 etcdctl ${verb} (${verb} is of the v2 API; today's etcdctl speaks v3${verb === "set" ? ", where it is called put" : ""})`,
+        remark: `interpreted as ETCDCTL_API=2 etcdctl ${verb} (${verb} is a v2 API command; current etcdctl uses v3${verb === "set" ? ", where the command is put" : ""})`,
         ...(V2_WRITES.has(verb) &&
           key !== undefined && { followUp: { kind: "v2-written" as const, key: plainKey(key) } }),
       };
@@ -53,7 +53,7 @@ export const v2Commands: Rule = {
     ) {
       return {
         env: { ETCDCTL_API: "2" },
-        remark: `read as ETCDCTL_API=2 etcdctl get, because ${key} was set through the v2 API (v3 has keys of its own)`,
+        remark: `interpreted as ETCDCTL_API=2 etcdctl get, because ${key} was set through the v2 API (v3 has a separate keyspace)`,
       };
     }
     return undefined;
@@ -75,7 +75,7 @@ export const singleDash: Rule = {
     if (found.length === 0) return undefined;
     return {
       words,
-      remark: `read as ${found.map((name) => `--${name}`).join(", ")} (one dash is refused by the real etcdctl)`,
+      remark: `interpreted as ${found.map((name) => `--${name}`).join(", ")} (the real etcdctl rejects a single dash)`,
     };
   },
 };
@@ -91,11 +91,11 @@ export const tlsNames: Rule = {
     if (given.length === 0) return undefined;
     const missing = given.filter((name) => parsed.flags.get(name) === "" || !facts.fileExists(parsed.flags.get(name)!));
     const secure = /https:/.test(parsed.flags.get("endpoints") ?? command.env.ETCDCTL_ENDPOINTS ?? "");
-    const right = `v3 calls them ${given.map((name) => `--${TLS_NAMES[name]}`).join(", ")}`;
+    const right = `the v3 equivalent is ${given.map((name) => `--${TLS_NAMES[name]}`).join(", ")}`;
     if (missing.length > 0 && !secure) {
       return {
         words: without(command, given),
-        remark: `left out ${given.map((name) => `--${name}`).join(", ")}: ${right}, no such files are here, and an http:// endpoint needs none`,
+        remark: `ignored ${given.map((name) => `--${name}`).join(", ")}: the files do not exist, and an http:// endpoint needs no certificates (${right})`,
       };
     }
     const words = command.words.map((word) => {
@@ -104,7 +104,7 @@ export const tlsNames: Rule = {
     });
     return {
       words,
-      remark: `read as ${given.map((name) => `--${TLS_NAMES[name]}`).join(", ")}: ${given.map((name) => `--${name}`).join(", ")} are names of the v2 API`,
+      remark: `interpreted as ${given.map((name) => `--${TLS_NAMES[name]}`).join(", ")}: only the v2 API accepts ${given.map((name) => `--${name}`).join(", ")}`,
     };
   },
 };
@@ -130,7 +130,7 @@ export const oldPort: Rule = {
   apply(command) {
     const endpoints = etcdctlWords(command)?.flags.get("endpoints") ?? "";
     if (!/:4001\b/.test(endpoints)) return undefined;
-    return { remark: "4001 was etcd's client port before it became 2379; here it leads to the same place" };
+    return { remark: "4001 was etcd's client port before 2379; in the lab, both ports reach the same member" };
   },
 };
 
@@ -161,7 +161,7 @@ export const restoreEverywhere: Rule = {
     if (staged !== undefined && staged.by !== facts.host && staged.file === file && facts.fileExists(`${name}.etcd`)) {
       return {
         answered: true,
-        remark: `${name}.etcd is here already: the lab made it when the restore was typed on ${staged.by}`,
+        remark: `${name}.etcd already exists: the lab created it when you ran the restore on ${staged.by}`,
       };
     }
     return { followUp: { kind: "restore-everywhere", restore: { words: command.words, file, name, members } } };

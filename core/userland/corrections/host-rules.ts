@@ -4,13 +4,13 @@ import { programOf, type Rule } from "./correction.ts";
 const OURS = new Set(["etcd", "etcdctl", "etcdutl", "systemctl", "service", "kubectl", "journalctl"]);
 
 export const boldMarks: Rule = {
-  name: "**bold** marks copied from a page",
+  name: "**bold** markup copied from a web page",
   apply(command) {
     const name = programOf({ ...command, words: [bare(command.words[0] ?? "")] });
     if (!OURS.has(name)) return undefined;
     const words = command.words.map(bare);
     if (words.every((word, at) => word === command.words[at])) return undefined;
-    return { words, remark: "left out the ** marks: they are the page's bold type" };
+    return { words, remark: "removed the ** characters: they are Markdown for bold text" };
   },
 };
 
@@ -26,7 +26,7 @@ const ETCD_FLAGS = new Set(
 );
 
 export const flagAsCommand: Rule = {
-  name: "a flag of etcd typed as a command",
+  name: "an etcd flag typed as a command",
   apply(command, facts) {
     const match = /^--?([a-z-]+?)(?:=(.*))?$/.exec(command.words[0] ?? "");
     const name = match?.[1]?.replace(/-{2,}/g, "-");
@@ -34,9 +34,9 @@ export const flagAsCommand: Rule = {
     const spelled = match[1] === name ? "" : `, spelled --${name}`;
     const where =
       name === "data-dir"
-        ? `here it stands in /etc/etcd/etcd.conf.yml as data-dir: ${facts.dataDirectory}, and that folder is what a backup must hold`
-        : `here it stands in /etc/etcd/etcd.conf.yml, if at all, as ${name}:`;
-    return { answered: true, remark: `that is a flag of etcd${spelled}, not a command; ${where}` };
+        ? `on this host it is set in /etc/etcd/etcd.conf.yml as data-dir: ${facts.dataDirectory}, and a backup must contain that directory`
+        : `on this host, look for ${name}: in /etc/etcd/etcd.conf.yml`;
+    return { answered: true, remark: `that is an etcd flag${spelled}, not a command; ${where}` };
   },
 };
 
@@ -46,12 +46,12 @@ export const daemonReload: Rule = {
     if (programOf(command) !== "systemctl") return undefined;
     const [program, first, second, ...rest] = command.words;
     if (first === "daemon" && second === "reload") {
-      return { words: [program!, "daemon-reload", ...rest], remark: "read as systemctl daemon-reload (one word)" };
+      return { words: [program!, "daemon-reload", ...rest], remark: "interpreted as systemctl daemon-reload (one word)" };
     }
     if (first !== undefined && first !== "daemon-reload" && distance(first, "daemon-reload") <= 2) {
       return {
         words: [program!, "daemon-reload", ...command.words.slice(2)],
-        remark: `read as systemctl daemon-reload (not ${first})`,
+        remark: `interpreted as systemctl daemon-reload (not ${first})`,
       };
     }
     return undefined;
@@ -59,7 +59,7 @@ export const daemonReload: Rule = {
 };
 
 export const serviceNames: Rule = {
-  name: "a service's name not quite spelled",
+  name: "a misspelled service name",
   apply(command, facts) {
     const program = programOf(command);
     const at =
@@ -75,7 +75,7 @@ export const serviceNames: Rule = {
     const meant = nearest(name, facts.units);
     if (meant === undefined) return undefined;
     const words = command.words.map((word, index) => (index === at ? word.replace(name, meant) : word));
-    return { words, remark: `read as ${words.join(" ")} (there is no service ${name})` };
+    return { words, remark: `interpreted as ${words.join(" ")} (there is no service named ${name})` };
   },
 };
 
@@ -88,7 +88,7 @@ export const etcdPod: Rule = {
     const pod = `etcd-${facts.host}`;
     return {
       words: command.words.map((word, index) => (index === at ? pod : word)),
-      remark: `read as ${pod}: the pod is named after its host, and this one is ${facts.host}`,
+      remark: `interpreted as ${pod}: the pod is named after its host, and this host is ${facts.host}`,
     };
   },
 };

@@ -5,7 +5,7 @@ const PODS = ["etcd", "kube-apiserver"] as const;
 const VERBS = /^(start|stop|restart|status|kill|is-active|reload-or-restart|try-restart)$/;
 
 export const staticPods: Rule = {
-  name: "systemctl on what a kubelet runs",
+  name: "systemctl on a static pod",
   apply(command, facts) {
     const program = programOf(command);
     if (!facts.staticPods || (program !== "systemctl" && program !== "service")) return undefined;
@@ -21,11 +21,11 @@ export const staticPods: Rule = {
       return {
         answered: true,
         followUp: { kind: "static-pod", pod, verb },
-        remark: `${pod} is no unit on this host: the kubelet runs it from ${manifest}. Done as ${{ start: back, stop: out, restart: `${out}, and back when it had stopped` }[verb]}`,
+        remark: `${pod} is not a systemd unit on this host: the kubelet runs it from ${manifest}. Ran instead: ${{ start: back, stop: out, restart: `${out}, then moved it back after the pod stopped` }[verb]}`,
       };
     }
     return {
-      remark: `${pod} is no unit on this host: the kubelet runs it from ${manifest}. mv ${manifest} /etc/kubernetes/ stops it, moving it back starts it; crictl ps and journalctl -u kubelet show it`,
+      remark: `${pod} is not a systemd unit on this host: the kubelet runs it from ${manifest}. To stop it, run mv ${manifest} /etc/kubernetes/; to start it, move the file back; to inspect it, use crictl ps and journalctl -u kubelet`,
     };
   },
 };

@@ -137,11 +137,11 @@ export class LabRemarks implements Reader {
     const path = `${link}/${as.slice(as.lastIndexOf("/") + 1)}`;
     if (existsSync(path) && this.shell.host.files.real(as, this.state.cwd) === target) return;
     if (existsSync(path)) {
-      this.shell.remark(`the snapshot is in ${saved}; ${as} is another file and was left alone`);
+      this.shell.remark(`the snapshot is in ${saved}; ${as} is a different file and was not changed`);
       return;
     }
     rmSync(path, { force: true });
     symlinkSync(basename(target), path);
-    this.shell.remark(`saved as ${saved}, and ${as} leads to it too, as the lines that follow expect`);
+    this.shell.remark(`saved as ${saved} and linked as ${as}, the name that the guide's next commands use`);
   }
 }

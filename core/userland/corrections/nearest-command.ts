@@ -20,7 +20,7 @@ const SAME_WORK: Readonly<Record<string, string>> = {
   chkconfig: "systemctl enable",
   "update-rc.d": "systemctl enable",
   rsyslogd: "journalctl",
-  iostat: "fio, or the fsync times of etcd's /metrics",
+  iostat: "fio, or the fsync durations in etcd's /metrics",
   ioping: "fio",
   iotop: "top",
   vmstat: "top",
@@ -30,7 +30,7 @@ const SAME_WORK: Readonly<Record<string, string>> = {
   lscpu: "nproc",
   blkid: "lsblk",
   last: "journalctl --list-boots",
-  tcpdump: "ss -tnp, or the messages in the window",
+  tcpdump: "ss -tnp, or the Raft messages in the UI",
   benchmark: "etcdctl check perf",
   htop: "top",
   btop: "top",
@@ -55,7 +55,7 @@ function isMeant(name: string, known: string, mistakes: number): boolean {
 /** @param programs names of all that can be run @returns undefined where nothing is near */
 export function nearestTo(name: string, programs: readonly string[]): string | undefined {
   const same = SAME_WORK[name];
-  if (same !== undefined) return `${name} is not in the lab; the nearest thing here is ${same}`;
+  if (same !== undefined) return `${name} is not available in the lab; the closest alternative is ${same}`;
   const [best] = [...programs, ...builtins.keys()]
     .map((known) => ({ known, mistakes: distance(name, known) }))
     .filter(({ known, mistakes }) => isMeant(name, known, mistakes))

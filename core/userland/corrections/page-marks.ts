@@ -44,13 +44,13 @@ function blanks({
 export function readPasted(typed: string, facts: PageFacts): PastedLine {
   const remarks: string[] = [];
   let source = typed.replace(PROMPT, "");
-  if (source !== typed) remarks.push("left out the $ in front: it is the page's prompt");
+  if (source !== typed) remarks.push("removed the leading $: it is the shell prompt in the documentation");
   if (!/[<%[]/.test(source)) return { source, remarks };
   for (const [blank, value] of Object.entries(blanks(facts))) {
     if (value === undefined || !source.includes(blank) || (blank === "[flags]" && !/\betcd +\[flags\]/.test(source)))
       continue;
     source = source.replaceAll(blank, value);
-    remarks.push(`wrote ${value} for ${blank}, which the page leaves to you`);
+    remarks.push(`replaced the placeholder ${blank} with ${value}`);
   }
   return { source, remarks };
 }

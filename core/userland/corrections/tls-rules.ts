@@ -16,7 +16,7 @@ const URL_VARIABLES = [
 const PLAIN_URL = /http:\/\/(?=[^/,:]+(?::(?:2379|2380|4001))?(?:[/,]|$))/g;
 
 export const secureUrls: Rule = {
-  name: "http:// where etcd speaks TLS",
+  name: "http:// where etcd uses TLS",
   apply(command, facts) {
     if (facts.etcdFiles === undefined || !PROGRAMS.has(programOf(command))) return undefined;
     const words = command.words.map((word, at) => {
@@ -29,7 +29,7 @@ export const secureUrls: Rule = {
       if (secured !== undefined && secured !== command.env[name]) env[name] = secured;
     }
     if (Object.keys(env).length === 0 && words.every((word, at) => word === command.words[at])) return undefined;
-    return { words, env, remark: "read http:// as https://: etcd speaks TLS on this host" };
+    return { words, env, remark: "replaced http:// with https://: etcd uses TLS on this host" };
   },
 };
 
@@ -39,7 +39,7 @@ const CERTIFICATE_FLAGS = ["cacert", "cert", "key", "ca-file", "cert-file", "key
 const CERTIFICATE_VARIABLES = ["ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY", "ETCDCTL_CA_FILE", "ETCDCTL_CERT_FILE"];
 
 export const clientCertificates: Rule = {
-  name: "etcdctl without certificates where etcd asks for them",
+  name: "etcdctl without certificates where etcd requires them",
   apply(command, facts) {
     const parsed = etcdctlWords(command);
     const files = facts.memberFiles;
@@ -58,7 +58,7 @@ export const clientCertificates: Rule = {
       /http:/.test(endpointsOf(command) ?? "")
     )
       return undefined;
-    const remark = `added --cacert ${files.ca} --cert ${files.cert} --key ${files.key}: etcd here answers nobody without a certificate`;
+    const remark = `added --cacert ${files.ca} --cert ${files.cert} --key ${files.key}: etcd on this host requires a client certificate (mTLS)`;
     if (apiOf(command) !== "2")
       return { env: { ETCDCTL_CACERT: files.ca, ETCDCTL_CERT: files.cert, ETCDCTL_KEY: files.key }, remark };
     const endpoints = endpointsOf(command) === undefined ? { ETCDCTL_ENDPOINTS: "https://127.0.0.1:2379" } : {};
@@ -78,7 +78,7 @@ function endpointsOf(command: CommandWords): string | undefined {
 }
 
 export const memberCertificates: Rule = {
-  name: "etcd started without certificates where its cluster speaks TLS",
+  name: "etcd started without certificates in a cluster that uses TLS",
   apply(command, facts) {
     const files = facts.etcdFiles;
     if (files === undefined || programOf(command) !== "etcd" || !asksForTls(command)) return undefined;
@@ -100,7 +100,7 @@ export const memberCertificates: Rule = {
     if (["cert-file", "peer-cert-file", "auto-tls", "peer-auto-tls", "config-file"].some(given)) return undefined;
     return {
       words: [...command.words, ...Object.entries(flags).map(([name, value]) => `--${name}=${value}`)],
-      remark: `added --cert-file=${files.serverCert}, --peer-cert-file=${files.peerCert} and what belongs to them: the other members speak TLS only`,
+      remark: `added --cert-file=${files.serverCert}, --peer-cert-file=${files.peerCert} and the related TLS flags: the other members accept only TLS`,
     };
   },
 };

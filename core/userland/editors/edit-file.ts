@@ -85,7 +85,7 @@ function viEditor(
         return "";
       case "e":
       case "edit":
-        if (command.rest !== "" && command.rest !== name) return "one file at a time here: :q, then open the other";
+        if (command.rest !== "" && command.rest !== name) return "the lab edits one file at a time: quit with :q, then open the other file";
         if (text.changed && !command.bang) return "E37: No write since last change (add ! to override)";
         text.replaceLines(
           0,

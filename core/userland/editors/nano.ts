@@ -135,7 +135,7 @@ export class Nano {
         );
         return;
       case "<C-g>":
-        this.message = "^O writes the file, ^X leaves, ^K cuts a line and ^U pastes it, M-U takes back";
+        this.message = "^O writes the file, ^X exits, ^K cuts a line, ^U pastes it, M-U undoes";
         return;
       default:
         this.move(key);

@@ -41,7 +41,7 @@ export class Screen {
       this.rows[this.row]?.splice(this.column);
       this.rows.splice(this.row + 1);
       if (numbers === "2") this.rows = [[]];
-    } else throw new Error(`the screen does not know ESC [ ${numbers} ${letter}`);
+    } else throw new Error(`the test screen does not support ESC [ ${numbers} ${letter}`);
   }
 
   private put(grapheme: string): void {

@@ -14,7 +14,7 @@ const PLACE =
   /^https:\/\/(?:github\.com\/etcd-io\/etcd\/releases\/download|github\.com\/coreos\/etcd\/releases\/download|storage\.googleapis\.com\/etcd)\/v(\d+\.\d+\.\d+)\/(etcd-v[\d.]+-[a-z]+-[a-z0-9]+)\.tar\.gz$/;
 
 const README =
-  "etcd, etcdctl and etcdutl of this lab, laid out as in etcd's own release archives.\nNothing was downloaded from the network.\n";
+  "The lab's etcd, etcdctl and etcdutl, in the layout of etcd's release archives.\nNothing was downloaded from the network.\n";
 
 const NODE = ["kubectl", "kubeadm", "kubelet", "kube-proxy"];
 const SERVER = [...NODE, "kube-apiserver", "kube-scheduler", "kube-controller-manager"];

@@ -18,7 +18,7 @@ export const truth = (value: boolean): Decimal => (value ? ONE : ZERO);
 /** One step with a longer number would hold up the whole lab. */
 const DIGITS_MAX = 100_000;
 const LARGEST = 1n << BigInt(Math.ceil(DIGITS_MAX * Math.log2(10)));
-const tooLong = (): BcError => new BcError(`numbers have at most ${DIGITS_MAX} digits here`);
+const tooLong = (): BcError => new BcError(`numbers are limited to ${DIGITS_MAX} digits in the lab`);
 
 const tens = new Map<number, bigint>();
 

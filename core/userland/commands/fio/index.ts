@@ -64,7 +64,7 @@ async function fio(call: Tool): Promise<void> {
   const { io, shell } = call;
   const [job, format, output] = [jobOf(call), call.value("output-format") ?? "normal", call.value("output")];
   if (format !== "normal" && format !== "json")
-    throw new Refusal(`the lab's has --output-format=normal and json, not ${format}`);
+    throw new Refusal(`the lab supports only --output-format=normal and json, not ${format}`);
   if (job.directory !== undefined && !isFolder(io, job.directory))
     throw new Refusal(`${job.directory} is not a directory\nfio: failed parsing directory=${job.directory}`);
   let text = "";

@@ -52,14 +52,14 @@ export function jobOf(call: Tool): Job {
     numberOf(call, "iodepth", 1) > 1
   )
     throw new Refusal(
-      "the lab's takes one job with one write at a time, as etcd writes its log, from options that begin with --name",
+      "the lab supports only one job with one write at a time (as etcd writes its WAL), defined by options starting with --name",
     );
-  if (rw !== "write" && rw !== "randwrite") throw new Refusal(`the lab's has --rw=write and randwrite, not ${rw}`);
+  if (rw !== "write" && rw !== "randwrite") throw new Refusal(`the lab supports only --rw=write and randwrite, not ${rw}`);
   const [directory, file] = [call.value("directory"), call.value("filename") ?? `${name}.0.0`];
   const [size, blockSize] = [numberOf(call, "size", 0, BYTES), numberOf(call, "bs", 4096, BYTES)];
   if (size === 0) throw new Refusal(`${name}: you need to specify size=`);
   if (blockSize === 0 || blockSize > Math.min(size, BLOCK_BYTES_MAX))
-    throw new Refusal(`${name}: blocksize is 0, or larger than size or 64m`);
+    throw new Refusal(`${name}: blocksize must be greater than 0 and must not exceed size or 64m`);
   const limitMs = numberOf(call, "runtime", 0, SECONDS) * 1000;
   return {
     name,

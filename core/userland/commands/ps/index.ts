@@ -62,7 +62,7 @@ function chosen(options: Arguments, { host }: ShellControl): Listed[] {
 function columnOf(name: string): Column {
   if (!Object.hasOwn(COLUMNS, name))
     throw new Refusal(
-      `unknown user-defined format specifier "${name}"; here there are ${Object.keys(COLUMNS).join(", ")}`,
+      `unknown user-defined format specifier "${name}"; the lab supports ${Object.keys(COLUMNS).join(", ")}`,
     );
   return COLUMNS[name]!;
 }

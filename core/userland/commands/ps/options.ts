@@ -34,7 +34,7 @@ export function optionsOf(argv: readonly string[]): Arguments {
     words.push(...(new Arguments(words, OPTIONS).incomplete === undefined ? fromBsd(word) : [word]));
   const options = new Arguments(words, OPTIONS);
   const wrong = options.unknown ?? options.incomplete ?? options.words[0];
-  if (wrong !== undefined) throw new Refusal(`${wrong} is no option of the lab's ps, or lacks its value`);
+  if (wrong !== undefined) throw new Refusal(`option ${wrong} is not supported in the lab, or its value is missing`);
   return options;
 }
 

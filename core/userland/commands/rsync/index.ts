@@ -52,7 +52,7 @@ function placesOf({ words }: Options, io: ProgramIo, shell: ShellControl): Place
   if (words.length < 2)
     throw new RsyncError(
       1,
-      "rsync: a source and a destination are needed: rsync [OPTION]... SRC [SRC]... [USER@]HOST:DEST",
+      "rsync: a source and a destination are required: rsync [OPTION]... SRC [SRC]... [USER@]HOST:DEST",
     );
   const places = words.map((word) => {
     const place = locate(word, io, shell);

@@ -55,7 +55,7 @@ function linesOf(io: ProgramIo, file: string): readonly string[] {
 async function started(run: Run): Promise<number> {
   const { asked } = run;
   if (asked.has("bzip2") || asked.has("xz") || asked.has("zstd"))
-    throw new Fatal("hosts of this lab pack with gzip only");
+    throw new Fatal("the lab supports only gzip compression");
   const writes = asked.verb === "create" || asked.verb === "append" || asked.verb === "update";
   if (asked.verb === "create" && asked.members.length === 0)
     throw new Misuse("Cowardly refusing to create an empty archive", 2);

@@ -92,9 +92,9 @@ async function bytesOf({ io, asked, file }: Run): Promise<AsyncIterable<Buffer>>
   const { start, all } = await begun(
     file === "-" ? io.stdin : (createReadStream(io.path(file)) as AsyncIterable<Buffer>),
   );
-  if (OTHER_PACKERS.test(start.toString("latin1"))) throw new Fatal("hosts of this lab pack with gzip only");
+  if (OTHER_PACKERS.test(start.toString("latin1"))) throw new Fatal("the lab supports only gzip compression");
   if (asked.has("gzip")) return unpacked(all);
-  if (start.length === 0) throw new ArchiveError("there is nothing in it");
+  if (start.length === 0) throw new ArchiveError("the archive is empty");
   if (!isPacked(start)) return all;
   if (file === "-") throw new Fatal("Archive is compressed. Use -z option");
   return unpacked(all);

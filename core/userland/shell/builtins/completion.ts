@@ -17,7 +17,7 @@ async function compgen({ argv, shell, run, out, fail }: BuiltinCall): Promise<nu
     else if (action === "variable") names.push(...shell.variables.names());
     else if (action === "export") names.push(...Object.keys(shell.variables.exported()).sort());
     else if (action === "function") names.push(...[...shell.functions.keys()].sort());
-    else return fail(`${action ?? flag}: here there are -v, -e, -G, -W and -A function`, 2);
+    else return fail(`${action ?? flag}: the lab supports only -v, -e, -G, -W and -A function`, 2);
   }
   const found = [...names.filter((name) => name.startsWith(words[0] ?? "")), ...files];
   out(found.map((name) => `${name}\n`).join(""));

@@ -175,7 +175,7 @@ export function flow(names: ReadonlySet<string>): Builtins {
           `no help topics match \`${missing}'.  Try \`help help' or \`man -k ${missing}' or \`info ${missing}'.`,
         );
       out(
-        `GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)\nThe shell itself has: ${[...names].sort().join(" ")}\nTab shows all commands of this host.\n`,
+        `GNU bash, version 5.2.15(1)-release (x86_64-pc-linux-gnu)\nShell builtins: ${[...names].sort().join(" ")}\nPress Tab to list all commands on this host.\n`,
       );
       return 0;
     },

@@ -218,7 +218,7 @@ function named(
 }
 
 function tableOf(value: Expression | undefined, line: number, scope: Scope): () => Table {
-  if (value?.kind !== "name") throw new SyntaxFault(`line ${line}: an array is needed here`);
+  if (value?.kind !== "name") throw new SyntaxFault(`line ${line}: an array is required here`);
   return scope.table(value.name);
 }
 

@@ -27,7 +27,7 @@ export function after<T, R>(value: Later<T>, next: (value: T) => Later<R>): Late
 }
 
 function tooEarly(): never {
-  throw new Error("a part that waits was asked for its value");
+  throw new Error("an asynchronous expression was evaluated synchronously");
 }
 
 export class Codes {

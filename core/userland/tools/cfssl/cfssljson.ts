@@ -64,7 +64,7 @@ export const cfssljson: Program = (io) =>
     const parts = await partsIn(io, flags.value("f") || "-", flags.has("bare"));
     for (const [part, older, end, mode] of PARTS) {
       const text = parts.get(part) ?? parts.get(older) ?? "";
-      if (typeof text !== "string") throw new CfsslError(`Failed to parse input: "${part}" is no text`);
+      if (typeof text !== "string") throw new CfsslError(`Failed to parse input: "${part}" is not a string`);
       if (text === "") continue;
       if (flags.has("stdout")) io.stdout.write(`${text}\n`);
       else save(io, name + end, text, mode);

@@ -1,7 +1,7 @@
 /** Texts that are always the same: the version, and those of `cfssl print-defaults` to begin with. */
 import { type Call, tooFewArguments } from "./call.ts";
 
-export const VERSION = "Version: 1.6.5\nRuntime: a part of it, by Quorum Lab\n";
+export const VERSION = "Version: 1.6.5\nRuntime: partial implementation by Quorum Lab\n";
 
 const profile = (purpose: string): object => ({ expiry: "8760h", usages: ["signing", "key encipherment", purpose] });
 

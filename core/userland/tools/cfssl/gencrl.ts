@@ -18,7 +18,7 @@ const VERSION_2 = derInteger(Buffer.from([1]));
 /** The real one reads as many digits as there are, and so revokes another certificate than the one that is meant. */
 function serialOf(line: string): Buffer {
   if (!/^\d+$/.test(line))
-    throw new CfsslError(`${goQuote(line)} is no serial number: write it in decimal, as certinfo does`);
+    throw new CfsslError(`${goQuote(line)} is not a serial number: write it in decimal, as certinfo prints it`);
   const hex = BigInt(line).toString(16);
   return derInteger(Buffer.from(hex.length % 2 === 0 ? hex : `0${hex}`, "hex"));
 }

@@ -70,7 +70,7 @@ function loadPolicy(io: ProgramIo, file: string): Policy {
 
 async function run(io: ProgramIo, [name, ...argv]: readonly string[]): Promise<void> {
   if (name === undefined) throw new CfsslError(`No command is given.\n${USAGE}`);
-  if (COMMANDS_ELSEWHERE.includes(name)) throw new CfsslError(`Command ${name} is not in this lab.\n${USAGE}`);
+  if (COMMANDS_ELSEWHERE.includes(name)) throw new CfsslError(`Command ${name} is not supported in the lab.\n${USAGE}`);
   const [command, ...forms] = COMMANDS.get(name) ?? [];
   if (command === undefined) throw new CfsslError(`Command ${name} is not defined.\n${USAGE}`);
   const flags = readFlags(argv, FLAGS, forms.map((form) => `\tcfssl ${name} ${form}`).join("\n"));

@@ -19,7 +19,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
     return 1;
   };
   if (io.argv.includes("-v") || io.argv.includes("-vv")) {
-    io.stdout.write("HAProxy version 2.8 of Quorum Lab: TCP, and health checks\n");
+    io.stdout.write("HAProxy version 2.8 (partial implementation by Quorum Lab: TCP and health checks)\n");
     return 0;
   }
   const file = io.argv[io.argv.indexOf("-f") + 1];
@@ -32,7 +32,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
   for (const proxy of proxies.filter(({ uses }) => uses.some(({ length }) => length > 1)))
     tell(
       "WARNING",
-      `lab: conditions are not judged here: every connection of '${proxy.name}' goes to '${backendOf(proxy)}'`,
+      `lab: conditions are not evaluated: every connection to '${proxy.name}' goes to '${backendOf(proxy)}'`,
     );
   if (io.argv.includes("-c")) {
     io.stdout.write("Configuration file is valid\n");

@@ -33,7 +33,7 @@ function printed(lines: Lines, without: string): string {
   const unknown = names.find((name) => !name.startsWith("no_") || !NAMES.includes(name.slice(3)));
   if (unknown !== undefined)
     throw new OpensslError(
-      `cannot print a certificate with ${unknown}; here there are ${NAMES.map((name) => `no_${name}`).join(", ")}`,
+      `cannot print a certificate with ${unknown}; the lab supports ${NAMES.map((name) => `no_${name}`).join(", ")}`,
     );
   return lines
     .filter(([name]) => !names.includes(`no_${name}`))

@@ -13,7 +13,7 @@ export async function genrsa(io: ProgramIo, argv: readonly string[]): Promise<nu
   const [bits = "2048", ...more] = options.words;
   if (more.length > 0) throw new OpensslError("Extra arguments given.\ngenrsa: Use -help for summary.");
   if (!/^\d+$/.test(bits)) throw new OpensslError(`genrsa: Can't parse "${bits}" as a number`);
-  if (Number(bits) < 512) throw new OpensslError("genrsa: Error generating RSA key: 512 bits are the least");
+  if (Number(bits) < 512) throw new OpensslError("genrsa: Error generating RSA key: the minimum size is 512 bits");
   const key = await rsaKey(Number(bits));
   const text = await privateKeyText(
     io,

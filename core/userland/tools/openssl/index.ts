@@ -15,7 +15,7 @@ import { verify } from "./verify.ts";
 import { x509 } from "./x509.ts";
 
 function version(io: ProgramIo): Promise<number> {
-  io.stdout.write("OpenSSL 3.0.19 (a part of it, by Quorum Lab)\n");
+  io.stdout.write("OpenSSL 3.0.19 (partial implementation by Quorum Lab)\n");
   return Promise.resolve(0);
 }
 
@@ -44,8 +44,8 @@ export const openssl: Program = async (io) => {
     // "openssl sha256" is short for "openssl dgst -sha256"
     if (DIGESTS.split(" ").includes(name)) return openssl({ ...io, argv: ["dgst", `-${name}`, ...rest] });
     if (name === "base64" || ENC_CIPHERS.includes(name)) return openssl({ ...io, argv: ["enc", `-${name}`, ...rest] });
-    const known = `ere there are ${Object.keys(COMMANDS).join(", ")}.\n`;
-    io.stderr.write(name === "help" ? `H${known}` : `Invalid command '${name}'; h${known}`);
+    const known = `The lab supports ${Object.keys(COMMANDS).join(", ")}.\n`;
+    io.stderr.write(name === "help" ? known : `Invalid command '${name}'. ${known}`);
     return name === "help" ? 0 : 1;
   }
   try {

@@ -73,7 +73,7 @@ export function digestOf(options: OpensslOptions, configured = "default"): Diges
   const otherwise = configured === "default" ? "sha256" : configured.toLowerCase();
   const name = DIGESTS.split(" ").find((one) => options.has(one)) ?? otherwise;
   if (!/^sha(1|256|384|512)$/.test(name))
-    throw new OpensslError(`certificates are signed with SHA-1 or SHA-2 here, not with ${name}`);
+    throw new OpensslError(`the lab signs certificates only with SHA-1 or SHA-2, not with ${name}`);
   return name as Digest;
 }
 

@@ -42,7 +42,7 @@ const STYLES: Readonly<Record<string, (parts: readonly NamePart[]) => string>> =
 export function nameText(name: Buffer, style = "oneline"): string {
   const print = STYLES[style.toLowerCase()];
   if (print === undefined)
-    throw new OpensslError(`Invalid -nameopt argument ${style}; here there are ${Object.keys(STYLES).join(", ")}`);
+    throw new OpensslError(`Invalid -nameopt argument ${style}; the lab supports ${Object.keys(STYLES).join(", ")}`);
   return print(readName(name));
 }
 

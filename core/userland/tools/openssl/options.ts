@@ -24,7 +24,7 @@ const usage = (command: string, valued: readonly string[], plain: readonly strin
   [
     `Usage: ${command} [options]`,
     "",
-    "Here there are:",
+    "Supported options:",
     ...valued.map((name) => ` -${name} val`),
     ...plain.map((name) => ` -${name}`),
     "",

@@ -16,7 +16,7 @@ async function certificatesIn(io: ProgramIo, files: readonly string[]): Promise<
   for (const file of files) {
     try {
       const blocks = pemBlocks((await openInput(io, file)).toString("latin1"), "CERTIFICATE|TRUSTED CERTIFICATE");
-      if (blocks.length === 0 && file !== TRUSTED_AUTHORITIES) throw new OpensslError("there is none");
+      if (blocks.length === 0 && file !== TRUSTED_AUTHORITIES) throw new OpensslError("no certificate found");
       found.push(...blocks.map((block) => new X509Certificate(block)));
     } catch {
       // not there, or damaged: openssl says the same of both
@@ -31,7 +31,7 @@ function purposeOf(name: string | undefined): Trust["purpose"] {
   if (name === "sslclient" || name === "sslserver") return name;
   throw new OpensslError(
     PURPOSES.includes(name)
-      ? `verify: here there are the purposes sslclient, sslserver and any, not ${name}`
+      ? `verify: the lab supports only the purposes sslclient, sslserver and any, not ${name}`
       : `verify: Invalid purpose ${name}`,
   );
 }

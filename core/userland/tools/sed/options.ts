@@ -49,7 +49,7 @@ export function readCommandLine(argv: readonly string[]): SedOptions {
   if (script.length === 0 && words.length === 0 && asks === undefined) throw new UsageError(USAGE);
   const width = given.get("l") ?? String(WIDTH);
   if (!/^\d+$/.test(width)) throw new UsageError(`sed: invalid line length: ${width}\n`);
-  if (has("debug")) throw new UsageError("sed: --debug is not supported here\n");
+  if (has("debug")) throw new UsageError("sed: --debug is not supported in the lab\n");
   return {
     script: script.length > 0 ? script : words.slice(0, 1).map((text) => ({ text })),
     files: script.length > 0 ? words : words.slice(1),

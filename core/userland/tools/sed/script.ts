@@ -13,7 +13,7 @@ import type { Substitution } from "./substitution.ts";
 
 /** The newest sed whose scripts are understood, for the command `v`. */
 const VERSION = [4, 9];
-const NOT_RUN = "other programs are not run from here (e)";
+const NOT_RUN = "running external commands (e) is not supported in the lab";
 const UNTERMINATED = "unterminated `s' command";
 
 /** A command whose target is not known before all of the script is read. */
