@@ -1,6 +1,6 @@
 /**
- * Writes the catalogues of folders whose files are parts of one kind: `npm run generate`, and every build. A new part is then one file,
- * or one folder, and is found by itself. `--check` only compares.
+ * Generates `catalogue.ts` in each directory whose files are plug-ins of one kind, so that a new file or subdirectory
+ * needs no registration. Runs in `npm run generate` and in every build. `--check` only reports outdated catalogs.
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,42 +8,52 @@ import { fileURLToPath } from "node:url";
 
 const project = fileURLToPath(new URL("..", import.meta.url));
 
-/** What a file exports that is a part, and the file's name where a part is a folder. `asNamed`: its name is not made one of a variable. */
+/**
+ * - `part`: the name that a plug-in exports.
+ * - `entryFile`: the file that exports it when the plug-in is a subdirectory.
+ * - `grouped`: plug-ins may also be one level down, in a subdirectory that groups them.
+ * - `asNamed`: export each plug-in under its file name, without converting it to camel case.
+ */
 const CATALOGUES = [
-  { folder: "core/userland/commands", part: "commands", inFolder: "index.ts" },
-  { folder: "core/drills/checks/kinds", part: "kind" },
-  { folder: "core/kubernetes/schema/table", part: "apis" },
-  { folder: "core/contract/link-faults", part: "fault" },
-  { folder: "core/contract/host-faults", part: "fault", asNamed: true },
-  { folder: "core/lab/faults/damage", part: "damage", asNamed: true },
-  { folder: "renderer/views", part: "view", inFolder: "view.ts" },
+  { directory: "core/userland/commands", part: "commands", entryFile: "index.ts", grouped: true },
+  { directory: "core/drills/checks/kinds", part: "kind" },
+  { directory: "core/kubernetes/schema/table", part: "apis" },
+  { directory: "core/contract/link-faults", part: "fault" },
+  { directory: "core/contract/host-faults", part: "fault", asNamed: true },
+  { directory: "core/lab/faults/damage", part: "damage", asNamed: true },
+  { directory: "renderer/views", part: "view", entryFile: "view.ts" },
 ];
 
 const camel = (name) => name.replace(/-(\w)/g, (_, letter) => letter.toUpperCase());
 
-function catalogueOf({ folder, part, inFolder, asNamed = false }) {
+function catalogueOf({ directory, part, entryFile, grouped = false, asNamed = false }) {
   const isPart = (file) =>
-    existsSync(join(project, folder, file)) &&
-    new RegExp(`^export const ${part}\\b`, "m").test(readFileSync(join(project, folder, file), "utf8"));
-  const lines = readdirSync(join(project, folder), { withFileTypes: true })
-    .map((entry) => (entry.isDirectory() ? `${entry.name}/${inFolder}` : entry.name))
-    .filter((file) => /(?<!\.test)\.ts$/.test(file) && isPart(file))
-    .sort()
-    .map((file) => {
-      const name = file.replace(/(\/[^/]*)?\.ts$|\/.*$/, "");
-      return `export { ${part} as ${asNamed ? JSON.stringify(name) : camel(name)} } from "./${file}";`;
+    /(?<!\.test)\.ts$/.test(file) &&
+    existsSync(join(project, directory, file)) &&
+    new RegExp(`^export const ${part}\\b`, "m").test(readFileSync(join(project, directory, file), "utf8"));
+  const partsIn = (group) =>
+    readdirSync(join(project, directory, group), { withFileTypes: true }).flatMap((entry) => {
+      const file = entry.isDirectory() ? `${entry.name}/${entryFile}` : entry.name;
+      if (isPart(group + file)) return [{ group, file }];
+      return grouped && group === "" && entry.isDirectory() ? partsIn(`${entry.name}/`) : [];
     });
-  return `// Made by tools/catalogues.mjs of what lies beside it: a new file is found by itself.\n${lines.join("\n")}\n`;
+  const lines = partsIn("")
+    .sort((a, b) => (a.file < b.file ? -1 : 1))
+    .map(({ group, file }) => {
+      const name = file.replace(/(\/[^/]*)?\.ts$/, "");
+      return `export { ${part} as ${asNamed ? JSON.stringify(name) : camel(name)} } from "./${group}${file}";`;
+    });
+  return `// Made by tools/catalogues.mjs from the files in this directory. Do not edit.\n${lines.join("\n")}\n`;
 }
 
-/** @returns the files that are not as they should be; they are written unless `check` */
+/** @returns the catalogs that were out of date; they are rewritten unless `check` is set */
 export function writeCatalogues(check = false) {
   const stale = [];
   for (const catalogue of CATALOGUES) {
-    const path = join(project, catalogue.folder, "catalogue.ts");
+    const path = join(project, catalogue.directory, "catalogue.ts");
     const text = catalogueOf(catalogue);
     if (existsSync(path) && readFileSync(path, "utf8") === text) continue;
-    stale.push(`${catalogue.folder}/catalogue.ts`);
+    stale.push(`${catalogue.directory}/catalogue.ts`);
     if (!check) writeFileSync(path, text);
   }
   return stale;

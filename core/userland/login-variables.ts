@@ -1,5 +1,5 @@
 /** /etc/environment, which every login gets. It is no script: nothing in it is expanded. */
-import { settingLines } from "./setting-lines.ts";
+import { settingLines } from "./config-lines.ts";
 import type { HostFiles } from "./world.ts";
 
 /** But for PATH, which the profile of a Debian sets anew. */

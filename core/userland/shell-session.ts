@@ -11,7 +11,7 @@ import { Processes } from "./shell/processes.ts";
 import { BUILT_IN } from "./shell/programs.ts";
 import { quote } from "./shell/quote.ts";
 import type { Shell } from "./shell/shell.ts";
-import { TypedShell } from "./shell/typed-shell.ts";
+import { TypedShell } from "./shell/host-shell.ts";
 import { libraryNames, libraryPrograms } from "./just-bash/index.ts";
 import { LabRemarks } from "./corrections/lab-remarks.ts";
 import { nearestTo } from "./corrections/nearest-command.ts";

@@ -7,7 +7,7 @@ import { History } from "./line-editor/history.ts";
 import { type Key, KeyDecoder } from "./line-editor/keys.ts";
 import { LineEditor } from "./line-editor/line-editor.ts";
 import { TypedInput } from "./line-editor/typed-input.ts";
-import { WholeScreen } from "./line-editor/whole-screen.ts";
+import { WholeScreen } from "./line-editor/full-screen.ts";
 import { readSource } from "./shell/syntax.ts";
 import { ShellSession } from "./shell-session.ts";
 import type { ShellTerminal, WholeTerminal } from "./terminal.ts";

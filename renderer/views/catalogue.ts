@@ -1,4 +1,4 @@
-// Made by tools/catalogues.mjs of what lies beside it: a new file is found by itself.
+// Made by tools/catalogues.mjs from the files in this directory. Do not edit.
 export { view as cluster } from "./cluster/view.ts";
 export { view as drills } from "./drills/view.ts";
 export { view as keys } from "./keys/view.ts";

@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { statusBlock } from "./unit-status.ts";
+import { statusBlock } from "./systemd/unit-status.ts";
 import { runLines, smallWorld } from "../testing/small-world.ts";
 import { Arguments } from "../tools/text/getopt.ts";
 

@@ -1,6 +1,6 @@
 /** What etcdctl lines of older texts mean today. */
 import type { CommandWords, Correction, Facts, Rule } from "./correction.ts";
-import { apiOf, etcdctlWords, V3_FLAGS } from "./etcdctl-words.ts";
+import { apiOf, etcdctlWords, V3_FLAGS } from "./etcdctl-arguments.ts";
 
 /** Commands that only the v2 API has. */
 const V2_ONLY = new Set([

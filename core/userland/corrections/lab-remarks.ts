@@ -8,7 +8,7 @@ import { turnStaticPod } from "../static-pods.ts";
 import { startsEtcd, StagedStart, stageRestore } from "../staged-restore.ts";
 import { assignmentsOf, replacement, wordsOf } from "./command-words.ts";
 import { correct, type Facts, type FollowUp } from "./correction.ts";
-import { readPasted } from "./page-marks.ts";
+import { readPasted } from "./pasted-text.ts";
 import { rules } from "./rules.ts";
 import { existsSync, rmSync, symlinkSync } from "../../base/platform/permissions/fs.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { correct, type Facts } from "./correction.ts";
 import { distance } from "./host-rules.ts";
-import { readPasted } from "./page-marks.ts";
+import { readPasted } from "./pasted-text.ts";
 import { runLines, smallWorld } from "../testing/small-world.ts";
 import { rules } from "./rules.ts";
 

@@ -1,6 +1,6 @@
 /** What lines with http:// and without certificates mean on a host whose etcd speaks TLS with everybody. */
 import { type CommandWords, programOf, type Rule } from "./correction.ts";
-import { apiOf, etcdctlWords } from "./etcdctl-words.ts";
+import { apiOf, etcdctlWords } from "./etcdctl-arguments.ts";
 
 const PROGRAMS = new Set(["etcd", "etcdctl", "etcdutl"]);
 const URL_FLAG =

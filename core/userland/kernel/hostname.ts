@@ -1,5 +1,5 @@
 /** What a host calls itself. The lab goes on knowing it as m1, whatever that is. */
-import { settingLines } from "../setting-lines.ts";
+import { settingLines } from "../config-lines.ts";
 import type { HostFiles } from "../world.ts";
 
 export const HOSTNAME_FILE = "/etc/hostname";

@@ -1,5 +1,5 @@
 /** Sums of the shell: 64 bits with a sign, C's operators, variables whose values are sums again. Text goes in with its `$` worked out. */
-import { ShellError, SumError } from "./jumps.ts";
+import { ShellError, SumError } from "./control-flow.ts";
 
 /** Where variables are; `index` is what stands in brackets behind a name. */
 export interface Numbers {

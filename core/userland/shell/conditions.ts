@@ -4,7 +4,7 @@ import { storedName } from "../../base/platform/node/file-names.ts";
 import type { HostFiles } from "../world.ts";
 import { descriptorNamed } from "./devices.ts";
 import type { Expander } from "./expansion.ts";
-import { ShellError } from "./jumps.ts";
+import { ShellError } from "./control-flow.ts";
 import { sumOf, valueOf } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
 import type { OpenFile } from "./streams.ts";

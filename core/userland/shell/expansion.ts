@@ -4,15 +4,15 @@ import { addAll } from "../../base/platform/long-lists.ts";
 import { spreadBraces } from "./braces.ts";
 import { Fields, type Kind } from "./fields.ts";
 import { filesOf } from "./globs.ts";
-import { ShellError, SignalJump } from "./jumps.ts";
-import { removed, replacedIn, transformed, withCase } from "./operations.ts";
+import { ShellError, SignalJump } from "./control-flow.ts";
+import { removed, replacedIn, transformed, withCase } from "./parameter-operators.ts";
 import { assign, isMany, sumOf, type Value, valueOf } from "./parameters.ts";
 import { countOf, keysOf, type Variable } from "./variables.ts";
 import { declaredValue } from "./quote.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf, indexIn, wordOf } from "./syntax.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
-import { type RegularPiece, regularOf } from "./regular.ts";
+import { type RegularPiece, regularOf } from "./regex-operand.ts";
 
 /** What the evaluator does for words. */
 export interface Substitutions {

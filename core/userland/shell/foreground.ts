@@ -1,6 +1,6 @@
 /** What a shell waits for. Where somebody sits at it, Ctrl-Z ends the waiting, and what ran is a stopped job. */
 import type { Runner } from "./builtins/builtin.ts";
-import { LineJump } from "./jumps.ts";
+import { LineJump } from "./control-flow.ts";
 import type { Process } from "./processes.ts";
 import { exitCodeOf } from "./signals.ts";
 

@@ -1,6 +1,6 @@
 /** What a parameter's name stands for: a variable, an element, all of a list, or one of the shell's own. */
 import { calculate } from "./arithmetic.ts";
-import { ShellError } from "./jumps.ts";
+import { ShellError } from "./control-flow.ts";
 import type { Shell } from "./shell.ts";
 import { elementsOf, type Given, type Variable } from "./variables.ts";
 

@@ -3,7 +3,7 @@ import { formatted } from "../tools/dates/format.ts";
 import { zoneOf } from "../tools/dates/zones.ts";
 import { bytesOf, sizeOf, textOf } from "../tools/text/bytes.ts";
 import { exponential, fixed, general } from "../tools/text/number-format.ts";
-import { escapesRead } from "./operations.ts";
+import { escapesRead } from "./parameter-operators.ts";
 import { backslashQuoted } from "./quote.ts";
 
 const CONVERSION =

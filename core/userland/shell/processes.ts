@@ -3,8 +3,8 @@ import { pause } from "../../base/platform/pause.ts";
 import { asUser, currentUser, ROOT } from "../../base/platform/permissions/user.ts";
 import { othersTurn } from "../../base/platform/turns.ts";
 import type { ShellHost } from "../world.ts";
-import { Appetite } from "./appetite.ts";
-import { ShellError } from "./jumps.ts";
+import { Appetite } from "./memory-usage.ts";
+import { ShellError } from "./control-flow.ts";
 import type { OpenFile } from "./streams.ts";
 
 /** They do nothing to a process. */

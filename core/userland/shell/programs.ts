@@ -4,7 +4,7 @@ import type { ShellHost } from "../world.ts";
 import type { Descriptors } from "./descriptors.ts";
 import type { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
-import { StandIns } from "./stand-ins.ts";
+import { StandIns } from "./device-files.ts";
 import { OpenFile } from "./streams.ts";
 import { fileError } from "../../base/platform/system-words.ts";
 import { exitCodeOf } from "./signals.ts";

@@ -6,7 +6,7 @@ import { dial, dialError } from "../web/dial.ts";
 import type { ShellHost } from "../world.ts";
 import { NULL, descriptorNamed, deviceAt } from "./devices.ts";
 import type { Expander } from "./expansion.ts";
-import { ShellError } from "./jumps.ts";
+import { ShellError } from "./control-flow.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf } from "./syntax.ts";
 import { device, fullDevice, givenInput, type OpenFile, realFile, socketFile } from "./streams.ts";

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, openSync, rmSync } from "../../base/platform/permissions/fs.ts";
 import { fileError } from "../../base/platform/system-words.ts";
 import type { HostFiles } from "../world.ts";
-import { ShellError } from "./jumps.ts";
+import { ShellError } from "./control-flow.ts";
 import { type OpenFile, realFile } from "./streams.ts";
 
 interface Made {

@@ -4,7 +4,7 @@ import { addAll } from "../../base/platform/long-lists.ts";
 import { fileError } from "../../base/platform/system-words.ts";
 import { givenBy, textOf } from "./assignments.ts";
 import { builtins, declaring } from "./builtins/index.ts";
-import { ReturnJump, ShellError, SignalJump } from "./jumps.ts";
+import { ReturnJump, ShellError, SignalJump } from "./control-flow.ts";
 import { store } from "./parameters.ts";
 import type { Process } from "./processes.ts";
 import { printable, traceQuoted } from "./quote.ts";

@@ -2,7 +2,7 @@
 import { closeSync, readSync } from "node:fs";
 import type { Socket } from "node:net";
 import type { OpenDescriptor } from "../../programs/program.ts";
-import { writeWhole } from "../tools/text/write-whole.ts";
+import { writeWhole } from "../tools/text/write-all.ts";
 import type { ShellInput } from "../terminal.ts";
 
 export interface Input {

@@ -1,6 +1,6 @@
 /** Where a shell looks up from its work: at signals, at a failure (`set -e`, ERR), and at others who wait for their turn. */
 import type { PipelineNode } from "unbash";
-import { ExitJump, SignalJump } from "./jumps.ts";
+import { ExitJump, SignalJump } from "./control-flow.ts";
 import type { Evaluator } from "./evaluator.ts";
 
 let turns = 0;

@@ -1,5 +1,5 @@
 /** Variables of a shell: text, lists and maps with their attributes, in the scopes of functions. */
-import { ShellError } from "./jumps.ts";
+import { ShellError } from "./control-flow.ts";
 import { declaredValue, traceQuoted } from "./quote.ts";
 
 export interface Attributes {

@@ -1,4 +1,4 @@
-// Made by tools/catalogues.mjs of what lies beside it: a new file is found by itself.
+// Made by tools/catalogues.mjs from the files in this directory. Do not edit.
 export { kind as accessControl } from "./access-control.ts";
 export { kind as alarm } from "./alarm.ts";
 export { kind as apiserver } from "./apiserver.ts";

@@ -1,4 +1,4 @@
-// Made by tools/catalogues.mjs of what lies beside it: a new file is found by itself.
+// Made by tools/catalogues.mjs from the files in this directory. Do not edit.
 export { damage as "apiserver-expired" } from "./apiserver-expired.ts";
 export { damage as "certificate-expired" } from "./certificate-expired.ts";
 export { damage as "data-deleted" } from "./data-deleted.ts";

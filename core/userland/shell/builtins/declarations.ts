@@ -1,6 +1,6 @@
 /** declare, local, export, readonly, unset, shift, let and getopts: variables and what they are. */
 import { givenBy } from "../assignments.ts";
-import { ShellError } from "../jumps.ts";
+import { ShellError } from "../control-flow.ts";
 import { store, sumOf } from "../parameters.ts";
 import { listIn } from "../syntax.ts";
 import { type Attributes, declaration, type Given, listing } from "../variables.ts";

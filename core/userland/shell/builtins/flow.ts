@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { statAt } from "../../../base/platform/node/in-the-way.ts";
 import { scriptFrom } from "../devices.ts";
-import { ExitJump, LoopJump, ReturnJump } from "../jumps.ts";
+import { ExitJump, LoopJump, ReturnJump } from "../control-flow.ts";
 import { isShellsOwn, SHELLS } from "../programs.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import { wholeQuoted } from "../quote.ts";

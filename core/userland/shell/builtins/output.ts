@@ -1,7 +1,7 @@
 /** echo and printf. */
 import { assign } from "../parameters.ts";
 import { bytesOf } from "../../tools/text/bytes.ts";
-import { escapesRead } from "../operations.ts";
+import { escapesRead } from "../parameter-operators.ts";
 import { printed } from "../printf.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 

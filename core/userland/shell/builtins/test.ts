@@ -1,6 +1,6 @@
 /** test and [: conditions that are read word by word. */
 import { isBinary, isNumeric, isUnary } from "../conditions.ts";
-import { ShellError } from "../jumps.ts";
+import { ShellError } from "../control-flow.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 
 const NUMBER = /^\s*[-+]?\d+\s*$/;

@@ -1,16 +1,16 @@
 /** The functions that awk brings along. Those that only work on values stand in a table; the others see where their values come from. */
 import { after, type Code, type Later } from "./code.ts";
 import { characters, charactersBefore, lengthOf } from "./characters.ts";
-import { Fault } from "./faults.ts";
-import type { Machine } from "./machine.ts";
+import { Fault } from "./errors.ts";
+import type { Machine } from "./runtime.ts";
 import { entriesOf } from "./order.ts";
-import { locationOf, partsOf } from "./places.ts";
+import { locationOf, partsOf } from "./lvalues.ts";
 import { FormatFault, formatted } from "./printf.ts";
 import type { Scope } from "./scope.ts";
 import { splitterOf } from "./splitter.ts";
 import { replacementOf, substitute } from "./substitution.ts";
 import { type Expression, type Place, SyntaxFault } from "./syntax.ts";
-import { CALCULATIONS, TEXTS, TIMES } from "./plain-functions.ts";
+import { CALCULATIONS, TEXTS, TIMES } from "./pure-functions.ts";
 import { fromOutside, type Table, type Value } from "./values.ts";
 
 type Call = Extract<Expression, { readonly kind: "builtin" }>;

@@ -1,6 +1,6 @@
 /** Calls of the program's own functions. */
 import type { Code, Later } from "./code.ts";
-import { newFrame } from "./machine.ts";
+import { newFrame } from "./runtime.ts";
 import type { Scope } from "./scope.ts";
 import { type Expression, SyntaxFault } from "./syntax.ts";
 import type { Value } from "./values.ts";

@@ -2,7 +2,7 @@
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { textOfBytes } from "./bytes.ts";
-import { Fault } from "./faults.ts";
+import { Fault } from "./errors.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 
 export interface CommandLine {

@@ -3,7 +3,7 @@ import { builtinCode } from "./builtins.ts";
 import { callCode } from "./calls.ts";
 import { type Code, evaluate, after } from "./code.ts";
 import { getlineCode } from "./getline.ts";
-import { locationOf, partsOf, readPlace, subscriptOf, variableOf } from "./places.ts";
+import { locationOf, partsOf, readPlace, subscriptOf, variableOf } from "./lvalues.ts";
 import type { Scope } from "./scope.ts";
 import { type Comparison, type Expression, type Operator, SyntaxFault } from "./syntax.ts";
 import { compare, compareNumbers, numberOf, truthOf } from "./values.ts";

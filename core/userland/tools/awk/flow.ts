@@ -1,6 +1,6 @@
 /** Statements as a list of steps, each of which says where to go on. So there is one kind of loop, whether its parts wait or not. */
 import { type Code, evaluate, type Later, after } from "./code.ts";
-import type { Pace } from "./pace.ts";
+import type { Pace } from "./yielder.ts";
 import { truthOf } from "./values.ts";
 
 /** Gives the place of the next step. */

@@ -1,6 +1,6 @@
 /** `getline` in all its forms. */
 import { after, type Code, type Later } from "./code.ts";
-import { locationOf, partsOf } from "./places.ts";
+import { locationOf, partsOf } from "./lvalues.ts";
 import type { RecordReader } from "./record-reader.ts";
 import type { Scope } from "./scope.ts";
 import type { Expression } from "./syntax.ts";

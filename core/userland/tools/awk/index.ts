@@ -3,7 +3,7 @@ import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { readCommandLine } from "./command-line.ts";
 import { PatternFault } from "./expression-syntax.ts";
-import { Fault, Interrupted } from "./faults.ts";
+import { Fault, Interrupted } from "./errors.ts";
 import { Interpreter } from "./interpreter.ts";
 import { SyntaxFault } from "./syntax.ts";
 

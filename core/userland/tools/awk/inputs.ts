@@ -1,7 +1,7 @@
 /** What `getline` reads from: files and commands, each opened by its first use. And standard input, which all uses share. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { Fault } from "./faults.ts";
+import { Fault } from "./errors.ts";
 import type { PatternStore } from "./pattern.ts";
 import { Pipe } from "./pipe.ts";
 import { RecordReader, type Source } from "./record-reader.ts";

@@ -2,9 +2,9 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { CommandLine } from "./command-line.ts";
 import { unescaped } from "./escapes.ts";
-import { Exit, Fault, NextRecord } from "./faults.ts";
+import { Exit, Fault, NextRecord } from "./errors.ts";
 import { Flow } from "./flow.ts";
-import { Machine, newFrame } from "./machine.ts";
+import { Machine, newFrame } from "./runtime.ts";
 import { namesOf } from "./names.ts";
 import { parse } from "./parser.ts";
 import { Scope } from "./scope.ts";

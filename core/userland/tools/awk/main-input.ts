@@ -1,7 +1,7 @@
 /** The records of the files that ARGV names, or of standard input where it names none. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import { unescaped } from "./escapes.ts";
-import { Fault } from "./faults.ts";
+import { Fault } from "./errors.ts";
 import type { Inputs } from "./inputs.ts";
 import type { RecordReader } from "./record-reader.ts";
 import type { Variables } from "./variables.ts";

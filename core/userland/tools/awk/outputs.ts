@@ -1,9 +1,9 @@
 /** Where `print` goes: the program's own streams, files and commands. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { writeWhole } from "../text/write-whole.ts";
+import { writeWhole } from "../text/write-all.ts";
 import { bytesOfText } from "./bytes.ts";
-import { Fault } from "./faults.ts";
+import { Fault } from "./errors.ts";
 import { Pipe } from "./pipe.ts";
 import type { Direction } from "./syntax.ts";
 import { closeSync, openSync } from "../../../base/platform/permissions/fs.ts";

@@ -2,7 +2,7 @@
 import { type Code, Codes } from "./code.ts";
 import { expressionCode } from "./expressions.ts";
 import type { Flow } from "./flow.ts";
-import type { Machine } from "./machine.ts";
+import type { Machine } from "./runtime.ts";
 import type { Names } from "./names.ts";
 import type { Pattern } from "./pattern.ts";
 import type { Expression, Syntax, UserFunction } from "./syntax.ts";

@@ -1,10 +1,10 @@
 /** Makes steps of statements. */
 import { formattedBy } from "./builtins.ts";
 import type { Code } from "./code.ts";
-import { Exit, NextRecord } from "./faults.ts";
+import { Exit, NextRecord } from "./errors.ts";
 import type { Flow, Label } from "./flow.ts";
 import { entriesOf } from "./order.ts";
-import { locationOf, subscriptOf } from "./places.ts";
+import { locationOf, subscriptOf } from "./lvalues.ts";
 import type { Scope } from "./scope.ts";
 import type { Rule, Statement } from "./syntax.ts";
 

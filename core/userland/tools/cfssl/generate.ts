@@ -1,7 +1,7 @@
 /** The commands that make something of a request in JSON: gencert, genkey, gencsr and selfsign. */
 import { randomBytes } from "node:crypto";
 import { readName } from "../../../base/tls/distinguished-name.ts";
-import { authorityWithKey, newAuthority, renewedAuthority } from "./authority.ts";
+import { authorityWithKey, newAuthority, renewedAuthority } from "./ca.ts";
 import { type Call, print, readInput, tooManyArguments } from "./call.ts";
 import { certificateFrom } from "./certificate.ts";
 import { certificateOf, keyOf, readCredential, signingRequestOf } from "./credentials.ts";

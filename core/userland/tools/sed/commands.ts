@@ -1,5 +1,5 @@
 /** What a script consists of when it has been read. */
-import type { Place } from "./place.ts";
+import type { Place } from "./addresses.ts";
 import type { Substitution } from "./substitution.ts";
 
 export type Action =

@@ -6,7 +6,7 @@ import { isStandardInput, piecesOf, wholeOf } from "../text/input.ts";
 import { SedError } from "./errors.ts";
 import { HELP, VERSION } from "./help.ts";
 import { Input } from "./input.ts";
-import { Machine } from "./machine.ts";
+import { Machine } from "./interpreter.ts";
 import { readCommandLine, type ScriptPart, type SedOptions, UsageError } from "./options.ts";
 import { readScript } from "./script.ts";
 import type { Part } from "./script-text.ts";

@@ -1,5 +1,5 @@
 /** Where lines go: the standard output, files of `w`, and files that are changed in place. */
-import { writeWhole } from "../text/write-whole.ts";
+import { writeWhole } from "../text/write-all.ts";
 import { randomBytes } from "node:crypto";
 import { basename } from "node:path";
 import type { ProgramIo, ProgramOutput } from "../../../programs/program.ts";

@@ -6,7 +6,7 @@ import type { Action, Command, Script } from "./commands.ts";
 import { SedError } from "./errors.ts";
 import type { SedOptions } from "./options.ts";
 import { type Pattern, patternOf } from "./pattern.ts";
-import { type Address, type EndAddress, Place } from "./place.ts";
+import { type Address, type EndAddress, Place } from "./addresses.ts";
 import { Replacement } from "./replacement.ts";
 import { type Part, ScriptText } from "./script-text.ts";
 import type { Substitution } from "./substitution.ts";

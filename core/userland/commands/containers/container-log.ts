@@ -1,0 +1,34 @@
+/** What a container has said, for `crictl logs` and `docker logs`: the last lines of it, and what it goes on to say. */
+import type { ProgramIo } from "../../../programs/program.ts";
+import type { ContainerDesk, ContainerLogLine, ContainerRow } from "../../containers.ts";
+
+export interface LogWanted {
+  /** so many lines from its end; absent, "all" or below 0: the whole */
+  readonly tail: string | undefined;
+  readonly timestamps: boolean;
+  readonly follow: boolean;
+}
+
+export async function writeLog(
+  io: ProgramIo,
+  desk: ContainerDesk,
+  container: ContainerRow,
+  { tail, timestamps, follow }: LogWanted,
+): Promise<number> {
+  const write = ({ stream, at, text }: ContainerLogLine): void =>
+    (stream === "stdout" ? io.stdout : io.stderr).write(`${timestamps ? `${at} ` : ""}${text}\n`);
+  const lines = desk.log(container.id);
+  const count = Number(tail ?? -1);
+  for (const line of count >= 0 ? lines.slice(Math.max(0, lines.length - count)) : lines) write(line);
+  if (!follow || container.state !== "running") return 0;
+  await new Promise<void>((resolve) => {
+    const finish = (): void => {
+      stop();
+      resolve();
+    };
+    const stop = desk.followLog(container.id, write, finish);
+    if (io.signal.aborted) finish();
+    else io.signal.addEventListener("abort", finish, { once: true });
+  });
+  return io.signal.aborted ? 130 : 0;
+}

@@ -1,0 +1,25 @@
+/** HEADER etcdctl */
+import { minorOf, VERSION_VARIABLE } from "../../../base/platform/etcd-versions.ts";
+import { etcdctlWords } from "../../corrections/etcdctl-arguments.ts";
+import type { Commands, ShellCommand } from "../command.ts";
+import { ofItsVersion } from "./versioned-program.ts";
+
+const runEtcdctl = ofItsVersion("etcdctl");
+
+/** `snapshot restore` and `snapshot status` work for the sake of older guides, but the user must not expect them in production. */
+const etcdctl: ShellCommand = (io, shell) => {
+  const [group, verb] = etcdctlWords({ words: ["etcdctl", ...io.argv], env: io.env })!.positional;
+  const minor = minorOf(io.env[VERSION_VARIABLE] ?? shell.host.versionOf("etcdctl"));
+  if (
+    group === "snapshot" &&
+    (verb === "restore" || verb === "status") &&
+    minor !== "3.5" &&
+    io.env.ETCDCTL_API !== "2"
+  )
+    shell.remark(
+      `the real etcdctl ${minor} no longer has "snapshot ${verb}"; outside the lab, use "etcdutl snapshot ${verb}"`,
+    );
+  return runEtcdctl(io, shell);
+};
+
+export const commands: Commands = { etcdctl };

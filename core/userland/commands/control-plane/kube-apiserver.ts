@@ -1,0 +1,4 @@
+/** HEADER kube-apiserver */
+import type { Commands } from "../command.ts";
+
+export const commands: Commands = { "kube-apiserver": (io, shell) => shell.host.runApiserver(io) };

@@ -1,0 +1,8 @@
+/** HEADER kube-controller-manager */
+import type { Commands } from "../command.ts";
+import { part } from "../shared/component-command.ts";
+
+export const commands: Commands = { "kube-controller-manager": part(
+    "kube-controller-manager",
+    "The lab's controller manager. It accepts the flags of the real kube-controller-manager and requires --kubeconfig.",
+  ) };

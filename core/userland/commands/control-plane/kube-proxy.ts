@@ -1,0 +1,5 @@
+/** HEADER kube-proxy */
+import type { Commands } from "../command.ts";
+import { part } from "../shared/component-command.ts";
+
+export const commands: Commands = { "kube-proxy": part("kube-proxy", "The lab's kube-proxy. It ignores its flags and does nothing, because the lab's pods are simulated.") };

@@ -1,0 +1,122 @@
+/**
+ * kubectl on a host. `exec` into an etcd pod is the shell's, which knows hosts, so that it works with the API server down too;
+ * everything else is the program of core/programs/kubectl.
+ */
+import { quote } from "../../shell/quote.ts";
+import type { ShellHost, ShellWorld } from "../../world.ts";
+import { ContainerError } from "../../containers.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import type { Commands, ShellCommand, ShellControl } from "../command.ts";
+import { containerOf, execInContainer } from "../container-exec.ts";
+import { terminalOf } from "../shared/streams.ts";
+import { firstWord } from "../../../programs/cobra/command.ts";
+import { FlagError, FlagSet } from "../../../programs/cobra/flags.ts";
+import { EXEC_FLAGS, givenGlobalFlags, GLOBAL, unsupportedFlag } from "../../../programs/kubectl/global-flags.ts";
+
+const FLAGS = [...GLOBAL, ...EXEC_FLAGS];
+/** Flags that choose the server or the user: only the API server can say what they lead to. */
+const CONNECTING =
+  /^--(as|certificate-authority|client-|cluster|context|kubeconfig|match-server-version|password|server|tls-server-name|token|user)/;
+
+/** Where the container's command begins if no `--` stands before it: at the third argument that is not a flag. */
+function commandStart(argv: readonly string[]): number {
+  let at = -1;
+  for (let count = 0; count < 3; count++) {
+    const next = firstWord(argv.slice(at + 1), FLAGS);
+    if (next < 0) return argv.length;
+    at += next + 1;
+  }
+  return at;
+}
+
+const kubectl: ShellCommand = async (io, shell) => {
+  const { argv } = io;
+  const run = shell.world.programs["kubectl"];
+  const fail = (text: string): number => {
+    io.stderr.write(`${text}\n`);
+    return 1;
+  };
+  if (argv[firstWord(argv, FLAGS)] !== "exec")
+    return (
+      run?.(io) ??
+      fail("The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?")
+    );
+  const flags = new FlagSet(FLAGS);
+  const start = commandStart(argv);
+  try {
+    if (flags.parse(argv.slice(0, start)).help && run !== undefined) return await run(io);
+  } catch (error) {
+    if (!(error instanceof FlagError)) throw error;
+    return fail(`error: ${error.message}\nSee 'kubectl exec --help' for usage.`);
+  }
+  const unsupported = unsupportedFlag(flags);
+  if (unsupported !== undefined) return fail(`error: ${unsupported.message}`);
+  const [, pod, ...command] = [...flags.args, ...argv.slice(start)];
+  if (pod === undefined) return fail("error: pod, type/name or --filename must be specified");
+  if (command.length === 0) return fail("error: you must specify at least one command for the container");
+  const host = podHost(pod, shell.world);
+  if (host === undefined && run !== undefined) return run(io);
+  if (host === undefined || flags.string("namespace") !== "kube-system")
+    return fail(`Error from server (NotFound): pods "${pod}" not found`);
+  if (!argv.includes("--")) {
+    io.stderr.write(
+      "kubectl exec [POD] [COMMAND] is DEPRECATED and will be removed in a future version. Use kubectl exec [POD] -- [COMMAND] instead.\n",
+    );
+  }
+  if (host.containers === undefined) return shell.runOn(host, command.map(quote).join(" "), terminalOf(io), io.signal);
+  const name = pod.replace(/^pods?\//, "");
+  const given = givenGlobalFlags(flags);
+  if (run !== undefined && given.some((one) => CONNECTING.test(one))) {
+    const silent = { isTerminal: false, write: (): void => undefined };
+    const review = [...given, "auth", "can-i", "create", `pods/${name}`, "--subresource=exec"];
+    // the program then reports the refusal or the failure as kubectl does
+    if ((await run({ ...io, argv: review, stdout: silent, stderr: silent })) !== 0)
+      return run({ ...io, argv: [...given, "exec", name, "--", ...command] });
+  }
+  return execInPod(io, shell, host, name, flags.string("container") || undefined, command);
+};
+
+/** Inside the container of a static pod, with what that container sees. */
+async function execInPod(
+  io: ProgramIo,
+  shell: ShellControl,
+  host: ShellHost,
+  pod: string,
+  container: string | undefined,
+  command: readonly string[],
+): Promise<number> {
+  const found = containerOf(host, pod, "kube-system", container);
+  if (found === undefined) {
+    const known = host.containers?.containers().some((one) => one.podName === pod && one.state === "running") === true;
+    io.stderr.write(
+      known
+        ? `Error from server (BadRequest): container ${container ?? ""} is not valid for pod ${pod}\n`
+        : `error: Internal error occurred: unable to upgrade connection: container not found (${JSON.stringify(container ?? pod.replace(/^(etcd|kube-apiserver)-.*/, "$1"))})\n`,
+    );
+    return 1;
+  }
+  try {
+    const code = await execInContainer(shell, host, found.id, command, terminalOf(io), io.signal);
+    if (code !== 0) io.stderr.write(`command terminated with exit code ${code}\n`);
+    return code;
+  } catch (error) {
+    if (!(error instanceof ContainerError)) throw error;
+    io.stderr.write(
+      `error: Internal error occurred: error executing command in container: failed to exec in container: failed to start exec: ${error.message}\n`,
+    );
+    return 1;
+  }
+}
+
+/** The host whose etcd runs as this pod: etcd-m1 is on m1, and a node may have any name. */
+function podHost(pod: string, world: ShellWorld): ShellHost | undefined {
+  const name = pod.replace(/^pods?\//, "");
+  const node = /^(?:etcd|kube-apiserver)-(.+)$/.exec(name)?.[1];
+  if (node === undefined) return undefined;
+  const hosts = world.hostNames().map((one) => world.host(one)!);
+  const host =
+    hosts.find(({ containers }) => containers?.pods().some((one) => one.name === name) === true) ?? world.host(node);
+  return name.startsWith("etcd-") || host?.containers !== undefined ? host : undefined;
+}
+
+export const commands: Commands = { kubectl, k: kubectl };

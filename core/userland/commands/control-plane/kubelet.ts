@@ -1,0 +1,12 @@
+/** HEADER kubelet */
+import { Packages } from "../../packages.ts";
+import type { Commands, ShellCommand } from "../command.ts";
+
+const kubelet: ShellCommand = async (io, { host }) => {
+  if (io.argv[0] === "--version")
+    io.stdout.write(`Kubernetes ${new Packages(host.files).installed("kubelet").release}\n`);
+  else io.stderr.write("lab: the kubelet can only run as a systemd unit: see systemctl cat kubelet and journalctl -u kubelet\n");
+  return Number(io.argv[0] !== "--version");
+};
+
+export const commands: Commands = { kubelet };

@@ -1,0 +1,10 @@
+/** HEADER cfssl */
+import type { Commands } from "../command.ts";
+import { program } from "../shared/program.ts";
+
+const cfssl = program("cfssl");
+
+export const commands: Commands = {
+cfssl,
+// once a program of its own
+  "cfssl-certinfo": (io, shell) => cfssl({ ...io, argv: ["certinfo", ...io.argv] }, shell) };

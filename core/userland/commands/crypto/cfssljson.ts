@@ -1,0 +1,5 @@
+/** HEADER cfssljson */
+import type { Commands } from "../command.ts";
+import { program } from "../shared/program.ts";
+
+export const commands: Commands = { cfssljson: program("cfssljson") };

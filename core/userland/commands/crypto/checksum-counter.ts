@@ -1,0 +1,41 @@
+/** HEADER checksum-counter */
+import { fileError } from "../../../base/platform/system-words.ts";
+import type { ShellCommand } from "../command.ts";
+import { piecesOf } from "../../tools/text/input.ts";
+import { Arguments } from "../../tools/text/getopt.ts";
+import { explained } from "../shared/help.ts";
+import { named } from "../shared/quoted.ts";
+
+/** Takes the bytes as they come, and then says what it made of them. */
+export interface Counter {
+  take(bytes: Uint8Array): void;
+  /** @param file "" where there is no name to tell */
+  line(size: number, file: string): string;
+}
+
+export function counting(program: string, table: string, counter: (options: Arguments) => Counter): ShellCommand {
+  return explained(`${program} [OPTION]... [FILE]...`, table, async (io) => {
+    const options = new Arguments(io.argv, table);
+    const wrong = options.misuse(program);
+    if (wrong !== undefined) {
+      io.stderr.write(wrong);
+      return 1;
+    }
+    let code = 0;
+    for (const file of options.words.length === 0 ? ["-"] : options.words) {
+      try {
+        const counts = counter(options);
+        let size = 0;
+        for await (const piece of piecesOf(io, file)) {
+          counts.take(piece);
+          size += piece.length;
+        }
+        io.stdout.write(`${counts.line(size, options.words.length === 0 ? "" : file)}\n`);
+      } catch (error) {
+        io.stderr.write(`${program}: ${named(file)}: ${fileError(error)}\n`);
+        code = 1;
+      }
+    }
+    return code;
+  });
+}

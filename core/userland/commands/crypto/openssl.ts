@@ -1,0 +1,5 @@
+/** HEADER openssl */
+import type { Commands } from "../command.ts";
+import { program } from "../shared/program.ts";
+
+export const commands: Commands = { openssl: program("openssl") };

@@ -1,0 +1,93 @@
+/** chown and chgrp: what root has restored has to become etcd's. */
+import { chownSync, lstatSync, readdirSync } from "../../../base/platform/permissions/fs.ts";
+import { fileError } from "../../../base/platform/system-words.ts";
+import type { Database } from "../../accounts.ts";
+import type { Commands } from "../command.ts";
+import { statOf } from "../shared/file-lookup.ts";
+import { ownPath } from "../../../programs/own-path.ts";
+import { quoted } from "../shared/quoted.ts";
+import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
+
+/** -1: it stays as it is */
+export interface Ids {
+  readonly uid: number;
+  readonly gid: number;
+}
+
+/** @param shown as a complaint names what was given @throws Refusal */
+export function idsOf({ accounts, shell, io, words }: Tool, user = "", group = "", shown?: string): Ids {
+  let passedOver = "";
+  const id = (database: Database, name: string): number => {
+    const found = name === "" ? -1 : accounts.id(database, name);
+    if (found !== undefined) return found;
+    // guides take the user for granted that etcd's package adds, and their lines are to work as they stand
+    if (name !== "etcd" && !accounts.allRoot)
+      throw new Refusal(
+        `invalid ${database === "group" ? "group" : "user"}${shown === undefined ? "" : ":"} ‘${shown ?? name}’`,
+      );
+    passedOver = name;
+    return -1;
+  };
+  const ids = { uid: id("passwd", user), gid: id("group", group) };
+  if (passedOver !== "" && (shown === undefined || words.some((name) => statOf(io, name) !== undefined)))
+    shell.remark(`the files remain owned by root: this host has no user ${passedOver}; create it with useradd -r ${passedOver}`);
+  return ids;
+}
+
+function wanted(call: Tool): Ids {
+  const model = call.value("reference");
+  call.operand(0);
+  if (model !== undefined) {
+    const stats = statOf(call.io, model);
+    if (stats === undefined)
+      throw new Refusal(`failed to get attributes of ${quoted(model)}: ${whyAbsent(call.io, model)}`);
+    return { uid: call.name === "chgrp" ? -1 : stats.uid, gid: stats.gid };
+  }
+  call.operand(1);
+  const text = call.words.shift()!;
+  if (call.name === "chgrp") return idsOf(call, "", text, text);
+  const [user = "", group] = text.split(
+    text.includes(":") || call.accounts.row("passwd", text) !== undefined ? ":" : ".",
+  );
+  // "etcd:" means the user's own group
+  return idsOf(call, user, group === "" ? call.accounts.row("passwd", user)?.[3] : group, text);
+}
+
+function change(call: Tool, name: string, ids: Ids, follows: boolean): void {
+  const { io, accounts } = call;
+  const what = call.name === "chgrp" ? "group" : "ownership";
+  const text = ({ uid, gid }: Ids): string =>
+    [
+      ...(ids.uid < 0 ? [] : [accounts.name("passwd", uid)]),
+      ...(ids.gid < 0 ? [] : [accounts.name("group", gid)]),
+    ].join(":");
+  let step = "cannot access";
+  try {
+    const path = follows ? io.path(name) : ownPath(io, name);
+    const before = lstatSync(path);
+    step = "cannot read directory";
+    if (call.has("R") && before.isDirectory())
+      for (const one of readdirSync(path).sort()) change(call, `${name.replace(/\/+$/, "")}/${one}`, ids, false);
+    step = `changing ${what} of`;
+    chownSync(path, ids.uid, ids.gid);
+    const [from, to] = [text(before), text(ids)];
+    if (from !== to && (call.has("v") || call.has("c")))
+      io.stdout.write(`changed ${what} of ${quoted(name)} from ${from} to ${to}\n`);
+    else if (call.has("v")) io.stdout.write(`${what} of ${quoted(name)} retained as ${to}\n`);
+  } catch (error) {
+    if (!call.has("f")) call.fail(`${step} ${quoted(name)}: ${fileError(error)}`);
+    call.code = 1;
+  }
+}
+
+function chown(call: Tool): void {
+  const ids = wanted(call);
+  for (const name of call.words)
+    change(call, name, ids, name.endsWith("/") || (call.has("R") ? call.has("H") || call.has("L") : !call.has("h")));
+}
+
+const SPEC =
+  "c,changes f,silent,quiet v,verbose R,recursive h,no-dereference dereference H L P reference: preserve-root no-preserve-root";
+
+export const commands: Commands = { chown: tool("chown", SPEC, chown), chgrp: tool("chgrp", SPEC, chown) };

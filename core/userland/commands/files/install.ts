@@ -1,0 +1,85 @@
+/** install: copies with a mode, as guides put programs into place: `install -m 755 etcd etcdctl /usr/local/bin/`. */
+import { posix } from "node:path";
+import { fileError } from "../../../base/platform/system-words.ts";
+import type { Commands } from "../command.ts";
+import { makeFolder } from "../shared/umask.ts";
+import { changedMode } from "../shared/modes.ts";
+import { isFolder, ownStat, statOf } from "../shared/file-lookup.ts";
+import { ownPath } from "../../../programs/own-path.ts";
+import { keepBackup, waysOf, type Way } from "./copy-targets.ts";
+import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { quoted } from "../shared/quoted.ts";
+import {
+  chmodSync,
+  chownSync,
+  copyFileSync,
+  mkdirSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from "../../../base/platform/permissions/fs.ts";
+import { type Ids, idsOf } from "./chown.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
+
+const USUAL_MODE = "755";
+
+/** With all folders on the way; only the last one gets the mode. */
+function folder(call: Tool, name: string, mode: number, { uid, gid }: Ids): void {
+  const missing = [name];
+  while (!isFolder(call.io, posix.dirname(missing[0]!))) missing.unshift(posix.dirname(missing[0]!));
+  for (const one of missing) {
+    if (isFolder(call.io, one)) continue;
+    makeFolder(call.io, one);
+    if (call.has("v")) call.io.stdout.write(`install: creating directory '${one}'\n`);
+  }
+  chmodSync(call.io.path(name), mode);
+  chownSync(call.io.path(name), uid, gid);
+}
+
+async function file(call: Tool, { from, to }: Way, mode: number, { uid, gid }: Ids): Promise<void> {
+  const { io } = call;
+  const source = statOf(io, from);
+  // the programs of /usr/bin are no files of the tree
+  const laidOver = source === undefined ? await call.bytes(from).catch(() => undefined) : undefined;
+  if (source === undefined && laidOver === undefined)
+    return call.fail(`cannot stat ${quoted(from)}: ${whyAbsent(call.io, from)}`);
+  if (source?.isDirectory() === true) return call.fail(`omitting directory ${quoted(from)}`);
+  if (source !== undefined && ownStat(io, to)?.ino === source.ino)
+    return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
+  const kept = keepBackup(call, to);
+  try {
+    // a new file takes the place of the old one, which may run
+    const isOld = ownStat(io, to) !== undefined;
+    rmSync(ownPath(io, to), { force: true });
+    if (laidOver === undefined) copyFileSync(io.path(from), ownPath(io, to));
+    else writeFileSync(ownPath(io, to), laidOver);
+    chmodSync(ownPath(io, to), mode);
+    chownSync(ownPath(io, to), uid, gid);
+    if (call.has("p") && source !== undefined) utimesSync(ownPath(io, to), source.atime, source.mtime);
+    if (call.has("v"))
+      io.stdout.write(`${isOld ? `removed ${quoted(to)}\n` : ""}${quoted(from)} -> ${quoted(to)}${kept}\n`);
+  } catch (error) {
+    call.fail(`cannot create regular file ${quoted(to)}: ${fileError(error)}`);
+  }
+}
+
+async function install(call: Tool): Promise<void> {
+  const given = call.value("m") ?? USUAL_MODE;
+  const mode = changedMode(given, 0, false, 0);
+  if (mode === undefined) throw new Refusal(`invalid mode ‘${given}’`);
+  const ids = idsOf(call, call.value("o"), call.value("g"));
+  if (call.has("d")) {
+    if (call.words.length === 0) throw new Refusal("missing file operand", true);
+    for (const name of call.words) folder(call, name, mode, ids);
+    return;
+  }
+  const target = call.value("t") ?? (call.words.length > 1 ? call.words.at(-1) : undefined);
+  if (call.has("D") && target !== undefined)
+    mkdirSync(call.io.path(call.has("t") ? target : posix.dirname(target)), { recursive: true });
+  for (const way of waysOf(call)) await file(call, way, mode, ids);
+}
+
+const SPEC =
+  "b backup:: C,compare c D d,directory g,group: m,mode: o,owner: p,preserve-timestamps s,strip S,suffix: t,target-directory: T,no-target-directory v,verbose";
+
+export const commands: Commands = { install: tool("install", SPEC, install) };

@@ -1,0 +1,148 @@
+/** ls, with the modes and sizes that files really have, and in columns at a terminal. */
+import { textWidth } from "../../../line-editor/width.ts";
+import type { Commands } from "../../command.ts";
+import { namePattern } from "../../../tools/text/patterns.ts";
+import { isFolder } from "../../shared/file-lookup.ts";
+import { type Tool, tool } from "../../shared/tool.ts";
+import { type Entry, entryOf, ordered } from "./entry.ts";
+import { blocksOf, longList, sizeText } from "./long.ts";
+import { quoted } from "../../shared/quoted.ts";
+import { fileError } from "../../../../base/platform/system-words.ts";
+import { whyAbsent } from "../../../../programs/why-absent.ts";
+
+const SPEC =
+  "a,all A,almost-all B,ignore-backups C c color:: d,directory F,classify:: f full-time G,no-group g h,human-readable si H I,ignore: hide: i,inode k,kibibytes " +
+  "L,dereference l m N,literal n,numeric-uid-gid o p Q,quote-name q,hide-control-chars R,recursive r,reverse S s,size sort: t time: time-style: U u v w,width: X x 1 " +
+  "group-directories-first block-size: format: b,escape zero";
+
+interface Label {
+  readonly plain: string;
+  readonly shown: string;
+}
+
+function mark({ info }: Entry, call: Tool): string {
+  if (info.isDirectory) return call.has("F") || call.has("p") ? "/" : "";
+  if (!call.has("F")) return "";
+  return info.isSymbolicLink ? "@" : (info.mode & 0o111) !== 0 ? "*" : "";
+}
+
+function labelOf(call: Tool, entry: Entry): Label {
+  const { info } = entry;
+  const name = call.has("Q") ? JSON.stringify(entry.name) : entry.name;
+  // where a long list tells the target, its link needs no mark
+  const end = info.isSymbolicLink && call.has("l") ? "" : mark(entry, call);
+  const when = call.has("color") ? (call.value("color") ?? "always") : "auto";
+  const colour = info.isDirectory ? "1;34" : info.isSymbolicLink ? "1;36" : (info.mode & 0o111) !== 0 ? "1;32" : "";
+  const isColoured =
+    colour !== "" &&
+    (/^(always|yes|force)$/.test(when) || (call.io.stdout.isTerminal && !/^(never|no|none)$/.test(when)));
+  const before = [
+    ...(call.has("i") ? [String(entry.stats?.ino ?? 0)] : []),
+    ...(call.has("s") ? [sizeText(call, blocksOf(entry) * 1024, 1024)] : []),
+  ];
+  const start = call.has("l") ? "" : before.map((one) => `${one} `).join("");
+  return { plain: start + name + end, shown: start + (isColoured ? `\x1b[${colour}m${name}\x1b[0m` : name) + end };
+}
+
+const GAP = 2;
+
+/** As many columns as fit, each as wide as its longest name. @param across row by row, and not down the columns first */
+function inColumns(labels: readonly Label[], columns: number, across: boolean): string {
+  const sizes = labels.map(({ plain }) => textWidth(plain));
+  for (let count = Math.max(1, Math.min(labels.length, Math.ceil(columns / (1 + GAP)))); ; count--) {
+    const height = Math.ceil(labels.length / count);
+    const placeOf = (at: number): [row: number, column: number] =>
+      across ? [Math.floor(at / count), at % count] : [at % height, Math.floor(at / height)];
+    const widths = Array.from({ length: count }, () => 1 + GAP);
+    for (const [at, size] of sizes.entries()) {
+      const [, column] = placeOf(at);
+      widths[column] = Math.max(widths[column]!, size + (column === count - 1 ? 0 : GAP));
+    }
+    if (count > 1 && widths.reduce((sum, width) => sum + width) >= columns) continue;
+    const rows = Array.from({ length: height }, () => ({ text: "", gap: 0 }));
+    for (const [at, { shown }] of labels.entries()) {
+      const [row, column] = placeOf(at);
+      rows[row] = { text: rows[row]!.text + " ".repeat(rows[row]!.gap) + shown, gap: widths[column]! - sizes[at]! };
+    }
+    return rows.map(({ text }) => `${text}\n`).join("");
+  }
+}
+
+function show(call: Tool, entries: readonly Entry[]): void {
+  const { stdout } = call.io;
+  if (entries.length === 0) return;
+  const labels = entries.map((entry) => labelOf(call, entry));
+  const shown = labels.map((label) => label.shown);
+  if (call.has("l")) stdout.write(longList(call, entries, shown));
+  else if (call.has("m")) stdout.write(`${shown.join(", ")}\n`);
+  else if (call.has("C") || call.has("x") || (stdout.isTerminal && !call.has("1")))
+    stdout.write(inColumns(labels, Number(call.value("w") ?? stdout.columns ?? 80) || Infinity, call.has("x")));
+  else stdout.write(shown.map((name) => `${name}${call.has("zero") ? "\0" : "\n"}`).join(""));
+}
+
+async function entriesOf(call: Tool, folder: string): Promise<Entry[]> {
+  const { fileSystem } = call.shell;
+  const hidden = [
+    ...call.values("I"),
+    ...(call.has("B") ? ["*~"] : []),
+    ...(call.has("a") || call.has("A") ? [] : call.values("hide")),
+  ].map((one) => namePattern(one));
+  const isAll = call.has("a") || call.has("f");
+  const names = (await fileSystem.readdir(folder)).filter(
+    (name) => (isAll || call.has("A") || !name.startsWith(".")) && !hidden.some((one) => one.test(name)),
+  );
+  if (isAll) names.unshift(".", "..");
+  const entries: Entry[] = [];
+  for (const name of names) {
+    // a file may go between the listing and the look
+    const entry = await entryOf(call, name, fileSystem.resolvePath(folder, name), call.has("L"));
+    if (entry !== undefined) entries.push(entry);
+  }
+  return ordered(call, entries);
+}
+
+async function ls(call: Tool): Promise<number> {
+  const { io, shell } = call;
+  // -g, -o and -n are long lists, too
+  if (["g", "o", "n", "full-time"].some((one) => call.has(one)) || /^(long|verbose)$/.test(call.value("format") ?? ""))
+    call.given.push({ name: "l", value: undefined });
+  const names = call.words.length > 0 ? call.words : ["."];
+  const [files, folders]: [Entry[], Entry[]] = [[], []];
+  for (const name of names) {
+    const path = shell.fileSystem.resolvePath(io.cwd, name);
+    // a link to a folder is followed, unless its own look is asked for
+    const isOwn = (call.has("l") || call.has("d") || call.has("F")) && !name.endsWith("/");
+    const entry = await entryOf(call, name, path, call.has("L") || call.has("H") || (!isOwn && isFolder(io, name)));
+    if (entry === undefined) {
+      call.fail(`cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`);
+    } else if (name.endsWith("/") && !entry.info.isDirectory && !isFolder(io, name))
+      call.fail(`cannot access ${quoted(name)}: Not a directory`);
+    else if (entry.info.isDirectory && !call.has("d")) folders.push(entry);
+    else files.push(entry);
+  }
+  show(call, ordered(call, files));
+  const headed = names.length > 1 || call.has("R");
+  let first = files.length === 0;
+  const waiting = ordered(call, folders);
+  for (let folder = waiting.shift(); folder !== undefined; folder = waiting.shift()) {
+    if (io.signal.aborted) return 130;
+    if (headed) io.stdout.write(`${first ? "" : "\n"}${folder.name}:\n`);
+    first = false;
+    const { name, path } = folder;
+    const entries = await entriesOf(call, path).catch((error: unknown) =>
+      call.fail(`cannot open directory ${quoted(name)}: ${fileError(error)}`),
+    );
+    if (entries === undefined) continue;
+    if (call.has("l") || call.has("s"))
+      io.stdout.write(
+        `total ${sizeText(call, entries.reduce((sum, entry) => sum + blocksOf(entry), 0) * 1024, 1024)}\n`,
+      );
+    show(call, entries);
+    if (!call.has("R")) continue;
+    const below = entries.filter((entry) => entry.info.isDirectory && entry.name !== "." && entry.name !== "..");
+    waiting.unshift(...below.map((entry) => ({ ...entry, name: `${name.replace(/\/$/, "")}/${entry.name}` })));
+  }
+  return call.code;
+}
+
+export const commands: Commands = { ls: tool("ls", SPEC, ls, 2) };

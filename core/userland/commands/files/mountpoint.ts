@@ -1,0 +1,21 @@
+/** HEADER mountpoint */
+import type { Commands } from "../command.ts";
+import { statOf } from "../shared/file-lookup.ts";
+import { type Tool, tool } from "../shared/tool.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
+
+const NO_MOUNTPOINT = 32;
+
+function mountpoint(call: Tool): number {
+  const { io, shell } = call;
+  const name = call.operand(0);
+  if (statOf(io, name) === undefined) {
+    if (!call.has("q")) call.fail(`${name}: ${whyAbsent(io, name)}`);
+    return 1;
+  }
+  const is = shell.fileSystem.resolvePath(io.cwd, name) === "/";
+  if (!call.has("q")) io.stdout.write(`${name} is ${is ? "" : "not "}a mountpoint\n`);
+  return is ? 0 : NO_MOUNTPOINT;
+}
+
+export const commands: Commands = { mountpoint: tool("mountpoint", "q,quiet", mountpoint) };

@@ -1,0 +1,13 @@
+/** HEADER sync */
+import type { Commands } from "../command.ts";
+import { statOf } from "../shared/file-lookup.ts";
+import { quoted } from "../shared/quoted.ts";
+import { type Tool, tool } from "../shared/tool.ts";
+
+/** The lab's files lie on a machine that stays up: nothing need be written. */
+function sync(call: Tool): void {
+  for (const name of call.words)
+    if (statOf(call.io, name) === undefined) call.fail(`error opening ${quoted(name)}: No such file or directory`);
+}
+
+export const commands: Commands = { sync: tool("sync", "d,data f,file-system", sync) };

@@ -1,0 +1,66 @@
+/** touch: files that are there, and since when; `-d '8 days ago'` tries out what a clean-up script takes away. */
+import { fileError } from "../../../base/platform/system-words.ts";
+import type { Commands } from "../command.ts";
+import { timeOf } from "../system/date.ts";
+import { openMade } from "../shared/umask.ts";
+import { ownStat, statOf } from "../shared/file-lookup.ts";
+import { ownPath } from "../../../programs/own-path.ts";
+import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { quoted } from "../shared/quoted.ts";
+import { closeSync, lutimesSync, utimesSync } from "../../../base/platform/permissions/fs.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
+
+/** [[CC]YY]MMDDhhmm[.ss], in UTC as everywhere in a lab */
+function stampOf(text: string): Date | undefined {
+  const match = /^(\d\d)?(\d\d)?(\d\d)(\d\d)(\d\d)(\d\d)(?:\.(\d\d))?$/.exec(text);
+  if (match === null) return undefined;
+  const [, first, second, ...rest] = match;
+  const year =
+    second !== undefined
+      ? Number(`${first!}${second}`)
+      : first !== undefined
+        ? Number(first) + (Number(first) < 69 ? 2000 : 1900)
+        : new Date().getUTCFullYear();
+  const [month, day, hour, minute, seconds] = rest.map((one) => Number(one ?? 0));
+  return new Date(Date.UTC(year, month! - 1, day, hour, minute, seconds));
+}
+
+/** @returns when the file is to have been used and changed */
+function timesOf(call: Tool): { readonly atime: Date; readonly mtime: Date } {
+  const [date, stamp, reference] = [call.value("d"), call.value("t"), call.value("r")];
+  const model = reference === undefined ? undefined : statOf(call.io, reference);
+  if (reference !== undefined && model === undefined)
+    throw new Refusal(`failed to get attributes of '${reference}': ${whyAbsent(call.io, reference)}`);
+  // with a file beside it, a date counts from that file's time
+  const base = model?.mtime ?? new Date();
+  const at = date !== undefined ? timeOf(date, base) : stamp !== undefined ? stampOf(stamp) : base;
+  if (at === undefined) throw new Refusal(`invalid date format ‘${date ?? stamp!}’`);
+  return { atime: date === undefined && model !== undefined ? model.atime : at, mtime: at };
+}
+
+function touch(call: Tool): void {
+  const { io } = call;
+  const { atime, mtime } = timesOf(call);
+  if (call.words.length === 0) throw new Refusal("missing file operand", true);
+  const what = call.value("time") ?? "";
+  const onlyUse = (call.has("a") && !call.has("m")) || /^(access|atime|use)$/.test(what);
+  const onlyChange = (call.has("m") && !call.has("a")) || /^(modify|mtime)$/.test(what);
+  for (const name of call.words) {
+    try {
+      if ((call.has("h") ? ownStat(io, name) : statOf(io, name)) === undefined) {
+        if (call.has("c") || call.has("h")) continue;
+        closeSync(openMade(io, name, "a"));
+      }
+      const before = call.has("h") ? ownStat(io, name)! : statOf(io, name)!;
+      const times = [onlyChange ? before.atime : atime, onlyUse ? before.mtime : mtime] as const;
+      if (call.has("h")) lutimesSync(ownPath(io, name), ...times);
+      else utimesSync(io.path(name), ...times);
+    } catch (error) {
+      call.fail(`cannot touch ${quoted(name)}: ${fileError(error)}`);
+    }
+  }
+}
+
+export const commands: Commands = {
+  touch: tool("touch", "a c,no-create d,date: f h,no-dereference m r,reference: t: time:", touch),
+};

@@ -1,7 +1,0 @@
-/** jq, loaded when first used. */
-import type { Commands } from "./command.ts";
-import { piecesOf } from "./pieces.ts";
-
-export const commands: Commands = {
-  jq: async (io, shell) => (await import("../tools/jq/index.ts")).jq(io, (name) => piecesOf(name, io, shell)),
-};

@@ -1,0 +1,77 @@
+/** step: raft by hand. Its clocks stand still and its messages wait until one lets them go, in whichever order, or loses them. */
+import type { ShellWorld, StepDesk } from "../../world.ts";
+import type { Commands, ShellCommand } from "../command.ts";
+import { asUser, ROOT } from "../../../base/platform/permissions/user.ts";
+
+const USAGE = `step: run Raft one message or timer at a time
+  step on               turn on step mode: pause Raft timers and hold Raft messages
+  step off              turn off step mode: deliver held messages and resume timers
+  step list             list held messages
+  step go ID ...        deliver messages in the given order ("all": in the order they were sent)
+  step drop ID ...      drop messages ("all": every held message)
+  step timer HOST       fire a member's timer: the heartbeat on a leader, the election timeout otherwise
+  step ticks N [HOST]   advance the Raft clock of one member, or of all members, by N ticks
+`;
+
+const step: ShellCommand = (io, shell) => {
+  const [verb = "list", ...args] = io.argv;
+  try {
+    const said = perform(shell.world, verb, args);
+    (said === undefined ? io.stderr : io.stdout).write(said ?? USAGE);
+    return Promise.resolve(said === undefined ? 2 : 0);
+  } catch (error) {
+    io.stderr.write(`step: ${error instanceof Error ? error.message : String(error)}\n`);
+    return Promise.resolve(1);
+  }
+};
+
+function perform(world: ShellWorld, verb: string, args: readonly string[]): string | undefined {
+  const { steps } = world;
+  switch (verb) {
+    case "help":
+    case "--help":
+    case "-h":
+      return USAGE;
+    case "on":
+    case "off":
+      steps.set(verb === "on");
+      return verb === "on" ? "step mode is on: Raft messages and timers are paused\n" : "step mode is off\n";
+    case "list":
+      return listed(steps);
+    case "go":
+    case "drop": {
+      const ids = args[0] === "all" ? steps.letters().map((letter) => letter.id) : args;
+      if (args.length === 0) return undefined;
+      steps.settle(ids, verb === "go" ? "delivered" : "dropped");
+      return `${ids.length} ${ids.length === 1 ? "message" : "messages"} ${verb === "go" ? "delivered" : "dropped"}\n`;
+    }
+    case "timer":
+      if (args[0] === undefined) return undefined;
+      steps.ticks(hostNamed(world, args[0]), 0);
+      return `fired the timer of ${args[0]}\n`;
+    case "ticks": {
+      const count = Number(args[0]);
+      if (!Number.isInteger(count) || count < 1 || count > 100) throw new Error("the number of ticks must be from 1 to 100");
+      steps.ticks(args[1] === undefined ? "" : hostNamed(world, args[1]), count);
+      return `${args[1] ?? "all members"}: ${count} ${count === 1 ? "tick" : "ticks"}\n`;
+    }
+    default:
+      return undefined;
+  }
+}
+
+function listed(steps: StepDesk): string {
+  const letters = steps.letters();
+  return letters.length === 0
+    ? "no held messages\n"
+    : letters.map((letter) => `${letter.id}\t${letter.text}\n`).join("");
+}
+
+function hostNamed(world: ShellWorld, name: string): string {
+  const host = world.host(name);
+  if (host === undefined) throw new Error(`unknown host ${name}: choose one of ${world.hostNames().join(", ")}`);
+  return host.name;
+}
+
+// it is the lab that does it, whoever asks
+export const commands: Commands = { step: (io, shell) => asUser(ROOT, () => step(io, shell)) };

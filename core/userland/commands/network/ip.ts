@@ -1,0 +1,173 @@
+/** ip: a host's two interfaces and its routes, from which scripts take its address. Nothing can be changed here; tc and iptables break links. */
+import { isIPv4 } from "node:net";
+import { currentUser } from "../../../base/platform/permissions/user.ts";
+import type { Commands, ShellCommand } from "../command.ts";
+
+interface Interface {
+  readonly name: string;
+  readonly flags: string;
+  readonly queue: string;
+  readonly state: string;
+  readonly link: string;
+  readonly mac: string;
+  readonly address: string;
+  readonly scope: "host" | "global";
+}
+
+function interfacesOf(address: string): readonly Interface[] {
+  const mac = ["02", "00", ...address.split(".").map((part) => Number(part).toString(16).padStart(2, "0"))].join(":");
+  const none = "00:00:00:00:00:00";
+  return [
+    {
+      name: "lo",
+      flags: "<LOOPBACK,UP,LOWER_UP>",
+      queue: "mtu 65536 qdisc noqueue",
+      state: "UNKNOWN",
+      link: `loopback ${none} brd ${none}`,
+      mac: none,
+      address: "127.0.0.1",
+      scope: "host",
+    },
+    {
+      name: "eth0",
+      flags: "<BROADCAST,MULTICAST,UP,LOWER_UP>",
+      queue: "mtu 1500 qdisc fq_codel",
+      state: "UP",
+      link: `ether ${mac} brd ff:ff:ff:ff:ff:ff`,
+      mac,
+      address,
+      scope: "global",
+    },
+  ];
+}
+
+interface Form {
+  readonly brief: boolean;
+  readonly oneLine: boolean;
+  readonly family: "4" | "6" | undefined;
+}
+
+const briefly = ({ name, state }: Interface): string => `${name.padEnd(16)} ${state.padEnd(14)} `;
+const headOf = ({ name, flags, queue, state }: Interface, number: number, mode: string): string =>
+  `${number}: ${name}: ${flags} ${queue} state ${state} ${mode}group default qlen 1000`;
+
+function addressLines(one: Interface, number: number, { brief, oneLine, family }: Form): string[] {
+  if (family === "6") return [];
+  if (brief) return [`${briefly(one)}${one.address}/8 `];
+  const [inet, life] = [
+    `    inet ${one.address}/8 scope ${one.scope} ${one.name}`,
+    "       valid_lft forever preferred_lft forever",
+  ];
+  if (oneLine) return [`${number}: ${one.name}${inet}\\${life}`];
+  return [headOf(one, number, ""), ...(family === "4" ? [] : [`    link/${one.link}`]), inet, life];
+}
+
+function linkLines(one: Interface, number: number, { brief, oneLine }: Form): string[] {
+  if (brief) return [`${briefly(one)}${one.mac} ${one.flags} `];
+  return [[headOf(one, number, "mode DEFAULT "), `    link/${one.link}`].join(oneLine ? "\\" : "\n")];
+}
+
+/** To ip, 1 is 1.0.0.0. */
+const filledUp = (address: string): string => address + ".0".repeat(Math.max(0, 4 - address.split(".").length));
+
+function routeLines(address: string, [verb, target = ""]: readonly string[], { oneLine, family }: Form): string[] {
+  if (family === "6") return [];
+  // no router answers there: all hosts are neighbours
+  const via = `via ${address.replace(/\d+$/, "254")} `;
+  if (verb === "get") {
+    const way = `${filledUp(target)} ${target.startsWith("127.") ? "" : via}dev eth0 src ${address} uid ${currentUser().uid} `;
+    return [[way, "    cache "].join(oneLine ? "\\" : "\n")];
+  }
+  const all = [
+    `default ${via}dev eth0 proto dhcp src ${address} metric 100 `,
+    `127.0.0.0/8 dev eth0 proto kernel scope link src ${address} metric 100 `,
+  ];
+  return target === "default" ? all.slice(0, 1) : all;
+}
+
+/** For `ip -json`: the fields that scripts take. */
+function interfaceObject(
+  { name, flags, queue, state, link, mac, address, scope }: Interface,
+  ifindex: number,
+  withAddress: boolean,
+): object {
+  const own = {
+    ifindex,
+    ifname: name,
+    flags: flags.slice(1, -1).split(","),
+    mtu: Number(queue.split(" ")[1]),
+    operstate: state,
+  };
+  const addresses = withAddress && {
+    addr_info: [{ family: "inet", local: address, prefixlen: 8, scope, label: name }],
+  };
+  return { ...own, link_type: link.split(" ")[0], address: mac, ...addresses };
+}
+
+function routeObject(line: string): object {
+  const after = (word: string): string | undefined => new RegExp(` ${word} (\\S+)`).exec(line)?.[1];
+  return {
+    dst: line.split(" ")[0],
+    gateway: after("via"),
+    dev: after("dev"),
+    protocol: after("proto"),
+    scope: after("scope"),
+    prefsrc: after("src"),
+    flags: [],
+  };
+}
+
+const ip: ShellCommand = async (io, { host }) => {
+  const refuse = (text: string): number => {
+    io.stderr.write(`${text}\n`);
+    return 1;
+  };
+  const has = (flag: RegExp): boolean => io.argv.some((word) => flag.test(word));
+  const form: Form = {
+    brief: has(/^--?br/),
+    oneLine: has(/^--?o/),
+    family: has(/^-4$/) ? "4" : has(/^-6$/) ? "6" : undefined,
+  };
+  const [given = "?", verb = "show", ...rest] = io.argv.filter(
+    (word, at) => !word.startsWith("-") && !/^-f/.test(io.argv[at - 1] ?? ""),
+  );
+  // each word may be cut short
+  const object = ["address", "link", "route"].find((one) => one.startsWith(given));
+  const shows = ["show", "list", "ls"].some((one) => one.startsWith(verb)) && !(object === "link" && verb === "s");
+  if (object === undefined || !(shows || (object === "route" && verb === "get")))
+    return refuse("ip: the lab supports only ip address, ip link and ip route, all read-only");
+  // it asks for no names
+  if (
+    verb === "get" &&
+    rest[0] !== undefined &&
+    !isIPv4(filledUp(rest[0].replace(/\/\d+$/, ""))) &&
+    !rest[0].includes(":")
+  )
+    return refuse(`Error: any valid prefix is expected rather than "${rest[0]}".`);
+  const after = (word: string): string | undefined => (rest.includes(word) ? rest[rest.indexOf(word) + 1] : undefined);
+  const asJson = (all: readonly object[]): string[] => [JSON.stringify(all, undefined, has(/^--?p/) ? 4 : undefined)];
+  let lines: string[];
+  if (object === "route") {
+    const routes = routeLines(host.address, [verb, ...rest], form);
+    lines = has(/^--?j/) ? asJson(routes.map(routeObject)) : routes;
+  } else {
+    const all = interfacesOf(host.address);
+    const name =
+      after("dev") ?? rest.find((word, at) => !/^(scope|up|primary)$/.test(word) && rest[at - 1] !== "scope");
+    if (name !== undefined && !all.some((one) => one.name === name)) return refuse(`Device "${name}" does not exist.`);
+    const isWanted = (one: Interface): boolean =>
+      one.name === (name ?? one.name) && one.scope === (after("scope") ?? one.scope);
+    if (has(/^--?j/))
+      lines = asJson(
+        all.flatMap((one, at) => (isWanted(one) ? [interfaceObject(one, at + 1, object === "address")] : [])),
+      );
+    else
+      lines = all.flatMap((one, at) =>
+        isWanted(one) ? (object === "link" ? linkLines : addressLines)(one, at + 1, form) : [],
+      );
+  }
+  io.stdout.write(lines.map((line) => `${line}\n`).join(""));
+  return 0;
+};
+
+export const commands: Commands = { ip };

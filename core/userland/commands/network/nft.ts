@@ -1,0 +1,88 @@
+/** nft: `nft add rule inet filter input ip saddr m2 drop` is a cut of the lab's links. Tables and chains are there as soon as they are named. */
+import type { Commands, ShellCommand, ShellControl } from "../command.ts";
+import { Refusal } from "../../tools/text/getopt.ts";
+import { addRule, dropped, type LinkRule, type Match, removeRules, rulesOf } from "../link-rules.ts";
+
+const FAMILIES: ReadonlySet<string> = new Set(["ip", "ip6", "inet", "arp", "bridge", "netdev"]);
+
+/** @param words what follows the chain @throws Refusal */
+function matchOf(words: readonly string[]): Match {
+  const text = words.join(" ").replace(/\bcounter( packets \d+ bytes \d+)?\b|\b[io]if(name)? "?eth0"?/g, "");
+  const [, address = "", port = "", rest = ""] =
+    /^\s*(?:ip [sd]addr (\{[^}]*\}|\S+))?\s*(?:tcp [sd]port (\S+))?\s*(.*?)\s*$/.exec(text) ?? [];
+  if (rest !== "drop")
+    throw new Refusal(
+      `the lab supports only rules such as \`ip saddr ADDRESS drop\` and \`tcp dport 2380 drop\`, not ${words.join(" ")}`,
+    );
+  return { addresses: address.split(/[{},\s]+/).filter((one) => one !== ""), port };
+}
+
+/** Rules are remembered with their table and chain in front. */
+const below = (rules: readonly LinkRule[], place: string): readonly LinkRule[] =>
+  rules.filter(({ text }) => place === "" || text.startsWith(`${place} `));
+
+function listed(rules: readonly LinkRule[], handles: boolean): string {
+  const tables = new Map<string, Map<string, string[]>>();
+  for (const { text, number } of rules) {
+    const [family, table, chain = "", ...words] = text.split(" ");
+    const chains = tables.get(`${family!} ${table!}`) ?? new Map<string, string[]>();
+    tables.set(`${family!} ${table!}`, chains);
+    chains.set(chain, [
+      ...(chains.get(chain) ?? []),
+      `\t\t${words.join(" ")}${handles ? ` # handle ${number}` : ""}\n`,
+    ]);
+  }
+  return [...tables]
+    .map(
+      ([table, chains]) =>
+        `table ${table} {\n${[...chains].map(([chain, lines]) => `\tchain ${chain} {\n${lines.join("")}\t}\n`).join("\n")}}\n`,
+    )
+    .join("\n");
+}
+
+/** @returns what it prints @throws Refusal */
+function perform(shell: ShellControl, [verb = "", object = "", ...rest]: readonly string[], handles: boolean): string {
+  // without a family it is ip
+  const words = rest.length === 0 || FAMILIES.has(rest[0]!) ? rest : ["ip", ...rest];
+  const rules = rulesOf(shell, "nft");
+  const place = words.slice(0, object === "table" ? 2 : 3).join(" ");
+  const known = /^(ruleset|tables?|chains?)$/.test(object);
+  if (verb === "list" && known) return listed(below(rules, place), handles);
+  if ((verb === "flush" || verb === "delete" || verb === "destroy") && known) removeRules(shell, below(rules, place));
+  else if ((verb === "add" || verb === "insert") && object === "rule")
+    addRule(shell, "nft", words.join(" "), dropped(shell, matchOf(words.slice(3))), verb === "insert");
+  else if (verb === "delete" && object === "rule") {
+    const gone = below(rules, place).filter(({ number }) => words[3] === "handle" && String(number) === words[4]);
+    if (gone.length === 0) throw new Refusal("Error: Could not process rule: No such file or directory");
+    removeRules(shell, gone);
+  } else if (!((verb === "add" || verb === "create") && known))
+    throw new Refusal(`the lab does not support \`nft ${verb} ${object}\``);
+  else if (/policy drop/.test(words.join(" "))) throw new Refusal("the lab supports only the chain policy accept");
+  return "";
+}
+
+const nft: ShellCommand = (io, shell) => {
+  const flags = io.argv.filter((word) => /^-[a-z]+$/.test(word));
+  const words = io.argv
+    .filter((word) => !flags.includes(word))
+    .join(" ")
+    .split(/\s+/)
+    .filter((word) => word !== "");
+  try {
+    if (flags.includes("-f")) throw new Refusal("the lab does not support reading rules from a file; add them one at a time");
+    io.stdout.write(
+      perform(
+        shell,
+        words,
+        flags.some((flag) => flag.includes("a")),
+      ),
+    );
+    return Promise.resolve(0);
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error;
+    io.stderr.write(error.message.startsWith("Error") ? `${error.message}\n` : `nft: ${error.message}\n`);
+    return Promise.resolve(1);
+  }
+};
+
+export const commands: Commands = { nft };

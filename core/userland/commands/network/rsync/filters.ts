@@ -1,0 +1,45 @@
+/** What is left out: of all rules, in the order in which they were given, the first that fits decides. */
+import { namePattern } from "../../../tools/text/patterns.ts";
+import { RsyncError } from "./options.ts";
+
+interface Rule {
+  readonly includes: boolean;
+  readonly foldersOnly: boolean;
+  readonly pattern: RegExp;
+}
+
+const WILD: Readonly<Record<string, string>> = { "/***": "(?:/[^]*)?", "**": "[^]*", "*": "[^/]*", "?": "[^/]" };
+
+/** A pattern fits the end of a path, from a slash on; one that begins with a slash, the whole. */
+function ruleOf(text: string, includes: boolean): Rule {
+  const parts = text.replace(/^\/|\/$/g, "").split(/(\/\*\*\*$|\*\*|(?<!\\)[*?])/);
+  const source = parts
+    .map((part, at) => (at % 2 === 1 ? WILD[part]! : namePattern(part).source.replace(/^\^|\$$/g, "")))
+    .join("");
+  return {
+    includes,
+    foldersOnly: text.endsWith("/"),
+    pattern: new RegExp(`${text.startsWith("/") ? "^" : "(?:^|/)"}${source}$`, "u"),
+  };
+}
+
+export class Filters {
+  private readonly rules: Rule[] = [];
+
+  /** @param kind what a line is that does not say so itself, with `+ ` or `- `; undefined: it has to. @throws RsyncError */
+  add(line: string, kind: "include" | "exclude" | undefined): void {
+    const [, sign = kind, text] = (
+      kind === undefined ? /^(?:([-+]|include|exclude)[ _])?(.*)$/s : /^(?:([-+]) )?(.*)$/s
+    ).exec(line)!;
+    if (sign === undefined) throw new RsyncError(1, `Unknown filter rule: \`${line}'`);
+    if (text !== "") this.rules.push(ruleOf(text!, sign === "+" || sign === "include"));
+  }
+
+  /** @param path below the top of what is copied */
+  excludes(path: string, isFolder: boolean): boolean {
+    return (
+      this.rules.find(({ foldersOnly, pattern }) => (isFolder || !foldersOnly) && pattern.test(path))?.includes ===
+      false
+    );
+  }
+}

@@ -1,0 +1,110 @@
+/** What the sources have, as one tree in the shape that the destination is to get. */
+import { join, posix } from "node:path";
+import { shownName, storedName } from "../../../../base/platform/node/file-names.ts";
+import { lstatSync, readdirSync, type Stats, statSync } from "../../../../base/platform/permissions/fs.ts";
+import type { HostFiles } from "../../../world.ts";
+import type { Filters } from "./filters.ts";
+import type { Options } from "./options.ts";
+import type { Report } from "./report.ts";
+
+export interface Entry {
+  /** below the destination; "" is that itself */
+  readonly path: string;
+  readonly real: string;
+  /** of the host that it is on */
+  readonly files: HostFiles;
+  readonly stats: Stats;
+  /** by their names */
+  readonly within: Map<string, Entry>;
+  /** of a folder: `within` has all that it holds, so that the rest may be deleted */
+  isWhole: boolean;
+}
+
+/** No name leads above the destination. */
+const namesOf = (path: string): string[] => path.split("/").filter((name) => !["", ".", ".."].includes(name));
+
+export class Sender {
+  /** the source whose contents are copied, where there is one */
+  top: Entry | undefined;
+  readonly entries = new Map<string, Entry>();
+
+  constructor(
+    private readonly options: Options,
+    private readonly filters: Filters,
+    private readonly report: Report,
+  ) {}
+
+  /** @param source as the host sees it, from its root. @param kept the end of that which the copy has too, with `-R` */
+  add(files: HostFiles, source: string, kept: string | undefined): void {
+    const { options } = this;
+    const contents = /(^|\/)\.{0,2}$/.test(source);
+    const names = kept === undefined ? (contents ? [] : [posix.basename(source)]) : namesOf(kept);
+    this.report.trying("sender", `${contents ? "change_dir" : "link_stat"} "${posix.resolve(source)}" failed`, () => {
+      // a link is copied as one, unless a slash follows it
+      const place = contents
+        ? files.real(source)
+        : join(files.real(posix.dirname(source)), storedName(posix.basename(source)));
+      const found = this.entryAt(files, names.join("/"), place);
+      const isFolder = found.stats.isDirectory();
+      if (isFolder && !options.keeps("recursive") && !options.has("dirs") && !options.has("files-from"))
+        return this.report.remark(`skipping directory ${found.path || "."}`);
+      if (names.length > 0 && this.filters.excludes(found.path, isFolder)) return;
+      let siblings = this.entries;
+      for (const [at, name] of names.slice(0, -1).entries()) {
+        const above = posix.join(source, "../".repeat(names.length - 1 - at));
+        siblings = this.enter(
+          siblings,
+          name,
+          this.entryAt(files, names.slice(0, at + 1).join("/"), files.real(above)),
+        ).within;
+      }
+      const entry =
+        names.length === 0
+          ? (this.top ??= { ...found, within: this.entries })
+          : this.enter(siblings, names.at(-1)!, found);
+      if (isFolder && (contents || options.keeps("recursive"))) this.read(files, entry, found.real, []);
+    });
+  }
+
+  /** Without the folders in which no file lies. */
+  prune(entries = this.entries): void {
+    for (const [name, { stats, within }] of entries) {
+      this.prune(within);
+      if (stats.isDirectory() && within.size === 0) entries.delete(name);
+    }
+  }
+
+  /** Of two sources with one name, the first has it. */
+  private enter(siblings: Map<string, Entry>, name: string, entry: Entry): Entry {
+    if (!siblings.has(name)) siblings.set(name, entry);
+    return siblings.get(name)!;
+  }
+
+  private entryAt(files: HostFiles, path: string, place: string): Entry {
+    const follows = this.options.has("copy-links");
+    // as the host follows links: none leads out of it
+    const real = follows ? files.real(files.shown(place)) : place;
+    return { path, real, files, stats: follows ? statSync(real) : lstatSync(real), within: new Map(), isWhole: false };
+  }
+
+  /** @param above real folders on the way here: a link that is followed may lead back to one */
+  private read(files: HostFiles, folder: Entry, real: string, above: readonly string[]): void {
+    if (above.includes(real))
+      return this.report.failure(
+        `rsync: [sender] readlink_stat("${folder.path}") failed: Too many levels of symbolic links (40)`,
+      );
+    this.report.trying("sender", `opendir "${files.shown(real)}" failed`, () => {
+      for (const stored of readdirSync(real)) {
+        const [name, place] = [shownName(stored), join(real, stored)];
+        this.report.trying("sender", `readlink_stat("${files.shown(place)}") failed`, () => {
+          const found = this.entryAt(files, posix.join(folder.path, name), place);
+          if (this.filters.excludes(found.path, found.stats.isDirectory())) return;
+          const entry = this.enter(folder.within, name, found);
+          if (found.stats.isDirectory() && this.options.keeps("recursive"))
+            this.read(files, entry, found.real, [...above, real]);
+        });
+      }
+      folder.isWhole = true;
+    });
+  }
+}

@@ -1,0 +1,86 @@
+/** scp between the hosts of a lab, files and (with -r) folders: `scp m2:/root/a.db .`, `scp a.db m1:/root/ m3:/tmp`-like lists of sources. */
+import { dirname, join } from "node:path";
+import type { ProgramIo } from "../../../programs/program.ts";
+import type { Commands, ShellCommand } from "../command.ts";
+import { targetFor, targetOf } from "../shared/file-lookup.ts";
+import { filledIn, isFolder, locate, type Place } from "./remote-path.ts";
+import {
+  cpSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+} from "../../../base/platform/permissions/fs.ts";
+import { Arguments } from "../../tools/text/getopt.ts";
+import { whyAbsent } from "../../../programs/why-absent.ts";
+
+const OPTIONS = "P: i: o: l: F: r p q C v 3";
+
+const scp: ShellCommand = (io, shell) => {
+  const options = new Arguments(io.argv, OPTIONS);
+  if (options.unknown !== undefined || options.words.length < 2) {
+    io.stderr.write("usage: scp [-pqr] source ... target\n");
+    return Promise.resolve(1);
+  }
+  const places: Place[] = [];
+  for (const word of options.words) {
+    const place = locate(word, io, shell);
+    if (typeof place === "string") {
+      io.stderr.write(`${place}\nscp: Connection closed\n`);
+      return Promise.resolve(255);
+    }
+    places.push(place);
+  }
+  const target = places.pop()!;
+  const sources = places.flatMap(filledIn);
+  if (sources.length > 1 && !isFolder(target.real)) {
+    io.stderr.write(`scp: ${target.path}: Not a directory\n`);
+    return Promise.resolve(1);
+  }
+  return Promise.resolve(sources.map((source) => copy(source, target, options, io)).includes(false) ? 1 : 0);
+};
+
+function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): boolean {
+  const recursive = options.has("r");
+  if (!existsSync(source.real)) {
+    io.stderr.write(`scp: ${source.path}: ${whyAbsent({ path: () => source.real }, source.path)}\n`);
+    return false;
+  }
+  if (isFolder(source.real) && !recursive) {
+    io.stderr.write(`scp: ${source.path}: not a regular file\n`);
+    return false;
+  }
+  const name = source.path.replace(/\/+$/, "").split("/").at(-1)!;
+  if (/\/$/.test(target.path) && !isFolder(target.real)) {
+    io.stderr.write(`scp: ${target.path}: No such file or directory\n`);
+    return false;
+  }
+  const real = isFolder(target.real) ? target.host.files.real(name, target.host.files.shown(target.real)) : target.real;
+  const folder = dirname(real);
+  if (!isFolder(folder)) {
+    if (!recursive) {
+      io.stderr.write(`scp: ${target.path}: No such file or directory\n`);
+      return false;
+    }
+    mkdirSync(folder, { recursive: true });
+  }
+  // a loop over all hosts comes to this one too
+  if (real !== source.real)
+    cpSync(source.real, real, { recursive, preserveTimestamps: options.has("p"), verbatimSymlinks: true });
+  if (source.host !== target.host) retargetLinks(source, source.real, target, real);
+  return true;
+}
+
+/** An absolute link is stored with the root of its host, which the copy must not keep. */
+function retargetLinks(source: Place, from: string, target: Place, to: string): void {
+  const stats = lstatSync(from);
+  if (stats.isDirectory())
+    for (const name of readdirSync(from)) retargetLinks(source, join(from, name), target, join(to, name));
+  if (!stats.isSymbolicLink()) return;
+  rmSync(to);
+  symlinkSync(targetFor(target.host, targetOf(source.host, from)), to);
+}
+
+export const commands: Commands = { scp };

@@ -1,0 +1,7 @@
+/** HEADER ssh-add */
+import type { Commands } from "../command.ts";
+
+export const commands: Commands = { "ssh-add": async (io) => {
+    io.stderr.write("lab: no key was added: ssh between lab hosts needs no key\n");
+    return 0;
+  } };

@@ -1,0 +1,44 @@
+/** ssh between the hosts of a lab: `ssh m2` until `exit`, or `ssh m2 command`. There is nobody to ask for a password. */
+import type { Commands, ShellCommand } from "../command.ts";
+import { noRoute, sshHost } from "./remote-path.ts";
+import { terminalOf } from "../shared/streams.ts";
+import { Arguments } from "../../tools/text/getopt.ts";
+
+const OPTIONS = "p: i: o: l: F: J: c: t T q A a v n x X Y C 4 V";
+
+const ssh: ShellCommand = (io, shell) => {
+  const before = new Arguments(io.argv, OPTIONS, 1);
+  // options may also stand between the host and the command
+  const options =
+    before.words[1]?.startsWith("-") === true && before.words[1] !== "--" ? new Arguments(io.argv, OPTIONS, 2) : before;
+  const [target, ...words] = options.words;
+  if (options.has("V")) {
+    io.stderr.write("OpenSSH_9.2p1 Quorum Lab\n");
+    return Promise.resolve(0);
+  }
+  if (target === undefined || options.unknown !== undefined) {
+    io.stderr.write("usage: ssh [user@]host [command [argument ...]]\n");
+    return Promise.resolve(255);
+  }
+  const name = target.slice(target.lastIndexOf("@") + 1);
+  const host = sshHost(shell, name);
+  if (host === undefined) {
+    io.stderr.write(`ssh: Could not resolve hostname ${name}: Name or service not known\n`);
+    return Promise.resolve(255);
+  }
+  if (host.off === true) {
+    io.stderr.write(`ssh: ${noRoute(host, options.value("p"))}\n`);
+    return Promise.resolve(255);
+  }
+  const command = words[0] === "--" ? words.slice(1) : words;
+  const terminal = {
+    ...terminalOf(io),
+    ...(options.has("n") && { input: { isTerminal: false, read: () => Promise.resolve(undefined) } }),
+  };
+  if (command.length > 0) return shell.runOn(host, command.join(" "), terminal, io.signal);
+  if (io.descriptor?.(0)?.ofLogin !== true) return shell.runOn(host, "bash", terminal, io.signal);
+  shell.enter(host);
+  return Promise.resolve(0);
+};
+
+export const commands: Commands = { ssh };

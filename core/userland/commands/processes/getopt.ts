@@ -1,0 +1,36 @@
+/** util-linux's getopt: a script's arguments put in order and quoted, for `eval set -- "$(getopt ...)"`. */
+import { Arguments, type Given } from "../../tools/text/getopt.ts";
+import type { Commands } from "../command.ts";
+import { Refusal, type Tool, tool } from "../shared/tool.ts";
+
+/** What `getopt -T` ends with, by which scripts know that long options work. */
+const ENHANCED = 4;
+const MISUSED = 2;
+
+function getopt(call: Tool): number {
+  if (call.has("T")) return ENHANCED;
+  const words = [...call.words];
+  const letters = call.value("o") ?? words.shift();
+  if (letters === undefined) throw new Refusal("missing optstring argument", true);
+  const names = [
+    ...(letters.match(/[^-+:]:{0,2}/g) ?? []),
+    ...call.values("l").flatMap((list) => list.split(/[\s,]+/)),
+  ];
+  const read = new Arguments(words, `${letters.startsWith("+") ? "+" : ""}${names.join(" ")}`);
+  // called as the first getopt was, it quotes as little
+  const isPlain = call.has("u") || call.given.length === 0;
+  const quoted = (text: string): string => (isPlain ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`);
+  const shown = ({ name, value }: Given): string[] => [
+    name.length === 1 ? `-${name}` : `--${name}`,
+    ...(value !== undefined || names.includes(`${name}::`) ? [quoted(value ?? "")] : []),
+  ];
+  if (read.problem !== undefined && !call.has("q") && !/^\+?:/.test(letters))
+    call.io.stderr.write(`${call.value("n") ?? "getopt"}: ${read.problem}\n`);
+  if (!call.has("Q"))
+    call.io.stdout.write(` ${[...read.given.flatMap(shown), "--", ...read.words.map(quoted)].join(" ")}\n`);
+  return read.problem === undefined ? 0 : 1;
+}
+
+const OPTIONS = "+o,options: l,longoptions: n,name: q,quiet Q,quiet-output s,shell: T,test u,unquoted";
+
+export const commands: Commands = { getopt: tool("getopt", OPTIONS, getopt, MISUSED) };

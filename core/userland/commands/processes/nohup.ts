@@ -1,0 +1,9 @@
+/** HEADER nohup */
+import type { Commands } from "../command.ts";
+import { starter } from "./wrapper-command.ts";
+
+const nohup = starter("nohup", "", 125, ({ words }) =>
+  words.length === 0 ? "nohup: missing operand\nTry 'nohup --help' for more information.\n" : undefined,
+);
+
+export const commands: Commands = { nohup };

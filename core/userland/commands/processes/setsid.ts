@@ -1,0 +1,11 @@
+/** HEADER setsid */
+import type { Commands } from "../command.ts";
+import { starter } from "./wrapper-command.ts";
+
+const SETSID = "ctty,c fork,f wait,w";
+
+const setsid = starter("setsid", SETSID, 1, (options) =>
+  options.words.length === 0 ? "setsid: no command specified\nTry 'setsid --help' for more information.\n" : undefined,
+);
+
+export const commands: Commands = { setsid };

@@ -1,0 +1,42 @@
+/** HEADER su */
+import { userVariables } from "../../accounts.ts";
+import type { Commands } from "../command.ts";
+import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { start, entered } from "./switch-user.ts";
+
+/** A login begins at home. */
+const LOGIN =
+  'cd "$HOME" 2> /dev/null || echo "$0: warning: cannot change directory to $HOME: No such file or directory" >&2; exec "$@"';
+
+function su(call: Tool): Promise<number> | number {
+  const { io } = call;
+  const words = call.words[0] === "-" ? call.words.slice(1) : call.words;
+  const name = call.value("u") ?? words[0] ?? "root";
+  const user = call.accounts.user(name) && call.accounts.login(name);
+  if (user === undefined)
+    throw new Refusal(`user ${name} does not exist or the user entry does not contain all the required fields`);
+  if (call.has("u")) {
+    if (words.length === 0) throw new Refusal("no command was specified");
+    return start(call, user, words, userVariables(user));
+  }
+  const SHELL = call.value("s") ?? user.shell;
+  if (/\/(nologin|false)$/.test(SHELL)) {
+    if (SHELL.endsWith("/nologin")) io.stdout.write("This account is currently not available.\n");
+    return 1;
+  }
+  const line = call.value("c");
+  if (line === undefined && words.length < 2 && entered(call, user)) return 0;
+  const inner = ["bash", ...(line === undefined ? [] : ["-c", line]), ...words.slice(1)];
+  const own = { ...userVariables(user), SHELL };
+  if (!call.has("l") && call.words[0] !== "-") return start(call, user, inner, call.has("p") ? {} : own);
+  const { TERM = "dumb", PATH = "/usr/bin:/bin" } = io.env;
+  return start(call, user, ["bash", "-c", LOGIN, call.name, ...inner], { TERM, PATH, ...own }, true);
+}
+
+const SU = "c,command,session-command: s,shell: l,login p,m,preserve-environment P,pty";
+
+export const commands: Commands = {
+su: tool("su", SU, su),
+// with a user in front it starts a program, whose options are its own
+  runuser: (io, shell) =>
+    tool("runuser", `${/^(-u|--user)/.test(io.argv[0] ?? "") ? "+" : ""}${SU} u,user:`, su)(io, shell) };

@@ -1,0 +1,34 @@
+/** HEADER sudo */
+import { userVariables } from "../../accounts.ts";
+import { quote } from "../../shell/quote.ts";
+import type { Commands } from "../command.ts";
+import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { start, entered } from "./switch-user.ts";
+
+function sudo(call: Tool): Promise<number> | number {
+  const { words, accounts } = call;
+  const name = call.value("u")?.replace(/^#/, "") ?? "root";
+  // as for chown: guides take this user for granted
+  const passedOver = name === "etcd" && accounts.login(name) === undefined;
+  if (passedOver) call.shell.remark("ran the command as root: this host has no user etcd; create it with useradd -r etcd");
+  const found = accounts.login(passedOver ? "root" : name);
+  if (found === undefined) throw new Refusal(`unknown user ${name}`);
+  const gid = call.has("g") && !passedOver ? accounts.id("group", call.value("g")!) : found.gid;
+  if (gid === undefined) throw new Refusal(`unknown group ${call.value("g")!}`);
+  const user = gid === found.gid ? found : { ...found, gid, groups: [gid, ...found.groups] };
+  const env = userVariables(user);
+  while (/^[A-Za-z_]\w*=/.test(words[0] ?? "")) {
+    const [variable, value] = words.shift()!.split(/=(.*)/s);
+    env[variable!] = value!;
+  }
+  if (words.length > 0) return start(call, user, ["bash", "-c", words.map(quote).join(" ")], env);
+  if (call.has("i") || call.has("s")) return entered(call, user) ? 0 : start(call, user, ["bash"], env);
+  if (call.has("v") || call.has("k")) return 0;
+  call.io.stderr.write("usage: sudo command\n");
+  return 1;
+}
+
+const SUDO =
+  "+u,user: g,group: i,login s,shell E preserve-env:: H,set-home n,non-interactive S,stdin A,askpass P,preserve-groups p,prompt: k v,validate";
+
+export const commands: Commands = { sudo: tool("sudo", SUDO, sudo) };

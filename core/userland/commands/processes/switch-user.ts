@@ -1,0 +1,20 @@
+/** HEADER switch-user */
+import { asUser, type User } from "../../../base/platform/permissions/user.ts";
+import type { Tool } from "../shared/tool.ts";
+
+export async function start(
+  { io }: Tool,
+  user: User,
+  command: readonly string[],
+  environment: Readonly<Record<string, string>>,
+  bare = false,
+): Promise<number> {
+  return (await asUser(user, () => io.spawn?.(command, environment, { bare }))) ?? 127;
+}
+
+/** At a terminal, the next lines are that user's. @returns whether there is one */
+export function entered({ io, shell }: Tool, user: User): boolean {
+  if (!shell.interactive || !io.stdinIsTerminal) return false;
+  shell.enter(shell.host, user);
+  return true;
+}

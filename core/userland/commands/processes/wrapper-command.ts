@@ -1,0 +1,25 @@
+/** HEADER wrapper-command */
+import { quote } from "../../shell/quote.ts";
+import type { ShellCommand } from "../command.ts";
+import { Arguments } from "../../tools/text/getopt.ts";
+import { tellsOfItself, withHelp } from "../shared/help.ts";
+
+/** Options are those in front of the command. */
+export function starter(
+  name: string,
+  table: string,
+  trouble: number,
+  problem: (options: Arguments) => string | undefined,
+): ShellCommand {
+  return (io, shell) => {
+    const options = new Arguments(io.argv, withHelp(table), 1);
+    if (tellsOfItself(options, name, table, io)) return Promise.resolve(0);
+    const wrong = options.misuse(name) ?? problem(options);
+    if (wrong !== undefined) {
+      io.stderr.write(wrong);
+      return Promise.resolve(trouble);
+    }
+    if (options.has("fork")) return shell.runLine(`${options.words.map(quote).join(" ")} &`, io, {});
+    return io.spawn?.(options.words, {}) ?? Promise.resolve(127);
+  };
+}

@@ -1,0 +1,26 @@
+/** Files as they come, piece by piece, with what is laid over a host's own. */
+import type { ProgramIo } from "../../../programs/program.ts";
+import { piecesOf as ownPiecesOf } from "../../tools/text/input.ts";
+import type { ShellControl } from "../command.ts";
+
+/** A file, or the input for "-". @param from so many bytes of a file are left out @throws an error of the file system */
+export async function* piecesOf(
+  file: string,
+  io: ProgramIo,
+  { fileSystem }: ShellControl,
+  from = 0,
+): AsyncGenerator<Buffer> {
+  try {
+    yield* ownPiecesOf(io, file, from);
+  } catch (error) {
+    // programs and devices are no files of the host's tree
+    const path = fileSystem.resolvePath(io.cwd, file);
+    if (
+      (error as NodeJS.ErrnoException).syscall !== "open" ||
+      !/^\/(dev|bin|usr\/bin)\/./.test(path) ||
+      !(await fileSystem.exists(path))
+    )
+      throw error;
+    yield Buffer.from(await fileSystem.readFileBuffer(path)).subarray(from);
+  }
+}

@@ -1,0 +1,13 @@
+/** The regular expression that a tool was given. */
+import { type Expression, posixExpression, type Wanted } from "../../tools/text/expression.ts";
+import { ExpressionError } from "../../../base/expressions/expression-error.ts";
+import { Refusal } from "../../tools/text/getopt.ts";
+
+/** @param before what the tool says ahead of the reason for which it is none @throws Refusal */
+export function expressionOf(text: string, wanted: Wanted, before = ""): Expression {
+  try {
+    return posixExpression(text, wanted);
+  } catch (error) {
+    throw error instanceof ExpressionError ? new Refusal(before + error.message) : error;
+  }
+}

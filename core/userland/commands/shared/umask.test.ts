@@ -1,0 +1,31 @@
+import { closeSync, mkdtempSync, rmSync, statSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, it } from "vitest";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { makeFolder, openMade, writeMade } from "./umask.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "made-"));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const path = (name: string): string => join(folder, name);
+const modeOf = (name: string): string => (statSync(path(name)).mode & 0o777).toString(8);
+
+it.each([
+  [undefined, "644", "755"],
+  [0o077, "600", "700"],
+  [0, "666", "777"],
+  [0o027, "640", "750"],
+])("a mask of %o leaves files %s and folders %s", (umask, file, whole) => {
+  const io = { path, umask } as unknown as ProgramIo;
+  writeMade(io, `f${umask}`, Buffer.from("a"));
+  makeFolder(io, `d${umask}`);
+  expect([modeOf(`f${umask}`), modeOf(`d${umask}`)]).toEqual([file, whole]);
+});
+
+it("a file that is there keeps its mode", () => {
+  const io = (umask: number): ProgramIo => ({ path, umask }) as unknown as ProgramIo;
+  writeMade(io(0o077), "kept", Buffer.from("a"));
+  closeSync(openMade(io(0), "kept", "a"));
+  expect(modeOf("kept")).toBe("600");
+});

@@ -1,0 +1,36 @@
+/** New files and folders get what the umask leaves of their modes. */
+import { writeWhole } from "../../tools/text/write-all.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { chmodSync, closeSync, existsSync, mkdirSync, openSync } from "../../../base/platform/permissions/fs.ts";
+
+/** What programs make, where a shell says nothing else. */
+const USUAL_MASK = 0o022;
+
+export function maskOf(io: ProgramIo): number {
+  return io.umask ?? USUAL_MASK;
+}
+
+/** @param flags such as "w" and "a" @returns the open file */
+export function openMade(io: ProgramIo, name: string, flags: string, mode = 0o666): number {
+  const path = io.path(name);
+  const isNew = !existsSync(path);
+  const file = openSync(path, flags, mode);
+  // the lab's own process has a mask, too
+  if (isNew) chmodSync(path, mode & ~maskOf(io));
+  return file;
+}
+
+export function writeMade(io: ProgramIo, name: string, data: Buffer): void {
+  const file = openMade(io, name, "w");
+  try {
+    writeWhole(file, data);
+  } finally {
+    closeSync(file);
+  }
+}
+
+export function makeFolder(io: ProgramIo, name: string, mode = 0o777 & ~maskOf(io)): void {
+  const path = io.path(name);
+  mkdirSync(path);
+  chmodSync(path, mode);
+}

@@ -1,0 +1,6 @@
+/** HEADER arch */
+import { MACHINE } from "../../kernel/machine.ts";
+import type { Commands } from "../command.ts";
+import { tool } from "../shared/tool.ts";
+
+export const commands: Commands = { arch: tool("arch", "", (call) => call.write(`${MACHINE}\n`)) };

@@ -1,0 +1,124 @@
+/** date: the time of day, or another one by GNU's words: `-d '7 days ago'`, `-d @0`, `-r FILE`. Only a fault sets the clock of a host. */
+import { performance } from "node:perf_hooks";
+import { formatted } from "../../tools/dates/format.ts";
+import { type Read, readDate } from "../../tools/dates/read.ts";
+import { zoneOf } from "../../tools/dates/zones.ts";
+import { fileError } from "../../../base/platform/system-words.ts";
+import type { Commands, ShellCommand } from "../command.ts";
+import { skewOf } from "../shared/fault-effects.ts";
+import { statSync } from "../../../base/platform/permissions/fs.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { linesOf, piecesOf } from "../../tools/text/input.ts";
+import { Arguments } from "../../tools/text/getopt.ts";
+import { explained } from "../shared/help.ts";
+
+/** @returns undefined where it is no date */
+export function timeOf(words: string, now: Date): Date | undefined {
+  return readDate(words, now)?.at;
+}
+
+const OPTIONS =
+  "date,d: file,f: reference,r: set,s: iso-8601: rfc-3339: utc,u,universal,uct rfc-email,R,rfc-2822,rfc-822";
+
+/** In the order in which they are told to who asks for another one. */
+const ISO = { hours: "%FT%H%:z", minutes: "%FT%R%:z", date: "%F", seconds: "%FT%T%:z", ns: "%FT%T,%N%:z" } as const;
+const RFC_3339 = { date: "%F", seconds: "%F %T%:z", ns: "%F %T.%N%:z" } as const;
+
+/** `-I`, `-uIseconds`: its value is there at once or not at all. */
+function spelt(argv: readonly string[]): string[] {
+  return argv.flatMap((word) => {
+    const [, flags, precision] = /^-([uR]*)I(\w*)$/.exec(word) ?? [];
+    if (precision === undefined) return word === "--iso-8601" ? "--iso-8601=date" : word;
+    return [...(flags === "" ? [] : [`-${flags}`]), `--iso-8601=${precision === "" ? "date" : precision}`];
+  });
+}
+
+/** The clock in more than milliseconds: names made of `%N` are to differ. */
+function now(skewMs: number): Read {
+  const ms = performance.timeOrigin + performance.now() + skewMs;
+  return { at: new Date(ms), nanos: Math.floor((ms % 1000) * 1_000_000) };
+}
+
+/** `-f FILE` */
+async function eachLine(
+  io: ProgramIo,
+  file: string,
+  dateOf: (words: string) => Read | undefined,
+  print: (read: Read) => void,
+): Promise<number> {
+  let code = 0;
+  try {
+    for await (const piece of linesOf(piecesOf(io, file), 0x0a)) {
+      for (const line of piece.toString().replace(/\n$/, "").split("\n")) {
+        const read = dateOf(line);
+        if (read !== undefined) print(read);
+        else {
+          io.stderr.write(`date: invalid date ‘${line}’\n`);
+          code = 1;
+        }
+      }
+    }
+  } catch (error) {
+    io.stderr.write(`date: ${file}: ${fileError(error)}\n`);
+    return 1;
+  }
+  return code;
+}
+
+const date: ShellCommand = (io, shell) => {
+  const refuse = (why: string): Promise<number> => {
+    io.stderr.write(`date: ${why}\n`);
+    return Promise.resolve(1);
+  };
+  const usage = "Try 'date --help' for more information.";
+  const options = new Arguments(spelt(io.argv), OPTIONS);
+  const misused = options.misuse("date");
+  if (misused !== undefined) {
+    io.stderr.write(misused);
+    return Promise.resolve(1);
+  }
+  const formats: string[] = options.words.filter((word) => word.startsWith("+")).map((word) => word.slice(1));
+  const extra = options.words.find((word, at) => !word.startsWith("+") || at > 0);
+  if (extra !== undefined && options.words.length > 1) return refuse(`extra operand ‘${extra}’\n${usage}`);
+  const [given, file, list] = [options.value("date"), options.value("reference"), options.value("file")];
+  if ([given, file, list].filter((one) => one !== undefined).length > 1)
+    return refuse(`the options to specify dates for printing are mutually exclusive\n${usage}`);
+  for (const [option, known] of [["iso-8601", ISO] as const, ["rfc-3339", RFC_3339] as const]) {
+    const precision = options.value(option);
+    if (precision === undefined) continue;
+    const name = Object.keys(known).find((one) => precision !== "" && one.startsWith(precision));
+    if (name === undefined) {
+      const valid = Object.keys(known).map((one) => `  - ‘${one}’\n`);
+      return refuse(
+        `invalid argument ‘${precision}’ for ‘--${option}’\nValid arguments are:\n${valid.join("")}${usage}`,
+      );
+    }
+    formats.push(known[name as keyof typeof known]);
+  }
+  if (options.has("rfc-email")) formats.push("%a, %d %b %Y %T %z");
+  if (formats.length > 1) return refuse("multiple output formats specified");
+  const zone = zoneOf(options.has("utc") ? undefined : io.env["TZ"]);
+  const print = ({ at, nanos }: Read): void =>
+    io.stdout.write(`${formatted(formats[0] ?? "%a %b %e %H:%M:%S %Z %Y", at, zone, nanos)}\n`);
+  const dateOf = (words: string): Read | undefined => readDate(words, new Date(Date.now() + skewOf(shell)), zone);
+  if (list !== undefined) return eachLine(io, list, dateOf, print);
+  let read: Read | undefined;
+  if (file !== undefined) {
+    try {
+      const { mtime, mtimeNs } = statSync(io.path(file), { bigint: true });
+      read = { at: mtime, nanos: Number(mtimeNs % 1_000_000_000n) };
+    } catch (error) {
+      return refuse(`${file}: ${fileError(error)}`);
+    }
+  } else {
+    const words = given ?? options.value("set");
+    read = words === undefined ? now(skewOf(shell)) : dateOf(words);
+    if (read === undefined) return refuse(`invalid date ‘${words!}’`);
+  }
+  const sets = options.has("set") || extra !== undefined;
+  if (sets) io.stderr.write("date: cannot set date: Operation not permitted\n");
+  print(read);
+  return Promise.resolve(sets ? 1 : 0);
+};
+
+export const commands: Commands = { date: explained("date [OPTION]... [+FORMAT]", OPTIONS, date) };

@@ -1,0 +1,34 @@
+/** HEADER mount-table */
+import { diskOf } from "../shared/disk-space.ts";
+import { Refusal, type Tool } from "../shared/tool.ts";
+
+export const MOUNT_FAILED = 32;
+const RIGHT = /^(SIZE|USED|AVAIL|USE%|RM|RO|ROTA|FSAVAIL|FSUSE%)$/;
+
+export type Row = Readonly<Record<string, string>>;
+
+/** As util-linux lays its tables out. @param usual the columns, unless -o names others or adds some with + */
+export function table(call: Tool, usual: string, rows: readonly Row[]): void {
+  const names = (call.value("o")?.replace(/^\+/, `${usual},`) ?? usual).toUpperCase().split(",");
+  const wrong = names.find((name) => rows[0]![name] === undefined);
+  if (wrong !== undefined) throw new Refusal(`unknown column: ${wrong}`);
+  const cells = [...(call.has("n") ? [] : [names]), ...rows.map((row) => names.map((name) => row[name]!))];
+  const widths = names.map((_, at) => (call.has("r") ? 0 : Math.max(...cells.map((row) => row[at]!.length))));
+  const cell = (text: string, at: number): string =>
+    RIGHT.test(names[at]!) ? text.padStart(widths[at]!) : at === names.length - 1 ? text : text.padEnd(widths[at]!);
+  call.io.stdout.write(cells.map((row) => `${row.map(cell).join(" ")}\n`).join(""));
+}
+
+export function sizes(call: Tool): Row {
+  const { blocks, bfree, bavail, bsize } = diskOf(call, "/");
+  const shown = (count: number): string =>
+    call.has("b") ? String(count * bsize) : `${Number(((count * bsize) / 1024 ** 3).toFixed(1))}G`;
+  return {
+    SIZE: shown(blocks),
+    USED: shown(blocks - bfree),
+    AVAIL: shown(bavail),
+    "USE%": `${Math.round((100 * (blocks - bfree)) / blocks)}%`,
+  };
+}
+
+export const TABLE = "o,output: n,noheadings r,raw l,list b,bytes";

@@ -1,0 +1,111 @@
+/** HEADER package-manager */
+import { MACHINE } from "../../kernel/machine.ts";
+import { compareReleases } from "../../../base/platform/kubernetes-versions.ts";
+import type { ProgramIo } from "../../../programs/program.ts";
+import { KUBERNETES_PACKAGES, Packages, packageVersion } from "../../packages.ts";
+import { installService, missingService } from "../../service-packages.ts";
+import type { ShellControl } from "../command.ts";
+
+/** Where a package's program has another name. */
+const PROGRAMS: Readonly<Record<string, string>> = {
+  "etcd-client": "etcdctl",
+  "etcd-server": "etcd",
+  vim: "vi",
+  "vim-tiny": "vi",
+  netcat: "nc",
+  "netcat-openbsd": "nc",
+  procps: "ps",
+  "openssh-client": "ssh",
+  "kubernetes-client": "kubectl",
+  "cri-tools": "crictl",
+  iproute2: "ip",
+  gnupg: "gpg",
+  gnupg2: "gpg",
+  "net-tools": "netstat",
+  "iputils-ping": "ping",
+  coreutils: "ls",
+  tar: "tar",
+  "apt-transport-https": "apt",
+  "ca-certificates": "update-ca-certificates",
+  "kubernetes-cni": "kubelet",
+  "lsb-release": "lsb_release",
+  "golang-cfssl": "cfssl",
+  dnsutils: "dig",
+  "bind-utils": "dig",
+  "containerd.io": "ctr",
+};
+
+/** What guides install first, for a kubelet or for apt itself. Nobody here needs them. */
+const PREREQUISITES =
+  /^(socat|conntrack(-tools)?|ipset|ipvsadm|ebtables|ethtool|bash-completion|software-properties-common|gnupg-agent|yum-utils|epel-release|libseccomp2?|chrony)$/;
+
+export const ARCHITECTURE = MACHINE === "aarch64" ? "arm64" : "amd64";
+
+export const wordsOf = ({ argv }: ProgramIo): string[] => argv.filter((word) => !word.startsWith("-"));
+
+async function install(
+  io: ProgramIo,
+  shell: ShellControl,
+  asked: readonly string[],
+  isDebian: boolean,
+): Promise<number> {
+  const packages = new Packages(shell.host.files);
+  const here = new Set(shell.commandNames());
+  const errors: string[] = [];
+  const wanted = asked.map((word) => {
+    const [name = "", version] = word.split("=");
+    if (!here.has(PROGRAMS[name] ?? name) && !PREREQUISITES.test(name)) errors.push(`Unable to locate package ${word}`);
+    if (!KUBERNETES_PACKAGES.includes(name)) return { name, release: undefined };
+    const now = packages.installed(name);
+    const fits = (one: string): boolean =>
+      version === undefined ||
+      (version.endsWith("*") ? packageVersion(one).startsWith(version.slice(0, -1)) : packageVersion(one) === version);
+    const release = version === undefined && now.held ? now.release : [...packages.available(), now.release].find(fits);
+    if (release === undefined) errors.push(`Version '${version!}' for '${name}' was not found`);
+    else if (release === now.release) return { name, release: undefined };
+    else if (now.held && !io.argv.includes("--allow-change-held-packages"))
+      errors.push("Held packages were changed and -y was used without --allow-change-held-packages.");
+    else if (compareReleases(release, now.release) < 0 && !io.argv.includes("--allow-downgrades"))
+      errors.push("Packages were downgraded and -y was used without --allow-downgrades.");
+    return { name, release };
+  });
+  for (const { name, release } of wanted) {
+    const service = missingService(name, isDebian, shell);
+    if (service !== undefined) {
+      if (errors.length > 0) continue;
+      io.stdout.write(`Setting up ${name} ...\n`);
+      await installService(service, io, shell);
+    } else if (
+      release === undefined &&
+      here.has(PROGRAMS[name] ?? name) &&
+      !errors.some((one) => one.includes(`'${name}'`))
+    )
+      io.stdout.write(`${name} is already the newest version.\n`);
+    else if (release !== undefined && errors.length === 0) {
+      packages.change(name, { release });
+      io.stdout.write(`Setting up ${name} (${packageVersion(release)}) ...\n`);
+    }
+  }
+  const passed = asked.filter((name) => PREREQUISITES.test(name));
+  if (passed.length > 0) shell.remark(`skipped packages that the lab does not need: ${passed.join(", ")}`);
+  for (const error of new Set(errors)) io.stderr.write(`E: ${error}\n`);
+  return errors.length > 0 ? 100 : 0;
+}
+
+export async function manage(io: ProgramIo, shell: ShellControl, isDebian: boolean): Promise<number> {
+  const [verb, ...names] = wordsOf(io);
+  if (verb === "install") return install(io, shell, names, isDebian);
+  if (verb === "update" && shell.host.containers !== undefined) {
+    io.stdout.write(
+      `${new Packages(shell.host.files)
+        .update()
+        .map((archive, at) => `Get:${at + 1} ${archive}  InRelease\n`)
+        .join("")}Reading package lists... Done\n`,
+    );
+    return 0;
+  }
+  shell.remark(
+    "the lab has packages only for Kubernetes, etcd and haproxy; all other available tools are already installed. Download etcd releases from their GitHub URLs with curl or wget",
+  );
+  return verb === "update" || verb === "upgrade" ? 0 : 100;
+}

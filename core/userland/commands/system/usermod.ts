@@ -1,0 +1,10 @@
+/** HEADER usermod */
+import type { Commands } from "../command.ts";
+import { refused, editor, FIELDS, fill } from "./account-editing.ts";
+
+const usermod = editor("usermod", `${FIELDS} a,append`, (call, name) => {
+  const row = call.accounts.row("passwd", name);
+  return row === undefined ? refused(call, `user '${name}' does not exist`, 6) : fill(call, row);
+});
+
+export const commands: Commands = { usermod };

@@ -1,0 +1,93 @@
+/** HEADER dump */
+import { fileError } from "../../../base/platform/system-words.ts";
+import { bytesOf } from "../shared/sizes.ts";
+import { Refusal, type Tool } from "../shared/tool.ts";
+import { named } from "../shared/quoted.ts";
+
+export const visible = (row: Buffer): string => row.toString("latin1").replace(/[^\x20-\x7e]/g, ".");
+
+export function numberOf(text: string | undefined, otherwise: number): number {
+  if (text === undefined) return otherwise;
+  const value = /^0x[\da-f]+$/i.test(text)
+    ? Number.parseInt(text, 16)
+    : /^0[0-7]+$/.test(text)
+      ? Number.parseInt(text, 8)
+      : bytesOf(text);
+  if (value === undefined) throw new Refusal(`invalid number ‘${text}’`);
+  return value;
+}
+
+/** As many bytes as are worked through in a moment. */
+const BATCH_BYTES = 8192;
+
+/** The bytes of files, one after the other, in batches of whole rows: a dump of a database begins at once, and ends with who reads it. */
+export class Dump {
+  /** of the batch that has come, in all files together; then of the end */
+  at: number;
+  readonly from: number;
+  private readonly end: number;
+  private before: Buffer | undefined;
+  private starred = false;
+
+  constructor(
+    private readonly call: Tool,
+    skip: string | undefined,
+    length: string | undefined,
+    private readonly files: readonly string[] = call.words.length === 0 ? ["-"] : call.words,
+  ) {
+    this.at = this.from = numberOf(skip, 0);
+    this.end = this.from + numberOf(length, Infinity);
+  }
+
+  /** Only the last one may end within a row. */
+  async *batches(rowBytes: number): AsyncGenerator<Buffer> {
+    const most = Math.ceil(BATCH_BYTES / rowBytes) * rowBytes;
+    let left: Buffer = Buffer.alloc(0);
+    for await (const piece of this.pieces()) {
+      left = Buffer.concat([left, piece]);
+      while (left.length >= rowBytes) {
+        const batch = left.subarray(0, Math.min(most, left.length - (left.length % rowBytes)));
+        yield batch;
+        this.at += batch.length;
+        left = left.subarray(batch.length);
+        await this.call.io.stdout.drained?.();
+      }
+    }
+    if (left.length > 0) yield left;
+    this.at += left.length;
+  }
+
+  /** Writes the rows, and one star for those that are as the one before. */
+  async write(rowBytes: number, shown: (row: Buffer, at: number) => string): Promise<void> {
+    const squeezes = !this.call.has("v");
+    for await (const batch of this.batches(rowBytes)) {
+      let text = "";
+      for (let at = 0; at < batch.length; at += rowBytes) {
+        const row = batch.subarray(at, at + rowBytes);
+        const isSame = squeezes && this.before?.equals(row) === true;
+        text += isSame ? (this.starred ? "" : "*\n") : shown(row, this.at + at);
+        [this.before, this.starred] = [row, isSame];
+      }
+      this.call.write(text);
+    }
+  }
+
+  private async *pieces(): AsyncGenerator<Buffer> {
+    const { call, from, end } = this;
+    let at = 0;
+    for (const file of this.files) {
+      try {
+        for await (const piece of call.pieces(file)) {
+          yield piece.subarray(Math.max(0, from - at), end - at);
+          at += piece.length;
+          if (at < end) continue;
+          if (file === "-") call.io.stdin.unread?.(piece.subarray(piece.length - (at - end)));
+          return;
+        }
+      } catch (error) {
+        if (call.io.signal.aborted) throw error;
+        call.fail(`${named(file)}: ${fileError(error)}`);
+      }
+    }
+  }
+}

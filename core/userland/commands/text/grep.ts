@@ -1,0 +1,12 @@
+/** grep and its other names. */
+import { grep, grepAs } from "../../tools/grep/index.ts";
+import { zgrep } from "../../tools/grep/zgrep.ts";
+import type { Commands } from "../command.ts";
+
+export const commands: Commands = {
+  grep,
+  egrep: grepAs("extended"),
+  fgrep: grepAs("fixed"),
+  pcre2grep: grepAs("perl"),
+  zgrep,
+};

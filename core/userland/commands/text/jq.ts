@@ -1,0 +1,7 @@
+/** jq, loaded when first used. */
+import type { Commands } from "../command.ts";
+import { piecesOf } from "../shared/file-chunks.ts";
+
+export const commands: Commands = {
+  jq: async (io, shell) => (await import("../../tools/jq/index.ts")).jq(io, (name) => piecesOf(name, io, shell)),
+};

@@ -1,0 +1,44 @@
+/** HEADER shuf */
+import { randomInt } from "node:crypto";
+import type { Commands } from "../command.ts";
+import { writeMade } from "../shared/umask.ts";
+import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
+import { latin1 } from "./latin1.ts";
+
+/** So many lines are drawn before one waits for who reads. */
+const BATCH = 1024;
+
+async function shuf(call: Tool): Promise<void> {
+  const end = call.has("z") ? "\0" : "\n";
+  const range = call.value("i");
+  const [, low, high] = /^(\d+)-(\d+)$/.exec(range ?? "") ?? [];
+  if (range !== undefined && (low === undefined || Number(low) > Number(high) + 1))
+    throw new Refusal(`invalid input range: ‘${range}’`);
+  const count = call.value("n");
+  if (count !== undefined && !/^\d+$/.test(count)) throw new Refusal(`invalid line count: ‘${count}’`);
+  if (!call.has("e")) call.noMoreThan(range === undefined ? 1 : 0);
+  const lines = low !== undefined ? [] : call.has("e") ? call.words.map(latin1) : linesOf(await call.allText(), end);
+  // the numbers of a range are not made before they are drawn
+  const lineAt = (at: number): string => (low === undefined ? lines[at]! : String(Number(low) + at));
+  let left = low === undefined ? lines.length : Number(high) - Number(low) + 1;
+  const most = count === undefined ? Infinity : Number(count);
+  if (call.has("r") && left === 0 && most > 0) throw new Refusal("no lines to repeat");
+  const drawn: string[] = [];
+  const moved = new Map<number, number>();
+  for (let done = 0; left > 0 && done < most; done++) {
+    const at = randomInt(left);
+    drawn.push(lineAt(moved.get(at) ?? at));
+    // the last one takes the place of the one that is drawn
+    if (!call.has("r")) moved.set(at, moved.get(--left) ?? left);
+    if (done % BATCH !== 0) continue;
+    if (!call.has("o")) call.write(drawn.splice(0).join(end) + end);
+    await call.io.stdout.drained?.();
+    await call.io.job?.heed();
+  }
+  const text = drawn.map((line) => line + end).join("");
+  const output = call.value("o");
+  if (output === undefined) call.write(text);
+  else writeMade(call.io, output, Buffer.from(text, "latin1"));
+}
+
+export const commands: Commands = { shuf: tool("shuf", "e,echo i,input-range: n,head-count: o,output: r,repeat z,zero-terminated", shuf) };

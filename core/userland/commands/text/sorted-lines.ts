@@ -1,0 +1,14 @@
+/** HEADER sorted-lines */
+import { fileError } from "../../../base/platform/system-words.ts";
+import { linesOf, Refusal, type Tool } from "../shared/tool.ts";
+import { named } from "../shared/quoted.ts";
+
+export const byBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
+
+export async function readLines(call: Tool, file: string, end: string): Promise<string[]> {
+  try {
+    return linesOf(await call.text(file), end);
+  } catch (error) {
+    throw new Refusal(`${named(file)}: ${fileError(error)}`);
+  }
+}

@@ -1,0 +1,43 @@
+/** HEADER tee */
+import { writeWhole } from "../../tools/text/write-all.ts";
+import { closeSync } from "node:fs";
+import { fileError } from "../../../base/platform/system-words.ts";
+import type { Commands } from "../command.ts";
+import { openMade } from "../shared/umask.ts";
+import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { named } from "../shared/quoted.ts";
+
+async function tee(call: Tool): Promise<void> {
+  const { io } = call;
+  const outputs: ((data: Buffer) => void)[] = [(data) => io.stdout.write(data)];
+  const opened: number[] = [];
+  for (const file of call.words) {
+    if (file === "/dev/stderr") outputs.push((data) => io.stderr.write(data));
+    else if (file === "/dev/stdout") outputs.push((data) => io.stdout.write(data));
+    else if (file !== "/dev/null") {
+      try {
+        const number = openMade(io, file, call.has("a") ? "a" : "w");
+        opened.push(number);
+        outputs.push((data) => {
+          try {
+            writeWhole(number, data);
+          } catch (error) {
+            throw new Refusal(`${named(file)}: ${fileError(error)}`);
+          }
+        });
+      } catch (error) {
+        call.fail(`${named(file)}: ${fileError(error)}`);
+      }
+    }
+  }
+  try {
+    for await (const piece of io.stdin) {
+      for (const write of outputs) write(piece);
+      await io.stdout.drained?.();
+    }
+  } finally {
+    for (const number of opened) closeSync(number);
+  }
+}
+
+export const commands: Commands = { tee: tool("tee", "a,append i,ignore-interrupts p output-error::", tee) };

@@ -1,0 +1,119 @@
+/** A host's shell as somebody sits at it: whole commands come one after the other, and it remembers what they leave behind. */
+import { kernelSays } from "../kernel/log.ts";
+import type { ProgramIo } from "../../programs/program.ts";
+import { Jobs } from "../jobs.ts";
+import type { ShellTerminal } from "../terminal.ts";
+import { withAliases } from "./aliases.ts";
+import { Descriptors } from "./descriptors.ts";
+import { Evaluator, type Reader, type ShellPlace } from "./evaluator.ts";
+import { ExitJump, LineJump, LoopJump, ReturnJump, SignalJump } from "./control-flow.ts";
+import type { Process } from "./processes.ts";
+import { startShell } from "./scripts.ts";
+import { Shell } from "./shell.ts";
+import { OpenFile, terminalInput } from "./streams.ts";
+import { readSource } from "./syntax.ts";
+import { asUser, ROOT, type User } from "../../base/platform/permissions/user.ts";
+import { exitCodeOf } from "./signals.ts";
+
+export type OwnCommand = (io: ProgramIo) => Promise<number>;
+
+export interface TypedShellOptions extends Omit<ShellPlace, "startShell"> {
+  readonly terminal: ShellTerminal;
+  readonly user: User;
+  readonly cwd: string;
+  readonly environment: Readonly<Record<string, string>>;
+  /** jobs are told of when they begin */
+  readonly interactive: boolean;
+  readonly reader?: (shell: Shell) => Reader;
+}
+
+function terminalFiles(terminal: ShellTerminal): Descriptors {
+  const output = (stream: "out" | "err"): OpenFile =>
+    new OpenFile(undefined, {
+      isTerminal: terminal.isTerminal,
+      get columns() {
+        return terminal.columns;
+      },
+      write: (data) => {
+        // who listens there is the lab itself
+        asUser(ROOT, () => terminal[stream](data));
+        return true;
+      },
+      drained: () => terminal.drained?.(),
+    });
+  const files = new Descriptors();
+  files.set(0, terminalInput(terminal.input));
+  files.set(1, output("out"));
+  files.set(2, output("err"));
+  return files;
+}
+
+export class TypedShell {
+  readonly state: Shell;
+  private readonly evaluator: Evaluator;
+
+  constructor(private readonly options: TypedShellOptions) {
+    const { processes, cwd, environment, terminal, interactive, reader } = options;
+    const shell = new Shell(cwd, terminalFiles(terminal), processes.make(), new Jobs(), true);
+    for (const [name, text] of Object.entries({ ...environment, PWD: cwd }))
+      shell.variables.declare(name, { exported: true }).text = text;
+    for (const [name, text] of [
+      ["IFS", " \t\n"],
+      ["PS4", "+ "],
+      ["OPTIND", "1"],
+    ] as const)
+      shell.variables.set(name, text);
+    shell.pid = shell.process.pid;
+    shell.interactive = interactive;
+    for (const one of ["expand_aliases", "extglob"]) shell.shopts.add(one);
+    this.state = processes.login = shell;
+    this.evaluator = new Evaluator(
+      shell,
+      { ...options, startShell: (start) => startShell(start, { ...options, onUnknown: undefined }) },
+      reader?.(shell),
+    );
+  }
+
+  /** Runs one whole command. Never rejects for what the command did; gives its exit code. */
+  async run(typed: string, signal: AbortSignal, line = 1): Promise<number> {
+    const { state: shell } = this;
+    const source = withAliases(typed, shell.aliases);
+    const reading = readSource(source);
+    if (reading.kind !== "whole") {
+      shell.complain(reading.message);
+      return (shell.status = 2);
+    }
+    shell.source = { text: `${source}\n`, line };
+    const process: Process = asUser(this.options.user, () => this.options.processes.make());
+    shell.process = process;
+    const unfollow = process.follow(signal);
+    try {
+      for (const statement of reading.script.commands)
+        await asUser(this.options.user, () => this.evaluator.statement(statement, true));
+    } catch (jump) {
+      if (process.isOutOfMemory) {
+        kernelSays(this.options.host.journal, `Out of memory: Killed process ${process.pid} (bash)`);
+        shell.say(2, "Killed (out of memory)\n");
+        shell.status = exitCodeOf("KILL");
+      } else if (jump instanceof ExitJump) await this.end(jump.status);
+      // `kill $$` ends a script
+      else if (jump instanceof SignalJump && jump.signal !== "PIPE" && !signal.aborted && !shell.interactive)
+        await this.end(exitCodeOf(jump.signal));
+      else if (jump instanceof SignalJump) shell.status = jump.signal === "TERM" ? 143 : 130;
+      else if (jump instanceof ReturnJump || jump instanceof LineJump) shell.status = jump.status;
+      else if (!(jump instanceof LoopJump)) throw jump;
+    } finally {
+      unfollow();
+      shell.unminded = 0;
+      shell.loops = 0;
+    }
+    return shell.status;
+  }
+
+  /** It has come to its end: its trap runs, and its files are closed. */
+  async end(status: number): Promise<void> {
+    if (this.state.ended) return;
+    this.state.status = status;
+    await asUser(this.options.user, () => this.evaluator.toEnd(() => Promise.resolve()));
+  }
+}
