@@ -1,4 +1,4 @@
-/** Users and groups of a host, as its /etc/passwd and /etc/group have them. */
+/** A host's users and groups, as listed in its /etc/passwd and /etc/group. */
 import { existsSync, readFileSync } from "node:fs";
 import { ROOT, type User } from "../base/platform/permissions/user.ts";
 import type { HostFiles } from "./world.ts";

@@ -1,4 +1,4 @@
-/** Subcommands and flags that Tab offers. */
+/** The subcommands and flags offered by tab completion. */
 import { hostFaultKinds, hostFaults } from "../contract/host-faults/index.ts";
 import { linkFaultKinds } from "../contract/link-faults/index.ts";
 

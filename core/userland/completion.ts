@@ -1,4 +1,4 @@
-/** What Tab offers: commands, their subcommands and flags, hosts, services, files and keys. */
+/** Tab completion for commands, subcommands, flags, hosts, services, files and keys. */
 import { ownCommands } from "./commands/index.ts";
 import type { Completion } from "./line-editor/line-editor.ts";
 import type { ShellSession } from "./shell-session.ts";

@@ -1,4 +1,7 @@
-/** Files that a host reads unasked, at a start or a login. Whatever lies in the place of one, the host is to come up and let people in. */
+/**
+ * Reads the configuration files that a host loads at boot or login. The host must boot and accept logins even if such a
+ * path is not a readable file.
+ */
 import { readFileSync, statSync } from "node:fs";
 import type { HostFiles } from "./world.ts";
 

@@ -1,4 +1,4 @@
-/** What a shell needs of the containers on a host that has a container runtime: crictl's view, and a way in. */
+/** The shell's interface to a host's container runtime: the data that crictl shows, and exec. */
 import type { ShellHost } from "./world.ts";
 
 export interface ContainerRow {
@@ -14,7 +14,7 @@ export interface ContainerRow {
   readonly podNamespace: string;
   readonly podUid: string;
   readonly state: "created" | "running" | "exited";
-  /** wall ms */
+  /** wall-clock ms */
   readonly createdAt: number;
   readonly finishedAt: number | undefined;
   readonly exitCode: number | undefined;
@@ -51,13 +51,13 @@ export class ContainerError extends Error {
   readonly code = "shell.container";
 }
 
-/** Where a static pod's manifest lies while it is to run, and while it is not. */
+/** The paths of a static pod's manifest while the pod should run and while it should not. */
 export interface ManifestPlaces {
   readonly watched: string;
   readonly parked: string;
 }
 
-/** Containers are named by their whole id. @throws ContainerError */
+/** Containers are identified by their full ID. @throws ContainerError */
 export interface ContainerDesk {
   /** newest first */
   containers(): readonly ContainerRow[];
@@ -68,15 +68,15 @@ export interface ContainerDesk {
   inspect(id: string): object;
   inspectPod(id: string): object;
   log(id: string): readonly ContainerLogLine[];
-  /** returns the way to stop */
+  /** @returns a function that unsubscribes */
   followLog(id: string, listener: (line: ContainerLogLine) => void, onEnd: () => void): () => void;
   /** @param graceMs 0 kills at once */
   stop(id: string, graceMs: number): Promise<void>;
-  /** of one that has ended, unless `force` */
+  /** removes an exited container, or with `force` a running one */
   remove(id: string, force: boolean): Promise<void>;
   stopPod(id: string): Promise<void>;
   removePod(id: string, force: boolean): Promise<void>;
-  /** The host as a program in that container sees it: its files, and nothing else of the host. */
+  /** The host as a program in that container sees it: only the container's files. */
   inside(id: string): ShellHost;
   /** programs that the container's image has */
   programs(id: string): readonly string[];

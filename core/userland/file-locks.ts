@@ -1,4 +1,4 @@
-/** Locks on whole files, as flock(2) gives them: between the programs of the lab, by the file itself and not by its name. */
+/** Whole-file locks, as in flock(2), between the lab's programs. A lock belongs to the file, not to its name. */
 import { fstatSync } from "node:fs";
 
 type Kind = "shared" | "exclusive";

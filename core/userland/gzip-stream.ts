@@ -1,4 +1,4 @@
-/** gzip's format piece by piece; zlib does the work, and what is the matter with a file is said in gzip's words. */
+/** Streams the gzip format with zlib, and reports a corrupt file with gzip's error messages. */
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
 

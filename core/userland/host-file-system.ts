@@ -1,6 +1,6 @@
 /**
- * A host's files as its shell lists them: the real folder, and laid over it the small programs under /usr/bin (they are no files anywhere),
- * a /dev of its own, and the folders that lead to a container's mounts.
+ * A host's file system as its shell sees it: the real directory, overlaid with the virtual programs in /usr/bin (which
+ * have no files), its own /dev, and the directories that lead to a container's mounts.
  */
 import { randomBytes } from "node:crypto";
 import { join, posix } from "node:path";

@@ -1,4 +1,7 @@
-/** What the machine's kubectl is given of a line, seen by a stand-in that tells it. Kubernetes' own does its work in test/kube/kubelet.test.ts. */
+/**
+ * Checks, with a stub, which arguments and credentials are passed to a kubectl installed on your computer. The real
+ * kubectl is tested in test/kube/kubelet.test.ts.
+ */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";

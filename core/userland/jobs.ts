@@ -1,4 +1,4 @@
-/** Jobs of one shell: what `&` has started or Ctrl-Z has stopped, until it has ended and been told of. */
+/** A shell's job table: jobs started with `&` or stopped with Ctrl-Z, until they have finished and been reported. */
 import type { Process } from "./shell/processes.ts";
 
 export class Job {

@@ -1,8 +1,8 @@
-/** /etc/environment, which every login gets. It is no script: nothing in it is expanded. */
+/** Reads /etc/environment, which applies to every login. It is not a script: nothing in it is expanded. */
 import { settingLines } from "./config-lines.ts";
 import type { HostFiles } from "./world.ts";
 
-/** But for PATH, which the profile of a Debian sets anew. */
+/** Excludes PATH, which Debian's profile overrides. */
 export function loginVariables(files: HostFiles): Record<string, string> {
   return Object.fromEntries(
     settingLines(files, "/etc/environment").flatMap((line) => {

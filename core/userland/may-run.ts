@@ -1,4 +1,7 @@
-/** Whether a file of this mode may be run. On Windows every file may: the bit is lost of all that a host was made with, or that came from another system. */
+/**
+ * Whether a file with a given mode is executable. On Windows every file is, because files that a host was created with
+ * or that came from another system lose the execute bit there.
+ */
 export function mayRun(mode: number): boolean {
   return process.platform === "win32" || (mode & 0o111) !== 0;
 }

@@ -1,4 +1,7 @@
-/** The packages of a host whose versions can change: Kubernetes' three, from pkgs.k8s.io with an archive for each minor version. */
+/**
+ * The packages whose versions can change on a host: the three Kubernetes packages from pkgs.k8s.io, which has one
+ * repository per minor version.
+ */
 import { dirname } from "node:path";
 import { KUBERNETES_RELEASES, KUBERNETES_VERSION, kubernetesMinor } from "../base/platform/kubernetes-versions.ts";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "../base/platform/permissions/fs.ts";

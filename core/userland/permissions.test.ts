@@ -1,4 +1,7 @@
-/** Users and rights on a host. Real bash cannot judge these: it would take users on the machine that runs the tests. */
+/**
+ * Users and permissions on a host. These cannot be compared with real bash, which would need extra users on the
+ * computer that runs the tests.
+ */
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";

@@ -1,4 +1,4 @@
-/** All processes of a host: init, its services, and what its shells run. */
+/** All processes of a host: init, its services, and the processes of its shells. */
 import { procOf } from "./kernel/proc-files.ts";
 import { ProcFolder } from "./kernel/proc-folder.ts";
 import { shellProcesses } from "./shell/processes.ts";

@@ -1,4 +1,4 @@
-/** The programs that run inside a lab's shell. Loaded when first used: a shell that never calls them starts without them. */
+/** The programs that run inside a lab's shell. Each is loaded on first use, which keeps shell startup fast. */
 import type { Program } from "../programs/program.ts";
 import type { Search } from "../programs/kubectl/installed/find.ts";
 import type { ShellWorld } from "./world.ts";

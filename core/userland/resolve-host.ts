@@ -1,3 +1,4 @@
+/** Resolves a name or an address to a lab host. */
 import type { ShellHost, ShellWorld } from "./world.ts";
 
 /** The host that a name or an address leads to from where a shell stands: by its /etc/hosts too, and by addresses that the lab once had. */

@@ -1,4 +1,4 @@
-/** The programs of all hosts share the lab's thread, memory and disk: no line may take one of them for itself. */
+/** The programs of all hosts share the lab's thread, memory and disk: no command may monopolize any of them. */
 import { afterAll, describe, expect, it } from "vitest";
 import { pause } from "../base/platform/pause.ts";
 import { openssl } from "./tools/openssl/index.ts";

@@ -1,4 +1,4 @@
-/** Runs a script in a lab's shell without a window: `quorum-lab sh`. */
+/** Runs a script in a lab's shell without the UI, for `quorum-lab sh`. */
 import { commandsOf, readSource } from "./shell/syntax.ts";
 import { ShellSession, type ShellSessionOptions } from "./shell-session.ts";
 

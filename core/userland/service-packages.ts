@@ -1,4 +1,7 @@
-/** Packages that bring a service: haproxy, and etcd as Debian and as Red Hat lay it out. Their programs are on every host. */
+/**
+ * Packages that install a service: haproxy, and etcd in the Debian and Red Hat layouts. Their programs are already on
+ * every host.
+ */
 import type { ProgramIo } from "../programs/program.ts";
 import type { ShellControl } from "./commands/command.ts";
 import { Packages } from "./packages.ts";

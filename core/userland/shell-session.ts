@@ -1,6 +1,6 @@
 /**
- * One user's shell in a lab: a stack of hosts (`ssh m2` goes deeper, `exit` comes back), the remarks, history, jobs.
- * Terminal and script runner both feed it whole commands.
+ * One user's shell in a lab: a stack of hosts (`ssh m2` pushes, `exit` pops), remarks, history and jobs. The terminal
+ * and the script runner both pass it complete commands.
  */
 import { once } from "node:events";
 import type { Program } from "../programs/program.ts";

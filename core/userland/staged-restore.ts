@@ -1,6 +1,7 @@
 /**
- * `snapshot restore` restores one member. Texts that show it for m1 mean the cluster: the lab does the same for the other
- * hosts, and when etcd is started next, it puts the restored folders in place on all of them and keeps the old ones.
+ * `snapshot restore` restores one member, but guides that show it for m1 mean the whole cluster. The lab repeats the
+ * restore on the other hosts. When etcd next starts, it moves the restored directories into place on all hosts and
+ * keeps the old ones.
  */
 import type { ProgramIo } from "../programs/program.ts";
 import type { ShellControl } from "./commands/command.ts";
@@ -10,7 +11,7 @@ import { type ShellHost, UnitError } from "./world.ts";
 import { isInTheWay } from "../base/platform/node/in-the-way.ts";
 import { existsSync, renameSync } from "../base/platform/permissions/fs.ts";
 
-/** Does on the other hosts what `restore` has just done on this one. */
+/** Repeats on the other hosts the restore that has just run on this one. */
 export async function stageRestore(shell: ShellControl, cwd: string, restore: RestoreCommand): Promise<void> {
   const folders: Record<string, string> = { [shell.host.name]: shownPath(shell.host, `${restore.name}.etcd`, cwd) };
   for (const name of shell.world.hostNames()) {
@@ -57,7 +58,7 @@ async function restoreOn(
     stdinIsTerminal: false,
     stdout: quiet,
     stderr: quiet,
-    // the snapshot lies on the host where it was restored first
+    // the snapshot is on the host where it was first restored
     path: (path) => (path === restore.file ? shell.host.files.real(path, cwd) : host.files.real(path, cwd)),
     addressBook: host.addressBook,
     signal: new AbortController().signal,
@@ -83,7 +84,7 @@ function argvFor(restore: RestoreCommand, member: string): string[] {
   return argv;
 }
 
-/** Whether these words start etcd on this host. */
+/** Whether this command starts etcd on this host. */
 export function startsEtcd(words: readonly string[]): boolean {
   const program = words[0]?.split("/").at(-1);
   const isEtcd = (word: string | undefined): boolean => word === "etcd" || word === "etcd.service";
@@ -91,13 +92,13 @@ export function startsEtcd(words: readonly string[]): boolean {
   return program === "systemctl" && (words[1] === "start" || words[1] === "restart") && words.slice(2).some(isEtcd);
 }
 
-/** The start of a restored cluster: data folders change places while no member runs, then all start together. */
+/** Starts a restored cluster: swaps the data directories while no member runs, then starts all members together. */
 export class StagedStart {
   private constructor(
     private readonly others: Promise<boolean>,
     private readonly startApiservers: () => Promise<boolean>,
   ) {
-    // `finish` throws it; until then it would count as unhandled, and end the lab
+    // `finish` rethrows it; until then it would be an unhandled rejection and crash the lab
     others.catch(() => undefined);
   }
 
@@ -118,7 +119,7 @@ export class StagedStart {
       return undefined;
     }
     for (const host of hosts) shell.remark(takePlace(host, staged.folders[host.name]!));
-    // where the kubelet starts etcd, the line that asks its unit for it does nothing
+    // if etcd is a static pod, the user's systemctl command does not start it
     const others = hosts.filter((host) => host !== shell.host || host.memberIsPod === true);
     return new StagedStart(onEach(shell, others, "etcd", "started", start), startApiservers);
   }
@@ -130,9 +131,9 @@ export class StagedStart {
 }
 
 /**
- * A user who stopped this host's API server for the restore means those of the whole cluster. One that kept running would serve lists
- * from its stale watch cache afterwards.
- * @returns the hosts on which one is to be started again
+ * A user who stopped this host's API server for the restore means to stop all of them. One that kept running would
+ * serve lists from its stale watch cache afterwards.
+ * @returns the hosts on which the API server must be restarted
  */
 async function stopOtherApiservers(shell: ShellControl, hosts: readonly ShellHost[]): Promise<readonly ShellHost[]> {
   const running = runsApiserver(shell.host) ? [] : hosts.filter(runsApiserver);
@@ -156,7 +157,7 @@ async function controlApiserver(host: ShellHost, verb: "start" | "stop"): Promis
   if (problem !== undefined) throw new UnitError(1, problem);
 }
 
-/** @returns whether it was done everywhere; a remark tells of each host where it was not */
+/** @returns whether it succeeded on every host; each failure is reported in a remark */
 async function onEach(
   shell: ShellControl,
   hosts: readonly ShellHost[],
@@ -185,7 +186,7 @@ function stop(host: ShellHost): Promise<void> {
 
 async function start(host: ShellHost): Promise<void> {
   await (host.startMember?.() ?? host.services.start("etcd"));
-  // systemd waits until etcd serves; the kubelet only says when it does
+  // systemd waits until etcd is serving; the kubelet only reports readiness
   if (host.memberIsPod === true) await whenReady(host, "etcd");
 }
 

@@ -1,4 +1,4 @@
-/** Stops and starts what a kubelet runs from a manifest, as people do it: the file is moved out of the folder, and back. */
+/** Stops and starts a static pod as an operator does: by moving its manifest out of the manifest directory and back. */
 import type { ShellHost } from "./world.ts";
 import { existsSync, renameSync } from "../base/platform/permissions/fs.ts";
 

@@ -1,4 +1,7 @@
-/** tar archives piece by piece: written as their bytes are taken, read entry by entry. What a tar is made of is for tar-stream. */
+/**
+ * Streams tar archives: writes them as the consumer reads, and reads them entry by entry. tar-stream handles the
+ * format.
+ */
 import type { Readable, Writable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { extract, type Header, pack } from "tar-stream";

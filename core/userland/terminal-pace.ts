@@ -1,4 +1,7 @@
-/** How fast a terminal takes what programs write. Without this `yes` would be minutes ahead of the window, and Ctrl-C would seem to do nothing. */
+/**
+ * Flow control for terminal output. Without it, `yes` would run minutes ahead of the UI, and Ctrl-C would appear to do
+ * nothing.
+ */
 
 /** What a window draws in a millisecond on a slow machine, in characters; a new line costs it as much as many. */
 const CHARACTERS_A_MS = 1500;

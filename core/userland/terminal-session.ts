@@ -1,4 +1,4 @@
-/** A shell at a terminal: what a user types goes in by `write`, what the terminal shows comes out by `onOutput`. */
+/** An interactive shell: `write` receives the user's input, and `onOutput` emits what the terminal displays. */
 import { StringDecoder } from "node:string_decoder";
 import { addAll } from "../base/platform/long-lists.ts";
 import { TerminalPace } from "./terminal-pace.ts";

@@ -1,10 +1,13 @@
-/** What a shell has in place of a teletype: two ways out, one way in. A window's terminal, a pipe and a test each make one. */
+/**
+ * The shell's terminal interface: two output streams and one input stream. It is implemented for the UI's terminal, for
+ * pipes and for tests.
+ */
 
 export interface ShellInput {
   readonly isTerminal: boolean;
   /** The next bytes; undefined at the end of input. Rejects with the signal's reason when `signal` aborts first. */
   read(signal: AbortSignal): Promise<Buffer | undefined>;
-  /** Whether typed keys show; where it is a terminal. */
+  /** Turns the echo of typed keys on or off; only for a terminal. */
   setEcho?(on: boolean): void;
 }
 
@@ -12,26 +15,26 @@ export interface ShellTerminal {
   readonly isTerminal: boolean;
   readonly columns: number;
   readonly input: ShellInput;
-  /** Gives all of it to `program` until that ends; absent where nobody sits at a keyboard. */
+  /** Gives `program` the full screen until it exits; absent if the terminal is not interactive. */
   lend?<T>(program: (whole: WholeTerminal) => Promise<T>): Promise<T>;
   out(data: Buffer | string): void;
   err(data: Buffer | string): void;
-  /** Until who looks at it has caught up; undefined: at once. */
+  /** Resolves when the display has caught up; undefined if there is no need to wait. */
   drained?(): Promise<void> | undefined;
 }
 
-/** A terminal of which one program has every cell and every key, as an editor needs it. */
+/** A terminal in raw mode: one program, such as an editor, controls every cell and receives every key. */
 export interface WholeTerminal {
   readonly columns: number;
   readonly rows: number;
   write(ansi: string): void;
-  /** what was typed, untouched; undefined when `signal` aborts */
+  /** raw input; undefined when `signal` aborts */
   read(signal: AbortSignal): Promise<string | undefined>;
-  /** @returns the way to stop */
+  /** @returns a function that unsubscribes */
   onResize(listener: () => void): () => void;
 }
 
-/** Input that has ended before it began, as /dev/null is. */
+/** Empty input, like /dev/null. */
 export const noInput: ShellInput = { isTerminal: false, read: () => Promise.resolve(undefined) };
 
 /** A terminal that keeps what is written, for `ssh m2 'command'` inside a pipe and for tests. */

@@ -1,4 +1,4 @@
-/** A command of the shell that is ours: a program with sight of the shell it runs in. Files of this folder make them. */
+/** The interface of a shell command: a program that also has access to the shell that runs it. */
 import type { ProgramIo } from "../../programs/program.ts";
 import type { Processes } from "../shell/processes.ts";
 import type { ShellHost, ShellWorld } from "../world.ts";
@@ -11,27 +11,27 @@ export interface ShellControl {
   readonly world: ShellWorld;
   readonly host: ShellHost;
   readonly terminal: ShellTerminal;
-  /** the host's files with what is laid over them, such as /usr/bin */
+  /** the host's files with their overlays, such as /usr/bin */
   readonly fileSystem: HostFileSystem;
   readonly interactive: boolean;
   /** commands typed before, oldest first */
   history(): readonly string[];
   clearHistory(): void;
-  /** after this line, lines go to a shell on that host until `exit` */
+  /** after this line, input goes to a shell on that host until `exit` */
   enter(host: ShellHost, user?: User): void;
-  /** runs a command line in a shell of its own on that host; gives its exit code */
+  /** runs a command line in a new shell on that host, and returns its exit code */
   runOn(host: ShellHost, line: string, terminal: ShellTerminal, signal: AbortSignal): Promise<number>;
-  /** what this user's shells on the host run in the background */
+  /** the processes of this user's shells on the host */
   readonly processes: Processes;
-  /** says something in the lab's own voice, on a line of its own */
+  /** prints a `lab:` remark on a separate line */
   remark(text: string): void;
   /** names of all commands, for `help` and completion */
   commandNames(): readonly string[];
-  /** a command line inside the running one, with its streams; for `sudo`, `etcdctl watch -- cmd` */
+  /** runs a nested command line with the current streams; for `sudo` and `etcdctl watch -- cmd` */
   runLine(line: string, io: ProgramIo, env: Readonly<Record<string, string>>): Promise<number>;
 }
 
 export type ShellCommand = (io: ProgramIo, shell: ShellControl) => Promise<number>;
 
-/** By name. A file of this folder that exports `commands` adds them to the shell; nothing else need know of it. */
+/** Commands by name. A file that exports `commands` adds them to the shell, with no other registration. */
 export type Commands = Readonly<Record<string, ShellCommand>>;

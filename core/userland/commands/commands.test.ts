@@ -1,3 +1,4 @@
+/** Tests of individual commands, run in a shell on a small test lab. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";

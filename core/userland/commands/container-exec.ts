@@ -1,4 +1,7 @@
-/** A command inside a container, for `crictl exec` and `kubectl exec`: it sees the container's files, and has the programs of its image. */
+/**
+ * Runs a command inside a container, for `crictl exec` and `kubectl exec`. The command sees the container's files and
+ * the programs of its image.
+ */
 import { ContainerError, type ContainerRow } from "../containers.ts";
 import { quote } from "../shell/quote.ts";
 import type { ShellTerminal } from "../terminal.ts";

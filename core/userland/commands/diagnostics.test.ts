@@ -1,4 +1,7 @@
-/** Each fault of a host shows in the tool by which it is found at work; and /proc tells of the host, not of this machine. */
+/**
+ * Each host fault is visible in the tool that would reveal it in production, and /proc describes the lab host rather
+ * than your computer.
+ */
 import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -210,7 +213,7 @@ describe("no option is passed over", () => {
 });
 
 describe("a clock", () => {
-  it("that is skewed shows in date and chronyc, which mends it", async () => {
+  it("that is skewed shows in date and chronyc, which corrects it", async () => {
     world.faults.skew("m1", -86_400_000);
     const apart = "echo $(( ($(ssh m2 date +%s) - $(date +%s) + 1800) / 3600 ))";
     expect(await said(apart, "chronyc tracking | grep System; chronyc makestep", apart)).toBe(
@@ -247,7 +250,7 @@ describe("/proc", () => {
     expect(await said(...lines)).toBe("1\nnet.ipv4.ip_forward = 0\n1\n2097148\n2097148\n");
   });
 
-  it("is written anew for each reader, and keeps a process's variables from other users", async () => {
+  it("is regenerated for each reader, and keeps a process's variables from other users", async () => {
     expect(
       await said(
         "cat /proc/sys/kernel/random/uuid{,} | sort -u | wc -l; useradd jane; su jane -c 'cat /proc/100/environ /proc/100/comm'",

@@ -1,4 +1,4 @@
-/** fault: breaks the lab from the keyboard, with the same faults as the window's buttons. */
+/** fault: injects and removes faults from the terminal. It offers the same faults as the UI. */
 import {
   type DiskFaultKind,
   type FileFaultKind,
@@ -11,7 +11,7 @@ import type { BitPlace, FaultDesk, ShellWorld } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { asUser, ROOT } from "../../base/platform/permissions/user.ts";
 
-/** A line of the usage; what does not fit before its column stands above it. */
+/** One entry of the usage text. A call that is too long for its column goes on a separate line. */
 function usage(call: string, does: string): string {
   const start = `  fault ${call.trimEnd()}`;
   return `${start.length < DOES_AT ? start.padEnd(DOES_AT) : `${start}\n${"".padEnd(DOES_AT)}`}${does}\n`;
@@ -61,7 +61,7 @@ const fault: ShellCommand = async (io, shell) => {
   }
 };
 
-/** @returns what there is to say; undefined where the command is not understood */
+/** @returns the output, or undefined if the command is not understood */
 function perform(
   world: ShellWorld,
   verb: string,
@@ -186,7 +186,8 @@ function whole(text: string | undefined, message: string, most = Number.MAX_SAFE
 
 function signed(text: string | undefined): number {
   const value = Number(text);
-  if (text === undefined || text.trim() === "" || !Number.isFinite(value)) throw new Error("expected a number of seconds");
+  if (text === undefined || text.trim() === "" || !Number.isFinite(value))
+    throw new Error("expected a number of seconds");
   return value;
 }
 
@@ -209,5 +210,5 @@ function number(text: string | undefined, unit: string): number {
   return value;
 }
 
-// it is the lab that does it, whoever asks
+// the lab injects the fault, so the caller's permissions do not apply
 export const commands: Commands = { fault: (io, shell) => asUser(ROOT, () => fault(io, shell)) };

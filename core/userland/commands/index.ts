@@ -1,4 +1,4 @@
-/** All commands of the shell that are ours, by name. The rest is the shell library's. */
+/** The commands in this directory, by name. The few commands that come from just-bash are in ../just-bash. */
 import * as catalogue from "./catalogue.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 

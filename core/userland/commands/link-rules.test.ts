@@ -1,3 +1,4 @@
+/** Tests how tc, iptables and nft rules map to link faults. */
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { runLines, type SmallWorld, smallWorld } from "../testing/small-world.ts";
 

@@ -1,6 +1,6 @@
 /**
- * What tc, iptables and nft have put between hosts. Each rule is made of the lab's own faults of links, and is remembered with its words, so
- * that its program can list it and take it away.
+ * The rules that tc, iptables and nft have added between hosts. Each rule is implemented with the lab's link faults and
+ * stored with its arguments, so that the tool can list and delete it.
  */
 import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
 import type { FaultDesk } from "../world.ts";
@@ -72,7 +72,9 @@ function othersAt({ host, world }: ShellControl, addresses: readonly string[]): 
   return addresses.map((address) => {
     const other = world.host(address.replace(/\/32$/, ""));
     if (other === undefined || other.name === host.name)
-      throw new Refusal(`the lab can block traffic only to and from its other hosts, and ${address} is not one of them`);
+      throw new Refusal(
+        `the lab can block traffic only to and from its other hosts, and ${address} is not one of them`,
+      );
     return other.name;
   });
 }

@@ -1,4 +1,4 @@
-/** What addresses and names of hosts mean in commands that were copied from etcd's and Kubernetes' documentation. */
+/** Rules for the addresses, member IDs and host names in commands copied from the etcd and Kubernetes documentation. */
 import { type CommandWords, programOf, type Rule } from "./correction.ts";
 
 const PROGRAMS = new Set(["etcd", "etcdctl", "etcdutl"]);

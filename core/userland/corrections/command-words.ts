@@ -1,4 +1,4 @@
-/** Between the parser's tree and the plain words that rules read. */
+/** Converts between the parser's syntax tree and the plain arguments that rules read. */
 import type { Command, Word } from "unbash";
 import type { Replacement } from "../shell/evaluator.ts";
 import { quote } from "../shell/quote.ts";

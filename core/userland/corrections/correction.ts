@@ -1,6 +1,7 @@
 /**
- * Reading a command as it was meant. A rule looks at the words of one simple command and may hand back other words, with
- * one line that says what the right spelling is. Rules are pure; they apply in a lab's shell and nowhere else.
+ * Corrects a command to what the user meant. A rule inspects the arguments of one simple command and may return
+ * different arguments, with a one-line remark that explains the correct form. Rules are pure functions and apply only
+ * in a lab's shell.
  */
 
 import type { PodVerb } from "../static-pods.ts";
@@ -13,13 +14,13 @@ export interface CommandWords {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
-/** What rules may know of the place. */
+/** The information about the host that rules may use. */
 export interface Facts {
   readonly host: string;
   readonly hosts: readonly string[];
   /** of a host by its name or alias; undefined when there is none */
   addressOf(name: string): string | undefined;
-  /** of the member that ran there last; undefined where none has told its own */
+  /** the ID of the member that last ran there; undefined if no member has reported one */
   memberIdOf(host: string): string | undefined;
   /** service names without .service */
   readonly units: readonly string[];
@@ -28,14 +29,14 @@ export interface Facts {
   readonly stagedRestore: StagedRestore | undefined;
   /** etcd and kube-apiserver are pods of a kubelet */
   readonly staticPods: boolean;
-  /** what etcdctl must show there and no profile exports; undefined: nothing */
+  /** the TLS files that etcdctl needs and no profile exports; undefined if there are none */
   readonly memberFiles: { readonly ca: string; readonly cert: string; readonly key: string } | undefined;
-  /** what an etcd shows there and trusts; undefined: the lab does without TLS */
+  /** etcd's certificates and trusted CA on this host; undefined if the lab does not use TLS */
   readonly etcdFiles: EtcdFiles | undefined;
   fileExists(name: string): boolean;
 }
 
-/** What is to be done when the command has succeeded. */
+/** An action to run after the command has succeeded. */
 export type FollowUp =
   | { readonly kind: "name-too"; readonly saved: string; readonly as: string }
   | { readonly kind: "restore-everywhere"; readonly restore: RestoreCommand }
@@ -43,7 +44,7 @@ export type FollowUp =
   | { readonly kind: "v2-written"; readonly key: string }
   | { readonly kind: "v3-written"; readonly key: string };
 
-/** `snapshot restore` of a whole cluster, as the member of one host is restored. */
+/** A `snapshot restore` of one member, to be repeated for the whole cluster. */
 export interface RestoreCommand {
   readonly words: readonly string[];
   readonly file: string;
@@ -63,7 +64,7 @@ export interface Correction {
 }
 
 export interface Rule {
-  /** what it mends, for tests and for people */
+  /** describes what the rule corrects, for tests and readers */
   readonly name: string;
   apply(command: CommandWords, facts: Facts): Correction | undefined;
 }
@@ -76,7 +77,7 @@ export interface Corrected {
   readonly answered: boolean;
 }
 
-/** Puts `rules` one after the other to a command; each sees what the ones before it made of it. */
+/** Applies `rules` to a command in order; each rule sees the result of the previous ones. */
 export function correct(command: CommandWords, facts: Facts, rules: readonly Rule[]): Corrected {
   let current = command;
   const env: Record<string, string> = {};

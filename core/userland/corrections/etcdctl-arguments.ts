@@ -1,4 +1,4 @@
-/** The shape of an etcdctl command line: which words are flags, which are values, which are the command. */
+/** Splits an etcdctl command line into flags, flag values and the subcommand. */
 import { addAll } from "../../base/platform/long-lists.ts";
 import { type CommandWords, programOf } from "./correction.ts";
 

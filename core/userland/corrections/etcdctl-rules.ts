@@ -1,4 +1,4 @@
-/** What etcdctl lines of older texts mean today. */
+/** Rules that translate etcdctl commands from older guides. */
 import type { CommandWords, Correction, Facts, Rule } from "./correction.ts";
 import { apiOf, etcdctlWords, V3_FLAGS } from "./etcdctl-arguments.ts";
 

@@ -1,4 +1,4 @@
-/** Rules that are not about etcdctl: marks of the page, flags typed as commands, services, pods. */
+/** Rules unrelated to etcdctl: pasted markup, flags typed as commands, service names and pod names. */
 import { programOf, type Rule } from "./correction.ts";
 
 const OURS = new Set(["etcd", "etcdctl", "etcdutl", "systemctl", "service", "kubectl", "journalctl"]);
@@ -46,7 +46,10 @@ export const daemonReload: Rule = {
     if (programOf(command) !== "systemctl") return undefined;
     const [program, first, second, ...rest] = command.words;
     if (first === "daemon" && second === "reload") {
-      return { words: [program!, "daemon-reload", ...rest], remark: "interpreted as systemctl daemon-reload (one word)" };
+      return {
+        words: [program!, "daemon-reload", ...rest],
+        remark: "interpreted as systemctl daemon-reload (one word)",
+      };
     }
     if (first !== undefined && first !== "daemon-reload" && distance(first, "daemon-reload") <= 2) {
       return {

@@ -1,4 +1,4 @@
-/** What lines mean on a host whose control plane runs as static pods: there are no units for it. */
+/** Rules for hosts whose control plane runs as static pods and therefore has no systemd units. */
 import { programOf, type Rule } from "./correction.ts";
 
 const PODS = ["etcd", "kube-apiserver"] as const;

@@ -1,4 +1,4 @@
-/** The remarks at work: reads each command of a pipeline as it was meant, says so, and does what must follow. */
+/** Applies the rules to each command of a pipeline, prints their remarks, and runs any follow-up actions. */
 import { basename } from "node:path";
 import type { Command } from "unbash";
 import type { ShellControl } from "../commands/command.ts";

@@ -1,4 +1,4 @@
-/** For a name that no command has: what comes nearest to it, as another program for the same work or as the name that was meant. */
+/** Suggests an alternative for an unknown command: an equivalent tool, or the correct spelling. */
 import { builtins } from "../shell/builtins/index.ts";
 import { distance } from "./host-rules.ts";
 

@@ -1,6 +1,6 @@
 /**
- * What is copied along with a command from a page of documentation: the prompt in front of it, and the places in which the reader is
- * to write something of his own. Read before the line is parsed, because a shell takes `<cert-file>` for a redirection.
+ * Handles text pasted from documentation: a leading prompt, and placeholders that the reader should fill in. This runs
+ * before parsing, because the shell would treat `<cert-file>` as a redirection.
  */
 
 export interface PageFacts {

@@ -111,7 +111,7 @@ describe("certificates", () => {
 });
 
 describe("names", () => {
-  it("are only mended when one service alone is near", () => {
+  it("are corrected only when exactly one service is a close match", () => {
     expect(read("service kubelet start").words.join(" ")).toBe("service kubelet start");
     expect(read("systemctl restart ectd").words.join(" ")).toBe("systemctl restart etcd");
     expect(read("service docker start").remarks).toEqual([]);

@@ -1,4 +1,4 @@
-/** All rules, in the order in which they are put to a command. */
+/** All rules, in the order in which they are applied. */
 import { exampleAddresses, exampleIds, givenTwice, listenNames } from "./address-rules.ts";
 import type { Rule } from "./correction.ts";
 import { staticPods } from "./kubeadm-rules.ts";

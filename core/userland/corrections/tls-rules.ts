@@ -1,4 +1,4 @@
-/** What lines with http:// and without certificates mean on a host whose etcd speaks TLS with everybody. */
+/** Rules for commands that use http:// or omit certificates on a host whose etcd requires TLS. */
 import { type CommandWords, programOf, type Rule } from "./correction.ts";
 import { apiOf, etcdctlWords } from "./etcdctl-arguments.ts";
 

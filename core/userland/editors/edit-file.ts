@@ -1,4 +1,4 @@
-/** vi and nano on a file of a host: they take the whole terminal, and give it back when they are left. */
+/** Runs vi or nano on a host's file. The editor takes over the terminal and restores it on exit. */
 import type { ProgramIo } from "../../programs/program.ts";
 import type { WholeTerminal } from "../terminal.ts";
 import { defaultSettings, type ExCommand } from "./ex.ts";
@@ -85,7 +85,8 @@ function viEditor(
         return "";
       case "e":
       case "edit":
-        if (command.rest !== "" && command.rest !== name) return "the lab edits one file at a time: quit with :q, then open the other file";
+        if (command.rest !== "" && command.rest !== name)
+          return "the lab edits one file at a time: quit with :q, then open the other file";
         if (text.changed && !command.bang) return "E37: No write since last change (add ! to override)";
         text.replaceLines(
           0,

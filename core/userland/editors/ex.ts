@@ -1,4 +1,4 @@
-/** What is typed behind vi's colon: ranges, substitute, global, set. Files are for the editor to write and to read. */
+/** vi's ex commands: ranges, substitute, global and set. The caller handles commands that read or write files. */
 import { patternOf, replacementOf } from "./pattern.ts";
 import type { Text } from "./text.ts";
 

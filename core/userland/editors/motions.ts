@@ -1,4 +1,4 @@
-/** Where vi's motions lead. Pure: a text, a place, a count. */
+/** vi's motions, as pure functions of a text, a position and a count. */
 import type { Place, Text } from "./text.ts";
 
 export interface Motion {

@@ -1,4 +1,4 @@
-/** nano: a text, a line of help, and Ctrl and a letter for all there is. Keys in, changes out; files are the editor's. */
+/** nano: a text buffer, a help line and Ctrl-key commands. It turns keys into edits; the caller handles files. */
 import { findPattern, motionOf } from "./motions.ts";
 import type { Place, Text } from "./text.ts";
 

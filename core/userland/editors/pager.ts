@@ -1,4 +1,4 @@
-/** less: a text to look through, with the keys of vi. */
+/** less: a pager with vi's keys. */
 import type { WholeTerminal } from "../terminal.ts";
 import { findPattern } from "./motions.ts";
 import { ExpressionError } from "../../base/expressions/expression-error.ts";

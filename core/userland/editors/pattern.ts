@@ -1,4 +1,4 @@
-/** Vim's patterns ("magic") and replacements as JavaScript has them. */
+/** Translates Vim's "magic" patterns and replacements to JavaScript. */
 import { boundedExpression } from "../../base/expressions/bounded.ts";
 
 const TURNED = new Set("(){}|+?");

@@ -1,4 +1,7 @@
-/** Draws an editor on the whole terminal: a window over the text, and rows of its own above and below. Only what changed is written. */
+/**
+ * Draws a full-screen editor: a viewport over the text, with the editor's own rows above and below. Only changes are
+ * written.
+ */
 import { cellWidth, graphemes, textWidth } from "../line-editor/width.ts";
 import type { Place, Text } from "./text.ts";
 
@@ -40,7 +43,7 @@ export class Screen {
   close(): void {
     this.write("\x1b[?1049l");
   }
-  /** All is drawn anew the next time: the terminal has another size. */
+  /** Forces a full redraw next time, because the terminal was resized. */
   forget(): void {
     this.shown = [];
     this.write("\x1b[2J");

@@ -1,4 +1,7 @@
-/** The text of an editor: lines, places in them, undo. Edits make new lines and never change old ones, so that undo is a list of states. */
+/**
+ * An editor's text buffer: lines, positions and undo. Edits create new lines and never mutate old ones, so undo is a
+ * list of states.
+ */
 import { graphemes } from "../line-editor/width.ts";
 
 export interface Place {

@@ -1,4 +1,7 @@
-/** Keys as Vim writes them: "a", "<Esc>", "<C-r>", "<Up>". A program that has the whole terminal gets them all, also Ctrl-C. */
+/**
+ * Decodes keys into Vim's notation: "a", "<Esc>", "<C-r>", "<Up>". A full-screen program receives all keys, including
+ * Ctrl-C.
+ */
 import { addAll } from "../../base/platform/long-lists.ts";
 import { graphemes } from "../line-editor/width.ts";
 

@@ -1,4 +1,4 @@
-/** vi, key by key: the text that is left, and where the cursor stands in it. */
+/** Sends keys to vi and checks the resulting text and cursor position. */
 import { describe, expect, it } from "vitest";
 import { defaultSettings, type ExCommand } from "./ex.ts";
 import { Nano } from "./nano.ts";

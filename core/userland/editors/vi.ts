@@ -1,4 +1,7 @@
-/** vi: modes, counts, operators, registers, repeat and undo over a text. Keys in, changes out; files and drawing are others'. */
+/**
+ * vi: modes, counts, operators, registers, repeat and undo. It turns keys into edits; the caller handles files and
+ * drawing.
+ */
 import { type ExCommand, global, readEx, type Settings, setOption, substitute } from "./ex.ts";
 import { findInLine, findPattern, type LineSearch, type Motion, motionOf, objectOf } from "./motions.ts";
 import { patternOf } from "./pattern.ts";

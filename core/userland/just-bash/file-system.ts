@@ -1,4 +1,4 @@
-/** A host's files as the library asks for them. Its programs read, and write a file or make a folder at most. */
+/** Adapts a host's file system for just-bash, whose programs only read, write a file or create a directory. */
 import type { BufferEncoding, IFileSystem } from "just-bash";
 import { appendFileSync, chmodSync, mkdirSync, renameSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
 import { fileRefusal, type HostFileSystem } from "../host-file-system.ts";

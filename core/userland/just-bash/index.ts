@@ -1,6 +1,6 @@
 /**
- * Programs of the shell library (just-bash). They take all of their input as one text and give all of their output at once;
- * here they become programs as all others are, with streams.
+ * The programs taken from just-bash. They read all input as one string and return all output at once; this adapter
+ * gives them streams like other programs.
  */
 import { buffer } from "node:stream/consumers";
 import type { Bash } from "just-bash";

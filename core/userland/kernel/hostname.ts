@@ -1,4 +1,4 @@
-/** What a host calls itself. The lab goes on knowing it as m1, whatever that is. */
+/** A host's own host name. The lab keeps identifying the host as m1, whatever its host name is. */
 import { settingLines } from "../config-lines.ts";
 import type { HostFiles } from "../world.ts";
 

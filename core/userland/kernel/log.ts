@@ -1,4 +1,4 @@
-/** What a host's kernel says. It stands in the journal, where its first words part one boot from the next. */
+/** A host's kernel log. It is stored in the journal, where the boot banner separates one boot from the next. */
 import type { JournalDesk, JournalLine } from "../world.ts";
 import { BUILD, RELEASE } from "./machine.ts";
 

@@ -1,4 +1,4 @@
-/** What every host of a lab says that it is. */
+/** The kernel release, architecture, disk and machine ID that lab hosts report. */
 import { createHash } from "node:crypto";
 import { arch } from "node:os";
 

@@ -1,4 +1,7 @@
-/** What stands below a host's /proc, as far as people and their scripts look there. Memory, processors and load are this machine's. */
+/**
+ * The parts of a host's /proc that users and scripts commonly read. Memory, processors and load are those of your
+ * computer.
+ */
 import { randomUUID } from "node:crypto";
 import { availableParallelism, cpus, freemem, loadavg, totalmem } from "node:os";
 import { posix } from "node:path";

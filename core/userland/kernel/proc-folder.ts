@@ -1,6 +1,7 @@
 /**
- * A host's /proc as files of its tree, so that every program reads them as it reads others: what somebody is about to look at is written first.
- * No link is followed here. Whatever lies in the way is taken away, so nothing can be written outside.
+ * Materializes a host's /proc as real files, so that programs read it like any other directory: an entry is written
+ * just before it is read. Links are never followed, and anything that blocks an entry is removed, so nothing can be
+ * written outside the directory.
  */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

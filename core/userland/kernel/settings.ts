@@ -1,4 +1,7 @@
-/** Swap and sysctl: a host has no kernel of its own, so what is set is written down below /proc, for kubeadm and the kubelet to find. */
+/**
+ * Swap and sysctl. A host has no kernel of its own, so settings are stored under /proc, where kubeadm and the kubelet
+ * read them.
+ */
 import { dirname } from "node:path";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
 import type { HostFiles } from "../world.ts";

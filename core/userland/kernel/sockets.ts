@@ -1,4 +1,7 @@
-/** Who listens on a host, and who is connected. Connections are those that this machine's kernel tells of etcd and the API server. */
+/**
+ * A host's listening and connected sockets. The connections are those that your computer's kernel reports for etcd and
+ * the API server.
+ */
 import { readFileSync } from "node:fs";
 import type { Address } from "../../base/platform/address-book.ts";
 import type { ProcessRow, ShellHost, ShellWorld } from "../world.ts";

@@ -1,4 +1,4 @@
-/** What a host's programs take of this machine, where it tells (proc(5)). */
+/** The resources that a host's processes use on your computer, where it reports them (proc(5)). */
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import type { ProcessRow } from "../world.ts";
 

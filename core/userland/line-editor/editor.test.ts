@@ -154,7 +154,7 @@ describe("keys", () => {
 });
 
 describe("input of a running program", () => {
-  it("is echoed, mended with backspace, and handed over line by line until Ctrl-D", async () => {
+  it("is echoed, edited with backspace, and handed over line by line until Ctrl-D", async () => {
     let echo = "";
     const input = new TypedInput((text) => (echo += text));
     const decoder = new KeyDecoder();

@@ -1,4 +1,4 @@
-/** The terminal in the hands of one program, such as an editor: what is typed goes to it untouched. */
+/** Raw terminal mode for a full-screen program such as an editor: input is passed to it unchanged. */
 import type { WholeTerminal } from "../terminal.ts";
 
 export class WholeScreen implements WholeTerminal {

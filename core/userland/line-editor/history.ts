@@ -1,4 +1,4 @@
-/** Commands typed before, with a walk through them and a search. */
+/** Command history, with navigation and search. */
 
 const ENTRIES_MAX = 1000;
 const ENTRY_CHARS_MAX = 16 * 1024;
@@ -26,7 +26,7 @@ export class History {
     this.rest();
   }
 
-  /** The walk begins anew at the next step. */
+  /** Restarts history navigation at the next step. */
   rest(): void {
     this.at = this.entries.length;
     this.typed = "";

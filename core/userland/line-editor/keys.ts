@@ -1,4 +1,4 @@
-/** Keys from what a terminal sends: characters, control characters, escape sequences, bracketed paste. */
+/** Decodes terminal input into keys: characters, control characters, escape sequences and bracketed paste. */
 import { PASTE_CHARS_MAX } from "../../contract/terminal-input.ts";
 
 export type Key =

@@ -1,4 +1,4 @@
-/** The text being typed and the cursor in it. Pure: no terminal, no history. */
+/** The text being typed and its cursor. It has no access to the terminal or the history. */
 import { graphemes } from "./width.ts";
 
 export class LineBuffer {

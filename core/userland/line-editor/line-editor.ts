@@ -1,6 +1,6 @@
 /**
- * Reads one command at a terminal: keys in, ANSI out. Draws the prompt and the text, over as many rows as they need, and
- * knows history, search and completion.
+ * Reads one command from a terminal: keys in, ANSI sequences out. It draws the prompt and text over as many rows as
+ * needed, and provides history, search and completion.
  */
 import type { History } from "./history.ts";
 import type { Key } from "./keys.ts";
@@ -59,7 +59,7 @@ export class LineEditor {
     this.draw();
   }
 
-  /** Draws prompt and text anew below what others have written. */
+  /** Redraws the prompt and text below other output. */
   redraw(): void {
     this.cursor = { row: 0, column: 0 };
     this.draw();
@@ -75,7 +75,7 @@ export class LineEditor {
     return this.buffer.text;
   }
 
-  /** The width has changed: the terminal has moved the rows by itself, so everything is drawn anew. */
+  /** The width has changed: the terminal has reflowed the rows, so everything is redrawn. */
   resized(): void {
     this.draw();
   }

@@ -1,6 +1,6 @@
 /**
- * What a running program reads at a terminal: lines, echoed as they are typed, with backspace and Ctrl-U, handed over at
- * Enter; Ctrl-D at the start of a line ends the input.
+ * Line-buffered terminal input for a running program. Typing is echoed, Backspace and Ctrl-U edit the line, and Enter
+ * submits it. Ctrl-D at the start of a line closes the input.
  */
 import { PASTE_CHARS_MAX } from "../../contract/terminal-input.ts";
 import type { ShellInput } from "../terminal.ts";

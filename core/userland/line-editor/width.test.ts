@@ -1,4 +1,6 @@
-/** The window's terminal says how wide characters are: the cursor of the line editor has to stand where it draws it. */
+/**
+ * Character widths must match those of the UI's terminal, or the line editor's cursor would be drawn in the wrong cell.
+ */
 import { Unicode11Addon } from "@xterm/addon-unicode11";
 import type { Terminal } from "@xterm/xterm";
 import { expect, it } from "vitest";

@@ -1,4 +1,4 @@
-/** Widths of characters in a terminal's cells, and a text cut into what the cursor steps over. */
+/** Character widths in terminal cells, and splitting text into the graphemes that the cursor moves over. */
 import { eastAsianWidth } from "get-east-asian-width";
 
 /** made when it is first needed: it reads tables that a plain line does without */

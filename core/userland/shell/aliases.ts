@@ -1,4 +1,4 @@
-/** Aliases, put into a line's text before it is run, as bash does it. */
+/** Expands aliases in a line's text before it runs, as bash does. */
 import { type Command, forEachChild, parse, type SyntaxNode } from "unbash";
 
 interface Place {

@@ -1,4 +1,7 @@
-/** Sums of the shell: 64 bits with a sign, C's operators, variables whose values are sums again. Text goes in with its `$` worked out. */
+/**
+ * Shell arithmetic: signed 64-bit integers, C operators, and variables whose values are themselves expressions. The
+ * input has already had its `$` expansions applied.
+ */
 import { ShellError, SumError } from "./control-flow.ts";
 
 /** Where variables are; `index` is what stands in brackets behind a name. */

@@ -1,4 +1,4 @@
-/** `name=value`, `name[key]=value`, `name=(a b)`: what stands in front of a command, and behind `declare`. */
+/** Assignments before a command or after `declare`: `name=value`, `name[key]=value`, `name=(a b)`. */
 import type { Assignment } from "unbash";
 import { addAll } from "../../base/platform/long-lists.ts";
 import type { Expander } from "./expansion.ts";

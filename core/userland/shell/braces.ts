@@ -1,4 +1,4 @@
-/** `a{b,c}` and `{1..9}`: one word's text becomes several, before anything else is done to it. */
+/** Brace expansion: `a{b,c}` and `{1..9}` turn one word into several, before any other expansion. */
 
 /** Where the thing that begins at `at` ends: a quote, an expansion, an escaped character. */
 function skipped(text: string, at: number): number {

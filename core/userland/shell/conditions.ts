@@ -1,4 +1,4 @@
-/** What can be asked of files, texts and numbers: the operators of `[[ ]]` and of `test`. */
+/** The file, string and number operators of `[[ ]]` and `test`. */
 import { mayRun } from "../may-run.ts";
 import { storedName } from "../../base/platform/node/file-names.ts";
 import type { HostFiles } from "../world.ts";

@@ -1,4 +1,4 @@
-/** What leaves a command before its end: thrown by built-ins, caught where it leads to. */
+/** Exceptions that leave a command early, such as those of `break` and `exit`. Each is caught at its target. */
 
 class Jump extends Error {}
 
@@ -6,7 +6,7 @@ class Jump extends Error {}
 export class LoopJump extends Jump {
   constructor(
     readonly kind: "break" | "continue",
-    /** loops that are still to be left */
+    /** the number of loops still to leave */
     public levels: number,
   ) {
     super();
@@ -19,14 +19,14 @@ export class ReturnJump extends Jump {
   }
 }
 
-/** The shell, or the subshell, ends. */
+/** Exits the shell or subshell. */
 export class ExitJump extends Jump {
   constructor(readonly status: number) {
     super();
   }
 }
 
-/** The rest of the line is not carried out: bash goes on with the next one. */
+/** Skips the rest of the line; bash continues with the next one. */
 export class LineJump extends Jump {
   constructor(readonly status: number) {
     super();
@@ -40,19 +40,19 @@ export class SignalJump extends Jump {
   }
 }
 
-/** An error of the language: the command is not carried out, and a script ends over some of them. */
+/** A shell language error: the command does not run, and some of these errors make a script exit. */
 export class ShellError extends Error {
   constructor(
     message: string,
     readonly status = 1,
-    /** what is not carried out any more; a shell at which somebody sits never ends over an error */
+    /** what is aborted; an interactive shell never exits because of an error */
     readonly leaves: "command" | "line" | "shell" = "command",
   ) {
     super(message);
   }
 }
 
-/** Of errors that end a line, the one over which `set -e` ends no shell. */
+/** An arithmetic error. Unlike other errors that abort a line, it does not make the shell exit under `set -e`. */
 export class SumError extends ShellError {
   constructor(message: string) {
     super(message, 1, "line");

@@ -1,4 +1,4 @@
-/** The numbers under which a shell and its commands know their open files. */
+/** The file descriptor table of a shell and its commands. */
 import type { OpenFile } from "./streams.ts";
 
 /** `{name}>file` takes numbers from here on, as bash does. */

@@ -1,6 +1,6 @@
 /**
- * Files that stand in for devices while a program runs. Programs open what they are given by its path, as in `kubeadm init --config /dev/stdin`
- * or `sort -o /dev/stdout`, and a host's pipes have none.
+ * Temporary files that replace devices while a program runs. Programs open their arguments by path, as in `kubeadm init
+ * --config /dev/stdin` or `sort -o /dev/stdout`, but a host's pipes have no path.
  */
 import { closeSync, openSync, readSync } from "../../base/platform/permissions/fs.ts";
 import type { HostFiles } from "../world.ts";

@@ -1,4 +1,4 @@
-/** Names that stand for something open, or for nothing: `/dev/stdin`, `/dev/fd/3`, `/dev/null`. They are no files of a host's tree. */
+/** Device paths such as `/dev/stdin`, `/dev/fd/3` and `/dev/null`. They are not files in a host's tree. */
 import type { HostFiles } from "../world.ts";
 import type { Shell } from "./shell.ts";
 

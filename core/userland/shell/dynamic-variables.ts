@@ -1,4 +1,4 @@
-/** Variables that a shell works out when somebody reads them. */
+/** Variables whose values the shell computes each time they are read. */
 import { sumOf } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
 import { currentUser } from "../../base/platform/permissions/user.ts";

@@ -1,11 +1,11 @@
 /**
- * Runs commands by walking the tree that the parser makes of their text, over real streams. One evaluator is one shell: a subshell, a part of
- * a pipe, `$( )` and a job each get a copy of the shell with an evaluator of its own, and run beside each other.
+ * Runs commands by walking the parser's syntax tree, with real streams. One evaluator is one shell: a subshell, a
+ * pipeline stage, `$( )` and a job each get a copy of the shell with its own evaluator, and run concurrently.
  *
- * - texts.ts reads lines, pipelines.ts runs lists, pipes and jobs, simple-commands.ts one command.
- * - blocks.ts has loops and choices, substitutions.ts what runs beside the shell to give it text.
- * - What leaves a command early (`break`, `return`, `exit`, a signal) is thrown and caught where it leads to: see jumps.ts.
- * - traps.ts is where signals, `set -e` and `trap ERR` are heeded.
+ * - run-text.ts reads lines, pipelines.ts runs lists, pipelines and jobs, and simple-commands.ts runs one command.
+ * - compound-commands.ts runs loops and conditionals, and substitutions.ts runs command and process substitutions.
+ * - Early exits (`break`, `return`, `exit`, a signal) are thrown, and caught at their target: see control-flow.ts.
+ * - traps.ts handles signals, `set -e` and `trap ERR`.
  */
 import { type Command, type CommandNode, type Redirection, type Statement, type Word } from "unbash";
 import type { Program } from "../../programs/program.ts";
@@ -53,9 +53,7 @@ export interface Replacement {
 
 /** Looks at each pipeline that was typed before it runs. */
 export interface Reader {
-  before(
-    commands: readonly Command[],
-  ): Promise<{
+  before(commands: readonly Command[]): Promise<{
     readonly replaced: ReadonlyMap<Command, Replacement>;
     readonly after: ((status: number) => Promise<void>) | undefined;
   }>;

@@ -1,4 +1,7 @@
-/** Words worked out: braces, ~, parameters, commands, sums, then fields and names of files, in the order of bash. */
+/**
+ * Word expansion in bash's order: braces, tilde, parameters, commands and arithmetic, then field splitting and pathname
+ * expansion.
+ */
 import type { HereDocBody, ParameterExpansionPart, ProcessSubstitutionPart, Script, Word, WordPart } from "unbash";
 import { addAll } from "../../base/platform/long-lists.ts";
 import { spreadBraces } from "./braces.ts";

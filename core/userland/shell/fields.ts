@@ -1,4 +1,4 @@
-/** What a word becomes while it is worked out: fields of pieces that remember whether they were quoted. */
+/** A word during expansion: fields made of segments that record whether they were quoted. */
 import { patternQuoted } from "../tools/text/patterns.ts";
 
 /** text: may be a pattern, is not split; split: of an expansion, may be both; quoted: neither */

@@ -1,4 +1,7 @@
-/** What a shell waits for. Where somebody sits at it, Ctrl-Z ends the waiting, and what ran is a stopped job. */
+/**
+ * Runs a command in the foreground. In an interactive shell, Ctrl-Z stops the wait and turns the command into a stopped
+ * job.
+ */
 import type { Runner } from "./builtins/builtin.ts";
 import { LineJump } from "./control-flow.ts";
 import type { Process } from "./processes.ts";

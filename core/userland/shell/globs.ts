@@ -1,4 +1,4 @@
-/** Patterns for names of files. */
+/** Pathname expansion. */
 import { addAll } from "../../base/platform/long-lists.ts";
 import { isPattern, matches, unquoted } from "../tools/text/patterns.ts";
 import type { HostFileSystem } from "../host-file-system.ts";

@@ -1,4 +1,4 @@
-/** A host's shell as somebody sits at it: whole commands come one after the other, and it remembers what they leave behind. */
+/** A user's shell on one host. It runs complete commands one at a time and keeps its state between them. */
 import { kernelSays } from "../kernel/log.ts";
 import type { ProgramIo } from "../../programs/program.ts";
 import { Jobs } from "../jobs.ts";

@@ -1,4 +1,4 @@
-/** Which program a command's name means: one of the lab's, or a file that somebody wrote. */
+/** Resolves a command name to one of the lab's programs or to a script file. */
 import { mayRun } from "../may-run.ts";
 import type { Program } from "../../programs/program.ts";
 import { fileError } from "../../base/platform/system-words.ts";

@@ -1,6 +1,7 @@
 /**
- * Who has taken the memory. The programs of all hosts live in the lab's own process, which must not end over one of them: as Linux does,
- * the lab kills the greedy one. What the process grew by since anybody last looked is put down to whoever looks now, and the busy look most often.
+ * Estimates how much memory a shell has allocated. The programs of all hosts run in the lab's own process, which must
+ * not crash because of one of them, so the lab kills the offender, like Linux's OOM killer. Memory growth since the
+ * last check is attributed to the current caller; busy shells check most often.
  */
 import { getHeapStatistics } from "node:v8";
 
@@ -13,13 +14,13 @@ let before: number | undefined;
 export class Appetite {
   private taken = 0;
 
-  /** Memory is short, and much of it was taken by this one. */
+  /** Whether memory is low and this shell has allocated a large part of it. */
   get isTooGreat(): boolean {
     const now = performance.now();
     if (now - lookedAt < LOOK_MS) return false;
     const { used_heap_size: heap, external_memory: buffers, heap_size_limit: limit } = getHeapStatistics();
     const used = heap + buffers;
-    // after a quiet time nobody knows who it was
+    // after an idle period, the growth cannot be attributed
     if (before !== undefined && now - lookedAt < 1000) this.taken = Math.max(0, this.taken + used - before);
     [lookedAt, before] = [now, used];
     const most = Math.min(GIB, limit / 2);

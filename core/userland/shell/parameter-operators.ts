@@ -1,4 +1,4 @@
-/** What stands behind a parameter's name in braces: `${x%.db}`, `${x:1:2}`, `${x^^}`, done to one text. */
+/** The operators of parameter expansion, applied to one string: `${x%.db}`, `${x:1:2}`, `${x^^}`. */
 import { matches, replaced, withoutEnd } from "../tools/text/patterns.ts";
 import { declaration, type Variable } from "./variables.ts";
 import { wholeQuoted } from "./quote.ts";

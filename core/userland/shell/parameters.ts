@@ -1,4 +1,4 @@
-/** What a parameter's name stands for: a variable, an element, all of a list, or one of the shell's own. */
+/** Resolves a parameter name to a variable, an array element, a whole array or a special parameter. */
 import { calculate } from "./arithmetic.ts";
 import { ShellError } from "./control-flow.ts";
 import type { Shell } from "./shell.ts";

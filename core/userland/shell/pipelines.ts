@@ -1,4 +1,4 @@
-/** Lists, pipelines and jobs: what runs after what, and what runs at the same time. */
+/** Runs lists, pipelines and background jobs. */
 import { type AndOr, type CommandNode, type Pipeline, type PipelineNode, type Statement } from "unbash";
 import type { Process } from "./processes.ts";
 import type { Shell } from "./shell.ts";

@@ -1,4 +1,4 @@
-/** printf(1): the format again and again until its arguments are used up. */
+/** printf(1). The format is reused until all arguments are consumed. */
 import { formatted } from "../tools/dates/format.ts";
 import { zoneOf } from "../tools/dates/zones.ts";
 import { bytesOf, sizeOf, textOf } from "../tools/text/bytes.ts";

@@ -1,4 +1,7 @@
-/** What runs on a host's shells: every job, subshell and program has a number by which it is ended and waited for. */
+/**
+ * The process table of a host's shells. Every job, subshell and program has a process ID, used to signal it and wait
+ * for it.
+ */
 import { pause } from "../../base/platform/pause.ts";
 import { asUser, currentUser, ROOT } from "../../base/platform/permissions/user.ts";
 import { othersTurn } from "../../base/platform/turns.ts";

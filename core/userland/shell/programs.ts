@@ -1,4 +1,7 @@
-/** Starting a program from a shell: its words, its files and its environment, as one of the lab's own functions takes them. */
+/**
+ * Starts a program from a shell, passing its arguments, file descriptors and environment to the function that
+ * implements it.
+ */
 import type { ChildStreams, Program, ProgramInput, ProgramIo, ProgramOutput } from "../../programs/program.ts";
 import type { ShellHost } from "../world.ts";
 import type { Descriptors } from "./descriptors.ts";

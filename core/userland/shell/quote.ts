@@ -1,4 +1,4 @@
-/** Text as the shell reads it back. */
+/** Quotes text so that the shell reads it back unchanged. */
 
 /** A word that the shell reads back as exactly `text`. */
 export function quote(text: string): string {

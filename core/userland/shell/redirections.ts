@@ -1,4 +1,4 @@
-/** `>`, `<`, `2>&1`, here-documents: what they do to the numbers of a command's files, from left to right. */
+/** Applies redirections (`>`, `<`, `2>&1`, here-documents) to a command's file descriptors, from left to right. */
 import { randomBytes } from "node:crypto";
 import { type HereDoc, type ProcessSubstitutionPart, type Redirection, type Word } from "unbash";
 import { fileError } from "../../base/platform/system-words.ts";

@@ -1,4 +1,4 @@
-/** What stands behind `=~`, as the C library gets it. */
+/** Builds the regular expression on the right of `=~`, in the form that bash passes to the C library. */
 
 export interface RegularPiece {
   readonly text: string;

@@ -1,4 +1,7 @@
-/** Runs a text line by line: what stands in front of a syntax error is carried out, and aliases count from the next line on. */
+/**
+ * Runs source text line by line, so that commands before a syntax error still run and an alias takes effect from the
+ * next line.
+ */
 import { parse, type Statement } from "unbash";
 import { withAliases } from "./aliases.ts";
 import { LineJump, ShellError } from "./control-flow.ts";

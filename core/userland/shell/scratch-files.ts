@@ -1,4 +1,7 @@
-/** Files that stand in for the pipes of `<(...)` and `>(...)` and for devices, named as bash names them where there is no /dev/fd. */
+/**
+ * Temporary files that replace devices and the pipes of `<(...)` and `>(...)`. They are named as bash names them on
+ * systems without /dev/fd.
+ */
 import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, openSync, rmSync } from "../../base/platform/permissions/fs.ts";
 import { fileError } from "../../base/platform/system-words.ts";

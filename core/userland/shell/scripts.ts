@@ -1,4 +1,4 @@
-/** `bash`, `sh`: a shell of its own that reads commands from a file, from its words or from its input. */
+/** `bash` and `sh`: a new shell that reads commands from a file, an argument or standard input. */
 import { Jobs } from "../jobs.ts";
 import { turnOption } from "./builtins/settings.ts";
 import { Evaluator, type ShellPlace } from "./evaluator.ts";

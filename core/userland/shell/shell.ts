@@ -1,4 +1,7 @@
-/** All that one shell knows: variables, functions, options, files, where it is. A subshell begins with a copy. */
+/**
+ * The state of one shell: variables, functions, options, file descriptors and working directory. A subshell starts with
+ * a copy.
+ */
 import type { CompoundCommand, CompoundList, Redirected } from "unbash";
 import type { Descriptors } from "./descriptors.ts";
 import type { Jobs } from "../jobs.ts";

@@ -1,4 +1,4 @@
-/** Signals as Linux numbers them, whatever system the lab runs on. */
+/** Linux signal numbers, regardless of the system that the lab runs on. */
 
 /** From number 1 on. */
 export const SIGNALS: readonly string[] =

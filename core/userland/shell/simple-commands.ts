@@ -1,4 +1,7 @@
-/** One command: its words, assignments and files, and then the function, built-in or program that it names. */
+/**
+ * Runs a simple command: expands its words, applies assignments and redirections, and calls the function, builtin or
+ * program.
+ */
 import { type Assignment, type Command } from "unbash";
 import { addAll } from "../../base/platform/long-lists.ts";
 import { fileError } from "../../base/platform/system-words.ts";

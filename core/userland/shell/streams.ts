@@ -1,4 +1,7 @@
-/** What commands read and write: open files, pipes and the terminal. All who hold one share its place, and it closes behind the last. */
+/**
+ * Open files, pipes and the terminal. All holders of a stream share its position, and it closes when the last one
+ * releases it.
+ */
 import { closeSync, readSync } from "node:fs";
 import type { Socket } from "node:net";
 import type { OpenDescriptor } from "../../programs/program.ts";

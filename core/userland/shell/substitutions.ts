@@ -1,4 +1,4 @@
-/** What runs beside a shell to give it text or files: `$(...)`, `<(...)`, `>(...)`, and `coproc`. */
+/** Command and process substitution and coprocesses: `$(...)`, `<(...)`, `>(...)` and `coproc`. */
 import type { CommandNode, Coproc, ProcessSubstitutionPart, Redirection, Script, Statement } from "unbash";
 import type { Process, Processes } from "./processes.ts";
 import type { ScratchFiles } from "./scratch-files.ts";

@@ -1,4 +1,4 @@
-/** Reading source text: is it whole, what does it say, and where does one command of a script end. The parser is unbash's. */
+/** Parses source text with unbash: whether it is complete, its syntax tree, and where each command of a script ends. */
 import {
   type Assignment,
   type HereDoc,
@@ -67,7 +67,7 @@ export function readSource(source: string): Reading {
         message: `syntax error near unexpected token \`${closing}'`,
         at: error.pos - closing.length,
       };
-    // the parser shows where an empty block begins: one that a command would mend has not ended yet
+    // the parser reports the start of an empty block: if adding a command would fix it, the input is just incomplete
     const isEmptyYet =
       error.message.startsWith("expected command in ") && parse(`${text}:\n`).errors?.[0]?.pos !== error.pos;
     if (isEmptyYet || error.pos >= text.length)

@@ -1,4 +1,4 @@
-/** `[[ ... ]]` */
+/** The `[[ ... ]]` command. */
 import type { TestExpression } from "unbash";
 import type { Runner } from "./builtins/builtin.ts";
 import { posixExpression } from "../tools/text/expression.ts";

@@ -1,4 +1,4 @@
-/** Where a shell looks up from its work: at signals, at a failure (`set -e`, ERR), and at others who wait for their turn. */
+/** The points at which a shell handles signals and failures (`set -e`, ERR) and yields to other tasks. */
 import type { PipelineNode } from "unbash";
 import { ExitJump, SignalJump } from "./control-flow.ts";
 import type { Evaluator } from "./evaluator.ts";

@@ -1,4 +1,4 @@
-/** Variables of a shell: text, lists and maps with their attributes, in the scopes of functions. */
+/** Shell variables: strings, indexed arrays and associative arrays, with their attributes and function scopes. */
 import { ShellError } from "./control-flow.ts";
 import { declaredValue, traceQuoted } from "./quote.ts";
 

@@ -1,4 +1,4 @@
-/** A terminal's screen for tests: as much of ANSI as the line editor writes. */
+/** A terminal screen for tests. It supports the ANSI sequences that the line editor writes. */
 import { cellWidth, graphemes } from "../line-editor/width.ts";
 
 export class Screen {

@@ -1,4 +1,7 @@
-/** A lab without members for tests of the shell: hosts with real folders, services that only turn, programs that only talk. */
+/**
+ * A lab without members, for shell tests: hosts with real directories, services that only change state, and programs
+ * that only print.
+ */
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,6 @@
-/** Plain TCP from a host, for nc and bash's /dev/tcp. As for curl, nothing lies beyond the lab. */
+/**
+ * Plain TCP connections from a host, for nc and bash's /dev/tcp. As with curl, nothing outside the lab is reachable.
+ */
 import { once } from "node:events";
 import { connect, isIPv4, type Socket } from "node:net";
 import type { Address, AddressBook } from "../../base/platform/address-book.ts";

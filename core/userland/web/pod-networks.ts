@@ -1,6 +1,6 @@
 /**
- * The manifests of Flannel, Calico and Weave Net, at the addresses that guides name. What comes is made here: the one daemon set that gives a node
- * its network.
+ * The Flannel, Calico and Weave Net manifests, at the URLs that guides use. The lab generates them; each contains the
+ * one DaemonSet that gives a node its network.
  */
 
 const KNOWN: readonly (readonly [address: RegExp, namespace: string, name: string, image: string])[] = [

@@ -1,6 +1,6 @@
 /**
- * Releases of etcd, Kubernetes and cfssl, for hosts on which a control plane is installed from nothing. The addresses are those of the
- * real releases; what comes is made here, of the lab's own programs, so that it also works without a network.
+ * Releases of etcd, Kubernetes and cfssl, for installing a control plane from scratch. The URLs are those of the real
+ * releases, but the lab generates the content from its own programs, so no network is needed.
  */
 import { hash } from "node:crypto";
 import { buffer } from "node:stream/consumers";

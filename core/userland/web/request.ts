@@ -1,4 +1,4 @@
-/** One HTTP request from a host of the lab to another, with or without certificates, and nowhere else. */
+/** One HTTP or HTTPS request from one lab host to another. Nothing outside the lab is reachable. */
 import { isInLab } from "./dial.ts";
 import { type IncomingMessage, request as plainRequest } from "node:http";
 import { request as tlsRequest } from "node:https";

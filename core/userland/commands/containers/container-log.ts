@@ -1,4 +1,4 @@
-/** What a container has said, for `crictl logs` and `docker logs`: the last lines of it, and what it goes on to say. */
+/** Prints and follows a container's log, for `crictl logs` and `docker logs`. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ContainerDesk, ContainerLogLine, ContainerRow } from "../../containers.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER containerd */
+/** `containerd config default`. The runtime itself runs only as a systemd unit. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { refused } from "../shared/component-command.ts";
 

@@ -1,4 +1,7 @@
-/** crictl's tables (cri-tools, pkg/tabwriter of kubernetes): columns by their widest cell, and ages in words. */
+/**
+ * crictl's table format (cri-tools, and pkg/tabwriter in Kubernetes): columns as wide as their widest cell, and
+ * human-readable ages.
+ */
 
 /** The last column is as wide as it is. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {

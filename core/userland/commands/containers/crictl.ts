@@ -1,4 +1,7 @@
-/** crictl over a host's container runtime: ps, pods, images, inspect, inspectp, logs, exec, stop, rm, stopp, rmp, info, version. */
+/**
+ * crictl for a host's container runtime: ps, pods, images, inspect, inspectp, logs, exec, stop, rm, stopp, rmp, info
+ * and version.
+ */
 import { existsSync, readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { ContainerError, type ContainerDesk, type ContainerRow, type PodRow } from "../../containers.ts";
@@ -44,9 +47,7 @@ const crictl: ShellCommand = async (io, shell) => {
       'FATA[0000] validate service connection: validate CRI v1 runtime API for endpoint "unix:///run/containerd/containerd.sock": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"\n',
     );
     if (!isStopped)
-      shell.remark(
-        "this host has no containers: its services are systemd units (try systemctl status etcd)",
-      );
+      shell.remark("this host has no containers: its services are systemd units (try systemctl status etcd)");
     return 1;
   }
   const verb = NAMES[given] ?? given;

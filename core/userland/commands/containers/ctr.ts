@@ -1,4 +1,4 @@
-/** ctr, containerd's own client: containers, tasks and images of the runtime that crictl shows, in the namespace k8s.io. */
+/** ctr, containerd's client: the containers, tasks and images that crictl shows, in the k8s.io namespace. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ContainerDesk, ContainerError } from "../../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";

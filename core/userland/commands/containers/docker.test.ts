@@ -1,4 +1,4 @@
-/** docker and ctr, over a runtime with one container. */
+/** Tests docker and ctr against a runtime with one container. */
 import { afterAll, describe, expect, it } from "vitest";
 import type { ContainerDesk, ContainerRow } from "../../containers.ts";
 import { runLines, smallWorld } from "../../testing/small-world.ts";

@@ -1,4 +1,7 @@
-/** docker ps, logs and exec, as on old nodes: the containers are those that crictl shows, under the names that the kubelet gave them for docker. */
+/**
+ * docker ps, logs and exec, as on older nodes: the containers that crictl shows, under the names that the kubelet used
+ * with Docker.
+ */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ContainerDesk, ContainerError, type ContainerRow } from "../../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
@@ -85,7 +88,9 @@ function formatted(format: string, cells: Readonly<Record<string, string>>): str
   return format.replaceAll("\\t", "\t").replace(/\{\{\s*(.*?)\s*\}\}/g, (_, field: string) => {
     const cell = cells[field.replace(/^\./, "")];
     if (cell === undefined)
-      throw new DockerError(`the lab's docker does not support {{${field}}}; supported fields: ${Object.keys(cells).join(", ")}`);
+      throw new DockerError(
+        `the lab's docker does not support {{${field}}}; supported fields: ${Object.keys(cells).join(", ")}`,
+      );
     return cell;
   });
 }

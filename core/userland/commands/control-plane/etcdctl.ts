@@ -1,4 +1,4 @@
-/** HEADER etcdctl */
+/** etcdctl as a command: the same program as in dist/bin, with the host's names, paths and etcd version. */
 import { minorOf, VERSION_VARIABLE } from "../../../base/platform/etcd-versions.ts";
 import { etcdctlWords } from "../../corrections/etcdctl-arguments.ts";
 import type { Commands, ShellCommand } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER etcdutl */
+/** etcdutl as a command: the same program as in dist/bin, with the host's names, paths and etcd version. */
 import type { Commands } from "../command.ts";
 import { ofItsVersion } from "./versioned-program.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER kubeadm */
+/** kubeadm as a command. Its version is that of the host's kubeadm package. */
 import { VERSION_VARIABLE } from "../../../base/platform/etcd-versions.ts";
 import { KUBERNETES_VARIABLE } from "../../../base/platform/kubernetes-versions.ts";
 import { Packages } from "../../packages.ts";

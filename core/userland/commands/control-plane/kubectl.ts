@@ -1,6 +1,6 @@
 /**
- * kubectl on a host. `exec` into an etcd pod is the shell's, which knows hosts, so that it works with the API server down too;
- * everything else is the program of core/programs/kubectl.
+ * kubectl as a command. The shell handles `exec` into an etcd pod itself, so that it also works while the API server is
+ * down. Everything else goes to core/programs/kubectl.
  */
 import { quote } from "../../shell/quote.ts";
 import type { ShellHost, ShellWorld } from "../../world.ts";

@@ -1,4 +1,4 @@
-/** HEADER versioned-program */
+/** Runs etcdctl or etcdutl as the version that is installed on the host. */
 import { VERSION_VARIABLE } from "../../../base/platform/etcd-versions.ts";
 import type { ShellCommand } from "../command.ts";
 import { program } from "../shared/program.ts";

@@ -1,4 +1,4 @@
-/** HEADER cfssljson */
+/** cfssljson. The implementation is in tools/cfssl. */
 import type { Commands } from "../command.ts";
 import { program } from "../shared/program.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER checksum-counter */
+/** Shared by cksum and sum: computes a checksum over each input as a stream. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ShellCommand } from "../command.ts";
 import { piecesOf } from "../../tools/text/input.ts";

@@ -1,4 +1,4 @@
-/** HEADER cksum */
+/** cksum: prints the POSIX CRC and size of a file. */
 import type { Commands } from "../command.ts";
 import { type Counter, counting } from "./checksum-counter.ts";
 

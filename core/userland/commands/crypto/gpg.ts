@@ -1,4 +1,4 @@
-/** gpg --dearmor, with which every guide puts the key of a package archive in its place. */
+/** gpg --dearmor, which guides use to install the signing key of a package repository. */
 import { existsSync } from "../../../base/platform/permissions/fs.ts";
 import type { Commands } from "../command.ts";
 import { writeMade } from "../shared/umask.ts";

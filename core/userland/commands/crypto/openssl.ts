@@ -1,4 +1,4 @@
-/** HEADER openssl */
+/** openssl. The implementation is in tools/openssl. */
 import type { Commands } from "../command.ts";
 import { program } from "../shared/program.ts";
 

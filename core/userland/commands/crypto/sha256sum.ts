@@ -1,4 +1,4 @@
-/** md5sum, sha256sum and their like, which also check what they once wrote; cksum and sum, which only count. */
+/** sha256sum, md5sum, b2sum and the other SHA variants: print and verify checksums. */
 import { createHash } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../base/platform/system-words.ts";

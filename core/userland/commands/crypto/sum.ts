@@ -1,4 +1,4 @@
-/** HEADER sum */
+/** sum: prints the BSD or System V checksum of a file. */
 import type { Commands } from "../command.ts";
 import { type Counter, counting } from "./checksum-counter.ts";
 

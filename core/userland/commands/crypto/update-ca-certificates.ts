@@ -1,4 +1,4 @@
-/** update-ca-certificates: authorities that a host is to trust, gathered into the file where its programs look for them. */
+/** update-ca-certificates: collects the CAs that a host trusts into the bundle that its programs read. */
 import { basename } from "node:path";
 import { TRUSTED_AUTHORITIES } from "../../../programs/trusted-authorities.ts";
 import type { Commands, ShellCommand } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER basename */
+/** basename: strips the directory and an optional suffix from a path. */
 import { posix } from "node:path";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** HEADER bzip2 */
+/** bzip2, xz, zstd and their aliases. They only report that the lab supports no compression other than gzip. */
 import type { Commands, ShellCommand } from "../command.ts";
 
 const absent =
@@ -8,6 +8,8 @@ const absent =
     return Promise.resolve(1);
   };
 
-export const commands: Commands = { ...Object.fromEntries(
+export const commands: Commands = {
+  ...Object.fromEntries(
     "bzip2 bunzip2 bzcat xz unxz xzcat zstd unzstd zstdcat".split(" ").map((name) => [name, absent(name)]),
-  ) };
+  ),
+};

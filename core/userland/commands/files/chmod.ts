@@ -1,4 +1,4 @@
-/** chmod: who may read keys and run scripts. */
+/** chmod: changes file permissions. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { maskOf } from "../shared/umask.ts";

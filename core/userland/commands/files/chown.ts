@@ -1,4 +1,4 @@
-/** chown and chgrp: what root has restored has to become etcd's. */
+/** chown and chgrp: change a file's owner and group, for example to give a restored data directory to the etcd user. */
 import { chownSync, lstatSync, readdirSync } from "../../../base/platform/permissions/fs.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Database } from "../../accounts.ts";
@@ -31,7 +31,9 @@ export function idsOf({ accounts, shell, io, words }: Tool, user = "", group = "
   };
   const ids = { uid: id("passwd", user), gid: id("group", group) };
   if (passedOver !== "" && (shown === undefined || words.some((name) => statOf(io, name) !== undefined)))
-    shell.remark(`the files remain owned by root: this host has no user ${passedOver}; create it with useradd -r ${passedOver}`);
+    shell.remark(
+      `the files remain owned by root: this host has no user ${passedOver}; create it with useradd -r ${passedOver}`,
+    );
   return ids;
 }
 

@@ -1,4 +1,4 @@
-/** What cp, mv and ln have in common: where files go, what is asked before they replace others, and what is kept of those. */
+/** Shared by cp, mv and ln: resolving the destination, prompting before an overwrite, and backups. */
 import { posix } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { isFolder, ownStat, statOf } from "../shared/file-lookup.ts";

@@ -1,4 +1,7 @@
-/** cp: files and folders within a host, as big as a data folder of etcd is, with modes, times and links where they are wanted. */
+/**
+ * cp: copies files and directories within a host, optionally preserving modes, times and links. It handles files as
+ * large as those in an etcd data directory.
+ */
 import { posix } from "node:path";
 import { shownName } from "../../../base/platform/node/file-names.ts";
 import { fileError } from "../../../base/platform/system-words.ts";

@@ -1,4 +1,4 @@
-/** HEADER dd */
+/** dd: copies data in blocks. */
 import { writeWhole } from "../../tools/text/write-all.ts";
 import { isStandardInput, piecesOf } from "../../tools/text/input.ts";
 import type { ProgramIo } from "../../../programs/program.ts";

@@ -1,4 +1,4 @@
-/** HEADER df */
+/** df: reports disk usage. All hosts of a lab share your computer's disk. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { DISK } from "../../kernel/machine.ts";

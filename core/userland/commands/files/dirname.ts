@@ -1,4 +1,4 @@
-/** HEADER dirname */
+/** dirname: strips the last component from a path. */
 import { posix } from "node:path";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** du: what files and folders take of the disk, not how long they say they are: a log of etcd is made long before it is full. */
+/** du: reports allocated disk space rather than apparent size. The two differ for etcd's preallocated WAL files. */
 import { shownName } from "../../../base/platform/node/file-names.ts";
 import type { Commands } from "../command.ts";
 import { ownStat, statOf } from "../shared/file-lookup.ts";

@@ -1,4 +1,7 @@
-/** fallocate: a file of a given length. It takes no room: what would fill a host's disk would fill the machine's that the lab runs on. */
+/**
+ * fallocate: creates a file of a given length. It allocates no disk space, because filling a host's disk would fill
+ * your computer's disk.
+ */
 import { closeSync, ftruncateSync, fstatSync } from "node:fs";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";

@@ -1,4 +1,4 @@
-/** file: what a file is, told by its first bytes. */
+/** file: detects a file's type from its first bytes. */
 import { largest } from "../../../base/platform/long-lists.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER gzip */
+/** gzip, gunzip and zcat: compress and decompress streams, or files in place, preserving modes and times. */
 import { posix } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { ProgramIo } from "../../../programs/program.ts";
@@ -7,7 +7,17 @@ import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf, isStandardInput } from "../../tools/text/input.ts";
 import { unfollowed } from "../../../programs/unfollowed.ts";
-import { chmodSync, createWriteStream, keepOwner, lstatSync, readdirSync, rmSync, type Stats, statSync, utimesSync } from "../../../base/platform/permissions/fs.ts";
+import {
+  chmodSync,
+  createWriteStream,
+  keepOwner,
+  lstatSync,
+  readdirSync,
+  rmSync,
+  type Stats,
+  statSync,
+  utimesSync,
+} from "../../../base/platform/permissions/fs.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import { explained } from "../shared/help.ts";
 
@@ -253,4 +263,8 @@ function gzip(...first: readonly string[]): ShellCommand {
   };
 }
 
-export const commands: Commands = { gzip: explained("gzip [OPTION]... [FILE]...", OPTIONS, gzip()), gunzip: explained("gunzip [OPTION]... [FILE]...", OPTIONS, gzip("-d")), zcat: explained("zcat [OPTION]... [FILE]...", OPTIONS, gzip("-dc")) };
+export const commands: Commands = {
+  gzip: explained("gzip [OPTION]... [FILE]...", OPTIONS, gzip()),
+  gunzip: explained("gunzip [OPTION]... [FILE]...", OPTIONS, gzip("-d")),
+  zcat: explained("zcat [OPTION]... [FILE]...", OPTIONS, gzip("-dc")),
+};

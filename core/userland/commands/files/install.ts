@@ -1,4 +1,4 @@
-/** install: copies with a mode, as guides put programs into place: `install -m 755 etcd etcdctl /usr/local/bin/`. */
+/** install: copies files and sets their mode, as in `install -m 755 etcd etcdctl /usr/local/bin/`. */
 import { posix } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";

@@ -1,4 +1,4 @@
-/** ln: links, which name the release that is current, or stand for a certificate. */
+/** ln: creates hard and symbolic links. */
 import { posix } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";

@@ -1,4 +1,4 @@
-/** mkdir, with the mode that guides give etcd's folder: `mkdir -p -m 700 /var/lib/etcd`. */
+/** mkdir: creates directories, as in `mkdir -p -m 700 /var/lib/etcd`. */
 import { posix } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";

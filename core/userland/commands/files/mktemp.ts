@@ -1,4 +1,4 @@
-/** mktemp: a new file or, with -d, folder of its own, whose name nobody else has. */
+/** mktemp: creates a file or, with -d, a directory with a unique name. */
 import { randomInt } from "node:crypto";
 import { closeSync } from "node:fs";
 import { fileError } from "../../../base/platform/system-words.ts";

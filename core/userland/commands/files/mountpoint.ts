@@ -1,4 +1,4 @@
-/** HEADER mountpoint */
+/** mountpoint: checks whether a directory is a mount point. */
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,7 @@
-/** mv: a kubelet's manifests and data folders change their place by it, so it refuses what the real one refuses, too. */
+/**
+ * mv: moves files and directories. Users move static pod manifests and data directories with it, so it rejects the same
+ * cases as GNU mv.
+ */
 import { sep } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";

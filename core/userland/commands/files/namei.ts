@@ -1,4 +1,7 @@
-/** namei: a path name by name, with owners and modes. It shows at which folder a service is kept out. */
+/**
+ * namei: lists each component of a path with its owner and mode, which shows the directory that denies a service
+ * access.
+ */
 import { posix } from "node:path";
 import { lstatSync } from "../../../base/platform/permissions/fs.ts";
 import { fileError } from "../../../base/platform/system-words.ts";

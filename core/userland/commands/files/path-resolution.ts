@@ -1,4 +1,4 @@
-/** HEADER path-resolution */
+/** Shared by basename, dirname, readlink and realpath: symbolic link resolution and the output terminator. */
 import { posix } from "node:path";
 import type { Tool } from "../shared/tool.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER readlink */
+/** readlink: prints the target of a symbolic link, or a canonical path. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { named } from "../shared/quoted.ts";
@@ -24,8 +24,10 @@ async function readlink(call: Tool): Promise<void> {
   call.io.stdout.write(texts.map((text) => text + (bare ? "" : ending(call))).join(""));
 }
 
-export const commands: Commands = { readlink: tool(
+export const commands: Commands = {
+  readlink: tool(
     "readlink",
     "f,canonicalize e,canonicalize-existing m,canonicalize-missing n,no-newline q,quiet s,silent v,verbose z,zero",
     readlink,
-  ) };
+  ),
+};

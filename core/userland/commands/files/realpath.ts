@@ -1,4 +1,4 @@
-/** HEADER realpath */
+/** realpath: prints the resolved absolute path. */
 import { posix } from "node:path";
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
@@ -33,8 +33,10 @@ function refused(name: string, error: unknown): never {
   throw error instanceof Unresolved ? new Refusal(`${named(name)}: ${error.message}`) : error;
 }
 
-export const commands: Commands = { realpath: tool(
+export const commands: Commands = {
+  realpath: tool(
     "realpath",
     "e,canonicalize-existing m,canonicalize-missing L,logical P,physical q,quiet relative-to: relative-base: s,strip,no-symlinks z,zero",
     realpath,
-  ) };
+  ),
+};

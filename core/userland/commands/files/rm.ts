@@ -1,4 +1,4 @@
-/** HEADER rm */
+/** rm: removes files and directories. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { ownStat } from "../shared/file-lookup.ts";
@@ -72,8 +72,10 @@ async function rm(call: Tool): Promise<void> {
   }
 }
 
-export const commands: Commands = { rm: tool(
+export const commands: Commands = {
+  rm: tool(
     "rm",
     "d,dir f,force i I interactive:: r,R,recursive v,verbose one-file-system no-preserve-root preserve-root::",
     rm,
-  ) };
+  ),
+};

@@ -1,4 +1,4 @@
-/** HEADER rmdir */
+/** rmdir: removes empty directories. */
 import { posix } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";

@@ -1,4 +1,4 @@
-/** shred: a file written over, as people do with keys and with snapshots that hold secrets. */
+/** shred: overwrites a file, such as a key or a snapshot that contains secrets. */
 import { randomBytes } from "node:crypto";
 import { posix } from "node:path";
 import { chmodSync, open, unlinkSync } from "../../../base/platform/permissions/fs.ts";

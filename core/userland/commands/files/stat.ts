@@ -1,4 +1,4 @@
-/** stat as GNU's: what a file is, whole or by a format (`stat -c '%a %U %n' FILE`), which scripts ask modes and times by. */
+/** GNU stat: prints file metadata, in full or in a given format (`stat -c '%a %U %n' FILE`). */
 import type { Stats } from "node:fs";
 import type { Commands } from "../command.ts";
 import { diskOf } from "../shared/disk-space.ts";

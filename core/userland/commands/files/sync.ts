@@ -1,4 +1,6 @@
-/** HEADER sync */
+/**
+ * sync: only checks that its operands exist. A simulated host failure loses no cached writes, so nothing is flushed.
+ */
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { quoted } from "../shared/quoted.ts";

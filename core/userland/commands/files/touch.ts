@@ -1,4 +1,4 @@
-/** touch: files that are there, and since when; `-d '8 days ago'` tries out what a clean-up script takes away. */
+/** touch: creates files and sets their times. `-d '8 days ago'` helps to test a cleanup script. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { timeOf } from "../system/date.ts";

@@ -1,4 +1,4 @@
-/** HEADER truncate */
+/** truncate: sets the size of a file. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { writeMade } from "../shared/umask.ts";

@@ -1,4 +1,4 @@
-/** HEADER unlink */
+/** unlink: removes one file. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { ownPath } from "../../../programs/own-path.ts";

@@ -1,4 +1,7 @@
-/** step: raft by hand. Its clocks stand still and its messages wait until one lets them go, in whichever order, or loses them. */
+/**
+ * step: controls step mode, in which Raft timers are paused and Raft messages are held until the user delivers them, in
+ * any order, or drops them.
+ */
 import type { ShellWorld, StepDesk } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { asUser, ROOT } from "../../../base/platform/permissions/user.ts";
@@ -51,7 +54,8 @@ function perform(world: ShellWorld, verb: string, args: readonly string[]): stri
       return `fired the timer of ${args[0]}\n`;
     case "ticks": {
       const count = Number(args[0]);
-      if (!Number.isInteger(count) || count < 1 || count > 100) throw new Error("the number of ticks must be from 1 to 100");
+      if (!Number.isInteger(count) || count < 1 || count > 100)
+        throw new Error("the number of ticks must be from 1 to 100");
       steps.ticks(args[1] === undefined ? "" : hostNamed(world, args[1]), count);
       return `${args[1] ?? "all members"}: ${count} ${count === 1 ? "tick" : "ticks"}\n`;
     }
@@ -73,5 +77,5 @@ function hostNamed(world: ShellWorld, name: string): string {
   return host.name;
 }
 
-// it is the lab that does it, whoever asks
+// the lab controls step mode, so the caller's permissions do not apply
 export const commands: Commands = { step: (io, shell) => asUser(ROOT, () => step(io, shell)) };

@@ -1,4 +1,4 @@
-/** HEADER dig */
+/** dig: queries the lab's host names. */
 import { randomInt } from "node:crypto";
 import type { Commands, ShellCommand } from "../command.ts";
 import { SERVER, type Question, answer } from "./dns-lookup.ts";

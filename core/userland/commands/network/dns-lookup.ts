@@ -1,4 +1,7 @@
-/** HEADER dns-lookup */
+/**
+ * Shared by dig, nslookup and host: resolves the lab's host names. There are no other zones, and no SRV records for
+ * etcd's DNS discovery.
+ */
 import { hostCalled } from "../../resolve-host.ts";
 import type { ShellControl } from "../command.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER haproxy */
+/** haproxy. The implementation in tools/haproxy is loaded on first use. */
 import type { Commands, ShellCommand } from "../command.ts";
 
 const haproxy: ShellCommand = async (io, { host }) =>

@@ -1,4 +1,4 @@
-/** HEADER host */
+/** host: looks up the lab's host names and addresses. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { answer } from "./dns-lookup.ts";
 

@@ -1,4 +1,7 @@
-/** ip: a host's two interfaces and its routes, from which scripts take its address. Nothing can be changed here; tc and iptables break links. */
+/**
+ * ip: shows a host's two interfaces and its routes, from which scripts read its address. It is read-only; use tc and
+ * iptables to inject network faults.
+ */
 import { isIPv4 } from "node:net";
 import { currentUser } from "../../../base/platform/permissions/user.ts";
 import type { Commands, ShellCommand } from "../command.ts";

@@ -1,4 +1,4 @@
-/** iptables: DROP rules between hosts are cuts of the lab's links. What would mean something else is refused. */
+/** iptables: a DROP rule between hosts cuts the lab's link between them. Rules with any other meaning are rejected. */
 import { hostCalled } from "../../resolve-host.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { Arguments, Refusal } from "../../tools/text/getopt.ts";
@@ -25,13 +25,16 @@ function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[
   if (chain !== "INPUT" && chain !== "OUTPUT")
     throw new Refusal(`the lab supports only the INPUT and OUTPUT chains, not ${chain}`);
   const target = options.value("jump") ?? "";
-  if (target === "ACCEPT") throw new Refusal("ACCEPT rules are not supported: the lab accepts all traffic that no DROP rule matches");
-  if (target !== "DROP") throw new Refusal(`the lab supports only the DROP target, not ${target || "a rule without a target"}`);
+  if (target === "ACCEPT")
+    throw new Refusal("ACCEPT rules are not supported: the lab accepts all traffic that no DROP rule matches");
+  if (target !== "DROP")
+    throw new Refusal(`the lab supports only the DROP target, not ${target || "a rule without a target"}`);
   if (words.includes("!")) throw new Refusal("the lab does not support negation (!) in rules");
   const match = options.values("match").find((one) => !/^(tcp|comment|multiport)$/.test(one));
   if (match !== undefined) throw new Refusal(`the lab does not support the match ${match}`);
   const protocol = options.value("protocol") ?? "all";
-  if (protocol !== "tcp" && protocol !== "all") throw new Refusal(`the lab supports only the protocol tcp, not ${protocol}`);
+  if (protocol !== "tcp" && protocol !== "all")
+    throw new Refusal(`the lab supports only the protocol tcp, not ${protocol}`);
   const [far, near] = chain === "INPUT" ? (["source", "destination"] as const) : (["destination", "source"] as const);
   const here = options.value(near);
   if (here !== undefined && shell.world.host(here.replace(/\/32$/, ""))?.name !== shell.host.name)

@@ -1,4 +1,4 @@
-/** nc as OpenBSD's: whether ports answer (-z), or a talk with one. It does not listen. */
+/** OpenBSD nc: scans ports (-z) or connects to one. It cannot listen. */
 import type { Socket } from "node:net";
 import { hostCalled } from "../../resolve-host.ts";
 import { pause } from "../../../base/platform/pause.ts";
@@ -61,7 +61,8 @@ async function talk(call: Tool, socket: Socket, silenceMs: number): Promise<void
 async function nc(call: Tool): Promise<number> {
   const { io } = call;
   const [host, ...ports] = call.words;
-  if (call.has("l") || call.has("u")) throw new Refusal("the lab supports only outgoing TCP connections, not listening or UDP");
+  if (call.has("l") || call.has("u"))
+    throw new Refusal("the lab supports only outgoing TCP connections, not listening or UDP");
   if (host === undefined || ports.length === 0) throw new Refusal("usage: nc [-dNvz] [-w timeout] destination port...");
   if (!/^\d*\.?\d+$/.test(call.value("w") ?? "0")) throw new Refusal(`timeout invalid: ${call.value("w")!}`);
   if (!isInLab(io.addressBook.resolve({ host, port: 0 })) && call.shell.world.host(host) === undefined)

@@ -1,4 +1,4 @@
-/** HEADER netstat */
+/** netstat: lists this host's listening and connected sockets. */
 import type { Address } from "../../../base/platform/address-book.ts";
 import { programName } from "../../kernel/usage.ts";
 import type { Commands } from "../command.ts";
@@ -36,8 +36,10 @@ function netstat(call: Tool): void {
     );
 }
 
-export const commands: Commands = { netstat: tool(
+export const commands: Commands = {
+  netstat: tool(
     "netstat",
     `${BOTH} n,numeric,numeric-hosts,numeric-ports,numeric-users 4,inet,ip 6,inet6 A,protocol: p,programs e,extend W,wide N,symbolic v,verbose o,timers`,
     netstat,
-  ) };
+  ),
+};

@@ -1,4 +1,7 @@
-/** nft: `nft add rule inet filter input ip saddr m2 drop` is a cut of the lab's links. Tables and chains are there as soon as they are named. */
+/**
+ * nft: a rule such as `nft add rule inet filter input ip saddr m2 drop` cuts the lab's link to that host. Tables and
+ * chains exist as soon as they are named.
+ */
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { Refusal } from "../../tools/text/getopt.ts";
 import { addRule, dropped, type LinkRule, type Match, removeRules, rulesOf } from "../link-rules.ts";
@@ -69,7 +72,8 @@ const nft: ShellCommand = (io, shell) => {
     .split(/\s+/)
     .filter((word) => word !== "");
   try {
-    if (flags.includes("-f")) throw new Refusal("the lab does not support reading rules from a file; add them one at a time");
+    if (flags.includes("-f"))
+      throw new Refusal("the lab does not support reading rules from a file; add them one at a time");
     io.stdout.write(
       perform(
         shell,

@@ -1,4 +1,4 @@
-/** HEADER nslookup */
+/** nslookup: looks up the lab's host names and addresses. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { SERVER, answer } from "./dns-lookup.ts";
 

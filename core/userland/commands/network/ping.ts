@@ -1,4 +1,7 @@
-/** ping between the hosts of a lab. It shows what the faults of a link do to the members' messages: delay, jitter, loss, doubles, a cut. */
+/**
+ * ping between the hosts of a lab. It shows the effect of link faults on peer traffic: latency, jitter, packet loss,
+ * duplication and partitions.
+ */
 import { setImmediate } from "node:timers/promises";
 import { hostCalled } from "../../resolve-host.ts";
 import { pause } from "../../../base/platform/pause.ts";

@@ -1,4 +1,4 @@
-/** `m2:/root/a.db`: a file on a host of the lab, as scp and rsync name them. */
+/** Parses the remote paths of scp and rsync, such as `m2:/root/a.db`. */
 import { hostCalled } from "../../resolve-host.ts";
 import { currentUser } from "../../../base/platform/permissions/user.ts";
 import { settingLines } from "../../config-lines.ts";

@@ -1,4 +1,7 @@
-/** scp between the hosts of a lab, files and (with -r) folders: `scp m2:/root/a.db .`, `scp a.db m1:/root/ m3:/tmp`-like lists of sources. */
+/**
+ * scp: copies files and, with -r, directories between the hosts of a lab, as in `scp m2:/root/a.db .`. It accepts
+ * several sources.
+ */
 import { dirname, join } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER socket-list */
+/** Shared by ss and netstat: selects a host's sockets by state. */
 import { connectionsOf, listenersOf, type Socket } from "../../kernel/sockets.ts";
 import { Refusal, type Tool } from "../shared/tool.ts";
 
@@ -23,7 +23,9 @@ export function socketsOf(call: Tool, { listening, connected }: States): Socket[
     return [];
   const connections = connected ? connectionsOf(host, world) : [];
   if (connections === undefined && !listening)
-    throw new Refusal("established connections can be listed only when the lab runs on Linux; -l lists listening sockets");
+    throw new Refusal(
+      "established connections can be listed only when the lab runs on Linux; -l lists listening sockets",
+    );
   return [...(listening ? listenersOf(host) : []), ...(connections ?? [])];
 }
 

@@ -1,4 +1,4 @@
-/** HEADER ss */
+/** ss: lists this host's listening and connected sockets. */
 import type { Address } from "../../../base/platform/address-book.ts";
 import type { Socket } from "../../kernel/sockets.ts";
 import { programName } from "../../kernel/usage.ts";
@@ -77,8 +77,10 @@ function ss(call: Tool): void {
   call.write(rows.map((row) => `${row.map(cell).join(" ").trimEnd()}\n`).join(""));
 }
 
-export const commands: Commands = { ss: tool(
+export const commands: Commands = {
+  ss: tool(
     "ss",
     `${BOTH} n,numeric 4,ipv4 6,ipv6 d,dccp,M,mptcp 0,packet A,f,query,socket,family: p,processes,T,threads H,no-header i,info,m,memory e,extended o,options O,oneline r,resolve`,
     ss,
-  ) };
+  ),
+};

@@ -1,4 +1,4 @@
-/** HEADER ssh-copy-id */
+/** ssh-copy-id: installs a public key on another host, although ssh between lab hosts needs none. */
 import { quote } from "../../shell/quote.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";

@@ -1,4 +1,4 @@
-/** HEADER ssh-key-files */
+/** Shared by ssh-keygen and ssh-copy-id: the supported key types and the key directory. */
 import type { Tool } from "../shared/tool.ts";
 
 export const TYPES = ["rsa", "ed25519"];

@@ -1,4 +1,4 @@
-/** Keys as OpenSSH stores them (its PROTOCOL.key, and RFC 4251 for the fields), without a passphrase. */
+/** OpenSSH's key file formats (PROTOCOL.key, and RFC 4251 for the fields), without a passphrase. */
 import { createHash, type KeyObject, randomBytes } from "node:crypto";
 
 const LINE_LENGTH = 70;

@@ -1,4 +1,4 @@
-/** HEADER ssh-keygen */
+/** ssh-keygen: generates real keys in the usual location, although ssh between lab hosts needs none. */
 import { generateKeyPairSync } from "node:crypto";
 import { posix } from "node:path";
 import { chmodSync } from "../../../base/platform/permissions/fs.ts";
@@ -23,7 +23,8 @@ async function ask({ io }: Tool, question: string): Promise<string> {
 async function keygen(call: Tool): Promise<number> {
   const { io, shell } = call;
   const [type, bits] = [call.value("t") ?? "rsa", Number(call.value("b") ?? RSA_BITS.usual)];
-  if (!TYPES.includes(type)) throw new Refusal(`the lab supports only the key types ${TYPES.join(" and ")}, not ${type}`);
+  if (!TYPES.includes(type))
+    throw new Refusal(`the lab supports only the key types ${TYPES.join(" and ")}, not ${type}`);
   if (type === "rsa" && !(Number.isInteger(bits) && bits >= RSA_BITS.least && bits <= RSA_BITS.most))
     throw new Refusal(`Invalid RSA key length: ${RSA_BITS.least} to ${RSA_BITS.most} bits`);
   if ((call.value("N") ?? "") !== "") throw new Refusal("the lab supports only keys without a passphrase");

@@ -1,4 +1,6 @@
-/** ssh between the hosts of a lab: `ssh m2` until `exit`, or `ssh m2 command`. There is nobody to ask for a password. */
+/**
+ * ssh between the hosts of a lab: an interactive `ssh m2` until `exit`, or `ssh m2 command`. No password is required.
+ */
 import type { Commands, ShellCommand } from "../command.ts";
 import { noRoute, sshHost } from "./remote-path.ts";
 import { terminalOf } from "../shared/streams.ts";

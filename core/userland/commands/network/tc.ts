@@ -1,4 +1,7 @@
-/** tc: a bad network by `tc qdisc add dev eth0 root netem delay 100ms loss 5%`, as faults of the lab's links from this host to all others. */
+/**
+ * tc: implements `tc qdisc add dev eth0 root netem delay 100ms loss 5%` as faults on the links from this host to all
+ * other hosts.
+ */
 import type { LinkFaultKind } from "../../../contract/link-faults/index.ts";
 import { parseSpan } from "../../../base/schedule/time-span.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
@@ -54,7 +57,10 @@ function readNetem(words: readonly string[]): Amounts {
       amounts[word] = shareOf(word, rest.shift());
     } else if (word === "rate") amounts.bandwidth = rateOf(rest.shift());
     else if (word === "limit") rest.shift();
-    else throw new Refusal(`the lab supports only the netem options delay, loss, duplicate, reorder and rate, not ${word}`);
+    else
+      throw new Refusal(
+        `the lab supports only the netem options delay, loss, duplicate, reorder and rate, not ${word}`,
+      );
   }
   return amounts;
 }
@@ -101,7 +107,8 @@ function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]
 const tc: ShellCommand = (io, shell) => {
   const [object = "", ...words] = io.argv.filter((word) => !/^-[a-z]+$/.test(word));
   try {
-    if (!/^q(disc)?$/.test(object)) throw new Refusal(`the lab supports only \`tc qdisc\`, not ${object || "other objects"}`);
+    if (!/^q(disc)?$/.test(object))
+      throw new Refusal(`the lab supports only \`tc qdisc\`, not ${object || "other objects"}`);
     io.stdout.write(qdisc(shell, words));
     return Promise.resolve(0);
   } catch (error) {

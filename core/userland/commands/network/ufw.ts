@@ -1,4 +1,7 @@
-/** ufw as on a new Ubuntu: it is off, so every port is open and a rule changes nothing. It cannot be switched on. */
+/**
+ * ufw as on a fresh Ubuntu install: it is inactive, so all ports are open and rules have no effect. It cannot be
+ * enabled.
+ */
 import type { Commands, ShellCommand } from "../command.ts";
 
 const ANSWERS: Readonly<Record<string, string>> = {
@@ -15,7 +18,9 @@ const ufw: ShellCommand = async (io, shell) => {
     return 0;
   }
   io.stderr.write(`ERROR: the lab supports only ufw ${Object.keys(ANSWERS).join(", ")}\n`);
-  shell.remark("all ports of a lab host are open; to block traffic from another host, run iptables -A INPUT -s HOST -j DROP");
+  shell.remark(
+    "all ports of a lab host are open; to block traffic from another host, run iptables -A INPUT -s HOST -j DROP",
+  );
   return 1;
 };
 

@@ -1,4 +1,4 @@
-/** HEADER env */
+/** env: runs a program with a modified environment, or prints the environment. */
 import { posix } from "node:path";
 import { Arguments } from "../../tools/text/getopt.ts";
 import type { Commands } from "../command.ts";

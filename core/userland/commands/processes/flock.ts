@@ -1,4 +1,7 @@
-/** flock: one at a time. `flock FILE COMMAND`, `flock FILE -c LINE`, and `flock 9` for an open file of the script, which it keeps until that is closed. */
+/**
+ * flock: file locks. Supports `flock FILE COMMAND`, `flock FILE -c LINE`, and `flock 9`, which holds the lock until the
+ * script closes that file descriptor.
+ */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileKey, lock, locked, unlock } from "../../file-locks.ts";
 import { fileError } from "../../../base/platform/system-words.ts";

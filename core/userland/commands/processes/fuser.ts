@@ -1,4 +1,4 @@
-/** HEADER fuser */
+/** fuser: lists the processes that have a file or port of this host open. */
 import { programName } from "../../kernel/usage.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";

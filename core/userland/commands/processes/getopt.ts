@@ -1,4 +1,4 @@
-/** util-linux's getopt: a script's arguments put in order and quoted, for `eval set -- "$(getopt ...)"`. */
+/** util-linux getopt: reorders and quotes a script's arguments, for `eval set -- "$(getopt ...)"`. */
 import { Arguments, type Given } from "../../tools/text/getopt.ts";
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** HEADER ionice */
+/** ionice: runs a command. The I/O priority has no effect, because all hosts of a lab share one disk. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import { starter } from "./wrapper-command.ts";

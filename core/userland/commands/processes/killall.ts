@@ -1,4 +1,4 @@
-/** HEADER killall */
+/** killall: signals processes by name. */
 import type { ProcessRow } from "../../world.ts";
 import type { Commands } from "../command.ts";
 import type { Tool } from "../shared/tool.ts";

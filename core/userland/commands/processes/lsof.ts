@@ -1,4 +1,4 @@
-/** HEADER lsof */
+/** lsof: lists the open files and sockets of this host's processes. */
 import type { Socket } from "../../kernel/sockets.ts";
 import { programName } from "../../kernel/usage.ts";
 import type { Commands, ShellCommand } from "../command.ts";

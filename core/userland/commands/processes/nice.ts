@@ -1,4 +1,4 @@
-/** HEADER nice */
+/** nice: runs a command. The niceness has no effect. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { starter } from "./wrapper-command.ts";
 

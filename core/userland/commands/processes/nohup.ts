@@ -1,4 +1,4 @@
-/** HEADER nohup */
+/** nohup: checks its arguments and runs the command. */
 import type { Commands } from "../command.ts";
 import { starter } from "./wrapper-command.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER open-files */
+/** Shared by lsof and fuser: the open files and sockets of a host's processes. */
 import { statSync } from "node:fs";
 import { connectionsOf, listenersOf, type Socket } from "../../kernel/sockets.ts";
 import { descriptorsOf, ifKnown } from "../../kernel/usage.ts";

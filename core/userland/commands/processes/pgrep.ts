@@ -1,4 +1,4 @@
-/** HEADER pgrep */
+/** pgrep: lists the processes that match a pattern. */
 import { programName } from "../../kernel/usage.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
@@ -13,4 +13,6 @@ function pgrep(call: Tool): number {
   return rows.length > 0 ? 0 : 1;
 }
 
-export const commands: Commands = { pgrep: tool("pgrep", `${CRITERIA} l,list-name a,list-full d,delimiter:`, pgrep, 2) };
+export const commands: Commands = {
+  pgrep: tool("pgrep", `${CRITERIA} l,list-name a,list-full d,delimiter:`, pgrep, 2),
+};

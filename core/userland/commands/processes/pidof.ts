@@ -1,4 +1,4 @@
-/** HEADER pidof */
+/** pidof: prints the process IDs of a program. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { named } from "./process-matching.ts";

@@ -1,4 +1,4 @@
-/** HEADER pkill */
+/** pkill: signals the processes that match a pattern. */
 import type { Commands } from "../command.ts";
 import { CRITERIA, matching, killer } from "./process-matching.ts";
 

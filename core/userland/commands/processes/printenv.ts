@@ -1,4 +1,4 @@
-/** HEADER printenv */
+/** printenv: prints environment variables. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER process-matching */
+/** Shared by pgrep, pidof, pkill and killall: selects and signals a host's services and shell processes. */
 import { programName } from "../../kernel/usage.ts";
 import { allProcesses } from "../../process-list.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";

@@ -1,4 +1,4 @@
-/** HEADER setsid */
+/** setsid: runs a command, in the background with -f. */
 import type { Commands } from "../command.ts";
 import { starter } from "./wrapper-command.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER sleep */
+/** sleep: waits for a given time. */
 import { pause } from "../../../base/platform/pause.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { explained } from "../shared/help.ts";

@@ -1,3 +1,4 @@
+/** Tests su, runuser, setsid, hostnamectl and timedatectl. */
 import { afterAll, describe, expect, it } from "vitest";
 import { runLines, smallWorld } from "../../testing/small-world.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER stdbuf */
+/** stdbuf: runs a command. The buffering options have no effect, because the lab's streams are unbuffered. */
 import type { Commands } from "../command.ts";
 import { starter } from "./wrapper-command.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER su */
+/** su and runuser: run a shell or a command as another user. No password is required. */
 import { userVariables } from "../../accounts.ts";
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
@@ -36,7 +36,8 @@ function su(call: Tool): Promise<number> | number {
 const SU = "c,command,session-command: s,shell: l,login p,m,preserve-environment P,pty";
 
 export const commands: Commands = {
-su: tool("su", SU, su),
-// with a user in front it starts a program, whose options are its own
+  su: tool("su", SU, su),
+  // with a user in front it starts a program, whose options are its own
   runuser: (io, shell) =>
-    tool("runuser", `${/^(-u|--user)/.test(io.argv[0] ?? "") ? "+" : ""}${SU} u,user:`, su)(io, shell) };
+    tool("runuser", `${/^(-u|--user)/.test(io.argv[0] ?? "") ? "+" : ""}${SU} u,user:`, su)(io, shell),
+};

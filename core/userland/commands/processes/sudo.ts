@@ -1,4 +1,4 @@
-/** HEADER sudo */
+/** sudo: runs a shell or a command as another user. Every user may use it, without a password. */
 import { userVariables } from "../../accounts.ts";
 import { quote } from "../../shell/quote.ts";
 import type { Commands } from "../command.ts";
@@ -10,7 +10,8 @@ function sudo(call: Tool): Promise<number> | number {
   const name = call.value("u")?.replace(/^#/, "") ?? "root";
   // as for chown: guides take this user for granted
   const passedOver = name === "etcd" && accounts.login(name) === undefined;
-  if (passedOver) call.shell.remark("ran the command as root: this host has no user etcd; create it with useradd -r etcd");
+  if (passedOver)
+    call.shell.remark("ran the command as root: this host has no user etcd; create it with useradd -r etcd");
   const found = accounts.login(passedOver ? "root" : name);
   if (found === undefined) throw new Refusal(`unknown user ${name}`);
   const gid = call.has("g") && !passedOver ? accounts.id("group", call.value("g")!) : found.gid;

@@ -1,4 +1,4 @@
-/** HEADER switch-user */
+/** Shared by su, runuser and sudo: starts a command or an interactive shell as another user. */
 import { asUser, type User } from "../../../base/platform/permissions/user.ts";
 import type { Tool } from "../shared/tool.ts";
 

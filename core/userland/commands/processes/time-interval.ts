@@ -1,4 +1,4 @@
-/** HEADER time-interval */
+/** Parses the time intervals of timeout and sleep. */
 
 const UNITS: Readonly<Record<string, number>> = { "": 1, s: 1, m: 60, h: 3600, d: 86_400 };
 

@@ -1,4 +1,4 @@
-/** HEADER timeout */
+/** timeout: runs a command with a time limit. */
 import { pause } from "../../../base/platform/pause.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
@@ -37,4 +37,6 @@ const timeout: ShellCommand = async (io) => {
   return signal === "KILL" ? 137 : options.has("preserve-status") ? late : 124;
 };
 
-export const commands: Commands = { timeout: explained("timeout [OPTION]... DURATION COMMAND [ARGUMENT]...", OPTIONS, timeout) };
+export const commands: Commands = {
+  timeout: explained("timeout [OPTION]... DURATION COMMAND [ARGUMENT]...", OPTIONS, timeout),
+};

@@ -1,4 +1,4 @@
-/** top: which program of a host is busy now, busiest first; `q` ends it. */
+/** top: shows a host's processes, sorted by CPU usage. `q` quits. */
 import { availableParallelism, freemem, totalmem } from "node:os";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { uptimeLine } from "../system/uptime.ts";

@@ -1,4 +1,4 @@
-/** HEADER ulimit */
+/** ulimit: prints resource limits. Setting a limit has no effect. */
 import { limitsText } from "../../kernel/usage.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER watch */
+/** watch: runs a command repeatedly and shows its output. */
 import { quote } from "../../shell/quote.ts";
 import { formatted } from "../../tools/dates/format.ts";
 import type { Commands, ShellCommand } from "../command.ts";

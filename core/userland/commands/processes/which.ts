@@ -1,4 +1,4 @@
-/** which: where a program lies that a name starts. */
+/** which: prints the path of the program that a name resolves to. */
 import { mayRun } from "../../may-run.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 

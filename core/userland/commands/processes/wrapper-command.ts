@@ -1,4 +1,4 @@
-/** HEADER wrapper-command */
+/** Shared by nice, ionice, nohup, stdbuf and setsid: parses the wrapper's options and runs the wrapped command. */
 import { quote } from "../../shell/quote.ts";
 import type { ShellCommand } from "../command.ts";
 import { Arguments } from "../../tools/text/getopt.ts";

@@ -1,4 +1,4 @@
-/** xargs: words from the input, as arguments of a command. */
+/** xargs: runs a command with arguments read from the input. */
 import { wholeOf } from "../../tools/text/input.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf } from "../shared/file-chunks.ts";

@@ -1,4 +1,4 @@
-/** HEADER component-command */
+/** Builds the command for a Kubernetes component: --help, --version, and starting it on the host. */
 import { KUBERNETES_VERSION } from "../../../base/platform/kubernetes-versions.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellCommand } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER disk-space */
+/** File system statistics for df, stat, findmnt and lsblk. */
 import { type StatsFs, statfsSync } from "node:fs";
 import { isDiskFull } from "./fault-effects.ts";
 import type { Tool } from "./tool.ts";

@@ -1,4 +1,4 @@
-/** The lab's faults as the tools that measure a host come to feel them: its disk, its links, its clock. */
+/** The effects of injected disk, link and clock faults on the tools that measure a host. */
 import { fdatasyncSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { pause } from "../../../base/platform/pause.ts";

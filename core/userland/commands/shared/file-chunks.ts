@@ -1,4 +1,4 @@
-/** Files as they come, piece by piece, with what is laid over a host's own. */
+/** Reads a file in chunks, including the virtual programs and devices overlaid on a host's files. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { piecesOf as ownPiecesOf } from "../../tools/text/input.ts";
 import type { ShellControl } from "../command.ts";

@@ -1,4 +1,4 @@
-/** Files by their own names: a link is itself there, and not what it leads to. */
+/** File lookups for the file commands, including those that examine a symbolic link itself rather than its target. */
 import { linksAreFiles } from "../../../base/platform/node/links.ts";
 import { ownPath } from "../../../programs/own-path.ts";
 import type { ProgramIo } from "../../../programs/program.ts";

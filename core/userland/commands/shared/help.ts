@@ -1,4 +1,7 @@
-/** What a command answers to --help and --version. The options are listed from the table by which it reads them, so they are those that it has. */
+/**
+ * --help and --version. The option list is generated from the command's option spec, so it shows exactly the supported
+ * options.
+ */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import type { ShellCommand } from "../command.ts";
@@ -8,7 +11,7 @@ const COREUTILS =
   "ln ls md5sum mkdir mktemp mv nice nl nohup nproc numfmt od paste printenv readlink realpath rm rmdir seq sha1sum sha224sum sha256sum sha384sum sha512sum " +
   "shred shuf sleep sort split stat stdbuf sum sync tac tail tee timeout touch tr truncate tty uname unexpand uniq unlink wc whoami yes";
 
-/** Scripts choose between GNU's options and those of BSD by these words. */
+/** Scripts use these version strings to choose between GNU and BSD options. */
 const FAMILIES: readonly (readonly [names: string, words: string])[] = [
   [COREUTILS, "(GNU coreutils) 9.1 "],
   ["find xargs", "(GNU findutils) 4.9.0 "],
@@ -19,7 +22,7 @@ const FAMILIES: readonly (readonly [names: string, words: string])[] = [
 const versionOf = (name: string): string =>
   `${name} ${FAMILIES.find(([names]) => names.split(" ").includes(name))?.[1] ?? ""}(Quorum Lab)\n`;
 
-/** A spec that names them itself has given them a letter. */
+/** Adds --help and --version to a spec, unless it already lists them with a short option. */
 export const withHelp = (spec: string): string =>
   [spec, ...["help", "version"].filter((name) => !spec.includes(`${name},`))].join(" ");
 
@@ -39,7 +42,7 @@ function helpOf(usage: string, spec: string): string {
   return `Usage: ${usage}\n${options.length === 0 ? "" : `\n${options.join("")}`}`;
 }
 
-/** Answers --help and --version. @returns whether one of them was given */
+/** Handles --help and --version. @returns whether either was given */
 export function tellsOfItself(options: Arguments, name: string, spec: string, io: ProgramIo): boolean {
   const asked = options.last("help", "version");
   if (asked !== undefined)
@@ -48,8 +51,9 @@ export function tellsOfItself(options: Arguments, name: string, spec: string, io
 }
 
 /**
- * The same for a command that reads its options itself. If they have `version`, it tells that itself.
- * @param usage begins with its name. @param spec as {@link Arguments} reads it
+ * Adds --help and --version to a command that parses its own options. If the spec has `version`, the command handles
+ * it.
+ * @param usage starts with the command's name. @param spec in the format of {@link Arguments}
  */
 export function explained(usage: string, spec: string, command: ShellCommand): ShellCommand {
   const hasVersion = /\bversion\b/.test(spec);
@@ -65,7 +69,7 @@ export function explained(usage: string, spec: string, command: ShellCommand): S
   };
 }
 
-/** Words for a usage, in lines that fit a terminal. */
+/** A titled list for a usage text, wrapped to fit a terminal. */
 export const section = (title: string, words: Iterable<string>): string =>
   `\n\n${title}:\n  ${[...words]
     .join(" ")

@@ -1,4 +1,4 @@
-/** HEADER host-settings */
+/** Shared by hostnamectl, timedatectl and lsb_release: verb dispatch, table layout and /etc/os-release. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellCommand, ShellControl } from "../command.ts";
 import { existsSync, readFileSync } from "../../../base/platform/permissions/fs.ts";
@@ -8,7 +8,12 @@ import { explained, section } from "./help.ts";
 export type Verb = (io: ProgramIo, shell: ShellControl, words: readonly string[], options: Arguments) => number;
 
 /** @param otherwise what it does when it is told nothing */
-export const manager = (name: string, table: string, otherwise: string, verbs: Readonly<Record<string, Verb>>): ShellCommand =>
+export const manager = (
+  name: string,
+  table: string,
+  otherwise: string,
+  verbs: Readonly<Record<string, Verb>>,
+): ShellCommand =>
   explained(`${name} [OPTION]... COMMAND ...${section("Commands", Object.keys(verbs))}`, table, (io, shell) => {
     const options = new Arguments(io.argv, table);
     const [verb = otherwise, ...words] = options.words;

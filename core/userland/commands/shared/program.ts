@@ -1,4 +1,4 @@
-/** A program that the lab brings along, as a command of its hosts. */
+/** Adapts one of the lab's programs (`ShellWorld.programs`) to a shell command. */
 import type { ShellCommand } from "../command.ts";
 
 export function program(name: string): ShellCommand {

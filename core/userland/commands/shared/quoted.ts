@@ -1,4 +1,4 @@
-/** Names in complaints, as GNU's programs write them: so that they could be typed. */
+/** Quotes file names in error messages as GNU tools do, so that they can be pasted into a shell. */
 
 const SPECIAL = /[\s'"!$&()*;<>[\]^`|?\\\x00-\x1f\x7f]|^[#~=]|^[{}]$/;
 const UNPRINTABLE = /([\x00-\x1f\x7f]+)/;

@@ -1,4 +1,4 @@
-/** The regular expression that a tool was given. */
+/** Compiles a regular expression that was passed to a command. */
 import { type Expression, posixExpression, type Wanted } from "../../tools/text/expression.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 import { Refusal } from "../../tools/text/getopt.ts";

@@ -1,4 +1,4 @@
-/** HEADER run-editor */
+/** Runs vi or nano, directly or as the user's chosen editor for `crontab -e` and `systemctl edit`. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { quote } from "../../shell/quote.ts";
 import { editFile } from "../../editors/edit-file.ts";

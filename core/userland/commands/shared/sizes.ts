@@ -1,4 +1,4 @@
-/** Sizes as people write them: 10K, 5MB, 1GiB, 2b. */
+/** Parses and formats human-readable sizes: 10K, 5MB, 1GiB, 2b. */
 
 const LETTERS = "KMGTPE";
 

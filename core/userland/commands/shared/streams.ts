@@ -1,4 +1,4 @@
-/** A program's streams as a terminal, for a shell that runs inside a command. */
+/** Presents a program's streams as a terminal, for a shell that runs inside a command. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellInput, ShellTerminal } from "../../terminal.ts";
 

@@ -1,4 +1,4 @@
-/** What the small programs have in common: options, files and input, and how they say what is wrong. */
+/** The common base of the small commands: option parsing, reading files and input, and error reporting. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ShellCommand, ShellControl } from "../command.ts";
@@ -12,9 +12,9 @@ import { tellsOfItself, withHelp } from "./help.ts";
 
 export { Refusal } from "../../tools/text/getopt.ts";
 
-/** What one gets of a file without end who wants all of it. */
+/** The number of bytes returned when a command reads all of an infinite device. */
 const ENDLESS_BYTES = 1024 * 1024;
-/** More, each a text of its own, would not fit into the lab's memory. */
+/** More lines than this, each a separate string, would not fit in the lab's memory. */
 const LINES_MAX = 10_000_000;
 
 export class Tool extends Arguments {
@@ -33,7 +33,7 @@ export class Tool extends Arguments {
     this.accounts = new Accounts(shell.host.files);
   }
 
-  /** Says what is wrong, and goes on. */
+  /** Reports an error and continues. */
   fail(text: string): void {
     this.io.stderr.write(`${this.name}: ${text}\n`);
     this.code = this.trouble;
@@ -44,7 +44,7 @@ export class Tool extends Arguments {
     if (data !== "") this.io.stdout.write(Buffer.from(data, "latin1"));
   }
 
-  /** A word that must be there. */
+  /** A required operand. */
   operand(at: number): string {
     const word = this.words[at];
     if (word !== undefined) return word;
@@ -55,12 +55,12 @@ export class Tool extends Arguments {
     if (this.words.length > count) throw new Refusal(`extra operand ‘${this.words[count]!}’`, true);
   }
 
-  /** A file as it comes, or the input for "-". @throws an error of the file system */
+  /** Streams a file, or standard input for "-". @throws a file system error */
   pieces(file: string): AsyncGenerator<Buffer> {
     return piecesOf(file, this.io, this.shell);
   }
 
-  /** The whole, or so many bytes of it. What was read beyond them goes back. */
+  /** Reads a whole file, or at most `most` bytes. Any excess read from standard input is pushed back. */
   async bytes(file: string, most = endlessDevice(file) === undefined ? Infinity : ENDLESS_BYTES): Promise<Buffer> {
     const parts: Buffer[] = [];
     let size = 0;
@@ -78,7 +78,7 @@ export class Tool extends Arguments {
     return (await this.bytes(file)).toString("latin1");
   }
 
-  /** The texts of all files that were named, or of the input. @param complaint about one that cannot be read */
+  /** The contents of each file, or of standard input. @param complaint builds the error for an unreadable file */
   async *texts(
     files: readonly string[] = this.words,
     complaint = (file: string, why: string): string => `${named(file)}: ${why}`,
@@ -92,7 +92,7 @@ export class Tool extends Arguments {
     }
   }
 
-  /** All lines as they come, some at a time. Only the last one of a file may lack its end. */
+  /** Streams all lines in batches. Only a file's last line may lack its terminator. */
   async *lines(end = "\n"): AsyncGenerator<string> {
     for (const file of this.words.length === 0 ? ["-"] : this.words) {
       let left = "";
@@ -119,7 +119,7 @@ export class Tool extends Arguments {
   }
 }
 
-/** Without their ends; the last one need not have one. */
+/** Splits text into lines without their terminators; the last line need not have one. */
 export function linesOf(text: string, end = "\n"): string[] {
   const lines = text.split(end, LINES_MAX + 1);
   if (lines.length > LINES_MAX) throw new Refusal("memory exhausted");
@@ -127,13 +127,13 @@ export function linesOf(text: string, end = "\n"): string[] {
   return lines;
 }
 
-/** GNU's diffutils say their name once more. */
+/** GNU diffutils repeat the program name before the --help hint. */
 const TWICE: ReadonlySet<string> = new Set(["cmp", "diff"]);
 
 /**
- * @param spec as {@link Arguments} reads it
- * @param run gives an exit code where it is another than that of what went wrong
- * @param trouble the exit code when something did
+ * @param spec in the format of {@link Arguments}
+ * @param run may return an exit code that overrides the default
+ * @param trouble the exit code after an error
  */
 export function tool(
   name: string,

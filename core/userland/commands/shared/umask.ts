@@ -1,4 +1,4 @@
-/** New files and folders get what the umask leaves of their modes. */
+/** Creates files and directories with the umask applied to their modes. */
 import { writeWhole } from "../../tools/text/write-all.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { chmodSync, closeSync, existsSync, mkdirSync, openSync } from "../../../base/platform/permissions/fs.ts";

@@ -1,4 +1,7 @@
-/** The order of versions, as `sort -V` and `ls -v` have it: digits as numbers, a tilde before everything, letters before other signs. */
+/**
+ * Version order, as in `sort -V` and `ls -v`: digits compare as numbers, a tilde sorts first, and letters sort before
+ * other characters.
+ */
 
 const weight = (char: string | undefined): number =>
   char === undefined || /\d/.test(char)

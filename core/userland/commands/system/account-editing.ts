@@ -1,4 +1,4 @@
-/** HEADER account-editing */
+/** Shared by groupadd, useradd and usermod: edits a host's /etc/passwd and /etc/group. */
 import { writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { currentUser } from "../../../base/platform/permissions/user.ts";
 import type { Database } from "../../accounts.ts";
@@ -20,7 +20,11 @@ export function refused(call: Tool, why: string, code: number): number {
 }
 
 /** @param edit changes the rows of `call.accounts`, which are written unless it gives an exit code */
-export function editor(program: string, spec: string, edit: (call: Tool, name: string) => number | undefined): ShellCommand {
+export function editor(
+  program: string,
+  spec: string,
+  edit: (call: Tool, name: string) => number | undefined,
+): ShellCommand {
   const run = (call: Tool): number => {
     const name = call.operand(0);
     if (currentUser().uid !== 0) return refused(call, "Permission denied.", 1);

@@ -1,4 +1,4 @@
-/** HEADER apt-cache */
+/** apt-cache: lists the available versions of the Kubernetes packages. */
 import { kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { archiveOf, KUBERNETES_PACKAGES, Packages, packageVersion } from "../../packages.ts";
 import type { Commands, ShellCommand } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER apt-mark */
+/** apt-mark: holds and releases packages. */
 import { KUBERNETES_PACKAGES, Packages } from "../../packages.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { wordsOf } from "./package-manager.ts";

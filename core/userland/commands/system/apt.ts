@@ -1,4 +1,4 @@
-/** HEADER apt */
+/** apt and apt-get. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { manage } from "./package-manager.ts";
 

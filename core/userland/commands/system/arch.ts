@@ -1,4 +1,4 @@
-/** HEADER arch */
+/** arch: prints the CPU architecture, which is that of your computer. */
 import { MACHINE } from "../../kernel/machine.ts";
 import type { Commands } from "../command.ts";
 import { tool } from "../shared/tool.ts";

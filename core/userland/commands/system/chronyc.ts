@@ -1,4 +1,6 @@
-/** chronyc: how far this host's clock is from true time, and the step that mends it. True time is this machine's. */
+/**
+ * chronyc: shows this host's clock skew and corrects it with `makestep`. The reference time is your computer's clock.
+ */
 import { asUser, currentUser, ROOT } from "../../../base/platform/permissions/user.ts";
 import { formatted } from "../../tools/dates/format.ts";
 import type { Commands } from "../command.ts";

@@ -1,4 +1,4 @@
-/** crontab(1): a user's table of jobs, installed only when cron can read it. */
+/** crontab(1): manages a user's crontab. It installs a file only if cron can parse it. */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { CrontabError, parseCrontab } from "../../../base/schedule/crontab.ts";

@@ -1,4 +1,7 @@
-/** date: the time of day, or another one by GNU's words: `-d '7 days ago'`, `-d @0`, `-r FILE`. Only a fault sets the clock of a host. */
+/**
+ * GNU date: prints the current time or another one (`-d '7 days ago'`, `-d @0`, `-r FILE`). Only a fault can change a
+ * host's clock.
+ */
 import { performance } from "node:perf_hooks";
 import { formatted } from "../../tools/dates/format.ts";
 import { type Read, readDate } from "../../tools/dates/read.ts";

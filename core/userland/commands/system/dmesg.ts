@@ -1,4 +1,4 @@
-/** HEADER dmesg */
+/** dmesg: prints the host's kernel log. */
 import { formatted } from "../../tools/dates/format.ts";
 import { bootsIn, KERNEL } from "../../kernel/log.ts";
 import type { Commands } from "../command.ts";
@@ -14,4 +14,6 @@ async function dmesg(call: Tool): Promise<void> {
   }
 }
 
-export const commands: Commands = { dmesg: tool("dmesg", "T,ctime t,notime k,kernel H,human P,nopager L,color::", dmesg) };
+export const commands: Commands = {
+  dmesg: tool("dmesg", "T,ctime t,notime k,kernel H,human P,nopager L,color::", dmesg),
+};

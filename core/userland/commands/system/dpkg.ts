@@ -1,4 +1,4 @@
-/** HEADER dpkg */
+/** dpkg -l and dpkg --print-architecture. */
 import { matches } from "../../tools/text/patterns.ts";
 import { KUBERNETES_PACKAGES, Packages, packageVersion } from "../../packages.ts";
 import type { Commands, ShellCommand } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER findmnt */
+/** findmnt: shows the host's only file system. */
 import { DISK } from "../../kernel/machine.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
@@ -18,4 +18,6 @@ function findmnt(call: Tool): number {
   return 0;
 }
 
-export const commands: Commands = { findmnt: tool("findmnt", `${TABLE} T,target: M,mountpoint: S,source: t,types: f,first-only`, findmnt) };
+export const commands: Commands = {
+  findmnt: tool("findmnt", `${TABLE} T,target: M,mountpoint: S,source: t,types: f,first-only`, findmnt),
+};

@@ -1,4 +1,4 @@
-/** HEADER free */
+/** free: reports memory usage. All hosts of a lab share your computer's memory. */
 import { freemem, totalmem } from "node:os";
 import { SWAP_BYTES, usedSwaps } from "../../kernel/settings.ts";
 import type { Commands } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER getconf */
+/** getconf: prints system configuration values. */
 import { PAGE_BYTES, TICKS_PER_SECOND } from "../../kernel/usage.ts";
 import type { Commands } from "../command.ts";
 import { availableParallelism, totalmem } from "node:os";

@@ -1,4 +1,4 @@
-/** getent: users, groups, and the lab's hosts by name or address. */
+/** getent: looks up users, groups, and the lab's hosts by name or address. */
 import { isIP } from "node:net";
 import { type HostsLine, lineOf, readHostsFile } from "../../../programs/hosts-file.ts";
 import { hostCalled } from "../../resolve-host.ts";

@@ -1,4 +1,4 @@
-/** HEADER groupadd */
+/** groupadd and addgroup: create a group. Guides that install etcd start with `groupadd --system etcd`. */
 import type { Commands } from "../command.ts";
 import { refused, editor, groupNamed } from "./account-editing.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER history */
+/** history: prints or clears the shell's command history. */
 import type { Commands, ShellCommand } from "../command.ts";
 
 const history: ShellCommand = (io, shell) => {

@@ -1,4 +1,7 @@
-/** hostname: what a host is called now. A name that is given here lasts until the host starts again; hostnamectl writes it down. */
+/**
+ * hostname: prints or sets the current host name. A name set here lasts until the host restarts; hostnamectl makes it
+ * permanent.
+ */
 import { currentUser } from "../../../base/platform/permissions/user.ts";
 import { lineOf, readHostsFile } from "../../../programs/hosts-file.ts";
 import { isHostname, shortName } from "../../kernel/hostname.ts";

@@ -1,4 +1,4 @@
-/** HEADER id */
+/** id: prints a user's user and group IDs. */
 import { currentUser } from "../../../base/platform/permissions/user.ts";
 import type { Database } from "../../accounts.ts";
 import type { Commands } from "../command.ts";

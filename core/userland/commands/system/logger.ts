@@ -1,4 +1,4 @@
-/** HEADER logger */
+/** logger(1): writes a message to the journal. */
 import { levelNamed } from "../../kernel/log.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { Arguments } from "../../tools/text/getopt.ts";

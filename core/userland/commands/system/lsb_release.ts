@@ -1,4 +1,4 @@
-/** HEADER lsb_release */
+/** lsb_release: prints the host's distribution. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { released } from "../shared/host-settings.ts";
@@ -16,4 +16,6 @@ function release(call: Tool): void {
       call.write(`${call.has("s") ? "" : `${title}:\t`}${released(call.shell, name, "n/a")}\n`);
 }
 
-export const commands: Commands = { lsb_release: tool("lsb_release", "i,id d,description r,release c,codename a,all s,short", release) };
+export const commands: Commands = {
+  lsb_release: tool("lsb_release", "i,id d,description r,release c,codename a,all s,short", release),
+};

@@ -1,4 +1,4 @@
-/** HEADER lsblk */
+/** lsblk: shows the host's only disk. */
 import { DISK } from "../../kernel/machine.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** HEADER lsmod */
+/** lsmod: lists the loaded kernel modules. */
 import { MODULES } from "../../kernel/proc-files.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** HEADER mount-table */
+/** Shared by mount, umount, findmnt and lsblk: table layout, disk sizes and the exit code for a failure. */
 import { diskOf } from "../shared/disk-space.ts";
 import { Refusal, type Tool } from "../shared/tool.ts";
 

@@ -1,4 +1,7 @@
-/** HEADER package-manager */
+/**
+ * Shared by apt, yum and related commands. Only the Kubernetes, etcd and haproxy packages can be installed; for any
+ * other package, the host reports whether it is already present.
+ */
 import { MACHINE } from "../../kernel/machine.ts";
 import { compareReleases } from "../../../base/platform/kubernetes-versions.ts";
 import type { ProgramIo } from "../../../programs/program.ts";

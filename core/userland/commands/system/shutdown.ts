@@ -1,4 +1,4 @@
-/** HEADER shutdown */
+/** shutdown, and the host shutdown that reboot, poweroff and systemctl also use. */
 import { currentUser, asUser, ROOT } from "../../../base/platform/permissions/user.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellControl } from "../command.ts";

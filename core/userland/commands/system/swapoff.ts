@@ -1,4 +1,4 @@
-/** HEADER swapoff */
+/** swapoff: disables swap. */
 import { usedSwaps, useSwaps } from "../../kernel/settings.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";

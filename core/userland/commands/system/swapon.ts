@@ -1,4 +1,4 @@
-/** HEADER swapon */
+/** swapon: enables or lists swap. */
 import { listedSwaps, SWAP_BYTES, usedSwaps, useSwaps } from "../../kernel/settings.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
@@ -13,8 +13,10 @@ function swapon(call: Tool): void {
     call.io.stdout.write(`${name} file ${call.has("bytes") ? `${SWAP_BYTES} 0` : "  2G   0B"}   -2\n`);
 }
 
-export const commands: Commands = { swapon: tool(
+export const commands: Commands = {
+  swapon: tool(
     "swapon",
     "a,all s,summary show:: noheadings raw bytes e,ifexists d,discard:: f,fixpgsz o,options: p,priority: v,verbose version,V",
     swapon,
-  ) };
+  ),
+};

@@ -1,4 +1,4 @@
-/** HEADER sysctl */
+/** sysctl: reads and sets kernel parameters. */
 import { type Expression, posixExpression } from "../../tools/text/expression.ts";
 import { applySetting, linesIn, settingFiles, settingPath, USUAL_SETTINGS } from "../../kernel/settings.ts";
 import type { Commands } from "../command.ts";
@@ -45,8 +45,10 @@ function sysctl(call: Tool): void {
   }
 }
 
-export const commands: Commands = { sysctl: tool(
+export const commands: Commands = {
+  sysctl: tool(
     "sysctl",
     "a,A,X,all e,ignore n,values N,names b,binary r,pattern: p,f,load:: q,quiet w,write system o x deprecated version,V",
     sysctl,
-  ) };
+  ),
+};

@@ -1,4 +1,7 @@
-/** tput: the colours and movements that scripts ask for. Terminals of a lab are xterms; under cron there is none. */
+/**
+ * tput: prints the escape sequences for colors and cursor movement. Lab terminals are xterms; a cron job has no
+ * terminal.
+ */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER tty */
+/** tty: prints the name of the terminal. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER umount */
+/** umount. A host's only file system cannot be unmounted. */
 import { DISK } from "../../kernel/machine.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";

@@ -1,4 +1,4 @@
-/** HEADER uname */
+/** uname: prints the host's kernel name, release and architecture. */
 import { BUILD, MACHINE, RELEASE } from "../../kernel/machine.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";

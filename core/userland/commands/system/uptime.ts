@@ -1,4 +1,4 @@
-/** HEADER uptime */
+/** uptime: prints the time since boot and the load average. */
 import { loadavg } from "node:os";
 import { formatted } from "../../tools/dates/format.ts";
 import type { Commands, ShellControl } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER useradd */
+/** useradd and adduser: create a user. Guides that install etcd start with `useradd ... etcd`. */
 import { chownSync, existsSync, mkdirSync } from "../../../base/platform/permissions/fs.ts";
 import type { Commands } from "../command.ts";
 import { freeId, refused, editor, FIELDS, fill } from "./account-editing.ts";

@@ -1,4 +1,4 @@
-/** HEADER usermod */
+/** usermod: modifies a user. */
 import type { Commands } from "../command.ts";
 import { refused, editor, FIELDS, fill } from "./account-editing.ts";
 

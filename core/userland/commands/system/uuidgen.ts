@@ -1,4 +1,4 @@
-/** HEADER uuidgen */
+/** uuidgen: prints a random UUID. */
 import { randomUUID } from "node:crypto";
 import type { Commands } from "../command.ts";
 import { tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** HEADER yum */
+/** yum and dnf. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { manage } from "./package-manager.ts";
 

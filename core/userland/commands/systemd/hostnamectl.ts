@@ -1,4 +1,4 @@
-/** HEADER hostnamectl */
+/** hostnamectl: shows or sets the host name. */
 import { arch } from "node:os";
 import type { Commands } from "../command.ts";
 import { RELEASE } from "../../kernel/machine.ts";

@@ -1,4 +1,4 @@
-/** journalctl over a host's journal: by unit or boot, the last lines, since a time, and following. */
+/** journalctl: reads a host's journal, filtered by unit, boot, line count or time, and follows it. */
 import { PerlExpression } from "../../tools/text/perl-expressions.ts";
 import { bootsIn, KERNEL, levelNamed, LEVELS } from "../../kernel/log.ts";
 import { bootId } from "../../kernel/proc-files.ts";

@@ -1,4 +1,4 @@
-/** service NAME ACTION: the older way to the same service manager. */
+/** service NAME ACTION: the legacy interface to the same service manager as systemctl. */
 import { UnitError } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { act, lacksRights, status, told, unitName } from "./systemctl.ts";

@@ -1,4 +1,4 @@
-/** systemctl edit and revert: drop-ins written in an editor, and taken away again. */
+/** systemctl edit and revert: create drop-ins in an editor, and remove them. */
 import { dirname } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ShellHost, UnitError } from "../../world.ts";

@@ -1,4 +1,4 @@
-/** The tables of systemctl: units, unit files, timers, properties. */
+/** The tables that systemctl prints: units, unit files, timers and properties. */
 import { formatSpan } from "../../../base/schedule/time-span.ts";
 import type { UnitStatus } from "../../world.ts";
 import { unitTime } from "./unit-status.ts";

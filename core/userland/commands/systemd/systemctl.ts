@@ -1,4 +1,4 @@
-/** systemctl over a host's service manager: the verbs that people use on etcd hosts, with systemd's texts and exit codes. */
+/** systemctl: the verbs commonly used on etcd hosts, with systemd's messages and exit codes. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ShellHost, UnitError, type UnitStatus } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";

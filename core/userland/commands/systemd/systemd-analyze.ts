@@ -1,4 +1,4 @@
-/** HEADER systemd-analyze */
+/** systemd-analyze: explains calendar events and time spans, and verifies unit files. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { CalendarError, nextTime, parseCalendar } from "../../../base/schedule/calendar.ts";
 import { formatSpan, parseSpan } from "../../../base/schedule/time-span.ts";

@@ -1,4 +1,4 @@
-/** HEADER systemd-notify */
+/** systemd-notify: reports to the service manager that a unit is ready. */
 import type { Commands } from "../command.ts";
 import { Refusal } from "../../tools/text/getopt.ts";
 import { tool } from "../shared/tool.ts";

@@ -1,4 +1,7 @@
-/** HEADER systemd-run */
+/**
+ * systemd-run: runs a command as a transient unit, immediately or from a timer. The unit file is stored in
+ * /run/systemd/transient and removed after the unit has finished.
+ */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { pause } from "../../../base/platform/pause.ts";
 import { CalendarError, parseCalendar } from "../../../base/schedule/calendar.ts";
@@ -106,7 +109,8 @@ async function run(io: ProgramIo, shell: ShellControl): Promise<number> {
   if (options.problem !== undefined) throw new Refusal(options.problem, true);
   const command = options.words;
   const absent = ABSENT.find((one) => options.has(one));
-  if (absent !== undefined) throw new Refusal(`the lab does not support ${absent.length > 1 ? "--" : "-"}${absent}`, true);
+  if (absent !== undefined)
+    throw new Refusal(`the lab does not support ${absent.length > 1 ? "--" : "-"}${absent}`, true);
   if (command.length === 0) throw new Refusal("Command line to execute required.");
   if (command.some((one) => one.includes("\n")))
     throw new Refusal("the lab supports only single-line commands in a unit", true);
@@ -150,4 +154,6 @@ const systemdRun: ShellCommand = async (io, shell) => {
   }
 };
 
-export const commands: Commands = { "systemd-run": explained("systemd-run [OPTION]... COMMAND [ARGUMENT]...", `+${OPTIONS}`, systemdRun) };
+export const commands: Commands = {
+  "systemd-run": explained("systemd-run [OPTION]... COMMAND [ARGUMENT]...", `+${OPTIONS}`, systemdRun),
+};

@@ -1,4 +1,4 @@
-/** HEADER timedatectl */
+/** timedatectl: shows the host's time, time zone and clock synchronization status. */
 import type { Commands, ShellControl } from "../command.ts";
 import { skewOf } from "../shared/fault-effects.ts";
 import { unitTime } from "./unit-status.ts";

@@ -1,4 +1,4 @@
-/** How systemctl shows a unit. */
+/** Formats the output of `systemctl status`. */
 import { KERNEL } from "../../kernel/log.ts";
 import { posix } from "node:path";
 import { formatSpan } from "../../../base/schedule/time-span.ts";

@@ -1,4 +1,4 @@
-/** awk under the names that scripts call it by. Loaded when first used, as the other programs are. */
+/** awk, mawk and gawk. The implementation in tools/awk is loaded on first use. */
 import type { Commands, ShellCommand } from "../command.ts";
 
 const awk: ShellCommand = async (io) => (await import("../../tools/awk/index.ts")).awk(io);

@@ -1,4 +1,4 @@
-/** base64 and base32 as GNU's, in lines of 76 characters. */
+/** GNU base64 and base32, which wrap their output at 76 characters. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** HEADER cat */
+/** cat: concatenates files and writes the data as it arrives. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";

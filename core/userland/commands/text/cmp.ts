@@ -1,4 +1,4 @@
-/** cmp: where two files begin to differ. */
+/** cmp: reports the first byte at which two files differ. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";

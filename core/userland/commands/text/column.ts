@@ -1,4 +1,4 @@
-/** column: a table of fields with -t, or a list in as many columns as fit. */
+/** column: formats a list in as many columns as fit or, with -t, fields as a table. */
 import { textWidth } from "../../line-editor/width.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";

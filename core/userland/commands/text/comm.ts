@@ -1,4 +1,4 @@
-/** HEADER comm */
+/** comm: compares two sorted files line by line. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { byBytes, readLines } from "./sorted-lines.ts";
@@ -36,4 +36,6 @@ async function comm(call: Tool): Promise<void> {
   if (call.code !== 0) call.fail("input is not in sorted order");
 }
 
-export const commands: Commands = { comm: tool("comm", "1 2 3 z,zero-terminated total output-delimiter: check-order nocheck-order", comm) };
+export const commands: Commands = {
+  comm: tool("comm", "1 2 3 z,zero-terminated total output-delimiter: check-order nocheck-order", comm),
+};

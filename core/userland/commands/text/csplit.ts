@@ -1,4 +1,4 @@
-/** csplit: a file cut at lines that are counted or match, as manifests are at `---`. */
+/** csplit: splits a file at line numbers or matching lines, for example manifests at `---`. */
 import { unlinkSync } from "../../../base/platform/permissions/fs.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import { textOf } from "../../tools/text/bytes.ts";

@@ -1,4 +1,4 @@
-/** cut: columns of lines, by fields, characters or bytes. */
+/** cut: selects fields, characters or bytes from each line. */
 import type { Commands } from "../command.ts";
 import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
 

@@ -1,4 +1,4 @@
-/** The form of `diff -y`: two columns, and a sign between them where they differ. */
+/** The `diff -y` format: two columns, with a marker between lines that differ. */
 
 const TAB = 8;
 const GUTTER = 3;

@@ -1,4 +1,4 @@
-/** diff as GNU's: line by line, in its normal form, with -u, -c or -y, and folder by folder with -r. */
+/** GNU diff: compares files in the normal, -u, -c or -y format, and directories with -r. */
 import { posix } from "node:path";
 import { shownName } from "../../../base/platform/node/file-names.ts";
 import { diffArrays } from "diff";

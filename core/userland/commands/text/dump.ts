@@ -1,4 +1,4 @@
-/** HEADER dump */
+/** Shared by od, xxd and hexdump: reads input in rows of bytes. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import { bytesOf } from "../shared/sizes.ts";
 import { Refusal, type Tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** envsubst: variables filled into a template, as guides write units and manifests. */
+/** envsubst: substitutes environment variables in a template, such as a unit file or a manifest. */
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 

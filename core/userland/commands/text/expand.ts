@@ -1,4 +1,4 @@
-/** HEADER expand */
+/** expand: converts tabs to spaces. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { stopsOf } from "./tab-stops.ts";

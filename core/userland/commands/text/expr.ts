@@ -1,4 +1,4 @@
-/** expr: sums, comparisons and pieces of words, as old scripts ask for them. */
+/** expr: evaluates arithmetic, comparison and string expressions. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { expressionOf } from "../shared/regex-argument.ts";
 import { Refusal } from "../../tools/text/getopt.ts";

@@ -1,4 +1,4 @@
-/** HEADER factor */
+/** factor: prints prime factors. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 

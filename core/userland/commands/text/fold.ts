@@ -1,4 +1,4 @@
-/** fold: long lines in several, also where a line never ends: `tr -dc a-z < /dev/urandom | fold -w 32 | head -n 1`. */
+/** fold: wraps long lines, including an infinite one: `tr -dc a-z < /dev/urandom | fold -w 32 | head -n 1`. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** HEADER head-tail */
+/** Shared by head and tail: options, and reading part of a file. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { pause } from "../../../base/platform/pause.ts";
 import type { ShellCommand } from "../command.ts";

@@ -1,4 +1,4 @@
-/** HEADER head */
+/** GNU head: prints the first lines or bytes of a file. */
 import type { Commands } from "../command.ts";
 import { explained } from "../shared/help.ts";
 import { headOf, ENDS, ends } from "./head-tail.ts";

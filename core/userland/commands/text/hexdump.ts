@@ -1,4 +1,4 @@
-/** hexdump: bytes as numbers and characters, in its own forms or by a format: `hexdump -ve '1/1 "%02x"'`. */
+/** hexdump and hd: print bytes in a built-in format or a given one, as in `hexdump -ve '1/1 "%02x"'`. */
 import type { Commands } from "../command.ts";
 import { Dump, visible } from "./dump.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";

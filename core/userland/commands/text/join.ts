@@ -1,4 +1,4 @@
-/** HEADER join */
+/** join: joins the lines of two sorted files on a common field. */
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 import { byBytes, readLines } from "./sorted-lines.ts";
@@ -77,4 +77,6 @@ async function join(call: Tool): Promise<void> {
   if (call.code !== 0) call.fail("input is not in sorted order");
 }
 
-export const commands: Commands = { join: tool("join", "a: e: i,ignore-case j: o: t: v: 1: 2: z,zero-terminated check-order nocheck-order header", join) };
+export const commands: Commands = {
+  join: tool("join", "a: e: i,ignore-case j: o: t: v: 1: 2: z,zero-terminated check-order nocheck-order header", join),
+};

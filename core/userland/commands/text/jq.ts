@@ -1,4 +1,4 @@
-/** jq, loaded when first used. */
+/** jq. The implementation in tools/jq is loaded on first use. */
 import type { Commands } from "../command.ts";
 import { piecesOf } from "../shared/file-chunks.ts";
 

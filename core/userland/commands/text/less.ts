@@ -1,4 +1,4 @@
-/** HEADER less */
+/** less and more: page through output that is longer than the terminal. */
 import { page } from "../../editors/pager.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { existsSync, readFileSync } from "../../../base/platform/permissions/fs.ts";

@@ -1,4 +1,4 @@
-/** HEADER nano */
+/** nano, also installed as `editor`. The implementation is in editors/. */
 import type { Commands } from "../command.ts";
 import { editor } from "../shared/run-editor.ts";
 

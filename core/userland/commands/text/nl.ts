@@ -1,4 +1,4 @@
-/** HEADER nl */
+/** nl: numbers lines. */
 import { textOf } from "../../tools/text/bytes.ts";
 import type { Commands } from "../command.ts";
 import { expressionOf } from "../shared/regex-argument.ts";
@@ -58,8 +58,10 @@ async function nl(call: Tool): Promise<void> {
   for await (const text of call.lines()) call.write(linesOf(text).map(numbered).join(""));
 }
 
-export const commands: Commands = { nl: tool(
+export const commands: Commands = {
+  nl: tool(
     "nl",
     "b,body-numbering: f,footer-numbering: h,header-numbering: i,line-increment: l,join-blank-lines: n,number-format: p,no-renumber s,number-separator: v,starting-line-number: w,number-width:",
     nl,
-  ) };
+  ),
+};

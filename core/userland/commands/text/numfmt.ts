@@ -1,4 +1,4 @@
-/** HEADER numfmt */
+/** numfmt: converts numbers to and from human-readable sizes. */
 import type { Commands } from "../command.ts";
 import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
 import { decimals } from "./decimals.ts";
@@ -100,9 +100,11 @@ async function numfmt(call: Tool): Promise<number> {
   return code;
 }
 
-export const commands: Commands = { numfmt: tool(
+export const commands: Commands = {
+  numfmt: tool(
     "numfmt",
     "d,delimiter: field: format: from: from-unit: header:: invalid: padding: round: suffix: to: to-unit: z,zero-terminated",
     numfmt,
     2,
-  ) };
+  ),
+};

@@ -1,4 +1,4 @@
-/** HEADER od */
+/** od: prints bytes as numbers and characters. */
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 import { visible, numberOf, Dump } from "./dump.ts";
@@ -124,8 +124,10 @@ async function od(call: Tool): Promise<void> {
   if (radix !== "n" && (dump.at > dump.from || call.code === 0)) call.write(`${address(dump.at)}\n`);
 }
 
-export const commands: Commands = { od: tool(
+export const commands: Commands = {
+  od: tool(
     "od",
     "A,address-radix: j,skip-bytes: N,read-bytes: t,format: v,output-duplicates w:: width:: a b c d f i l o s x",
     od,
-  ) };
+  ),
+};

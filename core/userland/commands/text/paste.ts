@@ -1,4 +1,4 @@
-/** HEADER paste */
+/** paste: merges lines of files. */
 import { largest } from "../../../base/platform/long-lists.ts";
 import type { Commands } from "../command.ts";
 import { linesOf, type Tool, tool } from "../shared/tool.ts";

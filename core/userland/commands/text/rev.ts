@@ -1,4 +1,4 @@
-/** HEADER rev */
+/** rev: reverses the characters of each line. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 

@@ -1,4 +1,4 @@
-/** sed, as every host has it. */
+/** sed. The implementation is in tools/sed. */
 import { sed } from "../../tools/sed/index.ts";
 import type { Commands } from "../command.ts";
 

@@ -1,4 +1,4 @@
-/** HEADER seq */
+/** seq: prints a sequence of numbers. */
 import { exponential, fixed, general } from "../../tools/text/number-format.ts";
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** HEADER shuf */
+/** shuf: prints lines in random order. */
 import { randomInt } from "node:crypto";
 import type { Commands } from "../command.ts";
 import { writeMade } from "../shared/umask.ts";
@@ -41,4 +41,6 @@ async function shuf(call: Tool): Promise<void> {
   else writeMade(call.io, output, Buffer.from(text, "latin1"));
 }
 
-export const commands: Commands = { shuf: tool("shuf", "e,echo i,input-range: n,head-count: o,output: r,repeat z,zero-terminated", shuf) };
+export const commands: Commands = {
+  shuf: tool("shuf", "e,echo i,input-range: n,head-count: o,output: r,repeat z,zero-terminated", shuf),
+};

@@ -1,4 +1,4 @@
-/** sort as GNU's, in the order of bytes as everywhere where the locale is C.UTF-8. */
+/** GNU sort. It compares bytes, as in the C.UTF-8 locale. */
 import { createHash, randomBytes } from "node:crypto";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";

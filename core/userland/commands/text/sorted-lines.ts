@@ -1,4 +1,4 @@
-/** HEADER sorted-lines */
+/** Shared by comm and join: reading lines and comparing them bytewise. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import { linesOf, Refusal, type Tool } from "../shared/tool.ts";
 import { named } from "../shared/quoted.ts";

@@ -1,4 +1,4 @@
-/** split: one file made into several. */
+/** split: splits a file into several files. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { writeMade } from "../shared/umask.ts";

@@ -1,4 +1,4 @@
-/** strings: what can be read in a file of bytes. */
+/** strings: prints the printable character sequences in a binary file. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";

@@ -1,4 +1,4 @@
-/** HEADER tab-stops */
+/** Tab stops, for expand and unexpand. */
 import { Refusal, type Tool } from "../shared/tool.ts";
 
 const USUAL_STOP = 8;

@@ -1,4 +1,4 @@
-/** HEADER tac */
+/** tac: prints lines in reverse order. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";

@@ -1,4 +1,4 @@
-/** HEADER tail */
+/** GNU tail: prints the last lines or bytes of a file, and follows it with -f. */
 import type { Commands } from "../command.ts";
 import { explained } from "../shared/help.ts";
 import { type Excerpt, rest, parted, TAIL, ends } from "./head-tail.ts";

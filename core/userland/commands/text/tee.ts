@@ -1,4 +1,4 @@
-/** HEADER tee */
+/** tee: copies its input to standard output and to files as it arrives. */
 import { writeWhole } from "../../tools/text/write-all.ts";
 import { closeSync } from "node:fs";
 import { fileError } from "../../../base/platform/system-words.ts";

@@ -1,4 +1,4 @@
-/** tr: characters into others, or away. */
+/** tr: translates, squeezes or deletes characters. */
 import { addAll } from "../../../base/platform/long-lists.ts";
 import type { Commands } from "../command.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";

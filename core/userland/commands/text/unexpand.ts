@@ -1,4 +1,4 @@
-/** HEADER unexpand */
+/** unexpand: converts spaces to tabs. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { stopsOf } from "./tab-stops.ts";

@@ -1,4 +1,4 @@
-/** HEADER uniq */
+/** uniq: reports or omits adjacent repeated lines. */
 import type { Commands } from "../command.ts";
 import { writeMade } from "../shared/umask.ts";
 import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
@@ -47,8 +47,10 @@ async function uniq(call: Tool): Promise<void> {
   if (output !== "-") writeMade(call.io, output, Buffer.from(parts.join(""), "latin1"));
 }
 
-export const commands: Commands = { uniq: tool(
+export const commands: Commands = {
+  uniq: tool(
     "uniq",
     "c,count d,repeated D,all-repeated:: u,unique i,ignore-case f,skip-fields: s,skip-chars: w,check-chars: z,zero-terminated",
     uniq,
-  ) };
+  ),
+};

@@ -1,4 +1,4 @@
-/** HEADER vi */
+/** vi, vim and view. The implementation is in editors/. */
 import type { Commands } from "../command.ts";
 import { editor } from "../shared/run-editor.ts";
 

@@ -1,4 +1,4 @@
-/** wc: lines, words, characters and bytes. */
+/** wc: counts lines, words, characters and bytes. */
 import { StringDecoder } from "node:string_decoder";
 import { textWidth } from "../../line-editor/width.ts";
 import { fileError } from "../../../base/platform/system-words.ts";

@@ -1,4 +1,4 @@
-/** HEADER xxd */
+/** xxd: prints a hex dump. */
 import { closeSync } from "node:fs";
 import { writeWhole } from "../../tools/text/write-all.ts";
 import type { Commands } from "../command.ts";
@@ -68,7 +68,7 @@ const dump = tool(
 );
 
 export const commands: Commands = {
-// its long options have one dash
+  // its long options have one dash
   xxd: (io, shell) =>
     dump(
       {
@@ -78,4 +78,5 @@ export const commands: Commands = {
         ),
       },
       shell,
-    ) };
+    ),
+};

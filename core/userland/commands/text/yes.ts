@@ -1,4 +1,4 @@
-/** yes: one line without end, for programs that ask. */
+/** yes: prints one line repeatedly. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 

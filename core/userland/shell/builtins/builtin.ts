@@ -1,4 +1,4 @@
-/** A command that the shell does by itself. A file of this folder exports some; index.ts knows them all. */
+/** The interface of a shell builtin. The files in this directory export builtins, and index.ts collects them. */
 import type { ShellHost } from "../../world.ts";
 import type { Conditions } from "../conditions.ts";
 import type { Expander } from "../expansion.ts";

@@ -1,4 +1,4 @@
-/** compgen, as far as scripts use it: which variables, functions and files there are. */
+/** The parts of compgen that scripts use: listing variables, functions and files. */
 import { addAll } from "../../../base/platform/long-lists.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 

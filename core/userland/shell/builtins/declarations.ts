@@ -1,4 +1,4 @@
-/** declare, local, export, readonly, unset, shift, let and getopts: variables and what they are. */
+/** Builtins for variables and their attributes: declare, local, export, readonly, unset, shift, let and getopts. */
 import { givenBy } from "../assignments.ts";
 import { ShellError } from "../control-flow.ts";
 import { store, sumOf } from "../parameters.ts";

@@ -1,4 +1,4 @@
-/** What leads from one command to another: break, return, exit, eval, source, exec, command, type and their like. */
+/** Builtins for control flow and command lookup: break, return, exit, eval, source, exec, command, type and others. */
 import { posix } from "node:path";
 import { statAt } from "../../../base/platform/node/in-the-way.ts";
 import { scriptFrom } from "../devices.ts";

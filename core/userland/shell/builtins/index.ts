@@ -1,4 +1,4 @@
-/** All that a shell does by itself, by name. */
+/** All shell builtins, by name. */
 import type { Builtin } from "./builtin.ts";
 import { completion } from "./completion.ts";
 import { declarations } from "./declarations.ts";

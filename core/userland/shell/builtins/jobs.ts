@@ -1,4 +1,4 @@
-/** jobs, fg, bg, wait, disown and kill: over what `&` started. */
+/** Job control builtins: jobs, fg, bg, wait, disown and kill. */
 import type { Job } from "../../jobs.ts";
 
 import type { BuiltinCall, Builtins } from "./builtin.ts";

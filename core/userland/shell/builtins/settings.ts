@@ -1,4 +1,4 @@
-/** set, shopt, alias and trap: how the shell goes on from here. */
+/** Builtins that configure the shell: set, shopt, alias and trap. */
 import { wholeQuoted } from "../quote.ts";
 import { SIGNALS } from "../signals.ts";
 import { listing } from "../variables.ts";

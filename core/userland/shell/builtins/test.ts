@@ -1,4 +1,4 @@
-/** test and [: conditions that are read word by word. */
+/** test and [, which parse a condition from their arguments. */
 import { isBinary, isNumeric, isUnary } from "../conditions.ts";
 import { ShellError } from "../control-flow.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";

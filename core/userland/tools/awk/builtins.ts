@@ -1,4 +1,6 @@
-/** The functions that awk brings along. Those that only work on values stand in a table; the others see where their values come from. */
+/**
+ * awk's built-in functions. Pure functions are listed in a table; the others need access to their argument expressions.
+ */
 import { after, type Code, type Later } from "./code.ts";
 import { characters, charactersBefore, lengthOf } from "./characters.ts";
 import { Fault } from "./errors.ts";

@@ -1,6 +1,6 @@
 /**
- * Text as awk keeps it: UTF-8, and bytes that are not. Such a byte becomes half a surrogate pair, U+DC80 to U+DCFF, which no valid text
- * holds, and becomes the same byte again when it is written.
+ * How awk stores text that is not valid UTF-8. Each invalid byte becomes a lone surrogate, U+DC80 to U+DCFF, which
+ * valid text never contains, and is converted back to the same byte on output.
  */
 import { isUtf8 } from "node:buffer";
 

@@ -1,4 +1,4 @@
-/** Calls of the program's own functions. */
+/** Calls to user-defined functions. */
 import type { Code, Later } from "./code.ts";
 import { newFrame } from "./runtime.ts";
 import type { Scope } from "./scope.ts";

@@ -1,4 +1,4 @@
-/** Places in a text, counted in characters: JavaScript counts two for those beyond U+FFFF. */
+/** String positions counted in characters. JavaScript counts characters beyond U+FFFF as two. */
 
 const PAIR = /[\ud800-\udbff]/;
 

@@ -1,7 +1,7 @@
 /**
- * Expressions as functions that can be called. Each gives its value in the form that is wanted, so that `s += $2` makes no value in between.
- * What may have to wait for input or for a command has `later` instead. Whoever uses such a part need not know: `combine` has its value
- * ready before it goes on.
+ * Expressions compiled to functions. Each returns its value in the requested type, so `s += $2` creates no intermediate
+ * value. An expression that may wait for input or a command has `later` instead. Its users need not know this:
+ * `combine` awaits the value before it continues.
  */
 import { numberOf, truthOf, type Value } from "./values.ts";
 

@@ -1,4 +1,4 @@
-/** awk's options, and what is left of its words. */
+/** Parses awk's options and operands. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { textOfBytes } from "./bytes.ts";

@@ -1,4 +1,4 @@
-/** Ways in which a running program ends early. */
+/** Exceptions that interrupt a running awk program. */
 
 /** Something that awk cannot go on from. The message has no program name in front. */
 export class Fault extends Error {}

@@ -1,4 +1,4 @@
-/** Backslashes in strings: of programs, of `-v` and of `name=value`. */
+/** Backslash escapes in string literals, `-v` and `name=value`. */
 import { textOfBytes } from "./bytes.ts";
 
 const SINGLE: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-/** Reads expressions, each level of binding in a method of its own, from the loosest to the tightest. */
+/** Parses expressions, with one method per precedence level, from lowest to highest. */
 import type { Token } from "./lexer.ts";
 import { type Comparison, type Expression, type Operator, type Place, SyntaxFault } from "./syntax.ts";
 

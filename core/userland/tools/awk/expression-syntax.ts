@@ -1,4 +1,4 @@
-/** Reads POSIX extended regular expressions, with gawk's \s \S \w \W \y \< \>. */
+/** Parses POSIX extended regular expressions, with gawk's \s \S \w \W \y \< \>. */
 import type { Node } from "../../../base/expressions/tree.ts";
 
 export class PatternFault extends Error {}

@@ -1,4 +1,4 @@
-/** Makes code of expressions. */
+/** Compiles expressions. */
 import { builtinCode } from "./builtins.ts";
 import { callCode } from "./calls.ts";
 import { type Code, evaluate, after } from "./code.ts";

@@ -1,4 +1,7 @@
-/** Statements as a list of steps, each of which says where to go on. So there is one kind of loop, whether its parts wait or not. */
+/**
+ * Statements as a list of steps, each of which returns the next step. One loop can then run both synchronous and
+ * asynchronous steps.
+ */
 import { type Code, evaluate, type Later, after } from "./code.ts";
 import type { Pace } from "./yielder.ts";
 import { truthOf } from "./values.ts";

@@ -1,4 +1,4 @@
-/** awk, as POSIX describes it, with mawk's messages and what scripts use of gawk's functions. */
+/** POSIX awk, with mawk's messages and the gawk functions that scripts commonly use. */
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { readCommandLine } from "./command-line.ts";

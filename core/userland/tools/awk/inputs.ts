@@ -1,4 +1,4 @@
-/** What `getline` reads from: files and commands, each opened by its first use. And standard input, which all uses share. */
+/** The sources of `getline`: files and commands, each opened on first use, and the shared standard input. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Fault } from "./errors.ts";

@@ -1,4 +1,4 @@
-/** Makes a program ready and runs it from BEGIN to END. */
+/** Compiles a program and runs it from BEGIN to END. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { CommandLine } from "./command-line.ts";
 import { unescaped } from "./escapes.ts";

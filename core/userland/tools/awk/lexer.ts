@@ -1,4 +1,4 @@
-/** Cuts the text of a program into words. */
+/** Splits a program's text into tokens. */
 import { unescaped } from "./escapes.ts";
 import { SyntaxFault } from "./syntax.ts";
 

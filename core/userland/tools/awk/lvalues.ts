@@ -1,4 +1,4 @@
-/** Variables, fields and elements: where a value stands, and how it is read and set there. */
+/** Reads and assigns variables, fields and array elements. */
 import type { Code } from "./code.ts";
 import { Fault } from "./errors.ts";
 import type { Scope } from "./scope.ts";

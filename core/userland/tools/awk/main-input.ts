@@ -1,4 +1,4 @@
-/** The records of the files that ARGV names, or of standard input where it names none. */
+/** Reads the records of the files in ARGV, or of standard input if there are none. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import { unescaped } from "./escapes.ts";
 import { Fault } from "./errors.ts";

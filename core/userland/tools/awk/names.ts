@@ -1,4 +1,4 @@
-/** What the names of a program stand for: which are arrays, and which functions end at once. */
+/** Analyzes a program's names: which are arrays, and which functions are synchronous. */
 import type { Expression, Statement, Syntax, UserFunction } from "./syntax.ts";
 
 type Node = Expression | Statement;

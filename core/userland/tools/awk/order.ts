@@ -1,4 +1,4 @@
-/** gawk's ways to sort: `asort`, `asorti` and `PROCINFO["sorted_in"]`. */
+/** gawk's sort orders: `asort`, `asorti` and `PROCINFO["sorted_in"]`. */
 import { compareNumbers, numberOf, type Table, type Value } from "./values.ts";
 
 type Entry = readonly [key: string, value: Value];

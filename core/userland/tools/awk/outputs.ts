@@ -1,4 +1,4 @@
-/** Where `print` goes: the program's own streams, files and commands. */
+/** The destinations of `print`: standard streams, files and commands. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { writeWhole } from "../text/write-all.ts";

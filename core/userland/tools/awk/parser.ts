@@ -1,4 +1,4 @@
-/** Reads statements and rules; expressions are read by what this stands on. */
+/** Parses statements and rules. The base class parses expressions. */
 import { ExpressionParser } from "./expression-parser.ts";
 import { tokensOf } from "./lexer.ts";
 import {

@@ -1,6 +1,6 @@
 /**
- * Regular expressions as POSIX means them: of all matches that begin first, the longest. JavaScript's engine finds whether and where one
- * begins, but takes the first alternative that fits; where this may be a shorter one, the end is looked for anew.
+ * Regular expressions with POSIX leftmost-longest matching. JavaScript's engine finds where a match starts, but takes
+ * the first alternative that matches; where that could be a shorter match, the end is searched for separately.
  */
 import { AllWays, partsOf } from "../../../base/expressions/all-ways.ts";
 import { isAmbiguous } from "../../../base/expressions/ambiguity.ts";

@@ -1,4 +1,4 @@
-/** Bytes on their way between awk and a command that it runs. */
+/** A pipe between awk and a command that it runs. */
 import type { ProgramOutput } from "../../../programs/program.ts";
 
 export class Pipe implements ProgramOutput {

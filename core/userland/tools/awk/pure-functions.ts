@@ -1,4 +1,4 @@
-/** Functions of values alone. */
+/** The built-in functions that depend only on the values of their arguments. */
 import { formatted } from "../dates/format.ts";
 import { numberOf, sixDigits, textOf, type Value } from "./values.ts";
 

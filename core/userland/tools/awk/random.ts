@@ -1,4 +1,4 @@
-/** `rand` and `srand`: the same seed gives the same numbers. */
+/** `rand` and `srand`. The same seed produces the same sequence. */
 export class Random {
   private seed = 0;
   private state = 0;

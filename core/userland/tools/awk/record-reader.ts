@@ -1,4 +1,4 @@
-/** Cuts what comes in into records, each as soon as it is there. */
+/** Splits input into records, and returns each as soon as it is complete. */
 import type { Later } from "./code.ts";
 import { textOfBytes, unfinishedBytes } from "./bytes.ts";
 import { afterCharacter } from "./characters.ts";

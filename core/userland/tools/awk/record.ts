@@ -1,4 +1,4 @@
-/** $0, its fields and NF. Fields are cut when one is asked for, and joined again when $0 is. */
+/** $0, its fields and NF. Fields are split on first access, and joined again when $0 is read. */
 import type { Splitter } from "./splitter.ts";
 import { fromOutside, numberOf, numberOfText, type Value } from "./values.ts";
 import type { Variables } from "./variables.ts";

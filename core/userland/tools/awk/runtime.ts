@@ -1,4 +1,4 @@
-/** All that a running program has: its record, variables, streams, and the frame of the function that it is in. */
+/** The state of a running program: its record, variables, streams and current function frame. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Inputs } from "./inputs.ts";
 import { MainInput } from "./main-input.ts";

@@ -1,4 +1,4 @@
-/** What the makers of code see: the machine that it will run on, and what names mean where it stands. */
+/** The compiler's context: the runtime that the code will use, and the names in scope. */
 import { type Code, Codes } from "./code.ts";
 import { expressionCode } from "./expressions.ts";
 import type { Flow } from "./flow.ts";

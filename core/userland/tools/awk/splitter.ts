@@ -1,4 +1,4 @@
-/** Cuts text into fields, as FS and the third word of `split` say. */
+/** Splits text into fields, according to FS or the third argument of `split`. */
 import { afterCharacter } from "./characters.ts";
 import type { Pattern, PatternStore } from "./pattern.ts";
 

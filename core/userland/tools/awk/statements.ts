@@ -1,4 +1,4 @@
-/** Makes steps of statements. */
+/** Compiles statements to steps. */
 import { formattedBy } from "./builtins.ts";
 import type { Code } from "./code.ts";
 import { Exit, NextRecord } from "./errors.ts";

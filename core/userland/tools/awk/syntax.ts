@@ -1,4 +1,4 @@
-/** What the parser makes of a program. */
+/** The syntax tree of an awk program. */
 
 export type Operator = "+" | "-" | "*" | "/" | "%" | "^";
 export type Comparison = "<" | "<=" | "==" | "!=" | ">" | ">=";

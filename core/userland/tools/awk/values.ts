@@ -1,4 +1,4 @@
-/** What a variable can hold, and how it is read as a number, as text and as a truth. */
+/** awk values, and their conversion to numbers, strings and booleans. */
 import { general } from "../text/number-format.ts";
 
 /** Text from outside that looks like a number: it compares as one, and prints as it came. */

@@ -1,4 +1,4 @@
-/** The variables of a program, and the special ones by their names. */
+/** A program's variables, including the special variables. */
 import { sixDigits, type Table, textOf, type Value } from "./values.ts";
 import { formatted } from "./printf.ts";
 

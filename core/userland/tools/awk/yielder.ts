@@ -1,4 +1,4 @@
-/** A long run lets others have their turn, and sees when it is to end. */
+/** Makes a long-running program yield to other tasks and check for cancellation. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Interrupted } from "./errors.ts";
 

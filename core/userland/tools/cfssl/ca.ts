@@ -1,4 +1,4 @@
-/** An authority that signs itself: a new one, one with a key that is there, and one that is renewed. */
+/** Self-signed CA certificates: with a new key, with an existing key, or renewed. */
 import { type KeyObject, createPublicKey } from "node:crypto";
 import type { Call, Log, Made } from "./call.ts";
 import { certificateOf, keyOf, readCredential } from "./credentials.ts";

@@ -1,4 +1,4 @@
-/** What a command of cfssl is called with, and how it reads, logs and answers. */
+/** The context of a cfssl command: its arguments, input, logging and output. */
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 import { unreadWords } from "../../../base/platform/system-words.ts";
 import { UnmarshalError } from "../../../programs/go/unmarshal.ts";

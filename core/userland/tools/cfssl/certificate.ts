@@ -1,4 +1,4 @@
-/** A certificate as Go's crypto/x509 writes it: which extensions, and in which order. */
+/** Builds a certificate as Go's crypto/x509 does, with the same extensions in the same order. */
 import { type KeyObject, createPublicKey } from "node:crypto";
 import { partsOf, subjectKeyIdOf } from "../../../base/tls/certificate-parts.ts";
 import { type DerValue, TAG, der, derOid, readDer } from "../../../base/tls/der.ts";

@@ -1,4 +1,4 @@
-/** cfssl certinfo: a certificate, that of a server, or a request, as JSON. */
+/** cfssl certinfo: prints a certificate, a server's certificate or a CSR as JSON. */
 import type { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import { connect } from "node:tls";

@@ -1,4 +1,4 @@
-/** cfssljson: the files that are in what cfssl prints. */
+/** cfssljson: writes the files contained in cfssl's JSON output. */
 import { writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { goError } from "../../../base/platform/system-words.ts";
 import {

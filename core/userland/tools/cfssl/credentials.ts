@@ -1,4 +1,4 @@
-/** Certificates, keys and signing requests, as cfssl reads them from PEM. */
+/** Reads certificates, keys and CSRs from PEM as cfssl does. */
 import { type KeyObject, X509Certificate, createPrivateKey } from "node:crypto";
 import { type ReadRequest, readRequest } from "../../../base/tls/signed.ts";
 import type { ProgramIo } from "../../../programs/program.ts";

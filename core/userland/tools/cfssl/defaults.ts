@@ -1,4 +1,4 @@
-/** Texts that are always the same: the version, and those of `cfssl print-defaults` to begin with. */
+/** Fixed output: the version, and the templates of `cfssl print-defaults`. */
 import { type Call, tooFewArguments } from "./call.ts";
 
 export const VERSION = "Version: 1.6.5\nRuntime: partial implementation by Quorum Lab\n";

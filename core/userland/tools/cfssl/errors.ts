@@ -1,4 +1,4 @@
-/** What cfssl refuses, with the text that it prints. */
+/** cfssl's errors and their messages. */
 
 export class CfsslError extends Error {
   override readonly name = "CfsslError";

@@ -1,4 +1,7 @@
-/** Flags as Go's own library reads them: one dash or two, a value after a blank or an equals sign, and none after the first argument. */
+/**
+ * Parses flags as Go's flag package does: one or two dashes, a value after a space or an equals sign, and no flags
+ * after the first argument.
+ */
 import { goQuote } from "../../../programs/go/quote.ts";
 import { CfsslError } from "./errors.ts";
 

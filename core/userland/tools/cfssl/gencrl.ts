@@ -1,4 +1,7 @@
-/** cfssl gencrl: a list of revoked certificates (RFC 5280, 5.1), in base64. Decoded, it is what etcd's --client-crl-file takes. */
+/**
+ * cfssl gencrl: a certificate revocation list (RFC 5280, 5.1) in base64. Once decoded, it can be passed to etcd's
+ * --client-crl-file.
+ */
 import { partsOf, subjectKeyIdOf } from "../../../base/tls/certificate-parts.ts";
 import { TAG, der, derInteger, derTime } from "../../../base/tls/der.ts";
 import { readName } from "../../../base/tls/distinguished-name.ts";

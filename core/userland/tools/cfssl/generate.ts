@@ -1,4 +1,4 @@
-/** The commands that make something of a request in JSON: gencert, genkey, gencsr and selfsign. */
+/** The commands that take a JSON request: gencert, genkey, gencsr and selfsign. */
 import { randomBytes } from "node:crypto";
 import { readName } from "../../../base/tls/distinguished-name.ts";
 import { authorityWithKey, newAuthority, renewedAuthority } from "./ca.ts";

@@ -1,4 +1,4 @@
-/** cfssl 1.6, as far as it works with files: an authority, the certificates that it signs, and the list of those that it has revoked. */
+/** The file-based commands of cfssl 1.6: creating a CA, signing certificates, and generating a revocation list. */
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { type Call, finish, logTo, readFile } from "./call.ts";
 import { certinfo } from "./certinfo.ts";

@@ -1,4 +1,4 @@
-/** The keys that cfssl makes, and how it signs with them. */
+/** Key generation, and the signature algorithm for each key. */
 import { type KeyObject, generateKeyPairSync } from "node:crypto";
 import { rsaKey } from "../../../base/tls/rsa-key.ts";
 import { pem } from "../../../base/tls/self-signed.ts";

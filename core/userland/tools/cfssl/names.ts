@@ -1,4 +1,4 @@
-/** Whom a certificate is for, as Go's crypto/x509 orders and writes it: the subject, and the hosts. */
+/** A certificate's subject and hosts (SANs), ordered and encoded as in Go's crypto/x509. */
 import { isIP } from "node:net";
 import { type DerValue, der, readDer } from "../../../base/tls/der.ts";
 import { type NamePart, attributeName, derName } from "../../../base/tls/distinguished-name.ts";

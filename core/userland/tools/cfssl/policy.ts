@@ -1,4 +1,4 @@
-/** cfssl's signing policy: how long a certificate lasts and what it is for, by the name of a profile. */
+/** cfssl's signing policy: the expiry and usages of a certificate, by profile name. */
 import type { KEY_USAGE } from "../../../base/tls/extensions.ts";
 import { parseDuration } from "../../../programs/go/duration.ts";
 import {

@@ -1,4 +1,4 @@
-/** The JSON in which people tell cfssl whom a certificate is for, and the key and the signing request that are made of it. */
+/** cfssl's JSON certificate request, and the key and CSR generated from it. */
 import { type KeyObject, type X509Certificate, createPublicKey } from "node:crypto";
 import { partsOf } from "../../../base/tls/certificate-parts.ts";
 import { type NamePart, attributeType, readName } from "../../../base/tls/distinguished-name.ts";

@@ -1,4 +1,4 @@
-/** cfssl sign: an authority signs a request, as far as its policy lets it. */
+/** cfssl sign: a CA signs a CSR, subject to its policy. */
 import { randomBytes } from "node:crypto";
 import { partsOf } from "../../../base/tls/certificate-parts.ts";
 import { TAG, der } from "../../../base/tls/der.ts";

@@ -1,4 +1,4 @@
-/** Times by a format, as strftime and GNU's date have it: `%F_%H%M`, `%-d`, `%3N`, `%:z`. */
+/** Formats times as strftime and GNU date do: `%F_%H%M`, `%-d`, `%3N`, `%:z`. */
 import { offsetText, type Zone, zoneOf } from "./zones.ts";
 
 const DAYS = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];

@@ -1,6 +1,7 @@
 /**
- * Dates as people write them, read as GNU's date reads them: `2026-01-02 03:04`, `20260102`, `last monday`, `2024-02-01 +1 month -1 day`.
- * Its surprises are kept, as scripts meet them elsewhere, too: a signed number behind a time is a zone, whatever follows it.
+ * Parses dates as GNU date does: `2026-01-02 03:04`, `20260102`, `last monday`, `2024-02-01 +1 month -1 day`. Its
+ * quirks are kept, because scripts meet them on real systems too: a signed number after a time is a zone offset,
+ * whatever follows it.
  */
 import { type Token, tokensOf, type Unit } from "./tokens.ts";
 import { fromLocal, type Zone, zoneOf } from "./zones.ts";

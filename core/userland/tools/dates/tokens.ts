@@ -1,4 +1,4 @@
-/** The words and numbers of a date as people write it, each with a letter for its kind, so that what stands together is found by patterns. */
+/** Splits a date into tokens. Each token has a letter for its kind, so that sequences can be matched with patterns. */
 
 export type Unit = "year" | "month" | "day" | "hour" | "minute" | "second";
 

@@ -1,4 +1,4 @@
-/** Time zones as the variable TZ names them: `Europe/Berlin`, `UTC`, `CET-1`. The rules are those that Intl knows. */
+/** Time zones as named in TZ: `Europe/Berlin`, `UTC`, `CET-1`. The rules come from Intl. */
 import { isZone, zoneOffset } from "../../../base/platform/time-zones.ts";
 
 export interface Zone {

@@ -1,4 +1,4 @@
-/** `--include` and `--exclude`: which names are left out. */
+/** `--include` and `--exclude`: decides which file names are skipped. */
 import { namePattern } from "../text/patterns.ts";
 import type { Glob } from "./options.ts";
 

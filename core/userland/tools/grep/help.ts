@@ -1,4 +1,4 @@
-/** What grep says of itself. */
+/** grep's usage, help and version texts. */
 
 export const USAGE = "Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n";
 

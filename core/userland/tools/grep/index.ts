@@ -1,4 +1,4 @@
-/** grep: the lines that hold a pattern. */
+/** grep: prints the lines that match a pattern. */
 import { addAll } from "../../../base/platform/long-lists.ts";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { textOf } from "../text/bytes.ts";

@@ -1,4 +1,4 @@
-/** Patterns of any of grep's languages, as one thing that finds them in a line. */
+/** One matcher interface for all of grep's pattern syntaxes. */
 import { wordCharacter } from "../text/characters.ts";
 import { Expression } from "../text/expression.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";

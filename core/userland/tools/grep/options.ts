@@ -1,4 +1,4 @@
-/** grep's command line. */
+/** Parses grep's command line. */
 import { Arguments } from "../text/getopt.ts";
 import { USAGE } from "./help.ts";
 

@@ -1,4 +1,4 @@
-/** A line of grep's output: what stands before it, and the colours. */
+/** Prints one line of grep's output, with its prefix and colors. */
 import { hasStrays, sizeOf } from "../text/bytes.ts";
 import type { TextOutput } from "../text/output.ts";
 import type { Matcher, Span } from "./matcher.ts";

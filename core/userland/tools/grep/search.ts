@@ -1,4 +1,4 @@
-/** One file after the other, line by line. */
+/** Searches one file at a time, line by line. */
 import { sizeOf, textOf } from "../text/bytes.ts";
 import { linesOf } from "../text/input.ts";
 import type { TextOutput } from "../text/output.ts";

@@ -1,4 +1,4 @@
-/** What is to be searched: files as they were named, and all that lies in folders. */
+/** The files to search: those named on the command line, and the contents of directories. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { isStandardInput } from "../text/input.ts";
 import { shownName } from "../../../base/platform/node/file-names.ts";

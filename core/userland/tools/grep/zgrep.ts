@@ -1,4 +1,4 @@
-/** zgrep: grep in files that may be packed. */
+/** zgrep: grep for files that may be compressed. */
 import { gunzipSync } from "node:zlib";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { piecesOf } from "../text/input.ts";

@@ -1,4 +1,4 @@
-/** The servers of one backend: health checks that are really made, and whose turn it is. */
+/** The servers of one backend, with real health checks and load balancing. */
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";

@@ -1,6 +1,6 @@
 /**
- * haproxy.cfg, as far as a load balancer before API servers or etcd needs it. What haproxy knows and does not matter here is taken; a slip is
- * refused. Pure.
+ * Parses the parts of haproxy.cfg that a load balancer for API servers or etcd needs. Valid keywords that do not matter
+ * in the lab are accepted, and misspelled ones are rejected. It does no I/O.
  */
 import { BALANCES, IDLE, IN_GLOBAL, OPTIONS, SECTIONS, SERVER_FLAGS, SERVER_VALUES, TIMEOUTS } from "./keywords.ts";
 

@@ -1,4 +1,4 @@
-/** haproxy, as much of it as stands before API servers: it passes TCP connections on to the servers that are up. */
+/** The subset of haproxy needed in front of API servers: it forwards TCP connections to healthy servers. */
 import { once } from "node:events";
 import { createServer, type Server, type Socket } from "node:net";
 import { existsSync, readFileSync } from "../../../base/platform/permissions/fs.ts";

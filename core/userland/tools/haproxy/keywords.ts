@@ -1,4 +1,7 @@
-/** The words that haproxy 2.6 knows, as far as people write them. Most change nothing here; they are listed so that a slip is refused. */
+/**
+ * The commonly used keywords of haproxy 2.6. Most have no effect in the lab; they are listed so that typos are
+ * rejected.
+ */
 
 const among = (words: string): RegExp => new RegExp(`^(?:${words.trim().split(/\s+/).join("|")})$`);
 

@@ -1,4 +1,4 @@
-/** jq itself, with the files and streams of whoever calls it. */
+/** Runs the real jq with the caller's files and streams. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type Answer, type Question, runInThread } from "./threads.ts";
 

@@ -1,7 +1,8 @@
 /**
- * Runs jq's own code, which the package jq-wasm has as WebAssembly, in a thread that threads.ts starts. The package would give it one text and
- * trim what it prints; here it gets arguments, variables, files and streams as a process does. jq waits for each of them, and so does this thread.
- * Plain JavaScript, so that node also takes it as it lies in the source.
+ * Runs jq, which the jq-wasm package provides as WebAssembly, in a worker thread started by threads.ts. The package's
+ * own API passes one string and trims the output; here jq gets arguments, variables, files and streams like a process.
+ * jq blocks on each of them, and so does this thread. The file is plain JavaScript so that Node.js can run it without a
+ * build.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -70,7 +71,7 @@ class System {
     this.terminals = terminals;
   }
 
-  /** Anew each time: memory that grows is another buffer. */
+  /** Created on each use, because growing the memory replaces its buffer. */
   get bytes() {
     return Buffer.from(this.exports[EXPORTS.memory].buffer);
   }

@@ -1,4 +1,7 @@
-/** The threads in which jq runs, so that a filter without end stops nothing else and Ctrl-C ends it. One that has done is kept for the next call. */
+/**
+ * The worker threads that run jq, so that an infinite filter blocks nothing else and Ctrl-C can stop it. An idle thread
+ * is kept for the next call.
+ */
 import { MessageChannel, Worker } from "node:worker_threads";
 
 export interface Run {

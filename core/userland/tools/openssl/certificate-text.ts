@@ -1,4 +1,4 @@
-/** Certificates and requests as `-text` prints them. */
+/** Formats certificates and CSRs for `-text`. */
 import type { X509Certificate } from "node:crypto";
 import { partsOf } from "../../../base/tls/certificate-parts.ts";
 import type { ReadRequest } from "../../../base/tls/signed.ts";

@@ -1,4 +1,7 @@
-/** Whether a certificate leads to an authority that is trusted (RFC 5280, section 6), found out in OpenSSL's order and told in its words. */
+/**
+ * Verifies that a certificate chains to a trusted CA (RFC 5280, section 6), with OpenSSL's order of checks and its
+ * messages.
+ */
 import type { X509Certificate } from "node:crypto";
 import { TAG, oidText, readDer } from "../../../base/tls/der.ts";
 import { partsOf } from "../../../base/tls/certificate-parts.ts";

@@ -1,4 +1,4 @@
-/** openssl's configuration files (config(5ssl)): sections of names and values, in the order in which they stand. */
+/** Parses openssl configuration files (config(5ssl)): sections of names and values, in file order. */
 import { OpensslError } from "./options.ts";
 
 export type Section = ReadonlyMap<string, string>;

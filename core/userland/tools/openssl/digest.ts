@@ -1,4 +1,4 @@
-/** openssl dgst and rand: sums of files, signatures over them, and random bytes. */
+/** openssl dgst and rand: file digests, signatures and random bytes. */
 import { createHash, createHmac, randomBytes, sign, verify } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { openInput, writeOutput } from "./files.ts";

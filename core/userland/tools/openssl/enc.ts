@@ -1,4 +1,7 @@
-/** openssl enc and base64: a backup locked by a password, in the format that any other openssl opens. */
+/**
+ * openssl enc and base64: password-based encryption, for example of a backup, in a format that the real openssl can
+ * decrypt.
+ */
 import { createCipheriv, createDecipheriv, createHash, getCipherInfo, pbkdf2Sync, randomBytes } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { openInput, writeOutput } from "./files.ts";

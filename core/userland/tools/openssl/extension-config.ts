@@ -1,4 +1,7 @@
-/** Extensions as configuration files write them (x509v3_config(5ssl)): subjectAltName = @alt_names, keyUsage = critical,digitalSignature. */
+/**
+ * Parses extensions in configuration files (x509v3_config(5ssl)): subjectAltName = @alt_names, keyUsage =
+ * critical,digitalSignature.
+ */
 import { isIP } from "node:net";
 import { TAG, der, derFlags, derInteger, derOid } from "../../../base/tls/der.ts";
 import {
@@ -163,7 +166,7 @@ export function checkExtensions(section: Section | undefined, place: string, con
   extensionsOf(section, place, { config, ...ANYBODY }, trouble);
 }
 
-/** Extensions with more of them: one that is there already goes, and comes anew at the end. */
+/** Appends extensions. One that is already present is removed and added again at the end. */
 export function withExtensions(all: readonly Extension[], more: readonly Extension[]): Extension[] {
   return more.reduce<Extension[]>((list, next) => [...list.filter(({ oid }) => oid !== next.oid), next], [...all]);
 }

@@ -1,4 +1,4 @@
-/** Extensions and what is in them, as openssl calls them in configuration files and in texts. */
+/** openssl's names for extensions and their values, in configuration files and in text output. */
 import { EXTENSION, PURPOSE } from "../../../base/tls/extensions.ts";
 
 const NETSCAPE_TYPE = "2.16.840.1.113730.1.1";

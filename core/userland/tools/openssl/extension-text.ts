@@ -1,4 +1,4 @@
-/** Extensions of certificates and requests, as openssl prints them. */
+/** Formats the extensions of certificates and CSRs as openssl does. */
 import { TAG, type DerValue, oidText, readDer } from "../../../base/tls/der.ts";
 import { attributeName, readName } from "../../../base/tls/distinguished-name.ts";
 import { EXTENSION, type Extension } from "../../../base/tls/extensions.ts";

@@ -1,4 +1,4 @@
-/** Where openssl's commands read from and write to. */
+/** File input and output for openssl commands. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { OpensslError } from "./options.ts";

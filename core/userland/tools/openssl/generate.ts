@@ -1,4 +1,4 @@
-/** openssl genrsa, genpkey and ecparam: new private keys. */
+/** openssl genrsa, genpkey and ecparam: generate private keys. */
 import { type KeyObject, createPublicKey } from "node:crypto";
 import { rsaKey } from "../../../base/tls/rsa-key.ts";
 import { der, readDer } from "../../../base/tls/der.ts";

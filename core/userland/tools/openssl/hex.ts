@@ -1,4 +1,4 @@
-/** Bytes as openssl prints them: pairs with colons between. */
+/** Formats bytes as colon-separated hex pairs, as openssl does. */
 
 export function colons(bytes: Buffer, upper = false): string {
   const hex = bytes.toString("hex").replace(/..(?=.)/g, "$&:");

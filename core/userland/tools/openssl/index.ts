@@ -1,6 +1,6 @@
 /**
- * openssl, as much of it as one needs to make the certificates of a control plane by hand and to look after them. Texts, exit codes and
- * files are those of OpenSSL 3.0, but for the lines in which it names places in its own source.
+ * The subset of openssl needed to create and maintain control-plane certificates manually. Messages, exit codes and
+ * files match OpenSSL 3.0, except for the lines that cite locations in its source code.
  */
 import { ExitError } from "../../../programs/cobra/command.ts";
 import type { Program, ProgramIo } from "../../../programs/program.ts";

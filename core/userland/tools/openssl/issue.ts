@@ -1,4 +1,4 @@
-/** A new certificate, signed by its own key or by an authority's: for `req -x509` and `x509 -req`. */
+/** Issues a certificate, self-signed or signed by a CA, for `req -x509` and `x509 -req`. */
 import { type KeyObject, X509Certificate, createPublicKey, randomBytes } from "node:crypto";
 import { partsOf, subjectKeyIdOf } from "../../../base/tls/certificate-parts.ts";
 import { type Extension, usualKeyId } from "../../../base/tls/extensions.ts";

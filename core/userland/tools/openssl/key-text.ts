@@ -1,4 +1,4 @@
-/** What is in a key, as `-text` prints it, of keys alone and of those in certificates and requests. */
+/** Formats a key for `-text`, on its own or inside a certificate or CSR. */
 import type { JsonWebKey, KeyObject } from "node:crypto";
 import { createPublicKey } from "node:crypto";
 import { hexRows } from "./hex.ts";

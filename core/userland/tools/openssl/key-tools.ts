@@ -1,4 +1,4 @@
-/** openssl pkey, rsa and ec: keys looked at, changed in form, and their public halves. */
+/** openssl pkey, rsa and ec: inspect and convert keys, and extract public keys. */
 import { type KeyObject, createPublicKey } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { pemBlocks, writeOutput, writePrivate } from "./files.ts";

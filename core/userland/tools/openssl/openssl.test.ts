@@ -1,4 +1,4 @@
-/** Our openssl beside the real one: the same certificate, the same text. */
+/** Compares the lab's openssl with the real one: the same certificate must produce the same text. */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

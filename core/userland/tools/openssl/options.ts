@@ -1,4 +1,4 @@
-/** openssl's options: one dash, a value after a blank or an equals sign, in any order. */
+/** Parses openssl options: one dash, a value after a space or an equals sign, in any order. */
 
 export class OpensslError extends Error {}
 

@@ -1,4 +1,4 @@
-/** The words that lock a private key or a file: from where -passin and -passout say, or asked for. */
+/** Reads the passphrase for a private key or file, from the source given by -passin or -passout, or from a prompt. */
 import { ExitError } from "../../../programs/cobra/command.ts";
 import { askPassword } from "../../../programs/password-prompt.ts";
 import type { ProgramIo } from "../../../programs/program.ts";

@@ -1,4 +1,4 @@
-/** Private keys of openssl's commands: made, read and written. */
+/** Generates, reads and writes private keys for openssl commands. */
 import { type KeyObject, createPrivateKey, createPublicKey, generateKeyPair } from "node:crypto";
 import { promisify } from "node:util";
 import { rsaKey } from "../../../base/tls/rsa-key.ts";

@@ -1,4 +1,4 @@
-/** openssl req: requests for certificates, and certificates that sign themselves. */
+/** openssl req: creates CSRs and self-signed certificates. */
 import { type KeyObject, createPublicKey, type X509Certificate } from "node:crypto";
 import { derName } from "../../../base/tls/distinguished-name.ts";
 import { type Extension, usualKeyId } from "../../../base/tls/extensions.ts";

@@ -1,4 +1,4 @@
-/** Requests for certificates, read from files. */
+/** Reads CSRs from files. */
 import { type ReadRequest, readRequest } from "../../../base/tls/signed.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { openInput, pemBlocks } from "./files.ts";

@@ -1,4 +1,4 @@
-/** openssl s_client: shakes hands with a server and tells what came of it. */
+/** openssl s_client: performs a TLS handshake with a server and prints the result. */
 import { isIP } from "node:net";
 import { connect, type TLSSocket } from "node:tls";
 import type { ProgramIo } from "../../../programs/program.ts";

@@ -1,4 +1,4 @@
-/** Whom a request is for: from -subj, from a configuration file, or asked for. */
+/** The subject of a CSR, taken from -subj, a configuration file or prompts. */
 import { type NamePart, attributeType } from "../../../base/tls/distinguished-name.ts";
 import type { Attribute } from "../../../base/tls/signed.ts";
 import { readStdinLine } from "../../../programs/password-prompt.ts";

@@ -1,4 +1,4 @@
-/** openssl verify: whether certificates hold. */
+/** openssl verify: verifies certificates. */
 import { X509Certificate } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { TRUSTED_AUTHORITIES, trustedAuthorities } from "../../../programs/trusted-authorities.ts";

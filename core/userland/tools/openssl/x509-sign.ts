@@ -1,4 +1,4 @@
-/** openssl x509 -req: an authority signs a request, or the request's own key does. */
+/** openssl x509 -req: signs a CSR with a CA or with the request's own key. */
 import { type X509Certificate, createPublicKey } from "node:crypto";
 import type { ReadRequest } from "../../../base/tls/signed.ts";
 import type { ProgramIo } from "../../../programs/program.ts";

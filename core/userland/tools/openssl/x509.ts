@@ -1,4 +1,4 @@
-/** openssl x509: what a certificate says, and certificates made of requests. */
+/** openssl x509: prints certificates, and creates them from CSRs. */
 import type { X509Certificate } from "node:crypto";
 import { partsOf } from "../../../base/tls/certificate-parts.ts";
 import type { ProgramIo } from "../../../programs/program.ts";

@@ -1,4 +1,4 @@
-/** The lines for which a command is done: `3`, `$`, `/a/,/b/`, `0~2`, `/a/,+3`, and with `!` all others. */
+/** The addresses that select lines for a command: `3`, `$`, `/a/,/b/`, `0~2`, `/a/,+3`, and negation with `!`. */
 import type { Pattern } from "./pattern.ts";
 
 /** `pattern` undefined: the one that was used last */

@@ -1,4 +1,4 @@
-/** What `a`, `r` and `R` put behind a line: it waits until the line is done. */
+/** The output of `a`, `r` and `R`, which is queued until the current cycle is complete. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { textOf } from "../text/bytes.ts";
 import { isStandardInput } from "../text/input.ts";

@@ -1,4 +1,4 @@
-/** What a script consists of when it has been read. */
+/** The parsed form of a sed script. */
 import type { Place } from "./addresses.ts";
 import type { Substitution } from "./substitution.ts";
 

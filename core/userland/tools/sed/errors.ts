@@ -1,4 +1,4 @@
-/** Why sed ends early. */
+/** Errors that make sed exit. */
 
 const TROUBLE = 4;
 

@@ -1,4 +1,4 @@
-/** What sed says of itself. */
+/** sed's usage, help and version texts. */
 
 export const USAGE = `Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...
 

@@ -1,4 +1,4 @@
-/** sed: lines changed by a script as they pass. */
+/** sed: the stream editor. */
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { textOf } from "../text/bytes.ts";
 import { fileError } from "../../../base/platform/system-words.ts";

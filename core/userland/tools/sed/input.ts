@@ -1,4 +1,4 @@
-/** The lines of all files, one behind the other. */
+/** Reads the lines of all input files in sequence. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { bytesOf, textOf } from "../text/bytes.ts";
 import { fileError } from "../../../base/platform/system-words.ts";

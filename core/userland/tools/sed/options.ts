@@ -1,4 +1,4 @@
-/** sed's command line. */
+/** Parses sed's command line. */
 import { Arguments } from "../text/getopt.ts";
 import { USAGE } from "./help.ts";
 

@@ -1,4 +1,4 @@
-/** Where lines go: the standard output, files of `w`, and files that are changed in place. */
+/** sed's outputs: standard output, the files of `w`, and files edited in place. */
 import { writeWhole } from "../text/write-all.ts";
 import { randomBytes } from "node:crypto";
 import { basename } from "node:path";

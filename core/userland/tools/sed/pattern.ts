@@ -1,4 +1,4 @@
-/** An expression of a script. */
+/** A regular expression in a sed script. */
 import { Expression } from "../text/expression.ts";
 import { translate } from "../text/regular-expressions.ts";
 

@@ -1,4 +1,4 @@
-/** The right side of `s`: text, what was found, and changes of case. */
+/** The replacement of `s`: literal text, back-references and case conversion. */
 import { readEscape } from "../text/escapes.ts";
 
 type Case = "U" | "L" | "u" | "l" | "E";

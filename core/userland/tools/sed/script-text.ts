@@ -1,4 +1,4 @@
-/** The text of a script, read character by character; it knows where it is when something is wrong. */
+/** Reads a script character by character, and tracks the position for error messages. */
 import { sizeOf } from "../text/bytes.ts";
 import { SedError } from "./errors.ts";
 

@@ -1,4 +1,4 @@
-/** Reads a script. */
+/** Parses a sed script. */
 import { member } from "../text/characters.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 import { readEscape } from "../text/escapes.ts";

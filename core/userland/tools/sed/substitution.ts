@@ -1,4 +1,4 @@
-/** The command `s`. */
+/** The `s` command. */
 import type { Expression } from "../text/expression.ts";
 import type { Pattern } from "./pattern.ts";
 import type { Replacement } from "./replacement.ts";

@@ -1,4 +1,4 @@
-/** The command `l`: a line so that each of its bytes can be seen. */
+/** The `l` command: prints a line with every byte in a visible form. */
 import { bytesOf } from "../text/bytes.ts";
 
 const NAMES: Readonly<Record<string, string>> = {

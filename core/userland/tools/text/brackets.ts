@@ -1,4 +1,4 @@
-/** `[a-z_]`, `[^[:space:]]`: POSIX' bracket expressions as JavaScript's. */
+/** Translates POSIX bracket expressions (`[a-z_]`, `[^[:space:]]`) to JavaScript. */
 import { type Alphabet, classNamed, member, noneOf } from "./characters.ts";
 import { readEscape } from "./escapes.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";

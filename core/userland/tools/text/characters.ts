@@ -1,6 +1,6 @@
 /**
- * Characters and their classes as JavaScript's expressions name them. "Narrow" ones are for text that is all ASCII, and quick; "wide" ones
- * know all of Unicode, and need the flag `u`.
+ * Characters and character classes in JavaScript's regular expression syntax. The "narrow" forms are faster and only
+ * for ASCII text; the "wide" forms cover all of Unicode and need the `u` flag.
  */
 
 interface Names {

@@ -1,4 +1,4 @@
-/** /dev/zero, /dev/urandom and their like, which never end. */
+/** Infinite devices such as /dev/zero and /dev/urandom. */
 import { randomBytes } from "node:crypto";
 
 const ENDLESS: Readonly<Record<string, (size: number) => Buffer>> = {

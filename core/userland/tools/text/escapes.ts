@@ -1,4 +1,4 @@
-/** `\n`, `\t`, `\x41` and their like, which GNU's sed knows wherever text stands. */
+/** Escapes such as `\n`, `\t` and `\x41`, which GNU sed accepts in any text. */
 import { textOf } from "./bytes.ts";
 
 const CONTROLS: Readonly<Record<string, string>> = { a: "\x07", f: "\f", n: "\n", r: "\r", t: "\t", v: "\v" };

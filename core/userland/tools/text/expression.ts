@@ -1,4 +1,4 @@
-/** An expression that finds what POSIX means: of all matches that begin first, the longest. */
+/** A regular expression with POSIX leftmost-longest matching. */
 import { AllWays, partsOf } from "../../../base/expressions/all-ways.ts";
 import { isAmbiguous } from "../../../base/expressions/ambiguity.ts";
 import { boundedExpression } from "../../../base/expressions/bounded.ts";

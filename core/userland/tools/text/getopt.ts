@@ -1,4 +1,7 @@
-/** Options as getopt_long(3) reads them, with its complaints: letters in groups, values that follow at once, long names cut short. */
+/**
+ * Parses options as getopt_long(3) does, with the same error messages: grouped short options, attached values and
+ * abbreviated long names.
+ */
 import { addAll } from "../../../base/platform/long-lists.ts";
 
 /** The program was called wrongly, or cannot go on. */

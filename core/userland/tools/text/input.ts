@@ -1,4 +1,4 @@
-/** The bytes of a file or of the standard input, as they come. */
+/** Streams the bytes of a file or of standard input. */
 import { constants } from "node:buffer";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { closeSync, fstatSync, openSync, readSync } from "../../../base/platform/permissions/fs.ts";

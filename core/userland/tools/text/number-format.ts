@@ -1,4 +1,4 @@
-/** Numbers as C's printf writes them. JavaScript rounds 0.5 up, C to the even neighbour. */
+/** Formats numbers as C's printf does. JavaScript rounds halves up, while C rounds them to even. */
 
 /** More digits than any double near such a tie would leave zero by chance. */
 const EXACT = 100;
@@ -8,7 +8,7 @@ export function fixed(number: number, places: number): string {
   if (number >= 1e21) return BigInt(number).toString() + (places > 0 ? `.${"0".repeat(places)}` : "");
   if (places > EXACT) return fixed(number, EXACT) + "0".repeat(places - EXACT);
   const rounded = number.toFixed(places);
-  // only such a number can lie in the middle
+  // only such a number can be exactly halfway
   if (places === EXACT || !Number.isInteger(number * 2 ** (places + 1))) return rounded;
   const longer = number.toFixed(places + 1);
   return longer.endsWith("5") &&

@@ -1,4 +1,4 @@
-/** Text on its way out: kept until there is much of it, or until somebody flushes it. */
+/** Buffered text output, written when the buffer is full or flushed. */
 import type { ProgramOutput } from "../../../programs/program.ts";
 import { bytesOf } from "./bytes.ts";
 

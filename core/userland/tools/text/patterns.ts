@@ -1,4 +1,7 @@
-/** Patterns of the shell, and of programs that choose files by name, as regular expressions. A backslash in a pattern takes the next character as it is. */
+/**
+ * Translates shell glob patterns, which programs also use to select files by name, to regular expressions. A backslash
+ * makes the next character literal.
+ */
 
 const CLASSES: Readonly<Record<string, string>> = {
   alpha: "\\p{L}",

@@ -1,4 +1,6 @@
-/** Perl's expressions as JavaScript's. What JavaScript cannot say, such as recursion, is refused. */
+/**
+ * Translates Perl regular expressions to JavaScript. Features that JavaScript lacks, such as recursion, are rejected.
+ */
 import { classNamed } from "./characters.ts";
 import { boundedExpression } from "../../../base/expressions/bounded.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";

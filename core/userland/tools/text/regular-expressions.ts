@@ -1,4 +1,4 @@
-/** POSIX' basic and extended regular expressions, with what GNU has added, as JavaScript's. */
+/** Translates POSIX basic and extended regular expressions, with the GNU extensions, to JavaScript. */
 import { readBracket } from "./brackets.ts";
 import { type Alphabet, literal, namedByLetter, noneOf } from "./characters.ts";
 import { readEscape, withoutNumbers } from "./escapes.ts";

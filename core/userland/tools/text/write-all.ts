@@ -1,4 +1,4 @@
-/** Writing into a file of a host, which lies on the user's own disk. */
+/** Writes a whole buffer to a host's file. File size is capped, because the file is stored on your computer's disk. */
 import { fstatSync, writeSync } from "node:fs";
 
 /** As large as etcd suggests that a database gets. `yes > file` ends here, and not where the user's disk does. */

@@ -1,4 +1,4 @@
-/** YAML to JSON and back. Whole numbers keep all their digits, as etcd's ids need it. */
+/** Converts between YAML and JSON. Integers keep all their digits, which etcd's IDs require. */
 import { isDeepStrictEqual } from "node:util";
 import { isMap, isScalar, isSeq, Pair, parse, parseDocument, type ScalarTag, stringify, type Tags } from "yaml";
 

@@ -1,4 +1,7 @@
-/** yq, as guides read and change manifests with it. Its language is nearly jq's, so jq does the work, on each document as JSON. */
+/**
+ * yq, as guides use it to read and edit manifests. Its language is close to jq's, so each document is converted to JSON
+ * and passed to jq.
+ */
 import { Readable } from "node:stream";
 import { type Document, parseAllDocuments } from "yaml";
 import { addAll } from "../../../base/platform/long-lists.ts";

@@ -1,4 +1,4 @@
-/** find's expression: tests and actions, joined by `-o`, `!` and brackets, as GNU's findutils read them. */
+/** Parses find's expression (tests and actions combined with `-o`, `!` and parentheses) as GNU findutils does. */
 import { ExpressionError } from "../../../../base/expressions/expression-error.ts";
 import { timeOf } from "../../system/date.ts";
 import { type Found, kindOf, modeOf, nameOf } from "./file.ts";

@@ -1,4 +1,4 @@
-/** What find asks of one file, and how its names and modes are matched. */
+/** The properties of a file that find tests, and how names and modes are matched. */
 import { modeText } from "../ls/long.ts";
 import type { FileInfo } from "../../../host-file-system.ts";
 

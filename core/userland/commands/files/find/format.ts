@@ -1,4 +1,4 @@
-/** What `find -printf` writes of a file. */
+/** The format directives of `find -printf`. */
 import type { ProgramIo } from "../../../../programs/program.ts";
 import type { ShellControl } from "../../command.ts";
 import { formatted as dateText } from "../../../tools/dates/format.ts";

@@ -1,4 +1,4 @@
-/** find: files by name, age, size and kind, and what is to be done with them; clean-ups of old backups are made of it. */
+/** find: selects files by name, age, size and type, and runs actions on them, for example to delete old backups. */
 import { quote } from "../../../shell/quote.ts";
 import type { Commands, ShellCommand } from "../../command.ts";
 import { ownStat, statOf } from "../../shared/file-lookup.ts";

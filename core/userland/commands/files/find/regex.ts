@@ -1,4 +1,4 @@
-/** `-regex` and `-regextype` */
+/** find's `-regex` and `-regextype`. */
 import { type Expression, posixExpression } from "../../../tools/text/expression.ts";
 
 /** In the order in which find names them. */

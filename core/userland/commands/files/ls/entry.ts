@@ -1,4 +1,4 @@
-/** What ls knows of a file, and in which order it lists them. */
+/** The file metadata that ls uses, and its sort orders. */
 import type { Stats } from "node:fs";
 import { type Tool } from "../../shared/tool.ts";
 import { ownStat, statOf } from "../../shared/file-lookup.ts";

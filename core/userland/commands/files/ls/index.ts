@@ -1,4 +1,4 @@
-/** ls, with the modes and sizes that files really have, and in columns at a terminal. */
+/** ls: lists files with their real modes and sizes, in columns when writing to a terminal. */
 import { textWidth } from "../../../line-editor/width.ts";
 import type { Commands } from "../../command.ts";
 import { namePattern } from "../../../tools/text/patterns.ts";

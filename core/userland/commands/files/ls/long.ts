@@ -1,4 +1,4 @@
-/** `ls -l`: modes, links, owners, sizes and times in columns. */
+/** `ls -l`: modes, link counts, owners, sizes and times in columns. */
 import { largest } from "../../../../base/platform/long-lists.ts";
 import { formatted as dateText } from "../../../tools/dates/format.ts";
 import { letters } from "../../shared/modes.ts";

@@ -1,4 +1,6 @@
-/** tar's command line. Its options may come without a dash (`tar xzf`), and some count only for the names behind them. */
+/**
+ * Parses tar's command line. Options may omit the dash (`tar xzf`), and some apply only to the names that follow them.
+ */
 import { posix } from "node:path";
 import { Arguments as Options } from "../../../tools/text/getopt.ts";
 

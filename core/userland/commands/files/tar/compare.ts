@@ -1,4 +1,4 @@
-/** tar -d: whether a member is still what lies on the host. */
+/** tar -d: compares an archive member with the file on the host. */
 import { fileError } from "../../../../base/platform/system-words.ts";
 import type { TarEntry } from "../../../tar-archive.ts";
 import { unfollowed } from "../../../../programs/unfollowed.ts";

@@ -1,4 +1,4 @@
-/** tar: archives of a host's folders, as people write its options. What it cannot do without goes to pack.ts and unpack.ts. */
+/** tar: the entry point. pack.ts creates archives, and unpack.ts reads them. */
 import { addAll } from "../../../../base/platform/long-lists.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { GzipError } from "../../../gzip-stream.ts";

@@ -1,4 +1,4 @@
-/** tar -c, -r and -u: folders of a host as an archive, piece by piece, because a data folder of etcd has files of 64 MiB. */
+/** tar -c, -r and -u: writes an archive as a stream, because an etcd data directory has files of 64 MiB. */
 import { join, posix } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";

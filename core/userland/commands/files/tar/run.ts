@@ -1,4 +1,4 @@
-/** One call of tar: what it was asked for, what it says, and the exit code that comes of it. */
+/** The state of one tar invocation: its arguments, messages and exit code. */
 import { isAbsolute, posix } from "node:path";
 import { linksAreFiles } from "../../../../base/platform/node/links.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";

@@ -1,4 +1,4 @@
-/** --transform: members get other names, by sed's command `s`. */
+/** tar --transform: renames members with a sed `s` expression. */
 import { SedError } from "../../../tools/sed/errors.ts";
 import { readCommandLine } from "../../../tools/sed/options.ts";
 import { readScript } from "../../../tools/sed/script.ts";

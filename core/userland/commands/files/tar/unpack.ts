@@ -1,4 +1,4 @@
-/** tar -x, -t and -d: the members of an archive, as files, as a list, or beside what lies there. */
+/** tar -x, -t and -d: extracts, lists or compares the members of an archive. */
 import { dirname } from "node:path";
 import { begun, GzipError, isPacked, unpacked } from "../../../gzip-stream.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";

@@ -1,4 +1,6 @@
-/** curl and wget: HTTP and HTTPS between the hosts of a lab, with certificates, and etcd's releases from the lab itself. */
+/**
+ * curl: HTTP and HTTPS (including mTLS) between the hosts of a lab. The lab itself serves downloads of etcd releases.
+ */
 import { posix } from "node:path";
 import { pause } from "../../../../base/platform/pause.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";

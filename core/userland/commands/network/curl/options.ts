@@ -1,4 +1,4 @@
-/** What curl is asked to send, from its command line. */
+/** Parses curl's command line into the request to send. */
 import { readFileSync } from "../../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import type { Arguments } from "../../../tools/text/getopt.ts";

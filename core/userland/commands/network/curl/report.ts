@@ -1,4 +1,4 @@
-/** What is known of a transfer, and --write-out's text of it. */
+/** The statistics of a transfer, and their --write-out format. */
 
 export class Report {
   status = 0;

@@ -1,4 +1,4 @@
-/** One attempt of curl at one address, through its redirections. */
+/** One curl attempt for one URL, including redirects. */
 import type { IncomingMessage } from "node:http";
 import { posix } from "node:path";
 import { closeSync, mkdirSync } from "../../../../base/platform/permissions/fs.ts";

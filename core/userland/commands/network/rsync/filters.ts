@@ -1,4 +1,4 @@
-/** What is left out: of all rules, in the order in which they were given, the first that fits decides. */
+/** rsync's include and exclude rules. They are tested in order, and the first match decides. */
 import { namePattern } from "../../../tools/text/patterns.ts";
 import { RsyncError } from "./options.ts";
 

@@ -1,4 +1,7 @@
-/** rsync within a host and between two: only what differs in size or time is copied; a slash behind a source means what is in it. */
+/**
+ * rsync within a host or between two hosts. It copies only files whose size or time differs. A trailing slash on a
+ * source means the directory's contents.
+ */
 import { dirname, posix } from "node:path";
 import { existsSync, lstatSync, mkdirSync, readFileSync } from "../../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";

@@ -1,4 +1,4 @@
-/** rsync's command line as what is wanted. */
+/** Parses rsync's command line. */
 import { Arguments } from "../../../tools/text/getopt.ts";
 import { changedMode } from "../../shared/modes.ts";
 import { bytesOf } from "../../shared/sizes.ts";

@@ -1,4 +1,7 @@
-/** Makes the destination as the sender's tree is. A link there is replaced, never written through. */
+/**
+ * Updates the destination to match the sender's tree. A symbolic link at the destination is replaced, never written
+ * through.
+ */
 import { randomBytes } from "node:crypto";
 import { dirname, join, posix } from "node:path";
 import { shownName, storedName } from "../../../../base/platform/node/file-names.ts";

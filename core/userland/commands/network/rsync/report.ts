@@ -1,4 +1,4 @@
-/** What rsync says while it works, and at the end. */
+/** rsync's progress messages and final statistics. */
 import { constants } from "node:os";
 import { fileError } from "../../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";

@@ -1,4 +1,4 @@
-/** What the sources have, as one tree in the shape that the destination is to get. */
+/** Collects the sources into one tree, in the layout that the destination will have. */
 import { join, posix } from "node:path";
 import { shownName, storedName } from "../../../../base/platform/node/file-names.ts";
 import { lstatSync, readdirSync, type Stats, statSync } from "../../../../base/platform/permissions/fs.ts";

@@ -1,4 +1,4 @@
-/** What ps can tell of a process, by the names that -o and --sort take. */
+/** The columns of ps, by the names that -o and --sort accept. */
 import { totalmem } from "node:os";
 import { formatted } from "../../../tools/dates/format.ts";
 import { PAGE_BYTES, programName, type Usage } from "../../../kernel/usage.ts";

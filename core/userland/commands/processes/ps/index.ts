@@ -1,4 +1,4 @@
-/** ps: the processes of this host, chosen and shown as procps does it. */
+/** ps: selects and prints this host's processes as procps does. */
 import type { Arguments } from "../../../tools/text/getopt.ts";
 import { currentUser } from "../../../../base/platform/permissions/user.ts";
 import { programName, usageOf } from "../../../kernel/usage.ts";

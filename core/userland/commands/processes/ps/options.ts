@@ -1,4 +1,4 @@
-/** What ps is asked for, with options of UNIX (-ef), BSD (aux) and GNU (--sort), and which columns follow from that. */
+/** Parses the UNIX (-ef), BSD (aux) and GNU (--sort) options of ps, and derives the columns to print. */
 import { Arguments, Refusal } from "../../../tools/text/getopt.ts";
 
 const CHOOSING = "e,A d a x N,deselect p,q,pid,quick-pid,s,sid: ppid: C: u,U,user,User: g,G,group,Group: t,tty:";

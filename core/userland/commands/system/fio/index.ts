@@ -1,4 +1,7 @@
-/** fio, as etcd's documentation has a disk tried with it. Writes and syncs are real, and the lab's faults of this host's disk add to them. */
+/**
+ * fio, for the disk benchmark in the etcd documentation. Writes and syncs are real, and the disk faults injected on
+ * this host apply to them.
+ */
 import { closeSync, existsSync, rmSync } from "../../../../base/platform/permissions/fs.ts";
 import { othersTurn } from "../../../../base/platform/turns.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";

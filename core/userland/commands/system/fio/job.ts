@@ -1,4 +1,7 @@
-/** One job of fio's, as its command line describes it. The lab has the kind by which a disk is tried for etcd: one writer that syncs. */
+/**
+ * Parses a fio job from the command line. The lab supports the kind used to benchmark a disk for etcd: one writer that
+ * syncs.
+ */
 import { posix } from "node:path";
 import { Refusal, type Tool } from "../../shared/tool.ts";
 
@@ -54,7 +57,8 @@ export function jobOf(call: Tool): Job {
     throw new Refusal(
       "the lab supports only one job with one write at a time (as etcd writes its WAL), defined by options starting with --name",
     );
-  if (rw !== "write" && rw !== "randwrite") throw new Refusal(`the lab supports only --rw=write and randwrite, not ${rw}`);
+  if (rw !== "write" && rw !== "randwrite")
+    throw new Refusal(`the lab supports only --rw=write and randwrite, not ${rw}`);
   const [directory, file] = [call.value("directory"), call.value("filename") ?? `${name}.0.0`];
   const [size, blockSize] = [numberOf(call, "size", 0, BYTES), numberOf(call, "bs", 4096, BYTES)];
   if (size === 0) throw new Refusal(`${name}: you need to specify size=`);

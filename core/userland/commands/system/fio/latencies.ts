@@ -1,4 +1,7 @@
-/** Times in nanoseconds, counted in buckets that are a 64th of their value wide, as fio counts them: a run may have millions. */
+/**
+ * A histogram of latencies in nanoseconds. As in fio, each bucket is 1/64 of its value wide, because a run may have
+ * millions of samples.
+ */
 
 export const PERCENTILES = [1, 5, 10, 20, 30, 40, 50, 60, 70, 80, 90, 95, 99, 99.5, 99.9, 99.95, 99.99] as const;
 

@@ -1,4 +1,4 @@
-/** What fio tells of a job, for people and as JSON: the lines and fields of what was measured, and none of the others. */
+/** fio's report, as text and as JSON. It contains only the lines and fields that the lab measures. */
 import { formatted } from "../../../tools/dates/format.ts";
 import type { Job } from "./job.ts";
 import { type Latencies, PERCENTILES } from "./latencies.ts";

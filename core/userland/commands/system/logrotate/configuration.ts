@@ -1,4 +1,4 @@
-/** logrotate's configuration: settings for all logs, and blocks `FILES { ... }` with their own. */
+/** Parses logrotate's configuration: global settings, and `FILES { ... }` blocks that override them. */
 
 export interface LogSettings {
   readonly every: "hour" | "day" | "week" | "month" | "year" | "size";

@@ -1,4 +1,4 @@
-/** Whether a log is to be rotated, and the file in which logrotate keeps when each one was. */
+/** Decides whether a log needs rotating, and reads and writes the state file with the last rotation times. */
 import type { LogSettings } from "./configuration.ts";
 
 const HEAD = "logrotate state -- version 2";

@@ -1,4 +1,7 @@
-/** logrotate: old logs are kept for a while, packed, and taken away. Nobody calls it by himself here: cron or a timer does, as on a real host. */
+/**
+ * logrotate: rotates, compresses and deletes old logs. As on a real host, it runs only when a user, cron or a timer
+ * starts it.
+ */
 import { dirname, posix } from "node:path";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";

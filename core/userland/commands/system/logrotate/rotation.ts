@@ -1,4 +1,7 @@
-/** One log's turn: the older ones move on by a number, or get a date; it becomes the youngest of them, and a new one begins. */
+/**
+ * Rotates one log: older logs are renumbered or dated, the current log becomes the newest of them, and a new log is
+ * started.
+ */
 import { posix } from "node:path";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { formatted } from "../../../tools/dates/format.ts";

@@ -1,4 +1,4 @@
-/** What `bc -l` has beside: e, l, s, c and a, by their series. */
+/** The math library of `bc -l`: e, l, s, c and a, computed with series. */
 import {
   add,
   BcError,

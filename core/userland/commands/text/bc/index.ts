@@ -1,4 +1,4 @@
-/** bc: sums with fractions, which the shell does not know. */
+/** bc: decimal arithmetic. The shell itself has only integer arithmetic. */
 import type { Commands } from "../../command.ts";
 import { type Tool, tool } from "../../shared/tool.ts";
 import { BcError } from "./number.ts";

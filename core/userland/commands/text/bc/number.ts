@@ -1,4 +1,4 @@
-/** Numbers with as many decimals as bc(1) gives them. */
+/** Decimal numbers that follow the scale rules of bc(1). */
 
 export interface Decimal {
   /** without the point */

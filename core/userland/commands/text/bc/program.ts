@@ -1,4 +1,4 @@
-/** bc's language: its text becomes functions that are run. */
+/** Compiles the bc language to functions and runs them. */
 import { called } from "./functions.ts";
 import {
   add,

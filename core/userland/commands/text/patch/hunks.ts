@@ -1,4 +1,4 @@
-/** The parts of a patch, and where they fit into a text. */
+/** Parses the hunks of a patch and finds where they apply. */
 import { parsePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
 import { Refusal } from "../../../tools/text/getopt.ts";
 

@@ -1,4 +1,4 @@
-/** patch: puts into files what `diff` told, also where their lines have moved. */
+/** patch: applies the output of `diff`, even if the affected lines have moved. */
 import { posix } from "node:path";
 import { reversePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
 import { fileError } from "../../../../base/platform/system-words.ts";

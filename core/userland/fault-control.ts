@@ -1,0 +1,57 @@
+/** The shell's interface to fault injection and step mode. */
+import type { DiskFaultKind, FileFaultKind } from "../contract/host-faults/index.ts";
+import type { LinkFaultKind } from "../contract/link-faults/index.ts";
+
+/** The bit to flip: at the file's checksum-protected start, its middle, its end, or a given byte offset. */
+export interface BitPlace {
+  /** relative to the data directory */
+  readonly file: string;
+  readonly region: "start" | "middle" | "end" | "offset";
+  readonly offset: number;
+  readonly bit: number;
+}
+
+export interface FaultRow {
+  readonly id: string;
+  readonly text: string;
+  readonly since: number;
+  /** in the fault's unit: milliseconds, a fraction of 1, or bytes per second; 0 if it has no amount */
+  readonly amount: number;
+}
+
+/** Step mode. @throws Error with a message for the user */
+export interface StepDesk {
+  set(on: boolean): void;
+  letters(): readonly { readonly id: string; readonly text: string }[];
+  settle(ids: readonly string[], fate: "delivered" | "dropped"): void;
+  /** @param host "" for all hosts. @param count 0 ticks until the host's timer fires */
+  ticks(host: string, count: number): void;
+}
+
+/** @throws Error with a message for the user */
+export interface FaultDesk {
+  link(from: string, to: string, kind: LinkFaultKind, amount: number): FaultRow;
+  disk(host: string, kind: DiskFaultKind, amount: number): FaultRow;
+  /** slows Raft down by this factor on all members; 1 is real time */
+  pace(slowdown: number): void;
+  isolate(host: string): void;
+  /** partitions these hosts from all others */
+  partition(side: readonly string[]): void;
+  /** sets the clock skew in ms: positive is ahead, negative is behind, 0 is the correct time */
+  skew(host: string, skewMs: number): void;
+  flip(host: string, place: BitPlace): Promise<FaultRow>;
+  damage(host: string, kind: FileFaultKind): Promise<FaultRow>;
+  /** powers off the host; undo() and heal() power it on again */
+  powerOff(host: string): Promise<void>;
+  /** shuts the host down cleanly, as `poweroff` or `reboot` does. Other hosts see it as off immediately. */
+  shutDown(host: string, reboots: boolean): void;
+  kill(host: string): void;
+  pause(host: string): void;
+  resume(host: string): void;
+  list(): readonly FaultRow[];
+  /** @returns "" or a remark. A fault that cannot be undone stays in the list */
+  undo(id: string): string;
+  /** removes a file fault from the list without restoring the files */
+  forget(id: string): void;
+  heal(): void;
+}
