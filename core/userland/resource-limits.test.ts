@@ -108,7 +108,7 @@ describe("what would have no end is refused", () => {
     ["f() { (f); }; f", fork],
     ["echo ./again >again; chmod +x again; ./again", fork],
     ["echo '. ./itself' >itself; . ./itself", nested],
-    ["bc <<<'9^9^9'", /at most 100000 digits/],
+    ["bc <<<'9^9^9'", /limited to 100000 digits/],
   ])("%s", async (line, complaint) => {
     const { out, err } = await runLines(world, line, "echo next");
     expect([out, err]).toEqual(["next\n", expect.stringMatching(complaint)]);

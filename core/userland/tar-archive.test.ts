@@ -17,8 +17,8 @@ const read = async (bytes: Buffer): Promise<(readonly [string, string])[]> => {
 it("what is cut off says so, wherever it ends", async () => {
   const whole = await buffer(writeTar((add) => add(file("a", 2000), Buffer.alloc(2000, "x"))));
   for (const end of [300, 1000, 2600])
-    await expect(read(whole.subarray(0, end))).rejects.toThrow("the archive ends in the middle");
-  await expect(read(Buffer.alloc(2048, "no tar"))).rejects.toThrow("this is no tar archive");
+    await expect(read(whole.subarray(0, end))).rejects.toThrow("the archive is truncated");
+  await expect(read(Buffer.alloc(2048, "no tar"))).rejects.toThrow("not a tar archive");
 });
 
 it("a file that is not as long as it was said to be, or cannot be read, ends the archive", async () => {

@@ -113,7 +113,7 @@ describe("a terminal", () => {
     session.write("netcat m2 2379; etcdclt get a | cat; bash -c podman; zzzzzz; echo end\r");
     await expect.poll(plain).toMatch(/\nend\n/);
     expect(plain()).toContain(
-      "bash: netcat: command not found\nlab: netcat is not in the lab; the nearest thing here is nc\n" +
+      "bash: netcat: command not found\nlab: netcat is not available in the lab; the closest alternative is nc\n" +
         "bash: line 1: etcdclt: command not found\nlab: did you mean etcdctl?\n" +
         "bash: line 1: podman: command not found\nbash: zzzzzz: command not found\nend\n",
     );
@@ -191,7 +191,7 @@ describe("a terminal", () => {
   it("marks the lab's own words", async () => {
     const { session, ansi } = open();
     session.write("etcdctl get / --prefix -keys-only\r");
-    await expect.poll(ansi).toContain("\x1b[2mlab: read as --keys-only");
+    await expect.poll(ansi).toContain("\x1b[2mlab: interpreted as --keys-only");
   });
   it("completes commands, subcommands, hosts, files and keys", async () => {
     const { session, plain } = open();

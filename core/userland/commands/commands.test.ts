@@ -278,7 +278,7 @@ describe("journalctl", () => {
       "Jan 02 03:04:05 m1 etcd[100]: ready\n2026-01-02T03:04:05+0000 m1 etcd[100]: ready\nready\n100\n",
     );
     expect(ran.err).toMatch(
-      /^journalctl: option '-u' requires an argument\nlab: of journalctl's forms there are short, /,
+      /^journalctl: option '-u' requires an argument\nlab: journalctl supports only these output formats: short, /,
     );
     own.remove();
   });
@@ -312,7 +312,7 @@ describe("what runs and listens", () => {
       "    PID    PPID USER     COMMAND\n    100       1 root     /usr/local/bin/etcd\n    100 etcd\n1\n0\n1\n2\n1\n1\n",
     );
     expect(ran.err).toMatch(
-      /^error: unknown user-defined format specifier "nonsense".*\nbash: kill: \(4242\) - No such process\nss: of its filters there are/,
+      /^error: unknown user-defined format specifier "nonsense".*\nbash: kill: \(4242\) - No such process\nss: the lab supports only the filters/,
     );
   });
 });
@@ -367,7 +367,7 @@ describe("chown", () => {
     );
     expect(ran.out).toBe("0\n1\n/var/lib/etcd\n");
     expect(ran.err).toMatch(
-      /^lab: left the files to root.*\nchown: cannot access '\/nosuch': No such file or directory\n$/,
+      /^lab: the files remain owned by root.*\nchown: cannot access '\/nosuch': No such file or directory\n$/,
     );
   });
 });
@@ -565,7 +565,7 @@ describe("step", () => {
       "step off",
     );
     expect(ran.out).toBe(
-      "raft's clocks stand still, its messages wait\nm1/1\tm1 to m2: MsgApp\n1 message let go\n1 message lost\nthe timer of m2 fires\nevery member: 10 ticks\nm1: 3 ticks\nraft runs by itself\n",
+      "step mode is on: Raft messages and timers are paused\nm1/1\tm1 to m2: MsgApp\n1 message delivered\n1 message dropped\nfired the timer of m2\nall members: 10 ticks\nm1: 3 ticks\nstep mode is off\n",
     );
     expect(world.calls).toEqual(
       expect.arrayContaining([
@@ -582,7 +582,7 @@ describe("step", () => {
   it("says what it wants", async () => {
     const ran = await runLines(world, "step ticks", "step timer m9", "step go; echo $?");
     expect(ran.err).toContain(
-      "step: how many ticks? 1 to 100\nstep: no host m9 here: m1, m2, m3\nstep: raft by hand\n",
+      "step: the number of ticks must be from 1 to 100\nstep: unknown host m9: choose one of m1, m2, m3\nstep: run Raft one message or timer at a time\n",
     );
     expect(ran.out).toBe("2\n");
   });
@@ -591,8 +591,8 @@ describe("step", () => {
 describe("fault", () => {
   it("slows raft down, and sets it back to real time", async () => {
     const ran = await runLines(world, "fault slow-motion 20", "fault slow-motion 1", "fault slow-motion");
-    expect(ran.out).toBe("raft goes 20 times slower\nraft goes at real time\n");
-    expect(ran.err).toBe("fault: how many times slower?\n");
+    expect(ran.out).toBe("Raft runs 20 times slower\nRaft runs in real time\n");
+    expect(ran.err).toBe("fault: expected a non-negative number (slowdown factor)\n");
     expect(world.calls.filter((call) => call.startsWith("pace"))).toEqual(["pace 20", "pace 1"]);
   });
   it("breaks links both ways, lists, undoes and heals", async () => {
@@ -608,9 +608,11 @@ describe("fault", () => {
     );
     expect(ran.out).toBe(
       "m1 to m2: cut 0\nm2 to m1: cut 0\nm1 to m3: loss 0.1\ncut:m2>m1\tm2 to m1: cut 0\nloss:m1>m3\tm1 to m3: loss 0.1\n" +
-        "all faults are healed\nnothing is broken\n1\n1\n",
+        "all faults are healed\nno active faults\n1\n1\n",
     );
-    expect(ran.err).toBe("fault: no host m9 here: m1, m2, m3\nfault: how many milliseconds?\n");
+    expect(ran.err).toBe(
+      "fault: unknown host m9: choose one of m1, m2, m3\nfault: expected a non-negative number (milliseconds)\n",
+    );
   });
   it("splits the cluster, skews clocks, and hurts files where it is told to", async () => {
     const ran = await runLines(
@@ -623,9 +625,9 @@ describe("fault", () => {
       "fault delete-data m3",
       "fault heal",
     );
-    expect(ran.err).toBe("fault: no host --at here: m1, m2, m3\n");
+    expect(ran.err).toBe("fault: unknown host --at: choose one of m1, m2, m3\n");
     expect(ran.out).toBe(
-      "m2, m3 on one side, m1 on the other\nthe clock of m1 is 90 s behind\nm1: member/snap/db end 0 3\nm2: torn-write\nm3: data-deleted\nall faults are healed\n",
+      "partitioned m2, m3 from m1\nthe clock of m1 is 90 s behind\nm1: member/snap/db end 0 3\nm2: torn-write\nm3: data-deleted\nall faults are healed\n",
     );
   });
   it("asks for what is missing", async () => {
@@ -639,12 +641,12 @@ describe("fault", () => {
       "fault flip-bit m1 f g",
     );
     expect(ran.err.split("\n")).toEqual([
-      "fault: which host? One of m1, m2, m3",
-      "fault: how many seconds?",
-      "fault: which file? One below the data-dir, such as member/snap/db",
-      "fault: which byte? start, middle, end or its number",
-      "fault: which bit? 0 to 7",
-      "fault: what is g?",
+      "fault: missing host: choose one of m1, m2, m3",
+      "fault: expected a number of seconds",
+      "fault: missing file: give a path relative to the data directory, such as member/snap/db",
+      "fault: --at must be start, middle, end or a byte offset",
+      "fault: --bit must be a number from 0 to 7",
+      "fault: unexpected argument: g",
       "",
     ]);
   });

@@ -56,7 +56,7 @@ describe("a disk", () => {
         "fio --name=a --size=1m; fio --name=a --rw=write --numjobs=4 --size=1m; fio --name=a --rw=write --size=1x; echo $?",
       ),
     ).toMatch(
-      /^fio: the lab's has --rw=write and randwrite, not read\nfio: the lab's takes one job .*\nfio: failed parsing size=1x\n1\n$/,
+      /^fio: the lab supports only --rw=write and randwrite, not read\nfio: the lab supports only one job .*\nfio: failed parsing size=1x\n1\n$/,
     );
   });
 
@@ -277,7 +277,7 @@ describe("reboot", () => {
       "sleep 60 & shutdown -r now; wait $!; echo $?",
     ];
     expect(await said(...lines, "systemctl poweroff")).toBe(
-      "Call to Reboot failed: Access denied\nshutdown: a host of the lab goes down at once or not at all: say now\n143\n",
+      "Call to Reboot failed: Access denied\nshutdown: the lab does not support scheduled shutdowns: use the time 'now'\n143\n",
     );
     expect([world.calls, world.faults.list()]).toEqual([["reboot m1", "shut down m1"], []]);
   });

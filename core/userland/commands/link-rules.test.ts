@@ -57,7 +57,7 @@ describe("iptables", () => {
     expect(ran.out).toBe(
       "-P INPUT ACCEPT\n-P FORWARD ACCEPT\n-P OUTPUT ACCEPT\n-A INPUT -s 127.0.1.2/32 -j DROP\n-A OUTPUT -d 127.0.1.2/32 -p tcp -m tcp --dport 2380 -j DROP\n2\n1\n" +
         "Chain OUTPUT (policy ACCEPT)\nnum  target     prot opt source               destination         \n" +
-        "1    DROP       tcp  --  0.0.0.0/0            127.0.1.2            tcp dpt:2380\nnothing is broken\n",
+        "1    DROP       tcp  --  0.0.0.0/0            127.0.1.2            tcp dpt:2380\nno active faults\n",
     );
   });
   it("parts a host from all others, and -F brings it back; healing takes the rules away", async () => {
@@ -87,7 +87,7 @@ describe("iptables", () => {
       "iptables -P INPUT DROP",
     );
     expect(ran.out).toBe("2\n");
-    expect(ran.err.match(/port 2379|10\.0\.0\.1|REJECT|nat|nothing else/g)).toHaveLength(5);
+    expect(ran.err.match(/port 2379|10\.0\.0\.1|REJECT|nat|flushing rules/g)).toHaveLength(5);
     expect(faults()).toEqual([]);
   });
 });
