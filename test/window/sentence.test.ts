@@ -61,7 +61,7 @@ describe("the source member of a snapshot", () => {
     expect(told(behind({}), other)).toEqual([leads, ""]);
     expect(told(behind({ lead: "" }), other)).toEqual([
       leads,
-      expect.stringContaining(`${other} is at revision 4 and ${leads} at 9`),
+      expect.stringContaining(`${other} is at revision 4, but ${leads} is at 9`),
     ]);
   });
 
