@@ -1,14 +1,16 @@
-/** The names of the IPC channels between the main process and the preload: three words, and nothing else passes. */
+/** The IPC channels between the main process and the preload script. There are no others. */
 
-/** window to main: it is ready, or missed something, and wants a snapshot */
+/** Renderer to main: the page is ready, or missed a frame, and requests a snapshot. */
 export const HELLO = "quorum-lab:hello";
-/** window to main: one command frame */
+/** Renderer to main: one command frame. */
 export const COMMAND = "quorum-lab:command";
-/** window to main: it has taken so many frames */
+/** Renderer to main: acknowledges a frame. */
 export const TAKEN = "quorum-lab:taken";
-/** main to window: one frame */
+/** Main to renderer: one frame. */
 export const FRAME = "quorum-lab:frame";
+/** Main to renderer: open a dialog from the Help menu. */
+export const HELP = "quorum-lab:help";
 
-/** Where the window's files are served: a scheme of our own, so that the page has an origin and a policy. */
+/** The custom scheme that serves the UI's files, so that the page has an origin and a content security policy. */
 export const SCHEME = "quorum-lab";
 export const ORIGIN = `${SCHEME}://window`;

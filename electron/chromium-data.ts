@@ -2,7 +2,7 @@
 import { existsSync, renameSync } from "node:fs";
 import { join, resolve } from "node:path";
 
-/** What Chromium wrote there in earlier versions. Only these are moved: everything else may be the user's. */
+/** Chromium's files that may be at the top level. Only these are moved: everything else may be the user's. */
 const CHROMIUM_FILES = [
   "Local Storage",
   "Preferences",

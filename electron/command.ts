@@ -1,11 +1,14 @@
-/** `quorum-lab` of the installed app, run by Electron as plain node: it opens the window, or is the same program as in the npm package. */
+/**
+ * The installed app's `quorum-lab` command, run by Electron as plain Node.js. It starts the app or runs the npm
+ * package's CLI.
+ */
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { programFor } from "./options.ts";
 
-// the window would inherit it, and so would a browser
+// Otherwise the app, or a browser that is opened, would inherit it.
 delete process.env["ELECTRON_RUN_AS_NODE"];
 const args = process.argv.slice(2);
 const program = programFor(args, existsSync);

@@ -1,6 +1,6 @@
 /**
- * Quorum Lab in Electron: one instance, a desk of labs, and windows for it and for files. Everything that is not Electron's own lies in core/lab and is the
- * same in a browser.
+ * Electron's main process: a single instance with one lab manager, and windows for labs and files. Everything that is
+ * not specific to Electron is in core/lab and is shared with browser mode.
  */
 import { mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
@@ -22,9 +22,12 @@ import { openWindow } from "./window.ts";
 
 nameSources();
 const here = dirname(fileURLToPath(import.meta.url));
-/** Programs, drills and the window's files lie beside the asar archive: processes are started by path, and the app's commands share them. */
+/**
+ * Programs, drills and the UI's files are outside the asar archive, because processes are started by path and the app's
+ * commands share them.
+ */
 const dist = app.isPackaged ? process.resourcesPath : dirname(here);
-/** Members end within this time at quit, or are ended with the app. */
+/** How long members get to exit at quit. After that they are terminated with the app. */
 const CLOSE_MS = 10_000;
 const settings = windowSettings();
 
@@ -39,20 +42,20 @@ function closeLab(): Promise<void> {
   return closing;
 }
 
-/** Opened when it is first needed: a recording does without. */
-async function theDesk(options: StartOptions): Promise<LabDesk> {
+/** Opened on first use: a recording does not need it. */
+async function labManager(options: StartOptions): Promise<LabDesk> {
   if (opened !== null) return opened.desk;
   opened = await openDesk(options, app.getVersion(), {
     etcdProgram: join(dist, "bin", "etcd"),
     drillsFolder: join(dist, "drills"),
     spawnMember: spawnNodeMember,
   });
-  // members elect while the window opens
+  // The members elect a leader while the window opens.
   opened.desk.first.start();
   return opened.desk;
 }
 
-/** A window of what is shown, and those that it asks for. */
+/** Opens a window on a backend. Windows that the page requests use the same backend. */
 function show(host: LabHost | LabHosts, search = ""): BrowserWindow {
   const window = openWindow(join(here, "preload.cjs"), search, (asked) => show(host, asked));
   carryContract(host, window.webContents, settings);
@@ -62,7 +65,7 @@ function show(host: LabHost | LabHosts, search = ""): BrowserWindow {
 let labWindow: BrowserWindow | undefined;
 
 async function showLab(options: StartOptions): Promise<void> {
-  if (labWindow === undefined || labWindow.isDestroyed()) labWindow = show(await theDesk(options));
+  if (labWindow === undefined || labWindow.isDestroyed()) labWindow = show(await labManager(options));
   else {
     if (labWindow.isMinimized()) labWindow.restore();
     labWindow.focus();
@@ -85,19 +88,19 @@ async function showFile(path: string, options: StartOptions): Promise<void> {
   const kind = await kindOfFile(path);
   if (kind === "recording") show(await openRecordingFile(path));
   else if (kind === "snapshot") {
-    const labs = await theDesk(options);
+    const labs = await labManager(options);
     show(labs, `?lab=${await labs.takeSnapshot(path)}&begin=snapshots`);
   } else if (await mayStart(path)) {
-    const labs = await theDesk(options);
+    const labs = await labManager(options);
     show(labs, `?lab=${await labs.takeSavedLab(path)}`);
   }
 }
 
 let exitCode = 0;
 
-async function complain(message: string, error: unknown): Promise<void> {
+async function showError(message: string, error: unknown): Promise<void> {
   if (BrowserWindow.getAllWindows().length === 0) exitCode = 1;
-  // not showErrorBox, during which the labs would stand still
+  // Not showErrorBox, which would block the event loop and with it the labs.
   await dialog.showMessageBox({
     type: "error",
     title: "Quorum Lab",
@@ -106,33 +109,33 @@ async function complain(message: string, error: unknown): Promise<void> {
   });
 }
 
-/** How the app was started, the first time or again while it runs. */
+/** A launch of the app: the first one, or a later one while it is running. */
 interface Launch {
   readonly argv: readonly string[];
   readonly cwd: string;
 }
 
-/** What macOS has asked to be opened, which it does not say on the command line. */
-const handed: string[] = [];
+/** Files that macOS asked the app to open. It sends them as events, not on the command line. */
+const pendingFiles: string[] = [];
 
-async function answer({ argv, cwd }: Launch): Promise<void> {
+async function handleLaunch({ argv, cwd }: Launch): Promise<void> {
   const given = readOptions(argv, app.isPackaged ? 1 : 2);
   const absolute = (path: string | undefined): string | undefined =>
     path === undefined ? undefined : resolve(cwd, path);
   const options: StartOptions = { ...given, cwd, library: absolute(given.library), drills: absolute(given.drills) };
-  const files = [...given.files, ...handed.splice(0)];
+  const files = [...given.files, ...pendingFiles.splice(0)];
   const named = await opened?.applyLaterStart(options);
-  if (named !== undefined) show(await theDesk(options), `?lab=${named}`);
+  if (named !== undefined) show(await labManager(options), `?lab=${named}`);
   else if (files.length === 0) await showLab(options);
   for (const file of files)
     await showFile(resolve(cwd, file), options).catch((error: unknown) =>
-      complain(`${basename(file)} could not be opened`, error),
+      showError(`${basename(file)} could not be opened`, error),
     );
 }
 
 const first: Launch = { argv: process.argv, cwd: process.cwd() };
 
-// before the lock is requested: it is a file in this directory
+// Set before the single-instance lock is requested, because the lock is a file in this directory.
 const defaultUserData = app.getPath("userData");
 const userData = chromiumDirectory(defaultUserData, dataFolder());
 if (userData !== defaultUserData) {
@@ -141,39 +144,42 @@ if (userData !== defaultUserData) {
   app.setPath("sessionData", userData);
 }
 
-// the launch goes along as it is: in the arguments that Electron passes on, options are parted from their values
+// Pass the original command line: in the arguments that Electron forwards, options are separated from their values.
 if (app.requestSingleInstanceLock(first)) {
   if (userData !== defaultUserData)
     for (const problem of adoptChromiumFiles(defaultUserData, userData))
       process.stderr.write(`quorum-lab: ${problem}\n`);
   app.enableSandbox();
   declareScheme();
-  // Chromium would fetch a dictionary from Google, also for windows that check no spelling
+  // Chromium would download a dictionary from Google, even for windows without spell checking.
   app.on("session-created", (session) => session.setSpellCheckerLanguages([]));
   let turn = app.whenReady().then(() => {
     setMenu();
-    // in the place of Electron's own box, during which the labs would stand still
+    // Replaces Electron's error dialog, which would block the event loop and with it the labs.
     outliveOwnFaults((stack) => {
       process.stderr.write(`${stack}\n`);
-      void complain("A fault of Quorum Lab itself. Your labs go on, but a part of them may have stopped.", stack);
+      void showError(
+        "Quorum Lab hit an internal error. Your labs are still running, but some of their components may have stopped.",
+        stack,
+      );
     });
     return servePage(join(dist, "window"), settings);
   });
   const inTurn = (action: () => Promise<void> | undefined): void => {
     turn = turn
       .then(action)
-      .catch((error: unknown) => complain("Quorum Lab could not start", error))
+      .catch((error: unknown) => showError("Quorum Lab could not start", error))
       .then(() =>
         BrowserWindow.getAllWindows().length === 0 ? closeLab().finally(() => app.exit(exitCode)) : undefined,
       );
   };
-  inTurn(() => answer(first));
-  app.on("second-instance", (_event, _argv, _cwd, launch) => inTurn(() => answer((launch ?? first) as Launch)));
+  inTurn(() => handleLaunch(first));
+  app.on("second-instance", (_event, _argv, _cwd, launch) => inTurn(() => handleLaunch((launch ?? first) as Launch)));
   app.on("open-file", (event, path) => {
     event.preventDefault();
-    handed.push(path);
-    // the first launch takes those that came before it
-    inTurn(() => (handed.length > 0 ? answer({ ...first, argv: [] }) : undefined));
+    pendingFiles.push(path);
+    // Files that arrive before the first launch has been handled are opened by that launch.
+    inTurn(() => (pendingFiles.length > 0 ? handleLaunch({ ...first, argv: [] }) : undefined));
   });
   app.on("window-all-closed", () => app.quit());
   app.on("before-quit", (event) => {
@@ -186,6 +192,6 @@ if (app.requestSingleInstanceLock(first)) {
   });
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => app.quit());
 } else {
-  process.stderr.write("quorum-lab: the app is already running, and has been given this command line\n");
+  process.stderr.write("quorum-lab: the app is already running; the command line was forwarded to it\n");
   app.quit();
 }

@@ -1,10 +1,25 @@
-/** The application's menu. Accelerators that a shell needs (Ctrl+C, Ctrl+R, Ctrl+W) stay with the shell. */
-import { Menu } from "electron";
+/** The application menu. It does not register accelerators that a shell needs (Ctrl+C, Ctrl+R, Ctrl+W). */
+import { BrowserWindow, Menu } from "electron";
 import type { MenuItemConstructorOptions } from "electron";
+import type { HelpDialog } from "../core/contract/glossary.ts";
+import { HELP } from "./channels.ts";
+
+function helpItem(label: string, dialog: HelpDialog): MenuItemConstructorOptions {
+  return {
+    id: dialog,
+    label,
+    click: () => {
+      // On macOS the menu is also available while all windows are minimized.
+      const window = BrowserWindow.getFocusedWindow() ?? BrowserWindow.getAllWindows()[0];
+      if (window?.isMinimized() === true) window.restore();
+      window?.webContents.send(HELP, dialog);
+    },
+  };
+}
 
 export function setMenu(): void {
   const mac = process.platform === "darwin";
-  // On macOS Command is no shell's key; elsewhere the menu shows what the page itself does.
+  // Shells do not use the Command key of macOS. Elsewhere the menu only displays shortcuts that the page handles.
   const edit: MenuItemConstructorOptions[] = (["undo", "redo", "cut", "copy", "paste", "selectAll"] as const).map(
     (role) => ({
       role,
@@ -31,6 +46,11 @@ export function setMenu(): void {
           { role: "minimize", registerAccelerator: mac },
           { role: "close", registerAccelerator: mac },
         ],
+      },
+      {
+        role: "help",
+        label: "&Help",
+        submenu: [helpItem("&Glossary", "glossary"), helpItem("&Keyboard Shortcuts", "shortcuts")],
       },
     ]),
   );

@@ -1,56 +1,58 @@
 /**
- * The app's own options. Chromium and test drivers put switches of theirs among them, so what is unknown is passed over here,
- * unlike in the command line programs.
+ * The desktop app's options. Unlike the CLI it ignores unknown options, because Chromium and test drivers add their
+ * own.
  */
 import { fileURLToPath } from "node:url";
 import { plainWords } from "../core/cli/arguments.ts";
 import { type PublishedPort, readPublishedPort } from "../core/lab/published-ports.ts";
 
 export interface AppOptions {
-  /** a folder, or the name of a lab in the library; undefined: the one in the user's data directory */
+  /** A directory, or the name of a lab in the library. Default: the lab in the user's data directory. */
   readonly lab: string | undefined;
-  /** the library of labs; undefined: the one in the user's data directory */
+  /** The lab library. Default: the one in the user's data directory. */
   readonly library: string | undefined;
-  /** a folder of drills; undefined: those that came with the app */
+  /** A directory of drills. Default: the bundled drills. */
   readonly drills: string | undefined;
   readonly members: number;
-  /** ports of this machine that lead into the lab, in the form of the command line */
+  /** Ports of the user's computer that are forwarded into the lab (`--publish`). */
   readonly published: readonly PublishedPort[];
-  /** snapshots, saved labs and recordings to be shown */
+  /** Snapshots, saved labs and recordings to open. */
   readonly files: readonly string[];
 }
 
-const MEMBERS_USUAL = 3;
+const DEFAULT_MEMBERS = 3;
 const TOOLS = new Set(["etcd", "etcdctl", "etcdutl"]);
 const WINDOW_VERBS = new Set(["start", "open"]);
 const TERMINAL_VERBS = new Set(["sh", "lab", "drill", "exam"]);
 const TERMINAL_OPTION = /^(?:-h|-c|--help|--version|--browser|--no-open|--port(?:=.*)?)$/;
 
-/** Some desktops name a file by its URL. */
-const pathOf = (word: string): string => (word.startsWith("file://") ? fileURLToPath(word) : word);
+/** Some desktop environments pass a file as a URL. */
+const pathOf = (argument: string): string => (argument.startsWith("file://") ? fileURLToPath(argument) : argument);
 
-/** The program of dist/bin that a command line of the installed app is meant for; undefined: it is meant for the window. */
+/**
+ * The program in dist/bin that should handle a command line of the installed app; undefined if it should open a window.
+ */
 export function programFor(
   argv: readonly string[],
   exists: (path: string) => boolean,
 ): { readonly name: string; readonly args: readonly string[] } | undefined {
-  // an AppImage puts it first where users may not make namespaces
+  // An AppImage prepends this option on systems without unprivileged user namespaces.
   const args = argv[0] === "--no-sandbox" ? argv.slice(1) : argv;
   const [first = "", ...rest] = args;
   if (TOOLS.has(first)) return { name: first, args: rest };
-  const [word = "start"] = plainWords(args);
-  const opens = WINDOW_VERBS.has(word) || (!TERMINAL_VERBS.has(word) && exists(pathOf(word)));
+  const [argument = "start"] = plainWords(args);
+  const opens = WINDOW_VERBS.has(argument) || (!TERMINAL_VERBS.has(argument) && exists(pathOf(argument)));
   return opens && !args.some((arg) => TERMINAL_OPTION.test(arg)) ? undefined : { name: "quorum-lab", args };
 }
 
 /**
- * @param own how many of the plain words name the app itself: its program and, in a working copy, its folder
- * @throws Error for a port in a form that there is not: what the user wants to be open is no switch of somebody else's
+ * @param own how many positional arguments name the app itself: its executable and, in a working copy, its directory
+ * @throws Error if a `--publish` value is malformed; unlike an unknown option, it is certainly meant for this app
  */
 export function readOptions(argv: readonly string[], own: number): AppOptions {
   const valuesOf = (name: string): readonly (string | undefined)[] =>
-    argv.flatMap((word, at) =>
-      word === name ? [argv[at + 1]] : word.startsWith(`${name}=`) ? [word.slice(name.length + 1)] : [],
+    argv.flatMap((argument, at) =>
+      argument === name ? [argv[at + 1]] : argument.startsWith(`${name}=`) ? [argument.slice(name.length + 1)] : [],
     );
   const valueOf = (name: string): string | undefined => valuesOf(name).at(-1);
   const published = valuesOf("--publish").map((text = ""): PublishedPort => {
@@ -58,16 +60,16 @@ export function readOptions(argv: readonly string[], own: number): AppOptions {
     if (port === undefined) throw new Error(`--publish takes [ADDRESS:]PORT:HOST:HOSTPORT, not ${text}`);
     return port;
   });
-  const members = Number(valueOf("--members") ?? MEMBERS_USUAL);
+  const members = Number(valueOf("--members") ?? DEFAULT_MEMBERS);
   const named = plainWords(argv)
     .slice(own)
-    .filter((word, at) => at > 0 || !WINDOW_VERBS.has(word));
+    .filter((argument, at) => at > 0 || !WINDOW_VERBS.has(argument));
   return {
     lab: valueOf("--lab"),
     library: valueOf("--labs"),
     published,
     drills: valueOf("--drills"),
     files: [...valuesOf("--open").flatMap((file) => file ?? []), ...named].map(pathOf),
-    members: Number.isInteger(members) && members >= 1 && members <= 9 ? members : MEMBERS_USUAL,
+    members: Number.isInteger(members) && members >= 1 && members <= 9 ? members : DEFAULT_MEMBERS,
   };
 }

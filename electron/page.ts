@@ -1,4 +1,4 @@
-/** The window's files over a scheme of our own, with the same policy that the loopback server sends. */
+/** Serves the UI's files over the custom scheme, with the same content security policy as the loopback server. */
 import { randomBytes } from "node:crypto";
 import { protocol } from "electron";
 import { contentSecurityPolicy } from "../core/lab/ui-server/guard.ts";
@@ -6,16 +6,18 @@ import { answerOf, StaticFiles } from "../core/lab/ui-server/static-files.ts";
 import type { WindowSettings } from "../core/lab/ui-server/window-settings.ts";
 import { SCHEME } from "./channels.ts";
 
-/** Before the app is ready: the scheme has an origin and counts as secure, so that the clipboard works. */
+/**
+ * Call before the app is ready. Gives the scheme an origin and marks it as secure, which the clipboard API requires.
+ */
 export function declareScheme(): void {
   protocol.registerSchemesAsPrivileged([
     { scheme: SCHEME, privileges: { standard: true, secure: true, supportFetchAPI: true } },
   ]);
 }
 
-/** @param folder the built window; read whole, so that no request can lead out of it */
-export async function servePage(folder: string, settings: WindowSettings): Promise<void> {
-  const files = await StaticFiles.read(folder);
+/** @param directory the built UI; it is read into memory, so that no request can reach a file outside it */
+export async function servePage(directory: string, settings: WindowSettings): Promise<void> {
+  const files = await StaticFiles.read(directory);
   protocol.handle(SCHEME, (request) => {
     const nonce = randomBytes(16).toString("base64url");
     const headers = {

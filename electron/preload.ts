@@ -1,13 +1,14 @@
-/** All that the page is given of Electron: the contract's link, and nothing more. */
+/** Exposes the link to the backend and the Help menu's events to the page. The page gets nothing else from Electron. */
 import { contextBridge, ipcRenderer } from "electron";
+import type { AppMenuLink, HelpDialog } from "../core/contract/glossary.ts";
 import type { HostFrame, HostLink } from "../core/contract/protocol.ts";
-import { COMMAND, FRAME, HELLO, TAKEN } from "./channels.ts";
+import { COMMAND, FRAME, HELLO, HELP, TAKEN } from "./channels.ts";
 
 const frameListeners: ((frame: HostFrame) => void)[] = [];
 const connectionListeners: Parameters<HostLink["onConnection"]>[0][] = [];
 let asked = false;
 
-/** Once all listeners of this turn are in place, the window says that it is ready. */
+/** Reports that the page is ready, after all listeners of the current task have been registered. */
 function sayHello(): void {
   if (asked) return;
   asked = true;
@@ -30,4 +31,9 @@ const link: HostLink = {
   resync: () => ipcRenderer.send(HELLO),
 };
 
+const menu: AppMenuLink = {
+  onHelp: (listener) => void ipcRenderer.on(HELP, (_event, dialog: HelpDialog) => listener(dialog)),
+};
+
 contextBridge.exposeInMainWorld("quorumLab", link);
+contextBridge.exposeInMainWorld("quorumLabMenu", menu);

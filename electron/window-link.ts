@@ -1,6 +1,7 @@
 /**
- * The contract over Electron's IPC for one window. The sender is checked for every word, arguments are checked by the
- * session, and a window that does not take its frames gets no more until it has, then a new snapshot.
+ * Connects one window to the backend over Electron's IPC. The sender of every message is checked here, and its
+ * arguments by the session. A window that stops acknowledging frames gets no more until it catches up, and then a new
+ * snapshot.
  */
 import { ipcMain } from "electron";
 import type { IpcMainEvent, WebContents } from "electron";
@@ -10,10 +11,10 @@ import type { LabHost, LabHosts } from "../core/contract/host.ts";
 import type { HostFrame } from "../core/contract/protocol.ts";
 import { COMMAND, FRAME, HELLO, ORIGIN, TAKEN } from "./channels.ts";
 
-/** Frames on their way to a window before it counts as not reading. */
+/** The number of unacknowledged frames at which a window is considered stalled. */
 const UNTAKEN_MAX = 1024;
 
-/** Carries the contract to this page until it is destroyed. Returns the way to stop. */
+/** Connects this page to the backend until the page is destroyed. Returns a function that disconnects it. */
 export function carryContract(host: LabHost | LabHosts, contents: WebContents, settings: WindowSettings): () => void {
   let session: WindowSession | null = null;
   let untaken = 0;

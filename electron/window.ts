@@ -1,4 +1,4 @@
-/** A window: isolated, sandboxed, without Node, unable to go or open anything elsewhere. */
+/** Creates a window that is isolated and sandboxed, has no Node.js, and cannot navigate to or open other URLs. */
 import { BrowserWindow, nativeTheme } from "electron";
 import type { Session } from "electron";
 import { ORIGIN } from "./channels.ts";
@@ -14,10 +14,10 @@ function denyPermissions(session: Session): void {
   session.setDevicePermissionHandler(() => false);
 }
 
-/** Windows at a time: each follows the whole lab. */
+/** The limit on open windows. Each one receives all changes of its lab. */
 const WINDOWS_MAX = 12;
 
-/** What a page may ask for with `window.open`: itself once more, for one view. "" for anything else. */
+/** The query string if `window.open` requests this same page for a single view; "" for any other URL. */
 function ownView(url: string): string {
   const asked = URL.canParse(url) ? new URL(url) : undefined;
   return asked !== undefined &&
@@ -29,8 +29,8 @@ function ownView(url: string): string {
 
 /**
  * @param preload path of the bundled preload script
- * @param search of the page's address: its lab, and the view that it shows alone or begins with; "" for the usual window
- * @param onAsked the page wants a window of its own for a view
+ * @param search the page's query string, with its lab and its single or initial view; "" for the main window
+ * @param onAsked called when the page requests a separate window for a view
  */
 export function openWindow(preload: string, search: string, onAsked: (search: string) => void): BrowserWindow {
   const window = new BrowserWindow({
@@ -40,7 +40,7 @@ export function openWindow(preload: string, search: string, onAsked: (search: st
     minWidth: 1024,
     minHeight: 700,
     show: false,
-    // the ground token of both themes, for the moment before the page paints
+    // The --background token of each theme, shown until the page paints.
     backgroundColor: nativeTheme.shouldUseDarkColors ? "#0e0f11" : "#f4f4f6",
     webPreferences: {
       preload,
@@ -57,17 +57,17 @@ export function openWindow(preload: string, search: string, onAsked: (search: st
   });
   const { webContents } = window;
   denyPermissions(webContents.session);
-  // Never Electron's own child window: what is asked for is opened by us, under the same rules
+  // Never let Electron create the child window: we open it ourselves, with the same restrictions.
   webContents.setWindowOpenHandler(({ url }) => {
     const view = ownView(url);
     if (view !== "" && BrowserWindow.getAllWindows().length < WINDOWS_MAX) onAsked(view);
     return { action: "deny" };
   });
   webContents.on("will-navigate", (event) => {
-    // the page loads itself again when it shows another lab
+    // Allow a reload, which the page uses to switch labs.
     if (event.url !== webContents.getURL()) event.preventDefault();
   });
-  // told of the page's own frame too
+  // This event also fires for the main frame.
   webContents.on("will-frame-navigate", (event) => {
     if (!event.isMainFrame) event.preventDefault();
   });

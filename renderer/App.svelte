@@ -1,4 +1,6 @@
-<!-- The one frame: rail, sentence, time strip, view, inspector, terminals. Nothing moves from its place between views. -->
+<!--
+  The layout: navigation rail, status bar, time strip, view, inspector and terminals. It is the same for every view.
+-->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
   import Banner from "./frame/Banner.svelte";
@@ -13,52 +15,51 @@
   import { takeKey } from "./keys.ts";
   import { dialogPart, drillPart, fetchTheRest, viewParts, welcomePart } from "./later.ts";
   import Palette from "./overlay/Palette.svelte";
-  import Later from "./parts/Later.svelte";
+  import Lazy from "./parts/Later.svelte";
   import Splitter from "./parts/Splitter.svelte";
   import MenuLayer from "./parts/MenuLayer.svelte";
   import DropRecording from "./rewind/DropRecording.svelte";
-  import NotThen from "./rewind/NotThen.svelte";
+  import NotRecorded from "./rewind/NotThen.svelte";
   import { drills, lab, preferences, rewind, screen, terminals, watching, welcome } from "./state/app.ts";
   import { text } from "./text/index.ts";
   import ClusterView from "./views/cluster/ClusterView.svelte";
+  import { listenToHelpMenu } from "./glossary/actions.ts";
+  import Tooltip from "./glossary/Tooltip.svelte";
 
   const view = $derived(preferences.get("view"));
   const stale = $derived(!lab.online && lab.past === null && lab.state !== null);
   const past = $derived(lab.past !== null);
-  /** what asks the cluster can only tell of now */
-  const untold = $derived(
+  /** The view needs data that the recording does not contain. */
+  const notRecorded = $derived(
     past && ((view === "keys" && rewind.facts !== null && rewind.facts.keys === undefined) || view === "kubernetes"),
   );
   let width = $state(1280);
   let height = $state(800);
   const { alone } = preferences;
-  /** one view and what belongs to it: a window of its own, or before an audience */
-  const bare = $derived(alone !== null || screen.presenting);
-  /** beside the view, unless that is the debrief itself */
+  /** One view without navigation: in a separate window, or in presenter mode. */
+  const singleView = $derived(alone !== null || screen.presenting);
+  /** The drill pane is beside the view, unless the view shows the debrief. */
   const drillPane = $derived(
     !drills.shown || alone !== null || (view === "drills" && drills.drill?.phase === "over")
       ? "hidden"
       : preferences.get("drillSide"),
   );
-  /** the first page and its tours stand where a drill does; an audience is shown a tour, and not the offers */
-  const guiding = $derived(
+  /** The welcome page and its tours take the drill pane's place. Presenter mode shows the page only on request. */
+  const showsWelcome = $derived(
     alone === null &&
       welcome.shown !== "nothing" &&
       (!screen.presenting || welcome.shown === "tour" || welcome.asked > 0),
   );
-  const taskPane = $derived(guiding ? "left" : drillPane);
-  /** beside these a narrow window has room for what is selected, and for what happened only when it is wide */
-  const tight = $derived(taskPane !== "hidden" && width < (guiding ? 1500 : 1200));
-  const brief = $derived(bare || tight || preferences.get("inspector") === "hidden");
-  const inspector = $derived(
-    brief
-      ? screen.selection === null
-        ? "hidden"
-        : preferences.get("inspector") === "left"
-          ? "left"
-          : "right"
-      : preferences.get("inspector"),
-  );
+  const taskPane = $derived(showsWelcome ? "left" : drillPane);
+  /** With the task pane open, a narrow window has space for the selection, but not for events and faults. */
+  const narrow = $derived(taskPane !== "hidden" && width < (showsWelcome ? 1500 : 1200));
+  const selectionOnly = $derived(singleView || narrow || preferences.get("inspector") === "hidden");
+  const inspector = $derived.by(() => {
+    const preferred = preferences.get("inspector");
+    if (!selectionOnly) return preferred;
+    if (screen.selection === null) return "hidden";
+    return preferred === "left" ? "left" : "right";
+  });
   const panes = $derived(
     arrange(
       {
@@ -71,12 +72,13 @@
         dockHeight: preferences.get("dockHeight"),
         dockWidth: preferences.get("dockWidth"),
       },
-      width - (bare ? 0 : 72),
-      height - (bare ? 44 : 80),
+      width - (singleView ? 0 : 72),
+      height - (singleView ? 44 : 80),
     ),
   );
 
   onMount(fetchTheRest);
+  onMount(listenToHelpMenu);
   $effect(() => {
     const large = screen.presenting;
     document.documentElement.toggleAttribute("data-presenting", large);
@@ -93,11 +95,11 @@
       );
   });
 
-  // Shells are found again after each snapshot and known lost when the connection is.
+  // Reattach the terminals after each snapshot, and mark them as lost on a disconnect.
   $effect(() => {
     void lab.epoch;
     const connected = lab.online;
-    // what the sessions read while they connect must not bring this about again
+    // Untracked, so that state which the sessions read while connecting does not rerun this effect.
     untrack(() => terminals.reconnect(connected));
   });
 
@@ -106,7 +108,7 @@
     untrack(() => void rewind.onSnapshot());
   });
 
-  // the lab of a drill is followed from its first snapshot on, and its shell comes to the front
+  // In a drill's lab, follow the drill from the first snapshot on, and activate the terminal of its host.
   $effect(() => {
     void lab.epoch;
     if (lab.present?.lab.id?.startsWith("drill~") === true) drills.follow();
@@ -116,24 +118,24 @@
     if (host !== undefined) untrack(() => terminals.active === "" && (terminals.active = host));
   });
 
-  // what was chosen while the host was away, or before there was one that keeps it
+  // Save preferences that changed while the backend was unreachable, or that only the browser has stored.
   $effect(() => {
     if (lab.online) untrack(() => preferences.keep());
   });
 
-  // members tell of watchers and leases while those are on the screen, and a selected lease stays there in every view
+  // Members report watchers and leases only while they are displayed. A selected lease is displayed in every view.
   const watches = $derived(view === "watchers" || screen.selection?.kind === "lease");
   $effect(() => {
     void lab.epoch;
     if (!watches || !lab.connected) return;
     return lab.look("watching");
   });
-  // while the lab is away what it told last stays, marked as old like the rest
+  // While disconnected, the last report stays on screen, grayed out like the rest.
   $effect(() => {
     if (!watches) watching.clear();
   });
 
-  // xterm holds resolved colours: they follow the theme.
+  // xterm stores resolved colors, so it must be restyled when the theme changes.
   $effect(() => {
     void preferences.get("theme");
     void preferences.get("contrast");
@@ -141,21 +143,21 @@
     untrack(() => terminals.restyle());
   });
   $effect(() => {
-    const wishes = ["(prefers-color-scheme: dark)", "(prefers-contrast: more)"].map((query) => matchMedia(query));
+    const queries = ["(prefers-color-scheme: dark)", "(prefers-contrast: more)"].map((query) => matchMedia(query));
     const restyle = (): void => terminals.restyle();
-    for (const wish of wishes) wish.addEventListener("change", restyle);
+    for (const media of queries) media.addEventListener("change", restyle);
     return () => {
-      for (const wish of wishes) wish.removeEventListener("change", restyle);
+      for (const media of queries) media.removeEventListener("change", restyle);
     };
   });
 </script>
 
 <svelte:window onkeydown={takeKey} bind:innerWidth={width} bind:innerHeight={height} />
 
-<div class="frame" class:bare class:past>
-  {#if !bare}<Rail />{/if}
+<div class="frame" class:single-view={singleView} class:past>
+  {#if !singleView}<Rail />{/if}
   <TopBar />
-  {#if !bare || past}<TimeStrip />{/if}
+  {#if !singleView || past}<TimeStrip />{/if}
   <div
     class="work"
     style:grid-template-columns={panes.columns}
@@ -167,7 +169,7 @@
       <Dock {stale} at="main" size={0} max={0} />
     {:else}
       <main class:stale>
-        {#if untold}<NotThen name={text.views[view]} />{:else if view === "cluster"}<ClusterView />{:else}<Later
+        {#if notRecorded}<NotRecorded name={text.views[view]} />{:else if view === "cluster"}<ClusterView />{:else}<Lazy
             load={viewParts[view]}
           />{/if}
       </main>
@@ -176,11 +178,11 @@
       <section
         class="drill {taskPane}"
         data-pane="drill"
-        aria-label={guiding ? text.actions.welcome : text.side.drill}
+        aria-label={showsWelcome ? text.actions.welcome : text.side.drill}
         class:stale
       >
         <Splitter
-          label={guiding ? text.side.resizeWelcome : text.side.resizeDrill}
+          label={showsWelcome ? text.side.resizeWelcome : text.side.resizeDrill}
           axis="x"
           value={panes.drill}
           min={DRILL_MIN}
@@ -188,7 +190,7 @@
           edge={taskPane === "left" ? "end" : "start"}
           onchange={(value) => preferences.set("drillWidth", value)}
         />
-        <Later load={guiding ? welcomePart : drillPart} />
+        <Lazy load={showsWelcome ? welcomePart : drillPart} />
       </section>
     {/if}
     {#if inspector !== "hidden"}<Inspector
@@ -196,16 +198,17 @@
         size={panes.side}
         max={panes.sideMax}
         edge={inspector === "left" ? "end" : "start"}
-        {brief}
+        {selectionOnly}
       />{/if}
     {#if panes.dockAt !== "none"}<Dock {stale} at={panes.dockAt} size={panes.dock} max={panes.dockMax} />{/if}
   </div>
 </div>
 
 <Notices />
-<!-- a landmark of its own: the menu lies outside all others -->
+<!-- Its own landmark, because the menu is outside all the others. -->
 {#if screen.menu !== null}<section aria-label={screen.menu.label}><MenuLayer menu={screen.menu} /></section>{/if}
-{#if screen.dialog !== null}<Later load={dialogPart} />{/if}
+{#if screen.dialog !== null}<Lazy load={dialogPart} />{/if}
+<Tooltip />
 <DropRecording />
 {#if screen.paletteOpen}<Palette />{/if}
 {#if screen.presenting}<PresenterLayer />{/if}
@@ -222,13 +225,13 @@
     min-height: 0;
     min-width: 0;
   }
-  .frame.bare {
+  .frame.single-view {
     grid-template: 44px minmax(0, 1fr) / minmax(0, 1fr);
   }
-  .frame.bare.past {
+  .frame.single-view.past {
     grid-template: 44px 36px minmax(0, 1fr) / minmax(0, 1fr);
   }
-  /* unmistakable from afar: a frame around all of it */
+  /* A border around the whole window shows, even from a distance, that it is not live. */
   .frame.past::after {
     content: "";
     position: fixed;

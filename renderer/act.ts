@@ -1,9 +1,9 @@
-/** How the window asks for something to be done, and why it cannot at the moment. */
+/** Sends commands to the backend, and explains why an action is unavailable. */
 import type { CommandName, Commands } from "../core/contract/protocol.ts";
 import { lab, rewind, screen } from "./state/app.ts";
 import { text } from "./text/index.ts";
 
-/** Does a command and says so when it fails; `over` hears whether it was done. */
+/** Runs a command and shows a notice if it fails. `over` is called with whether it succeeded. */
 export function act<K extends CommandName>(
   what: string,
   name: K,

@@ -1,4 +1,4 @@
-/** Everything that can be done, once: menus, buttons, keys and the palette all take it from here. */
+/** The user's actions, each defined once for menus, buttons, shortcuts and the command palette. */
 import type { ActiveFault, MemberView } from "../core/contract/state.ts";
 import { linkFaultKinds, linkFaults } from "../core/contract/link-faults/index.ts";
 import { act, offlineOr } from "./act.ts";
@@ -16,6 +16,7 @@ import type { Action } from "./state/screen.svelte.ts";
 import { text } from "./text/index.ts";
 import { viewActions } from "./view-actions.ts";
 import { welcomeAction } from "./welcome/action.ts";
+import { glossaryAction } from "./glossary/actions.ts";
 
 const t = text.actions;
 
@@ -52,7 +53,7 @@ function cutsOf(host: string): readonly ActiveFault[] {
   return lab.faults.filter((fault) => fault.kind === "cut" && (fault.host === host || fault.to === host));
 }
 
-/** The three that are at hand beside a member, then the rest. */
+/** The first three are also shown as buttons beside the member. */
 export function memberActions(member: MemberView): Action[] {
   const host = member.host;
   const runs = member.process === "running" || member.process === "starting";
@@ -164,7 +165,7 @@ export function memberActions(member: MemberView): Action[] {
   ];
 }
 
-/** What a member's menu has beside what is done to it. */
+/** A member's actions, followed by navigation entries. */
 export function memberMenu(member: MemberView): Action[] {
   const host = member.host;
   return [
@@ -192,7 +193,7 @@ export function memberMenu(member: MemberView): Action[] {
   ];
 }
 
-/** All that can be broken on a member, in a window. */
+/** Opens the dialog that lists all faults that can be injected into a member. */
 export function breakAction(): Action {
   const host = screen.selection?.kind === "member" ? screen.selection.host : (lab.members[0]?.host ?? "");
   return {
@@ -211,7 +212,7 @@ export function faultOn(from: string, to: string, kind: ActiveFault["kind"]): Ac
 
 /** One direction of one link. */
 export function linkActions(from: string, to: string): Action[] {
-  const mends = lab.faults.filter((fault) => fault.host === from && fault.to === to);
+  const injected = lab.faults.filter((fault) => fault.host === from && fault.to === to);
   const actions = linkFaultKinds.map((fault): Action => {
     const { amount, window } = linkFaults[fault];
     const common = { id: `${fault}-${from}-${to}`, short: window.menu, icon: window.icon };
@@ -229,21 +230,21 @@ export function linkActions(from: string, to: string): Action[] {
       run: () => (screen.dialog = { kind: "link", fault, from, to }),
     };
   });
-  if (mends.length > 0) {
+  if (injected.length > 0) {
     actions.push({
-      id: `mend-${from}-${to}`,
+      id: `heal-${from}-${to}`,
       label: t.mendOf(from, to),
       short: t.mendOf(from, to),
       icon: "heal",
       separated: true,
       blocked: offlineOr(""),
-      run: () => mends.forEach(undoFault),
+      run: () => injected.forEach(undoFault),
     });
   }
   return actions;
 }
 
-/** Both directions, for the menu of a line between two members. */
+/** Both directions, for the menu of the link between two members. */
 export function pairMenu(a: string, b: string): Action[] {
   const back = linkActions(b, a).map((action, at) => (at === 0 ? { ...action, separated: true } : action));
   const both: Action = {
@@ -300,7 +301,7 @@ export function userAction(): Action {
   };
 }
 
-/** The last message that said something: from there all others between the same two can be looked at. */
+/** Selects the last significant Raft message. Its panel lists the other messages between the same two members. */
 export function messageAction(): Action {
   const mark = lastMessages.newest;
   return {
@@ -328,7 +329,7 @@ export function goAction(view: View): Action {
   };
 }
 
-/** Stops of raft's pace: so many times slower than real time. */
+/** The selectable Raft speeds, as slowdown factors relative to real time. */
 export const PACES = [1, 2, 5, 10, 20, 50, 100] as const;
 
 function paceActions(): Action[] {
@@ -342,7 +343,7 @@ function paceActions(): Action[] {
   }));
 }
 
-/** What is done with the key that is selected. */
+/** Actions on the selected key. */
 function keyActions(): Action[] {
   if (screen.selection?.kind !== "key") return [];
   const key = printableKey(screen.selection.key);
@@ -358,7 +359,7 @@ function keyActions(): Action[] {
   ];
 }
 
-/** Every action there is now, for the palette. */
+/** All actions for the current state, for the command palette. */
 export function allActions(): Action[] {
   const actions: Action[] = views.map(goAction);
   actions.push(healAction(), breakAction(), stepAction(), ...rewindActions());
@@ -423,6 +424,7 @@ export function allActions(): Action[] {
     ...labActions(),
     ...ownLabActions(),
     welcomeAction(),
+    glossaryAction(),
     { id: "settings", label: t.settings, icon: "settings", run: () => (screen.dialog = { kind: "settings" }) },
     {
       id: "shortcuts",

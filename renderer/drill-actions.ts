@@ -1,4 +1,4 @@
-/** What can be done with drills, for the palette. */
+/** Drill actions for the command palette. */
 import { act, offlineOr } from "./act.ts";
 import { drills, lab, preferences } from "./state/app.ts";
 import type { Action } from "./state/screen.svelte.ts";
@@ -6,7 +6,7 @@ import { text } from "./text/index.ts";
 
 const t = text.actions;
 
-/** Those that need the drill's lab on the screen come first; a drill to start is only chosen: the view says what it is about. */
+/** Returns the actions on the running drill or, without one, an action per drill that selects it in the Drills view. */
 export function drillActions(): Action[] {
   if (drills.absent) return [];
   const { drill, shown } = drills;

@@ -1,4 +1,4 @@
-/** The faults of one member that are not of its process or its links: its disk, its files, its clock, its certificate. */
+/** Actions that inject faults into a member's disk, files, clock or certificate. */
 import {
   type DiskFaultKind,
   type FileFaultKind,
@@ -20,7 +20,7 @@ export function damageActions({ host, impossible }: MemberView): Action[] {
       const { window } = hostFaults[kind];
       return {
         id: `${kind}-${host}`,
-        // as menus mark what asks for more first
+        // By convention, an ellipsis marks an action that opens a dialog.
         label: window.title(host) + (window.menu.endsWith("...") ? "..." : ""),
         short: window.menu,
         icon: window.icon,

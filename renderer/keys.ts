@@ -1,4 +1,4 @@
-/** Keys that work everywhere. A letter alone is a command only while nothing takes text. */
+/** Global keyboard shortcuts. Single-key shortcuts are ignored while a text field has the focus. */
 import { breakAction, healAction, messageAction } from "./actions.ts";
 import { TEXT_FIELDS } from "./frame/key-words.ts";
 import { focusNextPane, focusView } from "./frame/pane-focus.ts";

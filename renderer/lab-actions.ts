@@ -1,4 +1,4 @@
-/** What can be done with labs, for the menu at the lab's name and for the palette. */
+/** Lab actions for the lab menu and the command palette. */
 import { isPassingLab, type LabSummary } from "../core/contract/labs.ts";
 import { lab, labs, screen } from "./state/app.ts";
 import type { Action, LabsPage } from "./state/screen.svelte.ts";
@@ -8,7 +8,7 @@ import { welcomeAction } from "./welcome/action.ts";
 const t = text.labs;
 const SHOWN_MAX = 12;
 
-/** Whether this host keeps a library at all. */
+/** Whether the backend has a lab library. */
 export function hasLibrary(): boolean {
   return lab.present?.lab.id !== undefined;
 }
@@ -33,7 +33,7 @@ function pageActions(): Action[] {
   return [page("create", t.create, "plus", true), page("import", t.importOne, "snapshot"), page("list", t.all, "rows")];
 }
 
-/** Those that run first, then those used last. */
+/** Running labs first, then the most recently used. */
 function switches(): Action[] {
   const rank = (one: LabSummary): number => (one.state === "running" ? 0 : 1);
   const others = labs.all
@@ -53,7 +53,7 @@ export function labActions(): Action[] {
   return hasLibrary() ? [...switches(), ...pageActions()] : [];
 }
 
-/** What is done with the lab that is on the screen, from its page in the library. */
+/** Actions on the displayed lab. Each opens a page of the labs dialog. */
 export function ownLabActions(): Action[] {
   const own = lab.present?.lab;
   const id = own?.id;
@@ -74,8 +74,8 @@ export function ownLabActions(): Action[] {
 }
 
 /**
- * The menu below the lab's name. The host measures every lab's folder: only the first time is waited for that, and what a lab is asked for is looked
- * up anew.
+ * Opens the menu below the lab's name. Listing labs is slow, because the backend measures each lab's directory, so only
+ * the first call waits for it. The dialog that an entry opens reloads the list.
  */
 export async function openLabMenu(at: HTMLElement): Promise<void> {
   const loading = labs.load();

@@ -1,6 +1,6 @@
 /**
- * What the first picture of a cluster does not need comes in files of its own: loaded when it is opened, or in a quiet
- * moment after the start, so that opening it later waits for nothing.
+ * Lazy loading for everything that the first cluster view does not need. A component is loaded when it is opened, or
+ * when the browser is idle after startup, so that it usually opens without delay.
  */
 import type { Component } from "svelte";
 import { lab } from "./state/app.ts";
@@ -8,7 +8,7 @@ import type { View } from "./views/index.ts";
 
 export type Load = () => Promise<{ readonly default: Component }>;
 
-/** The code lies with the host: while that is away it is not asked for, and what was asked for comes when it is back. */
+/** The backend serves the code, so loading waits until the backend is reachable. */
 function part(load: Load): Load {
   let coming: ReturnType<Load> | undefined;
   const again = (error: unknown): never => {
@@ -18,22 +18,22 @@ function part(load: Load): Load {
   return () => (coming ??= lab.reachable().then(load).catch(again));
 }
 
-/** by view: their components as they lie in their folders; the cluster's is part of the first picture */
+/** Each view's component, by path. The cluster view is in the main bundle. */
 const components = import.meta.glob<{ readonly default: Component }>(["./views/*/*View.svelte", "!./views/cluster/*"]);
 export const viewParts = Object.fromEntries(
   Object.entries(components).map(([path, load]) => [path.split("/")[2], part(load)]),
 ) as Readonly<Record<Exclude<View, "cluster">, Load>>;
 
-/** beside whatever view is open while a drill is */
+/** Shown beside any view while a drill is open. */
 export const drillPart: Load = part(() => import("./views/drills/DrillPane.svelte"));
 export const welcomePart: Load = part(() => import("./welcome/WelcomePane.svelte"));
 export const dialogPart: Load = part(() => import("./overlay/Dialogs.svelte"));
 export const detailsPart: Load = part(() => import("./inspect/Details.svelte"));
 
-/** How long after the window stands the rest is fetched, ms: members that elect a leader come first. */
+/** The delay before prefetching starts, which leaves the CPU to the first leader election. */
 const QUIET_MS = 3000;
 
-/** Fetches the rest one by one. A part that does not come says so where it is opened. */
+/** Prefetches the components one by one. A failure is reported when the component is opened. */
 export function fetchTheRest(): void {
   setTimeout(
     () => void inTurn([detailsPart, dialogPart, drillPart, ...Object.values(viewParts), welcomePart]),

@@ -1,4 +1,4 @@
-/** The window starts here. */
+/** The UI's entry point. */
 import { mount } from "svelte";
 import "@xterm/xterm/css/xterm.css";
 import "./styles/tokens.css";

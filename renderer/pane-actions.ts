@@ -1,4 +1,4 @@
-/** What is done to the window itself: its panes, windows of their own, presenter mode, and what the terminal names. */
+/** Actions on the UI itself: panes, separate windows, presenter mode and terminal links. */
 import { lab, preferences, screen, terminals } from "./state/app.ts";
 import { views } from "./views/index.ts";
 import type { Alone } from "./state/preferences.svelte.ts";
@@ -7,7 +7,7 @@ import { text } from "./text/index.ts";
 
 const t = text.actions;
 
-/** The same page once more, for one view. The token goes along in the address's fragment, as it does in a copied address. */
+/** Opens this page in a separate window for one view. The token is passed in the URL's fragment. */
 export function windowAction(view: Alone): Action {
   return {
     id: `window-${view}`,
@@ -21,7 +21,7 @@ export function windowAction(view: Alone): Action {
         `quorum-lab-${view}-${id}`,
         "popup,width=1100,height=760",
       );
-      // Electron opens it by itself and gives no handle
+      // Electron opens the window itself and returns no handle.
       if (opened === null && window.quorumLab === undefined) screen.notice(text.windows.blocked);
     },
   };
@@ -40,7 +40,7 @@ export function presentAction(): Action {
   };
 }
 
-/** A menu of all that the terminal in front names: what a click on each would do. */
+/** Opens a menu of the links in the active terminal, as a keyboard alternative to clicking them. */
 export function linksAction(): Action {
   return {
     id: "links",

@@ -1,4 +1,4 @@
-/** What can be done to the parts of a control plane on one host: stopped, started, given a wrong setting. */
+/** Actions that stop, start or misconfigure the control-plane components of one host. */
 import { isPart, PART_WORDS } from "../core/contract/parts.ts";
 import { act, offlineOr } from "./act.ts";
 import { lab } from "./state/app.ts";
@@ -23,7 +23,7 @@ export function partActions(host: string): Action[] {
       blocked: offlineOr(dark ?? ""),
       run: () => act(turn, "part.turn", { host, part, on }),
     };
-    // an API server that is a unit has no manifest to slip in
+    // An API server that runs as a systemd unit has no manifest to misconfigure.
     if (part === "kube-apiserver" && pod !== true) return [turning];
     const blocked = offlineOr(dark ?? faults.find((fault) => fault.part === part)?.text ?? "");
     return [

@@ -1,4 +1,4 @@
-/** What the views have beside the cluster's own: their filters, pages and lists, reached from anywhere. */
+/** Palette actions for the filters, tabs and lists of the views other than the cluster view. */
 import { act, offlineOr } from "./act.ts";
 import { inView } from "./frame/pane-focus.ts";
 import { lab, preferences, screen, watching } from "./state/app.ts";

@@ -1,4 +1,4 @@
-/** The window's build: one page, one script, one style sheet, into dist/window. */
+/** Builds the UI into dist/window: one page, its scripts and one style sheet. */
 import { fileURLToPath } from "node:url";
 import { svelte } from "@sveltejs/vite-plugin-svelte";
 import { defineConfig } from "vite";
@@ -9,7 +9,7 @@ export default defineConfig({
   root: here,
   base: "./",
   plugins: [svelte({ configFile: false, compilerOptions: { runes: true } })],
-  // none is used: it is not looked for
+  // PostCSS is not used, so skip the search for its configuration.
   css: { postcss: {} },
   build: {
     outDir: fileURLToPath(new URL("../dist/window", import.meta.url)),
@@ -18,11 +18,11 @@ export default defineConfig({
     sourcemap: false,
     // The policy allows no inline script and no data: script.
     assetsInlineLimit: 0,
-    // a sheet that failed to come is not asked for again, and its view would stand there without one
+    // A style sheet that fails to load is never requested again, which would leave its view unstyled.
     cssCodeSplit: false,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 1500,
-    // on a slow machine it would warn that compiling takes time
+    // On a slow computer this check warns about the compile time.
     rolldownOptions: { checks: { pluginTimings: false } },
   },
 });

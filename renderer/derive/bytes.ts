@@ -1,4 +1,4 @@
-/** Keys and values travel as base64; here they become what a reader can read, and back. */
+/** Converts between base64, in which keys and values are transferred, and displayable text. */
 
 const strict = new TextDecoder("utf-8", { fatal: true });
 const encoder = new TextEncoder();
@@ -12,7 +12,7 @@ export function bytesOf(base64: string): Uint8Array {
 
 export function base64Of(bytes: Uint8Array): string {
   let binary = "";
-  // spreading takes eight times as long, and whole snapshots come through here
+  // Spreading the array is eight times slower, and whole snapshots are encoded here.
   for (let at = 0; at < bytes.length; at += 8192)
     binary += Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + 8192)) as string;
   return btoa(binary);
@@ -22,7 +22,7 @@ export function base64OfText(text: string): string {
   return base64Of(encoder.encode(text));
 }
 
-/** Characters that no text has: all controls but tab, line feed and carriage return. */
+/** Whether the text contains a control character other than tab, line feed or carriage return. */
 function hasControls(text: string): boolean {
   for (let at = 0; at < text.length; at += 1) {
     const code = text.charCodeAt(at);
@@ -42,18 +42,18 @@ export function textOf(base64: string): string | null {
   }
 }
 
-/** The beginning of a text in one line, without reading the rest of it; null when it is no text. */
+/** The first characters of a value, without decoding the rest; null if it is not text. */
 export function excerptOf(base64: string, chars: number): string | null {
-  // four bytes a character at most, and whole groups of base64
+  // At most four bytes per character, rounded up to whole base64 groups.
   const start = base64.slice(0, Math.ceil((chars * 4) / 3) * 4);
   try {
-    // in a stream a character that is cut off at the end is no error
+    // In streaming mode, a truncated last character is not an error.
     const text = new TextDecoder("utf-8", { fatal: true }).decode(bytesOf(start), {
       stream: start.length < base64.length,
     });
     return hasControls(text) ? null : text.slice(0, chars);
   } catch {
-    // not UTF-8: the caller says so
+    // Not UTF-8: the caller labels the value as binary.
     return null;
   }
 }
@@ -68,7 +68,7 @@ export function printableKey(base64: string): string {
   return out;
 }
 
-/** A string or a number of JSON. */
+/** A JSON string or number. */
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[-\d][-+.\deE]*/g;
 
 /** Indented JSON, or null when the text is not a JSON object or list. */
@@ -87,7 +87,7 @@ export function prettyJson(text: string): string | null {
   }
 }
 
-/** Offset, a row of bytes, their letters. */
+/** Each line has an offset, the bytes in hex, and the bytes as ASCII. */
 export function hexDump(bytes: Uint8Array, perLine = 8): string {
   const lines: string[] = [];
   for (let at = 0; at < bytes.length; at += perLine) {

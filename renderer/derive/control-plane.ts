@@ -1,4 +1,4 @@
-/** What is amiss in the control plane above etcd, for the sentence on top: the worst thing, and what still works. */
+/** Finds the most severe Kubernetes control-plane problem, and what still works, for the status bar. */
 import { isPart, type PartName, type PartView } from "../../core/contract/parts.ts";
 import type { ServiceView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
@@ -10,7 +10,7 @@ export interface Trouble {
 
 const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
 
-/** A host that has one of these pods should have all: one whose manifest was moved away is down as well. */
+/** A host with one of these static pods should have all of them, so a pod whose manifest was removed counts as down. */
 function withAbsent(parts: readonly PartView[]): PartView[] {
   const hosts = new Set(
     parts.filter(({ name, pod }) => pod === true && name.startsWith("kube-")).map(({ host }) => host),
@@ -29,14 +29,14 @@ function withAbsent(parts: readonly PartView[]): PartView[] {
   return [...parts, ...absent];
 }
 
-/** @returns undefined where all that is there runs */
+/** @returns undefined if every installed component is running */
 export function troubleOf(services: readonly ServiceView[]): Trouble | undefined {
   const t = text.sentence;
   const parts = withAbsent(services.filter(isPart));
   const hosts = (name: PartName, runs: boolean): string[] =>
     parts.filter((part) => part.name === name && (part.active === "active") === runs).map(({ host }) => host);
   const allDown = (name: PartName): boolean => hosts(name, false).length > 0 && hosts(name, true).length === 0;
-  // the unit of an API server lies on hosts that nobody has asked for Kubernetes, too
+  // The API server's unit is also installed on hosts that do not run Kubernetes.
   if (!parts.some(({ name, active, pod }) => name === "kube-apiserver" && (pod === true || active !== "inactive")))
     return undefined;
   if (allDown("kube-apiserver")) return { words: t.noApiserver, tone: "bad" };
@@ -50,9 +50,11 @@ export function troubleOf(services: readonly ServiceView[]): Trouble | undefined
       words: t.apiserverDown(down, hosts("kube-apiserver", true), hosts("haproxy", true).length > 0),
       tone: "warn",
     };
-  // a host that is no node yet has a kubelet that fails, as at work
-  const deaf = hosts("kubelet", false).filter((host) => parts.some((part) => part.host === host && part.pod === true));
-  if (deaf.length > 0) return { words: t.partDown("kubelet", deaf), tone: "warn" };
+  // As in production, the kubelet fails on a host that has not joined the cluster yet.
+  const withoutKubelet = hosts("kubelet", false).filter((host) =>
+    parts.some((part) => part.host === host && part.pod === true),
+  );
+  if (withoutKubelet.length > 0) return { words: t.partDown("kubelet", withoutKubelet), tone: "warn" };
   const spare = (["kube-controller-manager", "kube-scheduler"] as const).find((name) => hosts(name, false).length > 0);
   return spare === undefined ? undefined : { words: t.partDown(spare, hosts(spare, false)), tone: "warn" };
 }

@@ -1,4 +1,4 @@
-/** A diff by lines, and what of it is shown. */
+/** Computes a line diff and selects the lines to display. */
 import { diffArrays } from "diff";
 
 export interface DiffLine {
@@ -6,13 +6,13 @@ export interface DiffLine {
   readonly text: string;
 }
 
-/** So many lines stand here unsaid: the same in both, or more than can be shown. */
+/** A run of omitted lines: unchanged, or beyond the display limit. */
 export interface DiffGap {
   readonly kind: "unchanged" | "more";
   readonly lines: number;
 }
 
-/** Lines that may differ; the time to find them grows with the square. */
+/** The maximum edit distance. The running time grows with its square. */
 const EDITS_MAX = 1200;
 /** Unchanged lines around a change. */
 const CONTEXT = 3;
@@ -24,7 +24,7 @@ const of =
   (kind: DiffLine["kind"]) =>
   (text: string): DiffLine => ({ kind, text });
 
-/** Where more differs than can be compared, it is all of the old and all of the new. */
+/** Above the maximum edit distance, all old lines count as removed and all new lines as added. */
 export function diffLines(before: string, after: string): DiffLine[] {
   const [a, b] = [linesIn(before), linesIn(after)];
   const parts = diffArrays(a, b, { maxEditLength: EDITS_MAX });
@@ -32,7 +32,7 @@ export function diffLines(before: string, after: string): DiffLine[] {
   return parts.flatMap(({ value, added, removed }) => value.map(of(added ? "new" : removed ? "gone" : "same")));
 }
 
-/** What of a diff is shown: changes with some lines around them, no more than a reader can take and a page can hold. */
+/** The changed lines with their context, limited in number and length. */
 export function shownOf(lines: readonly DiffLine[]): (DiffLine | DiffGap)[] {
   const near = new Uint8Array(lines.length);
   for (const [at, line] of lines.entries())
@@ -42,7 +42,7 @@ export function shownOf(lines: readonly DiffLine[]): (DiffLine | DiffGap)[] {
     if (shown.length >= SHOWN_MAX) return [...shown, { kind: "more", lines: lines.length - at }];
     let end = at;
     while (end < lines.length && near[end] === 0) end += 1;
-    // a gap of one line would take as much room as the line
+    // A marker for one omitted line would take as much space as the line.
     if (end - at > 1) {
       shown.push({ kind: "unchanged", lines: end - at });
       at = end;

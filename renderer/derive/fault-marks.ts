@@ -1,4 +1,4 @@
-/** What stands at a link or a member for the faults that are on it. */
+/** Short labels for the faults on a link or a member. */
 import { hostFaults, isHostFault } from "../../core/contract/host-faults/index.ts";
 import { isLinkFault, linkFaults } from "../../core/contract/link-faults/index.ts";
 import type { ActiveFault } from "../../core/contract/state.ts";

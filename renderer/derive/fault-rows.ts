@@ -1,12 +1,12 @@
-/** Faults as they are listed: cuts that were made together are one thing to read and one to undo. */
+/** Groups faults for display. Link cuts that belong together are listed and undone as one. */
 import type { ActiveFault } from "../../core/contract/state.ts";
 
 export interface FaultRow {
-  /** the first one, for its kind and its age */
+  /** The first fault, which gives the row its kind and age. */
   readonly fault: ActiveFault;
-  /** all that its undo takes back */
+  /** All faults that undoing the row removes. */
   readonly faults: readonly ActiveFault[];
-  /** it stands for: a member cut off from all others, a pair in both directions, or itself */
+  /** What the row represents: an isolated member, a link cut in both directions, or a single fault. */
   readonly means: "apart" | "pair" | "one";
 }
 

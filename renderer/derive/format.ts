@@ -1,4 +1,4 @@
-/** Numbers, sizes and times as the window prints them. */
+/** Formats numbers, sizes and times for the UI. */
 
 const grouped = new Intl.NumberFormat("en-US", { maximumFractionDigits: 0 });
 
@@ -6,7 +6,7 @@ export function count(n: number): string {
   return grouped.format(n);
 }
 
-/** @param bytes of storage; decimal units, as df -H has them */
+/** Uses decimal units, as `df -H` does. */
 export function size(bytes: number): string {
   if (bytes < 1000) return `${bytes} B`;
   const units = ["kB", "MB", "GB", "TB"];
@@ -45,7 +45,7 @@ export function clockMs(at: number): string {
   return `${clock(at)}.${String(Math.floor(at) % 1000).padStart(3, "0")}`;
 }
 
-/** A span as minutes and seconds, hours in front when there are any. */
+/** A duration as mm:ss, or as h:mm:ss from one hour on. */
 export function span(ms: number): string {
   const seconds = Math.max(0, Math.floor(ms / 1000));
   const hours = Math.floor(seconds / 3600);

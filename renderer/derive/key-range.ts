@@ -1,4 +1,4 @@
-/** What a watcher watches, in words. Keys are base64. */
+/** Describes the key range of a watch. Keys are base64. */
 import { text } from "../text/index.ts";
 import { bytesOf, printableKey } from "./bytes.ts";
 
@@ -14,7 +14,7 @@ export function rangeWords(key: string, rangeEnd: string): string {
     : t.range(printableKey(key), printableKey(rangeEnd));
 }
 
-/** The end that etcdctl --prefix gives: the key with its last byte one higher. */
+/** Whether `end` is the range end that `etcdctl --prefix` computes: the key with its last byte incremented. */
 function isPrefixEnd(key: Uint8Array, end: Uint8Array): boolean {
   if (key.length !== end.length || key.length === 0) return false;
   const last = key.length - 1;

@@ -1,8 +1,8 @@
-/** How long a lease has still to live, counted on from what its leader told last. */
+/** The remaining TTL of a lease, extrapolated from the leader's last report. */
 import type { LeaseFact } from "../../core/contract/watching.ts";
 
-/** @returns ms, 0 at the least; -1 where nobody's clock counts */
-export function leftMs(lease: LeaseFact, toldAt: number, now: number): number {
+/** @returns milliseconds, at least 0; -1 if no leader is counting down */
+export function leftMs(lease: LeaseFact, reportedAt: number, now: number): number {
   if (lease.leftMs < 0) return -1;
-  return Math.max(0, lease.leftMs - Math.max(0, now - toldAt));
+  return Math.max(0, lease.leftMs - Math.max(0, now - reportedAt));
 }

@@ -1,10 +1,10 @@
-/** How a member is drawn: one shape a role, a hollow one when its process does not run. */
+/** How a member is displayed: one shape per role, and a hollow one when its process is not running. */
 import type { MemberView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 export type MemberShape = "leader" | "follower" | "candidate" | "learner" | "down" | "paused" | "starting" | "bare";
 
-/** A host on which etcd is still to be set up: nothing there is down. */
+/** A host on which etcd has not been set up yet. It does not count as down. */
 export function isBare(member: MemberView): boolean {
   return member.spare === true && member.process === "stopped";
 }
@@ -27,24 +27,27 @@ export function shapeOf(member: MemberView): MemberShape {
   }
 }
 
-/** Its raft facts are of now: the process runs and has spoken. Until there is a leader it is not ready for clients, and yet may vote and lead. */
+/**
+ * Whether the member's Raft status is current: its process is running and has reported. A member is not ready for
+ * clients until there is a leader, but it can already vote and lead.
+ */
 export function isLive({ process, processSince, raft }: MemberView): boolean {
   return raft !== null && (process === "running" || (process === "starting" && raft.observedAt > processSince));
 }
 
-/** Its role in raft while it runs; a dead leader leads no more, whatever it said last. */
+/** The Raft role of a running member. A stopped member has none, whatever it last reported. */
 export function roleOf(member: MemberView): NonNullable<MemberView["raft"]>["role"] | null {
   return isLive(member) && member.raft !== null ? member.raft.role : null;
 }
 
-/** In a word: its role while it runs, else what became of its process. */
+/** The member's role if it is running, otherwise the state of its process. */
 export function wordFor(member: MemberView): string {
   if (isBare(member)) return text.cluster.bare;
   const role = roleOf(member);
   return role === null ? text.process[member.process] : text.roles[role];
 }
 
-/** Colour class of a term. */
+/** The CSS class for a term's color. */
 export function termClass(term: number): string {
   return `t${((term % 7) + 7) % 7}`;
 }

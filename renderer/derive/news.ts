@@ -1,29 +1,31 @@
-/** The lines that stand beside every view: what several members tell in the same words is one of them. The timeline has them all. */
+/**
+ * The recent events for the inspector, with identical events of several members merged. The timeline shows all of them.
+ */
 import type { TimelineEvent } from "../../core/contract/state.ts";
 
 export interface News {
   readonly event: TimelineEvent;
-  /** who told the same within moments */
+  /** Other hosts that reported the same event shortly afterward. */
   readonly also: readonly string[];
 }
 
-/** Longer, and members that are restarted one after the other would seem to have gone together. */
+/** With a longer interval, members that are restarted one after another would seem to have stopped together. */
 const MOMENTS_MS = 2000;
-/** Of one thing that each notices in its own time: a link that is down, a change of the members. */
+/** The interval for events that each member notices at a different time: a link failure or a membership change. */
 const NOTICED_MS = 10_000;
-/** What is to be expected: among nine members 72 links come up, and that etcd runs is said by the lab already. */
+/** Routine events: nine members establish 72 links, and the lab already reports that etcd started. */
 const EXPECTED: ReadonlySet<string> = new Set<TimelineEvent["what"]>(["peer-active", "started", "ready"]);
 
 /**
- * The newest first.
- * @param events by time, newest last
+ * Returns the newest event first.
+ * @param events sorted by time, newest last
  */
 export function newsOf(events: readonly TimelineEvent[], most: number): News[] {
   const news: { event: TimelineEvent; also: string[] }[] = [];
   const last = new Map<string, (typeof news)[number]>();
   for (const event of events) {
     if (EXPECTED.has(event.what)) continue;
-    // each stream of a link has a reason of its own to be down, and may fail again at once: the first tells enough
+    // Each stream of a link fails with its own error, and may fail again immediately. The first report is enough.
     const link = event.what === "peer-inactive";
     const key = link ? `${event.what} ${event.peer}` : event.text;
     const same = last.get(key);
@@ -36,7 +38,7 @@ export function newsOf(events: readonly TimelineEvent[], most: number): News[] {
       const one = { event, also: [] };
       news.push(one);
       last.set(key, one);
-      // a change of the membership concerns them all, whoever tells it
+      // A membership change affects all members, so its reporters are not listed.
     } else if (!again && event.kind !== "membership") same.also.push(event.host);
   }
   return news.slice(-most).reverse();

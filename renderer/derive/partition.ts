@@ -1,15 +1,18 @@
-/** Who can reach whom, by the cuts in force: the sides of a split cluster, and what a member joins when it is put somewhere. */
+/** Computes network partitions from the active link cuts, and the partition that a dragged member would join. */
 import type { ActiveFault } from "../../core/contract/state.ts";
 import type { Point } from "../views/cluster/geometry.ts";
 
-/** So near to somebody who stands apart, one stands with it; px. */
+/** A member dropped within this distance of an isolated member joins that member's partition, in px. */
 const NEAR = 130;
-/** So near to its own place, a member is home; px. */
+/** A member dropped within this distance of its position on the ring returns to it, in px. */
 export const HOME = 64;
 
 type Cut = Pick<ActiveFault, "kind" | "host" | "to">;
 
-/** Hosts that reach each other, directly or through others, in at least one direction; the largest side first, then by order of hosts. */
+/**
+ * Groups of hosts that reach each other, directly or indirectly, in at least one direction. Sorted by size, largest
+ * first, then in host order.
+ */
 export function sidesOf(hosts: readonly string[], faults: readonly Cut[]): string[][] {
   const cuts = new Set(faults.filter((fault) => fault.kind === "cut").map(({ host, to }) => `${host}>${to}`));
   const apart = (a: string, b: string): boolean => cuts.has(`${a}>${b}`) && cuts.has(`${b}>${a}`);
@@ -30,10 +33,10 @@ function distance(a: Point, b: Point): number {
 }
 
 /**
- * The side that `host` is on when it is put at `point`: with all the others when that is its home, with those who were moved away and
- * stand near, or alone.
- * @param homes the places on the ring
- * @param away where those stand who were moved away from it
+ * The partition that `host` joins when it is dropped at `point`: the members on the ring if that is its own position,
+ * otherwise the dragged-away members nearby, if there are any.
+ * @param homes the positions on the ring
+ * @param away the positions of the members that were dragged away
  */
 export function sideAt(
   host: string,

@@ -1,4 +1,4 @@
-/** The one sentence on top: what the cluster can do now, from what was observed and nothing else. */
+/** The status bar's summary of what the cluster can do, derived only from observed state. */
 import type { DisconnectReason } from "../../core/contract/protocol.ts";
 import type { LabState, MemberView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
@@ -16,20 +16,20 @@ export interface Standing {
   readonly members: number;
   readonly voters: number;
   readonly majority: number;
-  /** voters whose process runs and whose records arrive */
+  /** Voters whose process is running and reporting. */
   readonly running: readonly MemberView[];
-  /** the leader of the highest term that at least a majority (itself counted) follows */
+  /** The leader with the highest term that a majority follows, counting the leader itself. */
   readonly leader: MemberView | null;
-  /** who says that it leads the newest term, while no majority follows */
+  /** A member that reports being the leader of the newest term, but that no majority follows. */
   readonly claimant: MemberView | null;
-  /** members, learners too, that follow the leader */
+  /** The number of members, including learners, that follow the leader. */
   readonly serving: number;
-  /** voters that follow the leader, or the claimant */
+  /** The number of voters that follow the leader or the claimant. */
   readonly followingVoters: number;
   readonly term: number;
 }
 
-/** What stands, from the members' own records: who says it leads, and who says it follows that one in that term. */
+/** Derives the cluster's status from the role, leader and term that each member reports. */
 export function standingOf(state: LabState): Standing {
   const members = state.members.filter((member) => member.spare !== true);
   const voters = members.filter((member) => member.raft?.role !== "learner");
@@ -57,7 +57,7 @@ export function standingOf(state: LabState): Standing {
   };
 }
 
-/** The most hosts that one of them reaches in both directions, itself among them, by the cuts in force. */
+/** The largest set of hosts that one of them, itself included, reaches in both directions despite the active cuts. */
 function largestGroup(names: readonly string[], state: LabState): readonly string[] {
   const cuts = new Set(
     state.faults.filter((fault) => fault.kind === "cut").map((fault) => `${fault.host}>${fault.to}`),
@@ -68,7 +68,10 @@ function largestGroup(names: readonly string[], state: LabState): readonly strin
   return groups.reduce((best, group) => (group.length > best.length ? group : best), [] as string[]);
 }
 
-/** Connections that stand outlive their certificates: all may look well until somebody connects anew. Which ones is left to be found. */
+/**
+ * Established connections outlive their certificates, so the cluster can look healthy until one is reopened. The
+ * message leaves it to the user to find out which certificates expired.
+ */
 function expiryOf(members: readonly MemberView[]): Trouble | undefined {
   const certificates = members.reduce((sum, { expired = 0 }) => sum + expired, 0);
   const hosts = members.flatMap(({ host, expired }) => (expired === undefined ? [] : host));
@@ -99,7 +102,7 @@ export function sentenceOf(
   const expiry = expiryOf(state.members);
   if (standing.leader !== null) {
     const raft = standing.leader.raft;
-    // a majority of one needs no messages
+    // A majority of one needs no messages.
     if (state.mail?.stepping === true && standing.majority > 1)
       return { first: t.byHand, rest: t.byHandRest(standing.leader.host, raft?.term ?? 0), tone: "warn" };
     const full = state.members.find((member) => isLive(member) && member.raft?.alarms.includes("NOSPACE"));

@@ -1,11 +1,11 @@
-/** A snapshot is one member's database as it is, whatever the others have: whose to take, and what to say of another choice. */
+/** A snapshot copies one member's database, even a stale one. Picks the best member, and warns about other choices. */
 import type { MemberView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 const t = text.snapshots;
 const revisionOf = (member: MemberView): number => member.raft?.revision ?? 0;
 
-/** The leader; where there is none, who has most of those that run. */
+/** The leader or, without one, the running member with the highest revision. */
 export function bestSource(members: readonly MemberView[], leader: MemberView | null): MemberView | undefined {
   return (
     leader ??
@@ -14,11 +14,11 @@ export function bestSource(members: readonly MemberView[], leader: MemberView | 
   );
 }
 
-/** @returns "" where nothing speaks against it */
+/** @returns a warning, or "" if the member is a good source */
 export function cautionOf(member: MemberView, members: readonly MemberView[], leader: MemberView | null): string {
   if (member.process !== "running") return t.saveSilent(member.host, text.process[member.process]);
   const best = bestSource(members, leader)!;
-  // under load a sound follower is always a little behind
+  // Under load, even a healthy follower is slightly behind.
   const follows = leader !== null && member.raft?.lead === leader.id;
   return follows || revisionOf(member) >= revisionOf(best)
     ? ""

@@ -1,11 +1,11 @@
-/** A request's way as it is read: each step with its time since the first, and the longest wait, which says where the time went. */
+/** Prepares a request trace for display: the time of each step, and the longest wait. */
 import type { Answers } from "../../core/contract/recording.ts";
 import type { RequestWay, WayStep } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 export interface WayRow {
   readonly step: WayStep;
-  /** ms since the first step, and since the one before */
+  /** Milliseconds since the first step (`after`) and since the previous one (`gap`). */
   readonly after: number;
   readonly gap: number;
   readonly words: string;
@@ -15,15 +15,15 @@ export interface ReadWay {
   readonly rows: readonly WayRow[];
   /** ms from the first step to the last */
   readonly whole: number;
-  /** ms from taking to answering; null while it is open */
+  /** Milliseconds from receiving the request to responding; null without a response. */
   readonly answered: number | null;
-  /** why it was refused; "" when it was not */
+  /** Why the request was rejected; "" if it was not. */
   readonly refused: string;
-  /** the row that was waited for longest on the way to the answer; null when there was nothing to wait for */
+  /** The step with the longest wait before the response; null if there was no wait. */
   readonly longest: WayRow | null;
 }
 
-/** The way of an entry as far as it had come at a moment of a recording; null where none was recorded. */
+/** An entry's trace up to a point in a recording; null if none was recorded. */
 export function wayThen(
   { at, answers }: { readonly at: number; readonly answers: Answers | undefined },
   index: number,
@@ -34,7 +34,7 @@ export function wayThen(
   return way === undefined || steps.length === 0 ? null : { ...way, steps };
 }
 
-/** @param hostOf a member's host by its hex id, "" when unknown */
+/** @param hostOf returns the host for a hexadecimal member ID, or "" if it is unknown */
 export function readWay(way: RequestWay, hostOf: (id: string) => string): ReadWay {
   const first = way.steps[0]?.at ?? 0;
   const rows = way.steps.map((step, at): WayRow => {

@@ -1,4 +1,6 @@
-<!-- While what is shown is not live: the host is away, or somebody went back, or this is a recording. It says so, and how to end it. -->
+<!--
+  Shown while the UI is not live (disconnected, rewound or showing a recording), with a way back where there is one.
+-->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
   import { clock, span } from "../derive/format.ts";
@@ -13,7 +15,7 @@
 
 {#if past !== null}
   <section class="banner then" aria-label={text.rewind.name} data-testid="then">
-    <!-- said once, and not again with every second of the clock -->
+    <!-- Announced once, not again whenever the clock advances. -->
     <span class="unseen" role="status">{facts === null ? t.said : t.saidFile}</span>
     <Icon name={facts === null ? "rewind" : "timeline"} />
     <p>

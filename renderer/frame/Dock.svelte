@@ -1,4 +1,4 @@
-<!-- The terminals: a tab a host, and the line that makes room for them. -->
+<!-- The terminal dock: one tab per host, and a splitter to resize it. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import Icon from "../parts/Icon.svelte";
@@ -15,7 +15,7 @@
     readonly stale: boolean;
     readonly size: number;
     readonly max: number;
-    /** main: it has a window of its own */
+    /** "main": the dock has its own window. */
     readonly at: "bottom" | "right" | "main";
   }
   const { stale, size, max, at: where }: Props = $props();
@@ -24,7 +24,8 @@
   const t = text.terminal;
   let tabs = $state<HTMLDivElement>();
 
-  // The first picture of a cluster that starts is not to wait for the terminal, nor the terminal for long.
+  // Load the terminal's code once there is a leader, so that it does not delay the cluster view, but no later than
+  // this.
   const LOAD_MS_MAX = 1500;
   const AGAIN_MS_MAX = 30_000;
   const known = $derived(lab.connected && lab.state !== null);
@@ -47,7 +48,9 @@
     terminals.show(host);
   }
 
-  /** What a session looks at while it connects must not put it into its pane again: whoever types would lose the focus. */
+  /**
+   * Untracked: state that the session reads while connecting must not remount it, which would drop the keyboard focus.
+   */
   function inFront(pane: HTMLElement): () => void {
     return untrack(() => terminals.session(front).mount(pane));
   }

@@ -1,4 +1,4 @@
-<!-- Every fault in force, each with its way back. -->
+<!-- The active faults, each with a button to undo it. -->
 <script lang="ts">
   import { isHard } from "../../core/contract/hard-faults.ts";
   import { breakAction, undoFault } from "../actions.ts";
@@ -71,7 +71,7 @@
     line-height: var(--lh-tight);
     min-height: 30px;
   }
-  /* some end with paths, which are wider than the column: the timeline has them whole */
+  /* Some descriptions contain paths that are wider than the column. The timeline shows them in full. */
   .words {
     overflow-wrap: anywhere;
     overflow: hidden;

@@ -1,29 +1,29 @@
-<!-- The right side: what is selected, what happened, which faults are in force. -->
+<!-- The side pane with the selection, the recent events and the active faults. -->
 <script lang="ts">
   import { detailsPart } from "../later.ts";
-  import Later from "../parts/Later.svelte";
+  import Lazy from "../parts/Later.svelte";
   import Splitter from "../parts/Splitter.svelte";
   import { lab, preferences, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
   import { SIDE_MIN } from "./arrangement.ts";
-  import FaultsInForce from "./FaultsInForce.svelte";
-  import WhatHappened from "./WhatHappened.svelte";
-  import WhyHint from "./WhyHint.svelte";
+  import ActiveFaults from "./FaultsInForce.svelte";
+  import RecentEvents from "./WhatHappened.svelte";
+  import CauseHint from "./WhyHint.svelte";
 
   interface Props {
     readonly stale: boolean;
     readonly size: number;
     readonly max: number;
     readonly edge: "start" | "end";
-    /** only what is selected */
-    readonly brief: boolean;
+    /** Show only the selection. */
+    readonly selectionOnly: boolean;
   }
-  const { stale, size, max, edge, brief }: Props = $props();
+  const { stale, size, max, edge, selectionOnly }: Props = $props();
   const selection = $derived(screen.selection);
-  /** the view beside tells what happened already: here is room for why */
-  const told = $derived(preferences.get("view") === "timeline");
-  /** what needs the room more than what happened does */
-  const tall = $derived(told || selection?.kind === "key" || selection?.kind === "difference");
+  /** The timeline already lists the events, so the inspector explains their causes instead. */
+  const besideTimeline = $derived(preferences.get("view") === "timeline");
+  /** The selection needs the space of the recent events. */
+  const tall = $derived(besideTimeline || selection?.kind === "key" || selection?.kind === "difference");
   const member = $derived(selection?.kind === "member" ? lab.member(selection.host) : undefined);
 </script>
 
@@ -38,14 +38,14 @@
     onchange={(value) => preferences.set("sideWidth", value)}
   />
   {#if selection !== null && (selection.kind !== "member" || member !== undefined)}
-    <div class="details scroll" class:tall={tall || brief} data-testid="details">
-      <Later load={detailsPart} />
+    <div class="details scroll" class:tall={tall || selectionOnly} data-testid="details">
+      <Lazy load={detailsPart} />
     </div>
-  {:else if told && !brief}
-    <WhyHint />
+  {:else if besideTimeline && !selectionOnly}
+    <CauseHint />
   {/if}
-  {#if !tall && !brief}<WhatHappened />{/if}
-  {#if !brief}<FaultsInForce />{/if}
+  {#if !tall && !selectionOnly}<RecentEvents />{/if}
+  {#if !selectionOnly}<ActiveFaults />{/if}
 </aside>
 
 <style>

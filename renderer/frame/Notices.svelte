@@ -1,4 +1,4 @@
-<!-- What could not be done, said once and near the bottom. -->
+<!-- Short-lived notices at the bottom of the window, mostly about failed actions. -->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
   import { screen } from "../state/app.ts";

@@ -1,6 +1,6 @@
 <!--
-  For teaching: what is pressed is shown large, and the pointer leaves a light. Letters that go into a field or a shell are not shown:
-  they appear there, or are not for everybody.
+  Presenter mode: shows pressed keys and a laser pointer. Characters typed into a field or a terminal are not shown,
+  because they are either visible there or secret.
 -->
 <script lang="ts">
   import { preferences, screen } from "../state/app.ts";
@@ -32,7 +32,7 @@
     const here = { x: event.clientX, y: event.clientY };
     trail = preferences.still ? [here] : [here, ...trail].slice(0, TRAIL);
     clearTimeout(settle);
-    // a pointer that rests is one light
+    // Drop the trail when the pointer stops.
     settle = setTimeout(() => (trail = trail.slice(0, 1)), 120);
   }
 

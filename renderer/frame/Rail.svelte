@@ -1,4 +1,4 @@
-<!-- The views, always in the same place. -->
+<!-- The navigation rail, with a button for each view. -->
 <script lang="ts">
   import { goAction } from "../actions.ts";
   import { windowAction } from "../pane-actions.ts";

@@ -1,6 +1,6 @@
 <!--
-  Time as terms (colour and number), faults (red strokes below), happenings (ticks above). It is the handle of time too: dragged, or
-  moved with the keys, it takes the whole window back to what was recorded.
+  A time axis with terms (color and number), faults (red lines below) and events (ticks above). It is also a slider that
+  rewinds the whole UI, by pointer or keyboard.
 -->
 <script lang="ts">
   import { clock, clockMinute, span as spanOf } from "../derive/format.ts";
@@ -14,21 +14,21 @@
   const RANGE_MS_MAX = 15 * 60_000;
   const RANGE_MS_MIN = 10_000;
   const TICKS_MAX = 160;
-  /** let go this near to the end of the strip, it is live */
+  /** Dragging beyond this fraction of the strip returns to live. */
   const LIVE_SHARE = 0.995;
   const t = text.strip;
   const marked = new Set(["election", "leader", "process", "fault", "snapshot", "alarm", "membership"]);
 
   const past = $derived(lab.past !== null || rewind.at !== null);
   const file = $derived(rewind.axis);
-  /** all that is known to have happened, also after the moment that is shown */
-  const told = $derived(lab.present?.timeline ?? []);
-  const events = $derived(file !== null ? file.events : past ? [...told].sort((a, b) => a.at - b.at) : lab.events);
+  /** All known events, including those after the displayed time. */
+  const timeline = $derived(lab.present?.timeline ?? []);
+  const events = $derived(file !== null ? file.events : past ? [...timeline].sort((a, b) => a.at - b.at) : lab.events);
   const terms = $derived(file !== null ? file.terms : lab.terms);
   const faults = $derived(file !== null ? file.faults : lab.faultSpans);
 
-  // The strip ends now while the lab is live, and stays where it was when it is not; under a hand it moves little by little. It goes
-  // on with what the lab tells.
+  // The strip ends at the present while the lab is live, and advances as updates arrive. Otherwise its end stays in
+  // place, except that it grows in small steps while the user rewinds.
   const newest = $derived(Math.max(events.at(-1)?.at ?? 0, terms.at(-1)?.at ?? 0));
   const to = $derived(
     file !== null
@@ -36,7 +36,7 @@
       : past
         ? Math.max(rewind.to, rewind.at ?? 0)
         : lab.connected
-          ? Math.max(lab.toldAt, newest)
+          ? Math.max(lab.updatedAt, newest)
           : lab.seenAt,
   );
   const from = $derived.by(() => {
@@ -136,7 +136,7 @@
     run();
   }
 
-  /** Whoever goes back has the handle under the keys. */
+  /** Focuses the slider, so that the arrow keys move through time. */
   function begin(): void {
     rewindAction().run();
     bar.focus();

@@ -1,12 +1,16 @@
-<!-- The lab's name, the one sentence, the way back to health, and the way to everything. -->
+<!-- The status bar: the lab's name, the cluster's status, and buttons to heal all faults and to open the palette. -->
 <script lang="ts">
   import { healAction } from "../actions.ts";
   import { hasLibrary, openLabMenu } from "../lab-actions.ts";
   import Icon from "../parts/Icon.svelte";
   import { lab, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
+  import Term from "../glossary/Term.svelte";
 
   const sentence = $derived(lab.sentence);
+  const quorumLost = $derived(
+    sentence.tone === "bad" && (lab.online || lab.past !== null) && lab.standing?.leader === null,
+  );
 </script>
 
 <header data-tone={sentence.tone} data-testid="top">
@@ -26,7 +30,10 @@
   {/if}
   <div class="state" role="status" data-testid="sentence" title="{sentence.first} {sentence.rest}">
     <span class="dot {sentence.tone}"></span>
-    <p class="cut"><b class="strong">{sentence.first}</b> <span class="muted">{sentence.rest}</span></p>
+    <p class="cut">
+      <b class="strong"><Term id={quorumLost ? "quorum" : undefined} label={sentence.first} /></b>
+      <span class="muted">{sentence.rest}</span>
+    </p>
   </div>
   {#if lab.faults.length > 0}
     <button class="btn heal" data-testid="heal" disabled={!lab.connected} onclick={() => healAction().run()}>

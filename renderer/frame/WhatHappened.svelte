@@ -1,4 +1,4 @@
-<!-- The newest events, newest first; a press selects one and shows all of it. -->
+<!-- The recent events, newest first. Clicking one shows its details. -->
 <script lang="ts">
   import { clock } from "../derive/format.ts";
   import { newsOf } from "../derive/news.ts";

@@ -1,4 +1,4 @@
-<!-- Beside the timeline, while no event is selected: what selecting one shows, and the one that most will want to understand. -->
+<!-- Shown beside the timeline while no event is selected: a hint, and a button that explains the last election. -->
 <script lang="ts">
   import { lab, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";

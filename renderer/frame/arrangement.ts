@@ -1,24 +1,24 @@
-/** Where the panes of the window stand: the view, the inspector beside it, the terminals below or beside it. */
+/** Computes the grid layout of the view, the inspector, the drill pane and the terminal dock. */
 
 export interface Panes {
   readonly inspector: "left" | "right" | "hidden";
-  /** the drill that is open; absent: none */
+  /** The position of the drill pane; absent if no drill is open. */
   readonly drill?: "left" | "right" | "hidden";
   readonly drillWidth?: number;
   readonly dock: "bottom" | "right" | "none";
   readonly dockOpen: boolean;
   readonly sideWidth: number;
-  /** 0: as fits the window */
+  /** 0: choose a height that suits the window. */
   readonly dockHeight: number;
   readonly dockWidth: number;
 }
 
 export interface Arrangement {
-  /** values of the grid's properties */
+  /** CSS grid template values. */
   readonly columns: string;
   readonly rows: string;
   readonly areas: string;
-  /** px, as far as there is room for them */
+  /** Sizes in px, limited to the available space. */
   readonly side: number;
   readonly dock: number;
   readonly dockAt: "bottom" | "right" | "none";
@@ -31,17 +31,20 @@ export interface Arrangement {
 export const SIDE_MIN = 240;
 export const DRILL_MIN = 260;
 export const DOCK_MIN = { bottom: 96, right: 280 } as const;
-/** what the view is to have left */
+/** The minimum size to leave for the view. */
 const VIEW_WIDTH = 560;
 const VIEW_HEIGHT = 260;
-/** a view beside which both others stand has less */
+/** The view's minimum width when the dock or the drill pane is beside it too. */
 const VIEW_WIDTH_BESIDE = 420;
 const DOCK_CLOSED = 33;
-/** what terminals below the view take of the height until somebody chooses, and its bounds, px */
+/** The default height of the bottom dock: a fraction of the available height, within bounds in px. */
 const DOCK_SHARE = 0.3;
 const DOCK_USUAL = { least: 150, most: 320 } as const;
 
-/** @param all the width of the work space, without the rail. @param height without the bars above it */
+/**
+ * @param all the width of the workspace, without the rail
+ * @param height its height, without the bars above it
+ */
 export function arrange(panes: Panes, all: number, height: number): Arrangement {
   const beside = panes.drill === "left" || panes.drill === "right";
   const least = panes.inspector === "hidden" ? 0 : SIDE_MIN;
@@ -58,19 +61,22 @@ export function arrange(panes: Panes, all: number, height: number): Arrangement 
     drill,
     drillMax,
     columns: put(rest.columns, `${drill}px`),
-    // the line about what is not live goes over all of it
+    // The banner spans all columns.
     areas: rest.rowsOfAreas.map((row, at) => `"${put(row.join(" "), at === 0 ? "banner" : "drill")}"`).join(" "),
   };
 }
 
-/** All but the drill. @param narrow the view is content with less */
+/**
+ * Lays out everything but the drill pane.
+ * @param narrow allow a narrower view
+ */
 function arrangeRest(
   panes: Panes,
   width: number,
   height: number,
   narrow: boolean,
 ): Omit<Arrangement, "drill" | "drillMax"> & { readonly rowsOfAreas: readonly (readonly string[])[] } {
-  // a closed dock is a line, and lines lie
+  // A closed dock is a horizontal bar, so it is always at the bottom.
   const dockAt = panes.dock === "right" && !panes.dockOpen ? "bottom" : panes.dock;
   const beside = dockAt === "right";
   const view = beside || narrow ? VIEW_WIDTH_BESIDE : VIEW_WIDTH;

@@ -1,6 +1,6 @@
-/** What is said of a pressed key to those who watch: its name, with what was held. "" for keys that are nobody's business. */
+/** Labels a key press for presenter mode, with its modifiers. Keys that must not be shown get "". */
 
-/** What letters are written into; a slider or a tick takes none. */
+/** Matches the elements that accept text, which excludes sliders, checkboxes and radio buttons. */
 export const TEXT_FIELDS =
   "input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable]";
 
@@ -15,7 +15,7 @@ const names: Readonly<Record<string, string>> = {
 };
 const HELD = new Set(["Control", "Shift", "Alt", "Meta", "AltGraph", "CapsLock", "Dead", "Process", "Unidentified"]);
 
-/** What is read of a KeyboardEvent. */
+/** The fields of a KeyboardEvent that are used here. */
 interface Pressed {
   readonly key: string;
   readonly ctrlKey: boolean;
@@ -24,7 +24,7 @@ interface Pressed {
   readonly shiftKey: boolean;
 }
 
-/** @param typing the key goes into a field or a shell: what it writes is seen there */
+/** @param typing the key goes to a field or a terminal, which displays the character itself */
 export function keyWords(event: Pressed, typing: boolean): string {
   if (HELD.has(event.key)) return "";
   const letter = event.key.length === 1;

@@ -1,6 +1,6 @@
-/** The keyboard goes from pane to pane, so that Tab need not lead through all that lies between. */
+/** Moves the keyboard focus between panes, so that the user need not tab through their contents. */
 
-/** In the order in which they are drawn; what belongs to the view that is open comes first. */
+/** The focus order, starting with the open view. */
 const PANES = [
   "main",
   "[data-pane=drill]",
@@ -12,12 +12,12 @@ const PANES = [
 
 function focus(pane: HTMLElement | undefined): void {
   if (pane === undefined) return;
-  // no stop on the way of Tab: the next one leads to the first thing in it
+  // The pane is not a tab stop: the next Tab moves to its first control.
   pane.tabIndex = -1;
   pane.focus();
 }
 
-/** To the next pane that is there, or (step -1) the one before. */
+/** Focuses the next visible pane, or the previous one if `step` is -1. */
 export function focusNextPane(step: 1 | -1): void {
   const panes = PANES.flatMap((pane) => [...document.querySelectorAll<HTMLElement>(pane)]).filter(
     (pane) => pane.getClientRects().length > 0,
@@ -26,10 +26,12 @@ export function focusNextPane(step: 1 | -1): void {
   focus(panes.at(at < 0 ? 0 : (at + step) % panes.length));
 }
 
-/** How long a view's code may be on its way, ms. */
+/** How long to wait for a view's code to load. */
 const COMING_MS = 5000;
 
-/** Does something with a part of the view that has just been opened, as soon as it is there; the palette gives the focus back before. */
+/**
+ * Calls `then` with an element of the view that was just opened, once it exists and the palette has restored the focus.
+ */
 export function inView(part: string, then: (element: HTMLElement) => void): void {
   const main = document.querySelector("main");
   if (main === null) return;
@@ -46,7 +48,7 @@ export function inView(part: string, then: (element: HTMLElement) => void): void
   });
 }
 
-/** Into the view; whoever goes through the past by keyboard keeps the time in hand. */
+/** Focuses the view, unless a slider has the focus, as the time strip does while the user rewinds by keyboard. */
 export function focusView(): void {
   if (document.activeElement?.getAttribute("role") !== "slider") focus(document.querySelector("main") ?? undefined);
 }

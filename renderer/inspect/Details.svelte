@@ -1,6 +1,6 @@
-<!-- What is selected, in full. -->
+<!-- The inspector panel for the current selection. -->
 <script lang="ts">
-  import NotThenPanel from "../rewind/NotThenPanel.svelte";
+  import NotRecordedPanel from "../rewind/NotThenPanel.svelte";
   import { lab, rewind, screen } from "../state/app.ts";
   import DifferencePanel from "./DifferencePanel.svelte";
   import EntryPanel from "./EntryPanel.svelte";
@@ -12,8 +12,8 @@
   import SnapshotPanel from "./SnapshotPanel.svelte";
 
   const selection = $derived(screen.selection);
-  /** what is read from the cluster, which can only tell of now */
-  const untold = $derived(
+  /** The selection needs data that the recording does not contain. */
+  const notRecorded = $derived(
     lab.past !== null &&
       ((selection?.kind === "key" && rewind.facts !== null && rewind.facts.keys === undefined) ||
         selection?.kind === "difference"),
@@ -22,7 +22,7 @@
 </script>
 
 {#if selection !== null}
-  {#if untold}<NotThenPanel />
+  {#if notRecorded}<NotRecordedPanel />
   {:else if member !== undefined}<MemberPanel {member} />
   {:else if selection.kind === "entry"}<EntryPanel {selection} />
   {:else if selection.kind === "key"}{#key selection.key}<KeyPanel name={selection.key} />{/key}

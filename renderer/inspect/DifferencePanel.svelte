@@ -1,4 +1,4 @@
-<!-- One key that differs: both values, line by line. -->
+<!-- A line diff of one key's values in a snapshot comparison. -->
 <script lang="ts">
   import type { DifferenceRow, SideValue, SnapshotDiff } from "../../core/contract/snapshots.ts";
   import { printableKey } from "../derive/bytes.ts";

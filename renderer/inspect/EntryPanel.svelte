@@ -1,4 +1,4 @@
-<!-- One entry of the log: what it is, who has it on disk, and whether it is safe. -->
+<!-- A Raft log entry: its contents, the members that have it on disk, and whether it is committed. -->
 <script lang="ts">
   import { base64OfText } from "../derive/bytes.ts";
   import { clockMs } from "../derive/format.ts";
@@ -9,7 +9,8 @@
   import { explainSafety } from "../views/log/entry-safety.ts";
   import { fateOf, storeKeyOf } from "../views/log/lanes.ts";
   import PanelHead from "./PanelHead.svelte";
-  import RequestWay from "./RequestWay.svelte";
+  import RequestTrace from "./RequestWay.svelte";
+  import Term from "../glossary/Term.svelte";
 
   const { selection }: { selection: Extract<Selection, { kind: "entry" }> } = $props();
   const t = text.log;
@@ -26,7 +27,7 @@
 </script>
 
 <PanelHead title={t.entry(selection.index)} onclose={() => (screen.selection = null)}>
-  {#if entry !== null}<TermChip term={entry.term} />{/if}
+  {#if entry !== null}<TermChip term={entry.term} defined />{/if}
 </PanelHead>
 {#if fate === null || entry === null}
   <p class="muted">{t.gone}</p>
@@ -42,7 +43,7 @@
     <dd>{t.sizeOf(entry.bytes)}</dd>
     <dt>{t.at}</dt>
     <dd class="mono">{entry.at === 0 ? text.log.earlier : clockMs(entry.at)}</dd>
-    <dt>{t.holders}</dt>
+    <dt><Term id="quorum" label={t.holders} /></dt>
     <dd>
       {fate.durableAt.join(", ") || text.cluster.none}
       <span class="faint">{t.of(fate.durableAt.length, lab.members.length)}</span>
@@ -53,7 +54,7 @@
     </button>{/if}
   <h3>{fate.state === "committed" ? t.whySafe : t.whyNotYet}</h3>
   <p class="muted small" data-testid="entry-why">{explainSafety(fate, lab.term)}</p>
-  <RequestWay index={entry.index} term={entry.term} />
+  <RequestTrace index={entry.index} term={entry.term} />
 {/if}
 
 <style>

@@ -1,4 +1,4 @@
-<!-- One event, whole: what it was, what brought it about, and what it brought about. -->
+<!-- A timeline event with its causes and effects. -->
 <script lang="ts">
   import type { TimelineEvent } from "../../core/contract/state.ts";
   import { untrack } from "svelte";
@@ -10,13 +10,13 @@
   import PanelHead from "./PanelHead.svelte";
 
   const { event }: { event: TimelineEvent } = $props();
-  /** more than these are told by their number in the timeline */
+  /** Further effects appear only in the timeline. */
   const EFFECTS_SHOWN = 12;
-  // members change all the time, their names and ids hardly ever: only new events are worth asking again
+  // Members change constantly, but their names and IDs rarely do, so recompute only when the timeline changes.
   const timeline = $derived(lab.state?.timeline ?? []);
-  const told = $derived({ timeline, members: untrack(() => lab.members) });
-  const causes = $derived(causesOf(told, event));
-  const effects = $derived(effectsOf(told, event).slice(0, EFFECTS_SHOWN));
+  const history = $derived({ timeline, members: untrack(() => lab.members) });
+  const causes = $derived(causesOf(history, event));
+  const effects = $derived(effectsOf(history, event).slice(0, EFFECTS_SHOWN));
 
   function gap(ms: number): string {
     return `${ms < 0 ? "−" : "+"}${milliseconds(Math.abs(ms))}`;
@@ -25,7 +25,7 @@
 
 <PanelHead title={text.timeline.event} onclose={() => (screen.selection = null)}>
   <span class="muted">{text.timeline.kindNames[event.kind]}</span>
-  {#if event.term > 0}<TermChip term={event.term} />{/if}
+  {#if event.term > 0}<TermChip term={event.term} defined />{/if}
 </PanelHead>
 <p class={event.tone}>{lab.named(event.text)}</p>
 <dl class="kv">

@@ -1,10 +1,11 @@
-<!-- A key's life, newest first; a chosen step shows what it changed. -->
+<!-- A key's revisions, newest first. Selecting one shows its diff. -->
 <script lang="ts">
   import type { KeyRevision } from "../../core/contract/protocol.ts";
   import { excerptOf } from "../derive/bytes.ts";
   import { lab } from "../state/app.ts";
   import { text } from "../text/index.ts";
   import ValueDiff from "./ValueDiff.svelte";
+  import Term from "../glossary/Term.svelte";
 
   interface Props {
     readonly revisions: readonly KeyRevision[];
@@ -17,7 +18,10 @@
   const t = text.keys;
 
   const EXCERPT_CHARS = 60;
-  /** a long value that was not told with the rest: now it is on its way, of the past it may not be there */
+  /**
+   * The placeholder for a long value that the history omits: loaded on demand when live, possibly missing in a
+   * recording.
+   */
   const left = $derived(lab.past === null ? t.unread : t.notKept);
   const valueOf = (step: KeyRevision | undefined): string | null =>
     step === undefined || step.deleted ? null : step.value;
@@ -58,7 +62,9 @@
   {/each}
 </ol>
 {#if unsearched}<p class="faint small note">{t.unsearched}</p>{/if}
-{#if compactRevision > 0}<p class="faint small note">{t.compacted(compactRevision)}</p>{/if}
+{#if compactRevision > 0}<p class="faint small note">
+    <Term id="compaction" label={t.compacted(compactRevision)} />
+  </p>{/if}
 
 <style>
   h3 {

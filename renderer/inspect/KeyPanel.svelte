@@ -1,4 +1,4 @@
-<!-- One key: its value as text, JSON or bytes, its facts, and its life by revision with what changed at each step. -->
+<!-- A key: its value as text, JSON or hex, its metadata and its history. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
   import type { Commands, KeyDetail, KeyRevision } from "../../core/contract/protocol.ts";
@@ -13,9 +13,10 @@
   import PanelHead from "./PanelHead.svelte";
   import ValueView from "./ValueView.svelte";
   import type { ValueFormat } from "./value-format.ts";
+  import Term from "../glossary/Term.svelte";
 
   const props: { name: string } = $props();
-  // One panel shows one key: another key gets another panel.
+  // The parent creates a new panel for each key.
   const name = untrack(() => props.name);
   const t = text.keys;
   const HISTORY_MAX = 100;
@@ -68,16 +69,16 @@
     }
   }
 
-  // apart: a history takes longer, and without it the value is still worth showing
+  // Read separately: the history takes longer, and the value is useful without it.
   const readings = [new Rereading(readValue, REFRESH_MS), new Rereading(readHistory, REFRESH_MS)];
 
-  /** What is on its way is of another moment, or of a connection that is no more. */
+  /** Reads again and discards pending responses, which belong to another time or to a closed connection. */
   function read(): void {
     asked += 1;
     for (const one of readings) one.now();
   }
 
-  // of a long life the older values are read when they are looked at
+  // A long history omits older values. Load them when they are selected.
   $effect(() => {
     const from = at === null || !lab.connected ? -1 : revisions.findIndex((step) => step.revision === at);
     const wanted = from < 0 ? undefined : revisions.slice(from, from + 2).find((step) => step.unkept === true);
@@ -160,15 +161,15 @@
   {/if}
   {#if found !== null}
     <dl class="kv">
-      <dt>{t.created}</dt>
+      <dt><Term id="create-revision" label={t.created} /></dt>
       <dd>{t.at(found.createRevision)}</dd>
-      <dt>{t.modified}</dt>
+      <dt><Term id="mod-revision" label={t.modified} /></dt>
       <dd>{t.at(found.modRevision)}</dd>
-      <dt>{t.version}</dt>
+      <dt><Term id="key-version" label={t.version} /></dt>
       <dd>{count(found.version)}</dd>
       <dt>{t.size}</dt>
       <dd>{found.valueBytes < 0 ? t.sizeUnread : text.log.sizeOf(found.valueBytes)}</dd>
-      <dt>{t.lease}</dt>
+      <dt><Term id="lease" label={t.lease} /></dt>
       <dd class="mono">{found.lease === "0" || found.lease === "" ? text.cluster.none : found.lease}</dd>
     </dl>
   {/if}

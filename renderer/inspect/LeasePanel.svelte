@@ -1,4 +1,4 @@
-<!-- One lease: its time, and what its end will delete. -->
+<!-- A lease: its TTL, and the keys that are deleted when it expires. -->
 <script lang="ts">
   import { act } from "../act.ts";
   import { printableKey } from "../derive/bytes.ts";
@@ -8,6 +8,7 @@
   import { lab, preferences, screen, watching } from "../state/app.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
+  import Term from "../glossary/Term.svelte";
 
   const { id }: { id: string } = $props();
   const t = text.watching;
@@ -45,7 +46,7 @@
       <LeaseRing share={left < 0 ? 1 : left / (lease.grantedSeconds * 1000)} still={left < 0} />
       {left < 0 ? t.noClockLeft : t.seconds(Math.ceil(left / 1000))}
     </dd>
-    <dt>{t.granted}</dt>
+    <dt><Term id="ttl" label={t.granted} /></dt>
     <dd>{t.seconds(lease.grantedSeconds)}</dd>
     {#if view?.timesLeases === true}<dt>{t.member}</dt>
       <dd>{view.host}</dd>{/if}

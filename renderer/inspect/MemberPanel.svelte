@@ -1,4 +1,4 @@
-<!-- A member: what it says of itself, what can be done to it, its links in both directions, its services. -->
+<!-- A member: its status, its actions, its services and its links in both directions. -->
 <script lang="ts">
   import { LEADS } from "../../core/contract/parts.ts";
   import type { MemberView } from "../../core/contract/state.ts";
@@ -11,6 +11,10 @@
   import { lab, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
+  import Term from "../glossary/Term.svelte";
+  import type { GlossaryId } from "../../core/contract/glossary.ts";
+  import { roleTerm, SERVICE_TERMS } from "../glossary/terms.ts";
+  import { glossaryText } from "../text/glossary.ts";
 
   const { member }: { member: MemberView } = $props();
   const t = text.cluster;
@@ -18,21 +22,22 @@
   const live = $derived(isLive(member));
   const actions = $derived(memberActions(member));
   const services = $derived(lab.state?.services.filter((service) => service.host === member.host) ?? []);
+  const firstPod = $derived(services.find((service) => service.pod === true));
   const others = $derived(lab.members.filter((other) => other.host !== member.host));
 
-  const facts = $derived<readonly (readonly [string, string])[]>(
+  const facts = $derived<readonly (readonly [label: string, value: string, term?: GlossaryId])[]>(
     raft === null
       ? []
       : [
-          [t.vote, lab.hostOf(raft.vote) || raft.vote || t.none],
-          [t.commit, count(raft.commit)],
-          [t.applied, count(raft.applied)],
-          [t.revision, count(raft.revision)],
-          [t.db, `${size(raft.dbSize)}, ${size(raft.dbSizeInUse)} ${t.inUse}`],
-          [t.fsync, milliseconds(raft.fsyncMs)],
+          [t.vote, lab.hostOf(raft.vote) || raft.vote || t.none, "election"],
+          [t.commit, count(raft.commit), "commit-index"],
+          [t.applied, count(raft.applied), "applied-index"],
+          [t.revision, count(raft.revision), "revision"],
+          [t.db, `${size(raft.dbSize)}, ${size(raft.dbSizeInUse)} ${t.inUse}`, "db-size"],
+          [t.fsync, milliseconds(raft.fsyncMs), "fsync"],
           [t.keys, count(raft.keys)],
-          [t.watchers, count(raft.watchers)],
-          [t.leases, count(raft.leases)],
+          [t.watchers, count(raft.watchers), "watch"],
+          [t.leases, count(raft.leases), "lease"],
           [t.memory, size(raft.residentBytes)],
         ],
   );
@@ -54,8 +59,8 @@
 </script>
 
 <PanelHead title={member.host} onclose={() => (screen.selection = null)}>
-  <span class="muted">{wordFor(member)}</span>
-  {#if raft !== null}<TermChip term={raft.term} />{/if}
+  <span class="muted"><Term id={roleTerm(member)} label={wordFor(member)} /></span>
+  {#if raft !== null}<TermChip term={raft.term} defined />{/if}
 </PanelHead>
 {#if member.failure !== ""}<p class="failure bad small mono">{member.failure}</p>{/if}
 <div class="buttons">
@@ -109,20 +114,27 @@
   </button>
 </div>
 <dl class="kv" class:faint={!live}>
-  {#each facts as [name, value] (name)}<dt>{name}</dt>
+  {#each facts as [name, value, term] (name)}<dt><Term id={term} label={name} /></dt>
     <dd>{value}</dd>{/each}
-  <dt>{t.clientUrl}</dt>
+  <dt><Term id="client-url" label={t.clientUrl} /></dt>
   <dd class="mono">{member.clientUrl}</dd>
-  <dt>{t.id}</dt>
+  <dt><Term id="member" label={t.id} /></dt>
   <dd class="mono">{member.id === "" ? t.unknown : member.id}</dd>
   {#if member.pid !== null}<dt>{t.pid}</dt>
     <dd class="mono">{member.pid}</dd>{/if}
-  {#each services as service (service.name)}<dt class="nowrap">{service.name}</dt>
+  {#each services as service (service.name)}<dt class="nowrap">
+      <Term id={SERVICE_TERMS[service.name]} label={service.name} />
+    </dt>
     <dd class={service.active === "failed" ? "bad" : service.active === "active" ? "" : "muted"} title={service.detail}>
       {service.detail === LEADS ? `${service.active}, ${LEADS}` : service.active}
+      {#if service.pod === true}<span class="faint">
+          <Term id="static-pod" label={glossaryText.staticPod} focusable={service === firstPod} />
+        </span>{/if}
     </dd>{/each}
 </dl>
-{#if raft !== null && raft.alarms.length > 0}<p class="failure bad small">{t.alarms}: {raft.alarms.join(", ")}</p>{/if}
+{#if raft !== null && raft.alarms.length > 0}<p class="failure bad small">
+    <Term id="alarm" label={t.alarms} />: {raft.alarms.join(", ")}
+  </p>{/if}
 {#if others.length > 0}
   <h3>{t.links}</h3>
   <ul>

@@ -1,4 +1,4 @@
-<!-- One message between two members: what it carried, what became of it and why; and what the two said before and after. -->
+<!-- A Raft message: its contents, its outcome, and the neighboring messages between the same two members. -->
 <script lang="ts">
   import type { MessageMark } from "../../core/contract/state.ts";
   import { clockMs, milliseconds, size } from "../derive/format.ts";
@@ -7,10 +7,11 @@
   import { text } from "../text/index.ts";
   import { entryAt } from "../views/log/lanes.ts";
   import PanelHead from "./PanelHead.svelte";
+  import Term from "../glossary/Term.svelte";
 
   const { mark }: { mark: MessageMark } = $props();
   const t = text.messages;
-  /** entries of one message that are named */
+  /** How many of the message's entries are listed. */
   const NAMED = 4;
   const host = (name: string): string => lab.hostOf(name) || name;
   const from = $derived(host(mark.from));
@@ -30,7 +31,7 @@
 </script>
 
 <PanelHead title={t.way(from, to)} onclose={() => (screen.selection = null)}>
-  {#if mark.term > 0}<TermChip term={mark.term} />{/if}
+  {#if mark.term > 0}<TermChip term={mark.term} defined />{/if}
 </PanelHead>
 <p data-testid="message-words">{t.kinds[mark.type] ?? mark.type}</p>
 <dl class="kv">
@@ -41,7 +42,7 @@
   <dt>{text.log.size}</dt>
   <dd>{size(mark.bytes)}</dd>
   {#if carried.length > 0}
-    <dt>{t.carried}</dt>
+    <dt><Term id="raft-log" label={t.carried} /></dt>
     <dd>
       {#each carried as { index, entry } (index)}
         <button
@@ -55,7 +56,7 @@
       {#if mark.entries > NAMED}<span class="faint">{t.more(mark.entries - NAMED)}</span>{/if}
     </dd>
   {:else if mark.index > 0}
-    <dt>{text.log.columns.index}</dt>
+    <dt><Term id="raft-log" label={text.log.columns.index} /></dt>
     <dd>{mark.index}</dd>
   {/if}
   <dt>{t.outcome}</dt>

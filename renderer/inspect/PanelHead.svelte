@@ -1,4 +1,4 @@
-<!-- The head of what is selected: its name, a word beside it, the way to close it. -->
+<!-- The header of an inspector panel: title, optional badge and close button. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
   import Icon from "../parts/Icon.svelte";

@@ -1,4 +1,4 @@
-<!-- How an entry came to be: every step that a member told, when, and where the time went. -->
+<!-- The trace of the request behind a log entry: each step that a member reported, with its timing. -->
 <script lang="ts">
   import type { RequestWay } from "../../core/contract/state.ts";
   import { milliseconds } from "../derive/format.ts";
@@ -8,13 +8,13 @@
 
   const { index, term }: { index: number; term: number } = $props();
   const t = text.log.way;
-  /** a way grows while its request is under way; after this it is asked for no more */
+  /** A trace grows while its request is in flight, so it is polled this many times. */
   const ASKS = 5;
   const ASK_MS = 600;
 
-  let told = $state.raw<RequestWay | null>(null);
+  let liveTrace = $state.raw<RequestWay | null>(null);
   let asked = $state(false);
-  const way = $derived(lab.past === null ? told : wayThen(lab.past, index, term));
+  const way = $derived(lab.past === null ? liveTrace : wayThen(lab.past, index, term));
   const read = $derived(way === null ? null : readWay(way, (id) => lab.hostOf(id)));
 
   $effect(() => {
@@ -23,15 +23,15 @@
     let left = ASKS;
     let timer: ReturnType<typeof setTimeout> | undefined;
     let over = false;
-    told = null;
+    liveTrace = null;
     asked = false;
     const ask = async (): Promise<void> => {
       left -= 1;
       try {
         const found = await lab.call("request.way", wanted);
-        if (!over) told = found.way;
+        if (!over) liveTrace = found.way;
       } catch {
-        // the connection went: what was known of it stays, and the window says on top that it is not live
+        // Disconnected: keep the known steps. The banner reports that the UI is not live.
       }
       if (over) return;
       asked = true;

@@ -1,4 +1,4 @@
-<!-- One snapshot file: what it says, whether it is sound, what can be done from it. -->
+<!-- A snapshot file: its metadata, its integrity and its actions. -->
 <script lang="ts">
   import type { SnapshotSide } from "../../core/contract/snapshots.ts";
   import { clock, count, size } from "../derive/format.ts";
@@ -8,29 +8,32 @@
   import { LIVE } from "../state/snapshots.svelte.ts";
   import { text } from "../text/index.ts";
   import PanelHead from "./PanelHead.svelte";
+  import Term from "../glossary/Term.svelte";
+  import type { GlossaryId } from "../../core/contract/glossary.ts";
 
   const { host, path }: { host: string; path: string } = $props();
   const t = text.snapshots;
+  const KIND_TERMS = { file: "snapshot", database: "backend", raft: "raft-snapshot" } as const;
   const side = $derived<SnapshotSide>({ host, path });
   const snapshot = $derived(snapshots.find({ host, path }));
   const report = $derived(snapshot?.report ?? null);
   const whole = $derived(snapshot !== undefined && snapshot.kind !== "raft" && snapshot.state === "sound");
 
-  const facts = $derived<readonly (readonly [string, string])[]>(
+  const facts = $derived<readonly (readonly [label: string, value: string, term?: GlossaryId])[]>(
     report === null
       ? []
       : snapshot?.kind === "raft"
         ? [
-            [t.place, `${count(report.term)}, ${count(report.index)}`],
+            [t.place, `${count(report.term)}, ${count(report.index)}`, "raft-log"],
             [t.members, report.members.join(", ")],
           ]
         : [
-            [t.columns.revision, count(report.revision)],
+            [t.columns.revision, count(report.revision), "revision"],
             [t.columns.keys, count(report.keys)],
             [t.columns.hash, report.hash],
-            [t.columns.size, size(report.size)],
+            [t.columns.size, size(report.size), "db-size"],
             [t.columns.version, report.version === "" ? t.none : report.version],
-            [t.place, `${count(report.term)}, ${count(report.index)}`],
+            [t.place, `${count(report.term)}, ${count(report.index)}`, "raft-log"],
             [t.members, report.members.join(", ") || t.none],
           ],
   );
@@ -94,8 +97,8 @@
     <dt>{t.columns.host}</dt>
     <dd>{host}</dd>
     <dt>{t.kind}</dt>
-    <dd>{t.kinds[snapshot.kind]}</dd>
-    {#each facts as [name, value] (name)}<dt>{name}</dt>
+    <dd><Term id={KIND_TERMS[snapshot.kind]} label={t.kinds[snapshot.kind]} /></dd>
+    {#each facts as [name, value, term] (name)}<dt><Term id={term} label={name} /></dt>
       <dd class:mono={name === t.columns.hash}>{value}</dd>{/each}
     <dt>{t.bytes}</dt>
     <dd>{count(snapshot.bytes)} B</dd>

@@ -1,11 +1,11 @@
-<!-- What changed from one value to another, line by line: JSON indented, what is not text as bytes. -->
+<!-- A line diff of two values. JSON is indented, and binary data is compared as a hex dump. -->
 <script lang="ts">
   import { bytesOf, hexDump, prettyJson, textOf } from "../derive/bytes.ts";
   import { diffLines, shownOf } from "../derive/diff.ts";
   import { text } from "../text/index.ts";
 
   interface Props {
-    /** base64; null: there was none */
+    /** Base64; null if the key did not exist. */
     readonly before: string | null;
     readonly after: string | null;
   }

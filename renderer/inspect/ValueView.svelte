@@ -1,4 +1,4 @@
-<!-- A value: as text where it is text, indented where it is JSON, else as bytes. Long ones are cut and say so. -->
+<!-- A value as text, indented JSON or a hex dump. A long value is truncated, with a note. -->
 <script lang="ts">
   import { bytesOf, hexDump, prettyJson, textOf } from "../derive/bytes.ts";
   import { text } from "../text/index.ts";
@@ -41,7 +41,7 @@
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
-  /* a line of bytes and their letters stays one, also in the narrowest pane */
+  /* Never wrap a hex dump line, even in the narrowest pane. */
   .hex {
     white-space: pre;
     font-size: 11px;

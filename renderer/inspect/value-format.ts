@@ -1,2 +1,2 @@
-/** The ways a value can be looked at. */
+/** The display formats of a value. */
 export type ValueFormat = "text" | "json" | "hex";

@@ -1,9 +1,9 @@
-/** Commands with answers: numbered, matched, ended when the connection ends or nothing comes. */
+/** Sends numbered commands and matches their replies. A command is rejected on a disconnect or a timeout. */
 import type { CommandName, Commands, HostFrame, HostLink } from "../../core/contract/protocol.ts";
 import { text } from "../text/index.ts";
 
 const TIMEOUT_MS = 30_000;
-/** What copies, packs and unpacks whole labs, reads whole files, or waits for members to end. */
+/** The timeout for commands that copy, pack or unpack whole labs, read whole files, or wait for members to exit. */
 const LONG_MS = 30 * 60_000;
 const LONG: ReadonlySet<CommandName> = new Set<CommandName>([
   "labs.list",
@@ -55,7 +55,7 @@ export class CommandChannel {
     });
   }
 
-  /** @throws CommandFailed with the host's code, "disconnected" or "timeout" */
+  /** @throws CommandFailed with the backend's error code, "disconnected" or "timeout" */
   call<K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> {
     if (!this.#connected) return Promise.reject(new CommandFailed("disconnected", text.errors.disconnected));
     const id = this.#next;

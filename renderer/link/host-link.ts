@@ -1,10 +1,12 @@
-/** The way to the host: what Electron's preload put here, else a WebSocket to the server of this page. */
+/** The link to the backend: the one from Electron's preload script, or else a WebSocket to this page's server. */
 import type { HostLink } from "../../core/contract/protocol.ts";
 import { webSocketLink } from "./websocket-link.ts";
+import type { AppMenuLink } from "../../core/contract/glossary.ts";
 
 declare global {
   interface Window {
     readonly quorumLab?: HostLink;
+    readonly quorumLabMenu?: AppMenuLink;
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * The contract over a WebSocket of the loopback server that served this page. Reconnects by itself, quickly at first; stops
- * only when the server says that this window's token is not of this start.
+ * The link to the backend over a WebSocket to the loopback server that served this page. It reconnects with backoff,
+ * and gives up only if the server rejects the token, which is valid for one run of the program.
  */
 import type { DisconnectReason, HostFrame, HostLink, WindowFrame } from "../../core/contract/protocol.ts";
 
@@ -9,7 +9,9 @@ const WRONG_TOKEN = 4401;
 const RETRY_MS_FIRST = 250;
 const RETRY_MS_MAX = 3000;
 const CONNECT_MS_MAX = 5000;
-/** A host that says nothing for so long is asked something small, ms; one that does not answer within twice that time is away. */
+/**
+ * After this much silence the backend is pinged. Without a reply within twice this time, it is considered unreachable.
+ */
 const SILENT_MS = 4000;
 
 export function webSocketLink(): HostLink {
@@ -21,7 +23,7 @@ export function webSocketLink(): HostLink {
   let heardAt = 0;
   let askedAt = 0;
 
-  const tell = (connected: boolean, reason: DisconnectReason): void => {
+  const notify = (connected: boolean, reason: DisconnectReason): void => {
     for (const listener of connectionListeners) listener(connected, reason);
   };
 
@@ -29,21 +31,21 @@ export function webSocketLink(): HostLink {
     clearTimeout(retry);
     const token = location.hash.slice(1);
     if (!/^[\w-]+$/.test(token)) {
-      tell(false, "refused");
+      notify(false, "refused");
       return;
     }
     const opened = new WebSocket(`ws://${location.host}/contract`, [SUBPROTOCOL, `token.${token}`]);
     socket = opened;
     const late = setTimeout(() => opened.close(), CONNECT_MS_MAX);
     opened.onmessage = (event: MessageEvent<string>) => {
-      // one that was given up may come to life again
+      // An abandoned socket may still deliver messages.
       if (socket !== opened) return;
       heardAt = performance.now();
       const frame = JSON.parse(event.data) as HostFrame;
       if (frame.type === "snapshot") {
         retryMs = RETRY_MS_FIRST;
         clearTimeout(late);
-        tell(true, "");
+        notify(true, "");
       }
       for (const listener of frameListeners) listener(frame);
     };
@@ -52,7 +54,7 @@ export function webSocketLink(): HostLink {
       if (socket !== opened) return;
       if (event.code === WRONG_TOKEN) {
         socket = null;
-        tell(false, "refused");
+        notify(false, "refused");
         return;
       }
       lose();
@@ -61,12 +63,12 @@ export function webSocketLink(): HostLink {
 
   function lose(): void {
     socket = null;
-    tell(false, "away");
+    notify(false, "away");
     retry = setTimeout(connect, retryMs);
     retryMs = Math.min(RETRY_MS_MAX, retryMs * 1.6);
   }
 
-  // A host that stands still keeps its end of the connection open: nothing may be shown as live because of that.
+  // A frozen backend keeps its connection open, and its state must not be shown as live.
   setInterval(() => {
     if (socket?.readyState !== WebSocket.OPEN) return;
     const now = performance.now();
@@ -80,7 +82,7 @@ export function webSocketLink(): HostLink {
     }
   }, SILENT_MS);
 
-  // A new token in the address is a new lab; being back online or in front is a reason not to wait.
+  // A new token in the URL means a new lab. Going online or getting the focus skips the reconnect delay.
   addEventListener("hashchange", () => {
     const old = socket;
     socket = null;

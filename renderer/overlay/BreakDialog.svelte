@@ -1,4 +1,4 @@
-<!-- Everything that can be broken on a member, and why some of it cannot. -->
+<!-- All faults that can be injected into a member, with the reason for each one that is unavailable. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { memberActions } from "../actions.ts";
@@ -15,7 +15,7 @@
   const member = $derived(lab.member(host));
 
   function choose(action: Action): void {
-    // what asks for more puts its own dialog in place of this one
+    // An action that needs more input opens its own dialog in place of this one.
     screen.dialog = null;
     action.run();
   }

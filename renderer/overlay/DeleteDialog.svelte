@@ -1,10 +1,11 @@
-<!-- Asks once before a key is deleted. -->
+<!-- Asks for confirmation before a key is deleted. -->
 <script lang="ts">
   import { act } from "../act.ts";
   import { printableKey } from "../derive/bytes.ts";
   import Dialog from "../parts/Dialog.svelte";
   import { lab } from "../state/app.ts";
   import { text } from "../text/index.ts";
+  import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { name, onclose }: { name: string; onclose: () => void } = $props();
   const t = text.keys;
@@ -19,10 +20,9 @@
 <Dialog title={t.deleteTitle} {onclose}>
   <form onsubmit={remove}>
     <p class="muted">{t.deleteBody(printableKey(name))}</p>
-    <footer>
-      <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
+    <DialogFooter oncancel={onclose}>
       <button class="btn danger" disabled={!lab.connected} data-testid="delete-go">{t.deleteGo}</button>
-    </footer>
+    </DialogFooter>
   </form>
 </Dialog>
 
@@ -33,10 +33,5 @@
   }
   p {
     overflow-wrap: anywhere;
-  }
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--s2);
   }
 </style>

@@ -1,7 +1,7 @@
 <!-- The dialog that is open, if any. -->
 <script lang="ts">
   import { screen } from "../state/app.ts";
-  import BreakDialog from "./BreakDialog.svelte";
+  import InjectFaultDialog from "./BreakDialog.svelte";
   import DeleteDialog from "./DeleteDialog.svelte";
   import FaultDialog from "./FaultDialog.svelte";
   import FlipDialog from "./FlipDialog.svelte";
@@ -14,6 +14,7 @@
   import ShortcutsDialog from "./ShortcutsDialog.svelte";
   import SkewDialog from "./SkewDialog.svelte";
   import UserDialog from "./UserDialog.svelte";
+  import GlossaryDialog from "../glossary/GlossaryDialog.svelte";
 
   const dialog = $derived(screen.dialog);
   const close = (): void => void (screen.dialog = null);
@@ -26,11 +27,12 @@
   {:else if dialog.kind === "link" || dialog.kind === "disk"}<FaultDialog request={dialog} onclose={close} />
   {:else if dialog.kind === "skew"}<SkewDialog host={dialog.host} onclose={close} />
   {:else if dialog.kind === "flip"}<FlipDialog host={dialog.host} onclose={close} />
-  {:else if dialog.kind === "break"}<BreakDialog host={dialog.host} onclose={close} />
+  {:else if dialog.kind === "break"}<InjectFaultDialog host={dialog.host} onclose={close} />
   {:else if dialog.kind === "save-recording"}<SaveRecordingDialog onclose={close} />
   {:else if dialog.kind === "save-snapshot"}<SaveSnapshotDialog onclose={close} />
   {:else if dialog.kind === "user"}<UserDialog onclose={close} />
   {:else if dialog.kind === "labs"}<LabsDialog page={dialog.page} onclose={close} />
+  {:else if dialog.kind === "glossary"}{#key dialog}<GlossaryDialog term={dialog.term} onclose={close} />{/key}
   {:else if dialog.kind === "settings"}<SettingsDialog onclose={close} />
   {:else}<ShortcutsDialog onclose={close} />{/if}
 {/if}

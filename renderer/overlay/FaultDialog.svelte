@@ -1,4 +1,4 @@
-<!-- How much: of a link's fault, or of a disk's slowness. -->
+<!-- Asks for the amount of a link fault or a disk fault. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { diskFaults } from "../../core/contract/host-faults/index.ts";
@@ -9,6 +9,7 @@
   import { lab } from "../state/app.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
+  import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { request, onclose }: { request: Extract<DialogRequest, { kind: "link" | "disk" }>; onclose: () => void } =
     $props();
@@ -25,7 +26,7 @@
     return { amount: amount!, words: window, title: window.title(request.from, request.to) };
   });
 
-  /** what is in force already is where one starts from */
+  /** If the fault is already active, its amount is the initial value. */
   const before = untrack(() =>
     request.kind === "link"
       ? faultOn(request.from, request.to, request.fault)
@@ -68,10 +69,9 @@
         <input type="checkbox" bind:checked={both} />{text.link.both}
       </label>{/if}
     <p class="muted small">{words.hint}</p>
-    <footer>
-      <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
+    <DialogFooter oncancel={onclose}>
       <button class="btn main" disabled={!lab.connected}>{text.link.go}</button>
-    </footer>
+    </DialogFooter>
   </form>
 </Dialog>
 
@@ -123,10 +123,5 @@
   }
   .field {
     color: var(--ink);
-  }
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--s2);
   }
 </style>

@@ -1,4 +1,4 @@
-<!-- One bit of one file: whose, which, where; and what will notice it. -->
+<!-- Flips one bit in a member's file, and explains how the corruption would be detected. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { DataFile } from "../../core/contract/data-dir.ts";
@@ -9,6 +9,7 @@
   import Segments from "../parts/Segments.svelte";
   import { lab } from "../state/app.ts";
   import { text } from "../text/index.ts";
+  import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { host: first, onclose }: { host: string; onclose: () => void } = $props();
   const t = text.flip;
@@ -39,7 +40,7 @@
       (reply) => {
         if (mine !== asked) return;
         files = reply.files.filter((one) => one.bytes > 0);
-        // what holds the most: the log, else the database
+        // Default to the WAL, or else the database.
         file =
           (files.find((one) => one.kind === "wal") ?? files.find((one) => one.kind === "database") ?? files[0])?.name ??
           "";
@@ -100,10 +101,9 @@
     </div>
     <p class="muted small">{t.hints[chosen?.kind ?? "other"]}</p>
     <p class="small {runs ? 'warn' : 'muted'}" data-testid="flip-notice">{runs ? t.running(host) : t.stopped(host)}</p>
-    <footer>
-      <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
+    <DialogFooter oncancel={onclose}>
       <button class="btn main" disabled={!lab.connected || chosen === undefined} data-testid="flip-go">{t.go}</button>
-    </footer>
+    </DialogFooter>
   </form>
 </Dialog>
 
@@ -137,10 +137,5 @@
   .field {
     color: var(--ink);
     width: 100%;
-  }
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--s2);
   }
 </style>

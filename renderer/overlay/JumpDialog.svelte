@@ -1,9 +1,10 @@
-<!-- To an index of the log. -->
+<!-- Jumps to an index in the Raft log. -->
 <script lang="ts">
   import Dialog from "../parts/Dialog.svelte";
   import { lab, preferences, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
   import { columnsOf } from "../views/log/lanes.ts";
+  import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { onclose }: { onclose: () => void } = $props();
   const t = text.log;
@@ -31,10 +32,9 @@
         data-testid="jump-index"
       />
     </label>
-    <footer>
-      <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
+    <DialogFooter oncancel={onclose}>
       <button class="btn main">{t.jumpGo}</button>
-    </footer>
+    </DialogFooter>
   </form>
 </Dialog>
 
@@ -51,10 +51,5 @@
   }
   .field {
     color: var(--ink);
-  }
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--s2);
   }
 </style>

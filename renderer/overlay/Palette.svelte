@@ -1,4 +1,4 @@
-<!-- Everything by name: type some of it, Enter does it. A combobox over the one list of actions, and over keys and indexes. -->
+<!-- The command palette: a combobox over all actions, keys, log indexes and glossary terms. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { allActions } from "../actions.ts";
@@ -7,17 +7,18 @@
   import { keys, preferences, screen } from "../state/app.ts";
   import type { Action } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
+  import { termActions } from "../glossary/actions.ts";
 
   const SHOWN_MAX = 60;
   const id = $props.id();
-  // Taken once: the list does not change under the reader's hands.
+  // Read once, so that the list does not change while the user is choosing.
   const known = untrack(allActions);
   const actions = [...known, ...onScreen(known)];
   let query = $state("");
   let at = $state(0);
   let list = $state<HTMLDivElement>();
 
-  /** All words must be in it; what starts with the query comes first. */
+  /** A label must contain all words. Labels that start with the first word rank highest. */
   function score(label: string, words: readonly string[]): number {
     const low = label.toLowerCase();
     if (!words.every((word) => low.includes(word))) return 0;
@@ -55,7 +56,8 @@
         run: () => (preferences.set("view", "keys"), (screen.selection = { kind: "key", key: row.key })),
       });
     }
-    return hits.slice(0, SHOWN_MAX);
+    // Definitions come last, so that Enter runs a matching command.
+    return [...hits.slice(0, SHOWN_MAX), ...termActions(query)];
   });
 
   function close(): void {

@@ -6,31 +6,27 @@
   import { lab, screen } from "../state/app.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
+  import DialogFooter from "../parts/DialogFooter.svelte";
+  import { Attempt } from "../welcome/attempt.svelte.ts";
 
   const { request, onclose }: { request: Extract<DialogRequest, { kind: "put" }>; onclose: () => void } = $props();
   const t = text.keys;
   let key = $state(untrack(() => request.key));
   let value = $state(untrack(() => request.value));
-  let failure = $state("");
-  let underWay = $state(false);
+  const attempt = new Attempt();
 
   async function put(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (key === "") {
-      failure = t.missingKey;
+      attempt.failure = t.missingKey;
       return;
     }
-    underWay = true;
-    try {
+    await attempt.run(async () => {
       const name = base64OfText(key);
       await lab.call("keys.put", { key: name, value: base64OfText(value) });
       screen.selection = { kind: "key", key: name };
       onclose();
-    } catch (error) {
-      failure = error instanceof Error ? error.message : String(error);
-    } finally {
-      underWay = false;
-    }
+    });
   }
 </script>
 
@@ -49,13 +45,12 @@
     <label>
       {t.valueLabel}<textarea class="field" rows="8" bind:value spellcheck="false" data-testid="put-value"></textarea>
     </label>
-    <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">
-      {failure === "" ? (request.binary ? t.binaryEdit : t.putHint) : failure}
+    <p class="small {attempt.failure === '' ? 'muted' : 'bad'}" role="status">
+      {attempt.failure === "" ? (request.binary ? t.binaryEdit : t.putHint) : attempt.failure}
     </p>
-    <footer>
-      <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
-      <button class="btn main" disabled={underWay || !lab.connected} data-testid="put-go">{t.putGo}</button>
-    </footer>
+    <DialogFooter oncancel={onclose}>
+      <button class="btn main" disabled={attempt.busy || !lab.connected} data-testid="put-go">{t.putGo}</button>
+    </DialogFooter>
   </form>
 </Dialog>
 
@@ -74,10 +69,5 @@
   }
   .field {
     color: var(--ink);
-  }
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--s2);
   }
 </style>

@@ -1,4 +1,4 @@
-<!-- Saves a part of the last minutes as a file that somebody else can open. -->
+<!-- Saves part of the recording to a file that can be shared. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { LeftOut } from "../../core/contract/recording.ts";
@@ -9,13 +9,14 @@
   import { download, fileName } from "../rewind/save.ts";
   import { lab, rewind, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
+  import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { onclose }: { onclose: () => void } = $props();
   const t = text.rewind;
   const AROUND_MS = 15_000;
   type Part = "whole" | "five" | "one" | "around";
 
-  // what is there when the dialog opens: a span that moves under the reader would not be the one that was chosen
+  // Fixed when the dialog opens, so that the saved range is the one that the user chose.
   const all = untrack(() => ({ from: rewind.from, to: rewind.to }));
   const shown = untrack(() => lab.past?.at ?? null);
   const minutes = (count: number): { from: number; to: number } => ({
@@ -103,10 +104,9 @@
           rewind.saving.all,
         )}{:else}{t.privacy}{/if}
     </p>
-    <footer>
-      <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
+    <DialogFooter oncancel={onclose}>
       <button class="btn main" disabled={rewind.saving !== null} data-testid="recording-go">{t.saveGo}</button>
-    </footer>
+    </DialogFooter>
   </form>
 </Dialog>
 
@@ -159,10 +159,5 @@
   }
   p {
     overflow-wrap: anywhere;
-  }
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--s2);
   }
 </style>

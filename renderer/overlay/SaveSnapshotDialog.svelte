@@ -5,33 +5,28 @@
   import Dialog from "../parts/Dialog.svelte";
   import { lab, preferences, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
+  import DialogFooter from "../parts/DialogFooter.svelte";
+  import { Attempt } from "../welcome/attempt.svelte.ts";
 
   const { onclose }: { onclose: () => void } = $props();
   const t = text.snapshots;
-  /** a name that is new: the time of day is in it */
+  /** The time of day makes the default file name unique. */
   const stamp = new Date().toTimeString().slice(0, 8).replaceAll(":", "");
   const leader = $derived(lab.standing?.leader ?? null);
   let host = $state(untrack(() => bestSource(lab.members, leader)?.host ?? ""));
   const member = $derived(lab.members.find((one) => one.host === host));
   const caution = $derived(member === undefined ? "" : cautionOf(member, lab.members, leader));
   let path = $state(`/opt/snapshot-${stamp}.db`);
-  let failure = $state("");
-  let underWay = $state(false);
+  const attempt = new Attempt();
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    underWay = true;
-    failure = "";
-    try {
+    await attempt.run(async () => {
       await lab.call("snapshots.save", { host, path });
       preferences.set("view", "snapshots");
       screen.selection = { kind: "snapshot", host, path };
       onclose();
-    } catch (error) {
-      failure = error instanceof Error ? error.message : String(error);
-    } finally {
-      underWay = false;
-    }
+    });
   }
 </script>
 
@@ -39,7 +34,7 @@
   <form onsubmit={save}>
     <label>
       {t.saveHost}
-      <select class="field" bind:value={host} onchange={() => (failure = "")} data-testid="snapshot-host">
+      <select class="field" bind:value={host} onchange={() => (attempt.failure = "")} data-testid="snapshot-host">
         {#each lab.members as member (member.host)}<option>{member.host}</option>{/each}
       </select>
     </label>
@@ -52,15 +47,14 @@
         data-testid="snapshot-path"
       />
     </label>
-    <p class="small {failure !== '' ? 'bad' : caution !== '' ? 'warn' : 'muted'}" role="status">
-      {failure || caution || t.saveHint}
+    <p class="small {attempt.failure !== '' ? 'bad' : caution !== '' ? 'warn' : 'muted'}" role="status">
+      {attempt.failure || caution || t.saveHint}
     </p>
-    <footer>
-      <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
-      <button class="btn main" disabled={underWay || !lab.connected || host === ""} data-testid="snapshot-go">
-        {underWay ? t.saving : t.saveGo}
+    <DialogFooter oncancel={onclose}>
+      <button class="btn main" disabled={attempt.busy || !lab.connected || host === ""} data-testid="snapshot-go">
+        {attempt.busy ? t.saving : t.saveGo}
       </button>
-    </footer>
+    </DialogFooter>
   </form>
 </Dialog>
 
@@ -82,10 +76,5 @@
   }
   p {
     overflow-wrap: anywhere;
-  }
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--s2);
   }
 </style>

@@ -1,4 +1,4 @@
-<!-- What a user chooses for this window, and what lab it shows. -->
+<!-- The UI's settings, and information about the displayed lab. -->
 <script lang="ts">
   import { clock } from "../derive/format.ts";
   import { presentAction } from "../pane-actions.ts";

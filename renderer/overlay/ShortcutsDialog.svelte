@@ -1,4 +1,4 @@
-<!-- Every key of the window. -->
+<!-- Lists the keyboard shortcuts. -->
 <script lang="ts">
   import Dialog from "../parts/Dialog.svelte";
   import { text } from "../text/index.ts";

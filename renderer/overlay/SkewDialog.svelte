@@ -1,4 +1,4 @@
-<!-- A member's clock put ahead or behind, and what that does and what it does not do. -->
+<!-- Skews a member's clock, and explains what that does and does not affect. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { SKEW_MS_MAX } from "../../core/contract/state.ts";
@@ -7,6 +7,7 @@
   import Segments from "../parts/Segments.svelte";
   import { lab } from "../state/app.ts";
   import { text } from "../text/index.ts";
+  import DialogFooter from "../parts/DialogFooter.svelte";
 
   const { host, onclose }: { host: string; onclose: () => void } = $props();
   const t = text.skew;
@@ -50,10 +51,9 @@
     </div>
     <p class="muted small">{t.does}</p>
     <p class="muted small">{t.doesNot}</p>
-    <footer>
-      <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
+    <DialogFooter oncancel={onclose}>
       <button class="btn main" disabled={!lab.connected} data-testid="skew-go">{text.link.go}</button>
-    </footer>
+    </DialogFooter>
   </form>
 </Dialog>
 
@@ -78,10 +78,5 @@
   }
   .field {
     color: var(--ink);
-  }
-  footer {
-    display: flex;
-    justify-content: flex-end;
-    gap: var(--s2);
   }
 </style>

@@ -1,28 +1,22 @@
-<!-- Whom the lab reads and writes keys as, where the cluster asks for it. -->
+<!-- Asks for the etcd user with which the lab reads and writes keys when authentication is enabled. -->
 <script lang="ts">
   import Dialog from "../parts/Dialog.svelte";
   import { keys, lab } from "../state/app.ts";
   import { text } from "../text/index.ts";
+  import { Attempt } from "../welcome/attempt.svelte.ts";
 
   const { onclose }: { onclose: () => void } = $props();
   const t = text.keys;
   let name = $state("root");
   let password = $state("");
-  let failure = $state("");
-  let underWay = $state(false);
+  const attempt = new Attempt();
 
   async function use(as: { name: string; password: string }): Promise<void> {
-    underWay = true;
-    failure = "";
-    try {
+    await attempt.run(async () => {
       await lab.call("keys.user", as);
       void keys.reload();
       onclose();
-    } catch (error) {
-      failure = error instanceof Error ? error.message : String(error);
-    } finally {
-      underWay = false;
-    }
+    });
   }
 
   function submit(event: SubmitEvent): void {
@@ -51,19 +45,21 @@
         data-testid="user-password"
       />
     </label>
-    <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">{failure === "" ? t.userHint : failure}</p>
+    <p class="small {attempt.failure === '' ? 'muted' : 'bad'}" role="status">
+      {attempt.failure === "" ? t.userHint : attempt.failure}
+    </p>
     <footer>
       <button
         type="button"
         class="btn quiet"
-        disabled={underWay || !lab.connected}
+        disabled={attempt.busy || !lab.connected}
         onclick={() => void use({ name: "", password: "" })}
       >
         {t.userNone}
       </button>
       <span class="grow"></span>
       <button type="button" class="btn" onclick={onclose}>{text.dialog.cancel}</button>
-      <button class="btn main" disabled={underWay || !lab.connected || name === ""} data-testid="user-go">
+      <button class="btn main" disabled={attempt.busy || !lab.connected || name === ""} data-testid="user-go">
         {t.userGo}
       </button>
     </footer>

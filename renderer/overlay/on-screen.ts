@@ -1,7 +1,9 @@
-/** Every button and field that the open view and the inspector show just now, by the name that a screen reader says: the palette presses them, too. */
+/**
+ * Turns the visible buttons and search fields of the view and the inspector into palette actions, by accessible name.
+ */
 import type { Action } from "../state/screen.svelte.ts";
 
-/** members have their own actions in the palette */
+/** Member nodes are excluded, because members have their own actions. */
 const WITHIN = ["main", "[data-pane=details]"]
   .map((pane) => `${pane} :is(button, input[type=search]):not(:disabled, .member-node, [aria-disabled=true])`)
   .join();
@@ -21,7 +23,7 @@ function nameOf(element: Element): string {
 
 const plain = (label: string): string => label.toLowerCase().replace(/\W+$/, "");
 
-/** @param known what the palette has already: a button that does the same is not named twice */
+/** @param known the palette's other actions; a button with the same label is skipped */
 export function onScreen(known: readonly Action[]): Action[] {
   const seen = new Set(known.flatMap((action) => [plain(action.label), plain(action.short ?? "")]));
   const actions: Action[] = [];
@@ -33,7 +35,7 @@ export function onScreen(known: readonly Action[]): Action[] {
       id: `on-screen ${label}`,
       label,
       icon: "jump",
-      // the palette gives the focus back first
+      // Wait until the palette has restored the focus.
       run: () => requestAnimationFrame(() => (element.focus(), element.matches("input") || element.click())),
     });
   }

@@ -1,4 +1,4 @@
-<!-- What is wrong with a file: the sentence, then where exactly, what should be there and what is. -->
+<!-- Describes the corruption in a file: the error, its offset, and the expected and actual values. -->
 <script lang="ts">
   import type { Damage } from "../../core/contract/damage.ts";
   import { count } from "../derive/format.ts";
@@ -6,7 +6,7 @@
 
   const { damage }: { damage: Damage } = $props();
   const t = text.snapshots;
-  /** place, expected and found stand below */
+  /** The error without the offset and the values, which are listed below it. */
   const what = $derived(
     damage.text
       .replace(`${damage.file} at offset ${damage.offset}: `, "")

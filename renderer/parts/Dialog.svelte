@@ -1,4 +1,4 @@
-<!-- A modal dialog: the browser's own, so focus stays inside and Escape closes it. -->
+<!-- A modal dialog. It uses the native element, which traps the focus and closes on Escape. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
   import { text } from "../text/index.ts";
@@ -7,7 +7,7 @@
   interface Props {
     readonly title: string;
     readonly wide?: boolean;
-    /** for tables */
+    /** Extra wide, for tables. */
     readonly broad?: boolean;
     readonly onclose: () => void;
     readonly children: Snippet;
@@ -18,7 +18,7 @@
   function modal(dialog: HTMLDialogElement): () => void {
     const before = document.activeElement;
     dialog.showModal();
-    // the first thing that takes something, not the button that closes
+    // Focus the first input, not the close button.
     dialog
       .querySelector<HTMLElement>(
         "input:not([readonly]), textarea, [role=radio][tabindex='0'], footer .main, footer .btn",
@@ -84,7 +84,7 @@
     display: grid;
     gap: var(--s3);
   }
-  /* what a long dialog is for stays in sight */
+  /* Keep the buttons of a long dialog visible. */
   .body :global(footer) {
     position: sticky;
     bottom: 0;

@@ -1,4 +1,4 @@
-<!-- What stands where nothing is: what belongs here, one thing to do, one command to type. -->
+<!-- An empty state: a title, with an optional hint, command and button. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
 

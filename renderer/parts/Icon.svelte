@@ -1,4 +1,4 @@
-<!-- One of the window's own icons; it says nothing to a screen reader, what stands beside it does. -->
+<!-- A decorative icon. Screen readers skip it, so it needs a label beside it. -->
 <script lang="ts">
   import { icons } from "./icons.ts";
 

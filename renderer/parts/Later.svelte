@@ -1,4 +1,4 @@
-<!-- A part of the window whose code is loaded when it is opened; words where it does not come. -->
+<!-- Renders a lazily loaded component, or a message if it cannot be loaded. -->
 <script lang="ts">
   import type { Load } from "../later.ts";
   import { lab } from "../state/app.ts";

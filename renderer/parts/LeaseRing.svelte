@@ -1,4 +1,4 @@
-<!-- How much of a lease is left, as a ring that empties; dashed where no clock counts. What stands beside it says it in words. -->
+<!-- A lease's remaining TTL as a ring, dashed if no leader is counting down. The caller shows the TTL as text too. -->
 <script lang="ts">
   const { share, still }: { share: number; still: boolean } = $props();
   const AROUND = 2 * Math.PI * 6;

@@ -1,7 +1,7 @@
-<!-- A small chart of one or a few lines over time: name, value now, the most there was. A value below zero is none: the line has a gap. -->
+<!-- A small time series chart with the current and maximum values. A negative value is a missing sample. -->
 <script module lang="ts">
   export interface Line {
-    /** "" for the one that the chart is named after */
+    /** "" for the chart's main line. */
     readonly name: string;
     readonly points: readonly (readonly [at: number, value: number])[];
   }
@@ -10,26 +10,29 @@
 <script lang="ts">
   import { span } from "../derive/format.ts";
   import { text } from "../text/index.ts";
+  import Term from "../glossary/Term.svelte";
+  import type { GlossaryId } from "../../core/contract/glossary.ts";
 
   interface Props {
     readonly name: string;
+    readonly term: GlossaryId | undefined;
     readonly lines: readonly Line[];
     readonly print: (value: number) => string;
     readonly gapMs: number;
-    /** said where no line has a value */
+    /** Shown if no line has a value. */
     readonly none: string;
     readonly testid?: string;
   }
-  const { name, lines, print, gapMs, none, testid = "" }: Props = $props();
+  const { name, term, lines, print, gapMs, none, testid = "" }: Props = $props();
   const t = text.member;
   const WIDTH = 240;
   const HEIGHT = 56;
 
-  const told = $derived(lines.flatMap((line) => line.points).filter(([, value]) => value >= 0));
-  // all that was looked at, also where there was nothing to measure: charts beside each other show the same time
+  const measured = $derived(lines.flatMap((line) => line.points).filter(([, value]) => value >= 0));
+  // The range includes missing samples, so that adjacent charts cover the same period.
   const from = $derived(Math.min(...lines.map((line) => line.points[0]?.[0] ?? Infinity)));
   const to = $derived(Math.max(...lines.map((line) => line.points.at(-1)?.[0] ?? -Infinity)));
-  const most = $derived(Math.max(0, ...told.map(([, value]) => value)));
+  const most = $derived(Math.max(0, ...measured.map(([, value]) => value)));
   const top = $derived(most > 0 ? most * 1.1 : 1);
   const x = (at: number): number => (to > from ? ((at - from) / (to - from)) * WIDTH : WIDTH);
   const y = (value: number): number => HEIGHT - (value / top) * (HEIGHT - 2) - 1;
@@ -41,7 +44,7 @@
     for (const [at, value] of line.points) {
       if (value < 0) continue;
       const place = `${x(at).toFixed(1)} ${y(value).toFixed(1)}`;
-      // a point alone is a dot: a line of no length with round ends
+      // An isolated point is drawn as a zero-length line with round caps.
       out += at - before > gapMs ? `M${place}l0 0` : `L${place}`;
       before = at;
     }
@@ -55,12 +58,12 @@
 
 <figure data-testid={testid}>
   <figcaption>
-    <span class="muted cut">{name}</span>
-    {#if told.length > 0}<b class="strong nowrap">
+    <span class="muted cut"><Term id={term} label={name} /></span>
+    {#if measured.length > 0}<b class="strong nowrap">
         {print(Math.max(0, latest(lines[0] ?? { name: "", points: [] })))}
       </b>{/if}
   </figcaption>
-  {#if told.length === 0}
+  {#if measured.length === 0}
     <p class="faint small none">{none}</p>
   {:else}
     <svg
@@ -78,7 +81,7 @@
             {line.name}
             {print(latest(line))}
           </span>{/if}{/each}
-      <!-- beside several names there is no room for it; the line's own top shows it -->
+      <!-- With several named lines there is no space for the maximum. -->
       {#if lines.filter((line) => line.name !== "").length < 2}<span class="grow"></span><span class="nowrap">
           {t.most(print(most))}
         </span>{/if}

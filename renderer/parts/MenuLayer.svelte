@@ -1,4 +1,4 @@
-<!-- The open menu, wherever it was asked for: arrow keys, letters, Enter, Escape; focus goes back where it came from. -->
+<!-- The open menu. It supports arrow keys, type-ahead, Enter and Escape, and restores the focus when it closes. -->
 <script lang="ts">
   import { screen } from "../state/app.ts";
   import type { Action, OpenMenu } from "../state/screen.svelte.ts";
@@ -18,7 +18,7 @@
     action.run();
   }
 
-  /** Inside the window, whatever corner it was opened in. */
+  /** Keeps the menu inside the viewport. */
   function place(element: HTMLElement): void {
     const { width, height } = element.getBoundingClientRect();
     element.style.left = `${Math.max(8, Math.min(menu.x, innerWidth - width - 8))}px`;

@@ -1,4 +1,4 @@
-<!-- What stands in a view while the lab's hosts are there and etcd is still to be set up on them. -->
+<!-- The empty state for a lab whose hosts do not have etcd set up yet. -->
 <script lang="ts">
   import { lab } from "../state/app.ts";
   import { text } from "../text/index.ts";

@@ -1,4 +1,4 @@
-<!-- A virtual list over rows that come from the lab as they are looked at. -->
+<!-- A virtual list whose rows are fetched from the backend as they become visible. -->
 <script lang="ts" generics="T">
   import type { Snippet } from "svelte";
   import type { Paged } from "../state/paged.svelte.ts";

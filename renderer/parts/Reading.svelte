@@ -1,4 +1,4 @@
-<!-- What stands where something is being read; and what stands there instead while the lab is away, and nothing is. -->
+<!-- A loading message or, while the backend is unreachable, a note that nothing can be loaded. -->
 <script lang="ts">
   import { lab } from "../state/app.ts";
   import { text } from "../text/index.ts";

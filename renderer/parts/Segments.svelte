@@ -1,4 +1,4 @@
-<!-- A few choices side by side, one of them taken: a radio group with the keys of one. -->
+<!-- A segmented control, with the role and the keyboard behavior of a radio group. -->
 <script lang="ts" generics="T extends string">
   interface Props {
     readonly label: string;

@@ -2,12 +2,12 @@
 <script lang="ts">
   interface Props {
     readonly label: string;
-    /** which way it moves */
+    /** The axis along which it moves. */
     readonly axis: "x" | "y";
     readonly value: number;
     readonly min: number;
     readonly max: number;
-    /** the edge of its pane that it is; default: the left or upper one */
+    /** The edge of the pane that it is on. Default: left or top. */
     readonly edge?: "start" | "end";
     readonly onchange: (value: number) => void;
   }

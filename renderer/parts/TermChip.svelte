@@ -1,9 +1,13 @@
-<!-- A term: its colour and, always, its number. -->
+<!-- A Raft term, shown by its color and always by its number too. -->
 <script lang="ts">
   import { termClass } from "../derive/member-look.ts";
+  import Term from "../glossary/Term.svelte";
   import { text } from "../text/index.ts";
 
-  const { term }: { term: number } = $props();
+  /** `defined` adds the glossary tooltip and a tab stop, so do not set it in lists. */
+  const { term, defined = false }: { term: number; defined?: boolean } = $props();
 </script>
 
-<span class="term {termClass(term)}" title={text.cluster.termOf(term)}>{term}</span>
+<span class="term {termClass(term)}" title={text.cluster.termOf(term)}>
+  {#if defined}<Term id="term" label={String(term)} />{:else}{term}{/if}
+</span>

@@ -1,6 +1,6 @@
 <!--
-  A list of rows of one height of which only those in sight exist. The keyboard cursor lives here: arrows, Home, End,
-  PageUp, PageDown move it, Enter chooses. The list is a listbox and its rows are options.
+  A listbox with rows of equal height that renders only the visible rows. Up, Down, Home, End, PageUp and PageDown move
+  the selection.
 -->
 <script lang="ts" generics="T">
   import { untrack } from "svelte";
@@ -12,14 +12,16 @@
     readonly label: string;
     readonly rowHeight?: number;
     readonly selected?: string | number | null;
-    /** how many of the newest items came in front since the last time: what is in sight stays where it is */
+    /** Keep the visible rows in place when new items are prepended. */
     readonly anchorTop?: boolean;
-    /** items come and go by the hundred: rows take their words, and none is made anew. Nothing in a row may be pressed but the row */
+    /**
+     * For items that change by the hundred: rows are reused instead of recreated, so they must not contain controls.
+     */
     readonly flood?: boolean;
     readonly testid?: string;
     readonly onchoose: (item: T) => void;
     readonly onnearend?: () => void;
-    /** which items are in sight now, for lists that load them as they are looked at */
+    /** Reports the visible range, for lists that load items on demand. */
     readonly onvisible?: (first: number, last: number) => void;
     readonly row: Snippet<[T]>;
   }
@@ -39,10 +41,10 @@
   }: Props = $props();
 
   const OVERSCAN = 8;
-  /** where the newest are in front and looked at, rows out of sight are drawn for nothing */
+  /** At the top of a rapidly changing list, rendering hidden rows is wasted work. */
   const OVERSCAN_FLOOD = 1;
   const id = $props.id();
-  /** Null again when the view is taken away, and a scroll or a leaving pointer may still be told after it. */
+  /** Reset to null on unmount, after which a scroll or pointerleave event may still fire. */
   let list: HTMLDivElement | null = null;
   let top = $state(0);
   let height = $state(400);
@@ -53,13 +55,13 @@
   const visible = $derived(items.slice(first, last));
   const cursor = $derived(selected === null ? -1 : items.findIndex((item) => keyOf(item) === selected));
 
-  // Rows that came in front push the others down; who reads further down is kept in place, and so is the row under the pointer:
-  // nobody may press one row and get another. The pointer gone, the newest are in sight again.
+  // Prepended rows push the others down. Compensate if the list is scrolled or under the pointer, so that a click does
+  // not hit the wrong row. When the pointer leaves, the list returns to the newest rows.
   let firstKey: string | number | null = null;
   let pointed = false;
   let held = false;
   $effect.pre(() => {
-    // the list's own scrollTop would have the browser lay out everything at each frame that brings something
+    // Use `top`: reading scrollTop would force a layout on every update.
     const now = items[0] === undefined ? null : keyOf(items[0]);
     if (anchorTop && firstKey !== null && now !== firstKey && list !== null && (untrack(() => top) > 0 || pointed)) {
       const added = items.findIndex((item) => keyOf(item) === firstKey);
@@ -80,7 +82,7 @@
     untrack(() => onvisible?.(from, to));
   });
 
-  // What was selected elsewhere comes into sight; what only moved because items came does not pull the list along.
+  // Scroll to a new selection, but not to one that only moved because items were added.
   $effect(() => {
     if (selected !== null) untrack(() => cursor >= 0 && show(cursor));
   });
@@ -98,7 +100,7 @@
     else if (y + rowHeight > list.scrollTop + list.clientHeight) list.scrollTop = y + rowHeight - list.clientHeight;
   }
 
-  /** Items that come between press and release move rows on below the pointer, whose click is then none of theirs: what is at its place counts. */
+  /** If rows move between press and release, the click targets their container. Select the row at that position. */
   function clickBetweenRows(event: MouseEvent & { readonly currentTarget: HTMLElement }): void {
     if (event.target !== event.currentTarget) return;
     const item = items[Math.floor((event.clientY - event.currentTarget.getBoundingClientRect().top) / rowHeight)];

@@ -1,4 +1,8 @@
-/** Lets the reader choose a file. @param accept endings, with commas between; "": any. @returns undefined when none was chosen */
+/**
+ * Opens a file picker.
+ * @param accept comma-separated file extensions; "" for any file
+ * @returns undefined if the user cancels
+ */
 export function chooseFile(accept: string): Promise<File | undefined> {
   const input = document.createElement("input");
   input.type = "file";

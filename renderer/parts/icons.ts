@@ -1,4 +1,4 @@
-/** The window's own icons: 16 by 16, stroked 1.5. Each view brings its own. */
+/** Icon paths for a 16 by 16 box with a stroke width of 1.5. Each view defines its own icon. */
 import { viewEntries, views } from "../views/index.ts";
 
 export const icons: Readonly<Record<string, string>> = {
@@ -45,6 +45,7 @@ export const icons: Readonly<Record<string, string>> = {
   close: "M4 4l8 8M4 12l8-8",
   sun: "M8 5.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5zM8 1.5V3M8 13v1.5M1.5 8H3M13 8h1.5M3.4 3.4l1 1M11.6 11.6l1 1M3.4 12.6l1-1M11.6 4.4l1-1",
   moon: "M13 9.6A5.5 5.5 0 0 1 6.4 3a5.5 5.5 0 1 0 6.6 6.6z",
+  book: "M8 4.5C6.8 3.4 4.8 3 2 3v9c2.8 0 4.8.4 6 1.5 1.2-1.1 3.2-1.5 6-1.5V3c-2.8 0-4.8.4-6 1.5zM8 4.5v9",
   keyboard: "M1.5 4.5h13v7h-13zM4 7h.01M6.5 7h.01M9 7h.01M11.5 7h.01M5 9.5h6",
   up: "M4 10l4-4 4 4",
   down: "M4 6l4 4 4-4",

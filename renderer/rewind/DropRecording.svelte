@@ -1,4 +1,4 @@
-<!-- A file dragged onto the window: a recording, opened here. -->
+<!-- Opens a recording that is dropped onto the window. -->
 <script lang="ts">
   import { rewind } from "../state/app.ts";
   import { text } from "../text/index.ts";

@@ -1,4 +1,6 @@
-<!-- In the place of a view that asks the cluster: it can only tell of now, which is not to be taken for then. -->
+<!--
+  Replaces a view that needs the live cluster while the past is displayed, so that live data is not mistaken for it.
+-->
 <script lang="ts">
   import Empty from "../parts/Empty.svelte";
   import { rewind } from "../state/app.ts";

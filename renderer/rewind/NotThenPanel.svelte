@@ -1,4 +1,4 @@
-<!-- In the place of details that are read from the cluster. -->
+<!-- Replaces an inspector panel that needs the live cluster while the past is displayed. -->
 <script lang="ts">
   import PanelHead from "../inspect/PanelHead.svelte";
   import { screen } from "../state/app.ts";

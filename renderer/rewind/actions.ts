@@ -1,4 +1,4 @@
-/** What can be done about recordings: going back, saving, opening. */
+/** Actions that rewind, and that save or open a recording. */
 import { chooseFile } from "../parts/choose-file.ts";
 import { lab, rewind, screen } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";
@@ -6,7 +6,7 @@ import { text } from "../text/index.ts";
 
 const t = text.rewind;
 
-/** Back some seconds, and from there to live again. */
+/** Rewinds a few seconds, or returns to live if the past is already displayed. */
 export function rewindAction(): Action {
   if (lab.past === null)
     return {

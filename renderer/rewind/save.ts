@@ -1,4 +1,4 @@
-/** Makes a file of a part of a recording: the same segments, the first and the last cut to the wanted moments. */
+/** Writes a time range of a recording to a file. The first and the last segment are trimmed to the range. */
 import { Censor, cutSegment } from "../../core/contract/recording-cut.ts";
 import { segmentText, writeFileParts } from "../../core/contract/recording-file.ts";
 import { pack } from "../../core/contract/recording-pack.ts";
@@ -12,15 +12,15 @@ export interface Wanted {
   readonly leftOut: readonly LeftOut[];
   readonly lab: string;
   readonly product: string;
-  /** what was left out already, when it was saved before */
+  /** What was already omitted when this recording was last saved. */
   readonly leftOutBefore: readonly LeftOut[];
 }
 
-/** @param tell how many segments of all are done */
+/** @param onProgress called with the numbers of finished and of all segments */
 export async function makeRecordingFile(
   source: RecordingSource,
   wanted: Wanted,
-  tell: (done: number, all: number) => void,
+  onProgress: (done: number, all: number) => void,
 ): Promise<Blob> {
   const { segments } = await source.span();
   const within = segments.filter(
@@ -30,7 +30,7 @@ export async function makeRecordingFile(
   const censor = new Censor(leftOut);
   const parts: { from: number; to: number; packed: Uint8Array<ArrayBuffer> }[] = [];
   for (const [at, span] of within.entries()) {
-    tell(at, within.length);
+    onProgress(at, within.length);
     const segment = censor.segment(cutSegment(await source.read(span.id), wanted.from, wanted.to));
     const to = Math.max(segment.key.at, Math.min(wanted.to, within[at + 1]?.from ?? span.to));
     parts.push({ from: segment.key.at, to, packed: await pack(segmentText(segment)) });
@@ -49,7 +49,7 @@ export async function makeRecordingFile(
   return new Blob(await writeFileParts(facts, parts, keys?.packed), { type: "application/gzip" });
 }
 
-/** What the store held in that time; null where that was never recorded. */
+/** The store's contents during that range; null if they were not recorded. */
 async function keyParts(
   source: RecordingSource,
   { from, to }: Wanted,
@@ -62,19 +62,19 @@ async function keyParts(
     if (part.facts.spans.length === 0) return null;
     packed.push(part.packed);
     after = part.next;
-    // what was told last counts: the oldest may have gone meanwhile
+    // Use the metadata of the last part: the oldest data may have been dropped in the meantime.
     if (after === null) return { facts: part.facts, packed };
   }
 }
 
-/** Hands a file to the browser (or, in the app, to the system's save dialog). */
+/** Passes a file to the browser's download or, in the app, to the system's save dialog. */
 export function download(blob: Blob, name: string): void {
   const url = URL.createObjectURL(blob);
   const link = document.createElement("a");
   link.href = url;
   link.download = name;
   link.click();
-  // the browser has taken hold of it by then
+  // The browser has started the download by then.
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }
 

@@ -1,4 +1,7 @@
-/** Where a recording comes from: the lab whose last minutes it is (or a host that serves a file), or a file opened in this window. */
+/**
+ * The sources of a recording: the backend (a lab's last minutes, or a file that it serves), or a file opened in this
+ * window.
+ */
 import { CommandError } from "../../core/contract/host.ts";
 import {
   FILE_BYTES_MAX,
@@ -13,7 +16,7 @@ import { bytesOf } from "../derive/bytes.ts";
 import type { KeyQuestion, LabStore } from "../state/lab.svelte.ts";
 import { text } from "../text/index.ts";
 
-/** Characters of JSON in one part of a file, about. */
+/** The approximate number of JSON characters in one part of a file. */
 const PART_CHARS = 2_000_000;
 
 type KeyPart = Omit<Commands["recording.keys.read"]["reply"], "packed"> & { readonly packed: Uint8Array<ArrayBuffer> };
@@ -22,9 +25,12 @@ export interface RecordingSource {
   span(): Promise<RecordingSpan>;
   /** @throws RecordingError, or CommandFailed "gone" */
   read(id: number): Promise<Segment>;
-  /** What the store held at a moment. @throws CommandError or CommandFailed "gone" when that is not known */
+  /**
+   * Queries the store's contents at a point in time.
+   * @throws CommandError or CommandFailed "gone" if they were not recorded
+   */
   keys(question: KeyQuestion, at: number): Promise<unknown>;
-  /** some keys for a file, packed */
+  /** Reads a compressed batch of keys for a file. */
   readKeys(args: Commands["recording.keys.read"]["args"]): Promise<KeyPart>;
 }
 
@@ -65,10 +71,8 @@ export class FileSource implements RecordingSource {
     this.#opened = opened;
   }
 
-  /** @throws RecordingError when it is no recording, or no whole one */
-  static async open(
-    file: File,
-  ): Promise<{
+  /** @throws RecordingError if the file is not a recording, or is incomplete */
+  static async open(file: File): Promise<{
     readonly source: FileSource;
     readonly facts: OpenedRecording["facts"] & { readonly file: string };
     readonly keys: readonly KeyFrame[];

@@ -1,4 +1,4 @@
-/** The window's stores, one of each: made here, used everywhere. */
+/** Creates the UI's stores, one instance of each. */
 import { hostLink } from "../link/host-link.ts";
 import { linkDesk } from "../terminal/link-desk.ts";
 import { DrillsStore } from "./drills.svelte.ts";

@@ -1,15 +1,15 @@
 /**
- * Drills as this window knows them: the catalogue, and the one that runs, followed by asking with the version that is known.
- * Nothing is asked before somebody opens drills or the window shows the lab of one.
+ * The drill catalog and the running drill, which is followed by long polling with the last known version. Nothing is
+ * requested until the user opens the Drills view or the window shows a drill's lab.
  */
 import type { DrillSummary, DrillView, ExamView } from "../../core/contract/drills.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { LabsStore } from "./labs.svelte.ts";
 import { keep, kept } from "./tab-storage.ts";
 
-/** The drill that this window began and goes to as soon as it is ready; for as long as its tab lives. */
+/** Tab storage key: the drill that this window started, and switches to once it is ready. */
 const BEGUN = "quorum-lab.drill";
-/** The lab that it showed before. */
+/** Tab storage key: the lab that was displayed before the drill. */
 const BEFORE = "quorum-lab.before-drill";
 const RETRY_MS = 1000;
 
@@ -18,18 +18,18 @@ export class DrillsStore {
   learner = $state("");
   loaded = $state(false);
   failure = $state("");
-  /** this host has no drills */
+  /** The backend has no drills. */
   absent = $state(false);
-  /** the drill that runs; undefined: not asked yet */
+  /** The running drill; undefined until it has been requested. */
   drill = $state.raw<DrillView | null | undefined>(undefined);
   exam = $state.raw<ExamView | null>(null);
-  /** chosen in the catalogue */
+  /** The drill that is selected in the catalog. */
   chosen = $state("");
-  /** somebody asked to leave it; the pane or the view asks once more */
+  /** The user asked to leave the drill, and has yet to confirm. */
   leaving = $state(false);
   readonly #lab: LabStore;
   readonly #labs: LabsStore;
-  /** this window shows its lab */
+  /** This window shows the drill's lab. */
   readonly shown: boolean = $derived.by(
     () => this.drill !== null && this.drill !== undefined && this.#lab.present?.lab.id === this.drill.id,
   );
@@ -43,13 +43,13 @@ export class DrillsStore {
     if (kept(BEGUN) !== "") this.follow();
   }
 
-  /** On the exam's clock, at this wall time. */
+  /** The exam's remaining time at the wall time `now`. */
   examLeftMs(now: number): number {
     const { exam } = this;
     return exam === null ? 0 : exam.leftMs - (exam.runsSince === null ? 0 : now - exam.runsSince);
   }
 
-  /** From now on this window knows of the drill that runs. */
+  /** Starts following the running drill. */
   follow(): void {
     if (this.#following) return;
     this.#following = true;
@@ -74,14 +74,14 @@ export class DrillsStore {
     keep(BEGUN, id);
   }
 
-  /** This window goes to the drill's lab. It begins anew there, as with any other lab. */
+  /** Switches to the drill's lab, which reloads the page like any switch of labs. */
   async enter(id: string): Promise<void> {
     keep(BEGUN, "");
     if (!this.shown) keep(BEFORE, this.#lab.present?.lab.id ?? "");
     await this.#labs.show(id, "runs");
   }
 
-  /** The drill's lab ends. The window is moved by its host, and begins anew. */
+  /** Shuts down the drill's lab. The backend moves this window to another lab, and the page reloads. */
   async leave(): Promise<void> {
     keep(BEGUN, "");
     await this.#move(() => this.#lab.call("drill.leave", {}));
@@ -94,7 +94,7 @@ export class DrillsStore {
     });
   }
 
-  /** Where the window shows the drill's lab, it shows the one before it afterwards. */
+  /** Runs `go`. If this window shows the drill's lab, it then returns to the previous lab. */
   async #move(go: () => Promise<unknown>): Promise<void> {
     if (!this.shown) return void (await go());
     await this.#labs.move(() => go().then(() => kept(BEFORE)));
@@ -109,7 +109,7 @@ export class DrillsStore {
         this.drill = drill;
         this.exam = exam;
         if (over) void this.load();
-        // a task of an exam has no debrief to stay for
+        // An exam task has no debrief to stay for.
         if (over && exam !== null) await this.leave();
         if (drill?.phase === "open" && kept(BEGUN) === drill.id && !this.shown && !this.#entering) {
           this.#entering = true;
@@ -121,7 +121,7 @@ export class DrillsStore {
           this.drill = null;
           return;
         }
-        // away: what is known is shown as it was
+        // Disconnected: keep the last known state and retry.
         this.#version = -1;
         await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
       }

@@ -1,32 +1,32 @@
 /**
- * Who led when, and which faults were in force when: for the strip on top. Told by the timeline up to the moment the window
- * came, from then on by what it saw itself. Pure functions over short lists.
+ * The history of terms and faults for the time strip. It comes from the timeline until the window connects, and from
+ * observed state after that. Pure functions over short lists.
  */
 import type { ActiveFault, LabState, TimelineEvent } from "../../core/contract/state.ts";
 import { standingOf } from "../derive/sentence.ts";
 
-/** From `at` on: this term, with a leader or without one. */
+/** A term, with or without a leader, starting at `at`. */
 export interface TermSpan {
   readonly at: number;
   readonly term: number;
   readonly led: boolean;
 }
 
-/** `until` is null while it is in force. */
+/** `until` is null while the fault is active. */
 export interface FaultSpan {
   readonly id: string;
   readonly since: number;
   readonly until: number | null;
 }
 
-/** What the strip draws of a recording. */
+/** The time strip's data for a recording. */
 export interface RecordedAxis {
   readonly terms: readonly TermSpan[];
   readonly faults: readonly FaultSpan[];
   readonly events: readonly TimelineEvent[];
 }
 
-/** A state and when it was so. */
+/** A state with its timestamp. */
 export interface Moment {
   readonly at: number;
   readonly state: LabState;
@@ -36,7 +36,7 @@ const SPANS_MAX = 300;
 
 export function spansOfTimeline(state: LabState): TermSpan[] {
   const spans: TermSpan[] = [];
-  // members' batches come one after the other and overlap: the order of the list is not that of time
+  // Members report in overlapping batches, so the list is not in time order.
   for (const event of [...state.timeline].sort((a, b) => a.at - b.at || a.id - b.id)) {
     if (event.term <= 0 || event.what === "hands-over" || (event.kind !== "election" && event.kind !== "leader"))
       continue;
@@ -50,7 +50,7 @@ export function spansOfTimeline(state: LabState): TermSpan[] {
   return spans.slice(-SPANS_MAX);
 }
 
-/** @returns the same list when nothing is new */
+/** @returns the same list if nothing changed */
 export function withObservation(
   spans: readonly TermSpan[],
   at: number,
@@ -62,7 +62,7 @@ export function withObservation(
   return [...spans, { at: Math.max(at, last?.at ?? 0), term, led }].slice(-SPANS_MAX);
 }
 
-/** @returns the same list when nothing is new */
+/** @returns the same list if nothing changed */
 export function withFaults(
   spans: readonly FaultSpan[],
   faults: readonly ActiveFault[],
@@ -78,7 +78,10 @@ export function withFaults(
   return [...closed, ...added].slice(-SPANS_MAX);
 }
 
-/** From some states of a recording, the last among them: terms by the timeline, which overlaps from one to the next, faults as far as those tell. */
+/**
+ * Builds the time strip from some states of a recording, including the last one. Terms come from their overlapping
+ * timelines; faults are only as precise as the given states.
+ */
 export function axisOf(moments: readonly Moment[]): RecordedAxis {
   const last = moments.at(-1);
   const events = new Map<number, TimelineEvent>();

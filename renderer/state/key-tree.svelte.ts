@@ -1,12 +1,12 @@
 /**
- * The tree of prefixes, opened level by level. A level is read by jumping from child to child (one small page each), so that
- * a prefix with a hundred thousand keys below costs as little as one with ten.
+ * The tree of key prefixes, loaded level by level. A level is read by skipping from child to child with one small page
+ * each, so a prefix with a hundred thousand keys costs no more than one with ten.
  */
 import { base64OfText, textOf } from "../derive/bytes.ts";
 import type { LabStore } from "./lab.svelte.ts";
 
 export interface PrefixNode {
-  /** the whole prefix as text, ending in "/"; "" for the root */
+  /** The full prefix as text, ending in "/"; "" for the root. */
   readonly path: string;
   readonly label: string;
   readonly depth: number;
@@ -16,7 +16,7 @@ const PAGE = 200;
 const JUMPS_MAX = 60;
 const CHILDREN_MAX = 300;
 
-/** The next part of a key below a prefix, up to and with its slash: of "/a/b" that is "/a/", then "b". null: nothing to open. */
+/** The next segment of a key after `path`, including its slash: "/a/" for "/a/b". Null if no further slash follows. */
 function labelOf(name: string | null, path: string): string | null {
   const rest = name?.slice(path.length) ?? "";
   return /^\/*[^/]+\//.exec(rest)?.[0] ?? null;
@@ -34,13 +34,13 @@ export class KeyTree {
   readonly #lab: LabStore;
   readonly #revision: () => number;
 
-  /** @param revision as of which keys are shown; 0: now */
+  /** @param revision returns the revision to read at; 0 for the latest */
   constructor(lab: LabStore, revision: () => number) {
     this.#lab = lab;
     this.#revision = revision;
   }
 
-  /** What is to be drawn, in order. */
+  /** The visible nodes, in order. */
   readonly nodes = $derived.by(() => {
     void this.#levelsVersion;
     const nodes: PrefixNode[] = [];
@@ -55,7 +55,7 @@ export class KeyTree {
     return nodes;
   });
 
-  /** null until it was read; 0 says that there is nothing below to open */
+  /** Null until the level has been read; 0 for a leaf. */
   childCount(path: string): number | null {
     void this.#levelsVersion;
     return this.#levels.known.get(path)?.children.length ?? null;
@@ -107,12 +107,12 @@ export class KeyTree {
         }
         const lastName = textOf(last.key);
         const label = children.at(-1);
-        // Past everything below the last child: no UTF-8 text holds the byte 0xff.
+        // Skip all keys under the last child: UTF-8 never contains the byte 0xff.
         const within = label !== undefined && lastName?.startsWith(path + label) === true;
         after = within ? btoa(atob(base64OfText(path + label)) + "\xff") : last.key;
       }
     } catch {
-      // The table beside the tree says why keys cannot be read; the tree keeps what it had.
+      // The key table reports the error. The tree keeps its contents.
       return;
     }
     (this.#levels.known as Map<string, Level>).set(path, { children: [...new Set(children)], whole });

@@ -1,6 +1,6 @@
 /**
- * The keys of one prefix, page by page in order, kept up to date by what the lab says has changed. Holds summaries only;
- * values are read when a key is shown.
+ * The keys under one prefix, loaded in pages and updated from the lab's change events. Values are not stored here: they
+ * are read when a key is displayed.
  */
 import type { KeySummary } from "../../core/contract/protocol.ts";
 import { bytesOf, printableKey } from "../derive/bytes.ts";
@@ -8,15 +8,15 @@ import type { LabStore } from "./lab.svelte.ts";
 import { Rereading } from "./rereading.ts";
 
 export interface KeyRow extends KeySummary {
-  /** as printed */
+  /** The key in printable form. */
   readonly name: string;
 }
 
 const PAGE = 1000;
-/** More changed keys than this are asked for as a page and not one by one. */
+/** If more keys than this changed, reload the pages instead of reading each key. */
 const SINGLE_READS_MAX = 8;
 const REFRESH_MS = 250;
-/** Rows kept at most; a filter or a prefix leads to the rest. */
+/** The maximum number of loaded rows. A narrower prefix reaches the rest. */
 const ROWS_MAX = 120_000;
 
 function compareBytes(a: Uint8Array, b: Uint8Array): number {
@@ -28,7 +28,7 @@ function compareBytes(a: Uint8Array, b: Uint8Array): number {
   return a.length - b.length;
 }
 
-/** base64 of one key against another, in the store's order */
+/** Compares two base64 keys in etcd's byte order. */
 function compareKeys(a: string, b: string): number {
   return a === b ? 0 : compareBytes(bytesOf(a), bytesOf(b));
 }
@@ -40,25 +40,28 @@ export class KeysStore {
   count = $state(0);
   more = $state(false);
   revision = $state(0);
-  /** the revision that was asked for; 0: none */
+  /** The revision that the user chose; 0 for none. */
   at = $state(0);
-  /** the store's revision at the moment of the past that is on the screen; 0: that is now */
+  /** The store's revision at the displayed time in the past; 0 when live. */
   readonly then = $derived.by(() =>
     this.#lab.past === null
       ? 0
       : Math.max(1, ...this.#lab.past.state.members.map((member) => member.raft?.revision ?? 0)),
   );
-  /** the revision as of which keys are shown; 0: now. Of the past the moment counts, whatever was chosen before */
+  /**
+   * The revision at which keys are shown; 0 for the latest. When rewound, the displayed time overrides the user's
+   * choice.
+   */
   readonly asOf = $derived(this.then === 0 ? this.at : this.then);
-  /** of the past: changes may be shown so many ms late */
+  /** When rewound: changes may appear up to this many ms late. */
   late = $state(0);
-  /** of the past: nobody followed the keys at that moment */
+  /** When rewound: keys were not being recorded at that time. */
   unrecorded = $state(false);
   status = $state<"idle" | "loading" | "ready" | "failed">("idle");
   failure = $state("");
-  /** the cluster wants to know who reads */
+  /** The cluster requires authentication. */
   needsUser = $state(false);
-  /** goes up when keys came, went or may have: trees count anew */
+  /** Incremented when keys may have been added or removed, so that the prefix tree reloads. */
   changes = $state(0);
 
   readonly shown = $derived.by(() => {
@@ -76,7 +79,7 @@ export class KeysStore {
     this.#lab = lab;
     lab.on("keys", (change) => {
       this.revision = Math.max(this.revision, change.revision);
-      // the past does not change
+      // Past revisions do not change.
       if (this.status === "idle" || this.asOf !== 0) return;
       if (change.keys.length === 0) this.#changed = "many";
       else if (this.#changed !== "many") {
@@ -94,20 +97,20 @@ export class KeysStore {
     void this.reload();
   }
 
-  /** Shows the store as it was at a revision; 0: as it is. */
+  /** Shows the store at a revision; 0 for the latest. */
   lookAt(revision: number): void {
     this.at = revision;
     this.rows = [];
     void this.reload();
   }
 
-  /** The same, but once for many moments that one passes by. */
+  /** A throttled reload, for moving quickly through time. */
   reloadSoon(): void {
     this.#changed = "many";
     this.#refresh.soon();
   }
 
-  /** Nobody sees the table any more. The first page stays up to date, for the palette and the terminal's links. */
+  /** Call when the table is closed. The first page stays up to date, for the palette and for terminal links. */
   leave(): void {
     if (this.rows.length <= PAGE) return;
     this.#generation += 1;
@@ -115,7 +118,7 @@ export class KeysStore {
     this.more = true;
   }
 
-  /** Reads again what is loaded, from the first page on. */
+  /** Reloads all loaded pages. */
   async reload(): Promise<void> {
     this.#generation += 1;
     const generation = this.#generation;
@@ -148,7 +151,7 @@ export class KeysStore {
     }
   }
 
-  /** The next page, when a reader comes near the end or a filter has not searched all. */
+  /** Loads the next page, when the user scrolls near the end or a filter has not searched all keys. */
   async loadMore(): Promise<void> {
     if (this.#paging || !this.more || this.status !== "ready" || this.rows.length >= ROWS_MAX) return;
     this.#paging = true;
@@ -158,7 +161,7 @@ export class KeysStore {
       while (isWanted()) {
         const after = this.rows.at(-1)!.key;
         const page = await this.#lab.call("keys.list", { prefix, after, limit: PAGE, revision: asOf });
-        // what was read anew meanwhile may end at another key
+        // A reload in the meantime may have changed the last key.
         if (!isWanted() || this.rows.at(-1)!.key !== after) continue;
         this.rows = [...this.rows, ...page.keys.map((key) => ({ ...key, name: printableKey(key.key) }))];
         this.more = page.more;
@@ -177,7 +180,7 @@ export class KeysStore {
     const { code } = error as { readonly code?: unknown };
     this.needsUser = code === "user-needed";
     this.unrecorded = code === "gone";
-    // what may not be read any more, or is of another moment, is not to stand there as if it could
+    // Do not keep showing keys that are no longer readable or that belong to another time.
     if (this.needsUser || this.unrecorded) this.rows = [];
     this.failure = error instanceof Error ? error.message : String(error);
   }
@@ -197,7 +200,7 @@ export class KeysStore {
         if (generation !== this.#generation) return;
         this.#place(key, found === null ? null : { ...found, name: printableKey(key) });
       }
-      // keys behind the last row count, too
+      // The count includes keys after the last loaded row.
       const { count } = await this.#lab.call("keys.list", {
         prefix: this.prefix,
         after: "",
@@ -213,7 +216,7 @@ export class KeysStore {
     }
   }
 
-  /** A key that belongs to what is loaded: below the prefix and not past the last row. */
+  /** Whether a key is in the loaded range: under the prefix and not after the last row. */
   #covers(key: string): boolean {
     const prefix = bytesOf(this.prefix);
     const bytes = bytesOf(key);

@@ -1,6 +1,6 @@
 /**
- * The lab as the window knows it: the snapshot with changes applied, at most once a frame. Things that are events and not
- * state (messages, keys that changed, terminal output) go to listeners at once.
+ * The UI's copy of the lab's state: a snapshot, with changes applied at most once per animation frame. Events
+ * (messages, key changes, terminal output) go to listeners immediately.
  */
 import type {
   Change,
@@ -39,16 +39,19 @@ type EventChange = Extract<
 >;
 type EventListener<T extends EventChange["type"]> = (change: Extract<EventChange, { type: T }>) => void;
 
-/** What no view shows may wait so long for something to be drawn with it, ms. */
+/** How long changes that no view displays may wait for the next render. */
 const UNSEEN_MS = 250;
-/** Under load the strip goes on in such steps, ms. */
-const TOLD_MS = 1000;
-/** So long the picture may be without news before it goes on by itself, ms: a page that is drawn for the time alone costs, too. */
+/** The step in which the time strip advances under load. */
+const STRIP_STEP_MS = 1000;
+/** Without updates the time strip advances only this often, because each render costs CPU time. */
 const SILENT_MS = 5000;
-/** So many entries at once are a flood: nobody reads each of them, and a picture of the newest so often is enough, ms. Fewer are drawn as they come. */
+/**
+ * A batch of this many entries is too fast to read, and is rendered at most every FLOOD_MS. Smaller batches are
+ * rendered immediately.
+ */
 const FLOOD_ENTRIES = 8;
 const FLOOD_MS = 50;
-/** Changes that may wait for a frame; a window in the background draws none and must not hoard. */
+/** The limit on changes that wait for an animation frame. A background window gets no frames. */
 const PENDING_MAX = 4000;
 const EVENTS: ReadonlySet<string> = new Set<EventChange["type"]>([
   "messages",
@@ -61,8 +64,8 @@ const EVENTS: ReadonlySet<string> = new Set<EventChange["type"]>([
   "terminal.output",
   "terminal.closed",
 ]);
-/** What is asked of the host whatever is on the screen. */
-const OF_NOW: ReadonlySet<CommandName> = new Set<CommandName>([
+/** Commands that go to the backend even while the past is displayed. */
+const LIVE_COMMANDS: ReadonlySet<CommandName> = new Set<CommandName>([
   "recording.span",
   "recording.read",
   "recording.keys.list",
@@ -75,51 +78,54 @@ const OF_NOW: ReadonlySet<CommandName> = new Set<CommandName>([
   "terminal.attach",
   "terminal.resize",
 ]);
-/** What the store held is asked of the recording while that is on the screen. */
-const OF_KEYS: ReadonlySet<CommandName> = new Set<CommandName>(["keys.list", "keys.get", "keys.history"]);
-const NO_MAIL: MailView = { stepping: false, letters: [] };
+/** Commands that the recording answers while the past is displayed. */
+const RECORDED_COMMANDS: ReadonlySet<CommandName> = new Set<CommandName>(["keys.list", "keys.get", "keys.history"]);
+const NOT_STEPPING: MailView = { stepping: false, letters: [] };
 
 function isEvent(change: Change): change is EventChange {
   return EVENTS.has(change.type);
 }
 
-/** What can be asked of the store, now and of the past. */
+/** A query of the key-value store, live or recorded. */
 export type KeyQuestion = {
   [K in "keys.list" | "keys.get" | "keys.history"]: { readonly name: K; readonly args: Commands[K]["args"] };
 }["keys.list" | "keys.get" | "keys.history"];
 
-/** A moment of a recording. */
+/** A point in time in a recording. */
 export interface PastMoment {
   readonly state: LabState;
   /** wall ms */
   readonly at: number;
-  /** what was known of requests and measurements; also of later ones: each has its own time */
+  /** Recorded request traces and metrics. They include later ones, and each has its own timestamp. */
   readonly answers: Answers | undefined;
-  /** watchers, leases and snapshot files as they were told last */
+  /** The last reported watchers, leases and snapshot files. */
   readonly views: Views;
-  /** what the store held */
+  /** Queries the store's contents at that time. */
   readonly keys: (question: KeyQuestion) => Promise<unknown>;
 }
 
 export class LabStore {
-  /** the lab as its host told it last, whatever is on the screen */
+  /** The latest state from the backend, whatever is displayed. */
   present = $state.raw<LabState | null>(null);
-  /** a moment of a recording that is on the screen instead */
+  /** The point in a recording that is displayed instead, if any. */
   past = $state.raw<PastMoment | null>(null);
-  /** what is on the screen */
+  /** The displayed state. */
   readonly state = $derived(this.past === null ? this.present : this.past.state);
-  /** the host can be reached */
+  /** The backend is reachable. */
   online = $state(false);
-  /** what is on the screen is live, and commands can be given */
+  /** The displayed state is live, and commands can be sent. */
   readonly connected = $derived(this.online && this.past === null);
   reason = $state<DisconnectReason>("");
-  /** the host was there and is gone; it may come back */
+  /** The backend is unreachable, but may come back. */
   readonly away = $derived(!this.online && this.reason === "away");
-  /** wall ms of the last frame that came before the host went away; while it is there, of the last snapshot */
+  /** The wall time in ms of the last frame before a disconnect or, while connected, of the last snapshot. */
   seenAt = $state(0);
-  /** wall ms to which the strip goes: about that of the newest news, and now and then the time itself when there are none */
-  toldAt = $state(0);
-  /** goes up with every snapshot: whoever keeps a copy of its own starts anew */
+  /**
+   * The wall time in ms at which the time strip ends: roughly that of the last update, advanced periodically without
+   * updates.
+   */
+  updatedAt = $state(0);
+  /** Incremented with every snapshot. Stores that cache data reload when it changes. */
   epoch = $state(0);
   terms = $state.raw<readonly TermSpan[]>([]);
   faultSpans = $state.raw<readonly FaultSpan[]>([]);
@@ -127,14 +133,14 @@ export class LabStore {
   readonly members = $derived<readonly MemberView[]>(this.state?.members ?? []);
   readonly faults = $derived(this.state?.faults ?? []);
   readonly #hosts = $derived(this.members.map((member) => member.host).join(" "));
-  /** the same as they are read and undone */
+  /** The faults, grouped as they are listed and undone. */
   readonly faultRows = $derived(faultRows(this.faults, this.#hosts.split(" ")));
-  readonly mail = $derived<MailView>(this.state?.mail ?? NO_MAIL);
+  readonly mail = $derived<MailView>(this.state?.mail ?? NOT_STEPPING);
   readonly #timeline = $derived<readonly TimelineEvent[]>(this.state?.timeline ?? []);
-  /** by time, newest last: members' batches arrive one after the other and overlap */
+  /** Sorted by time, newest last, because members report in overlapping batches. */
   readonly events = $derived([...this.#timeline].sort((a, b) => a.at - b.at || a.id - b.id));
   readonly standing = $derived(this.state === null ? null : standingOf(this.state));
-  /** hosts are there, and no etcd on any of them */
+  /** There are hosts, but none has etcd set up. */
   readonly bare = $derived(this.members.length > 0 && this.standing?.members === 0);
   readonly sentence = $derived(sentenceOf(this.state, this.online || this.past !== null, this.reason, this.seenAt));
   readonly term = $derived(this.standing?.term ?? 0);
@@ -142,7 +148,7 @@ export class LabStore {
   readonly #link: HostLink;
   readonly #commands: CommandChannel;
   readonly #listeners = new Map<EventChange["type"], Set<(change: never) => void>>();
-  /** this window among others of the lab */
+  /** Identifies this window among the lab's windows. */
   readonly #viewer = `w${Math.random().toString(36).slice(2)}`;
   #seq = -1;
   #pending: Change[] = [];
@@ -151,11 +157,11 @@ export class LabStore {
   #logReaders = 0;
   #appliedAt = -Infinity;
   #unseen: ReturnType<typeof setTimeout> | undefined;
-  /** what comes is of another lab than the one that this window asked for */
+  /** Incoming frames belong to a different lab than the one that this window requested. */
   #away = false;
-  /** this window is about to begin anew with another lab */
+  /** The page is about to reload with another lab. */
   #leaving = false;
-  /** since the connection began, the lab of this window has been on the screen */
+  /** This window's lab has been displayed on the current connection. */
   #settled = false;
   readonly #waiting: (() => void)[] = [];
 
@@ -173,30 +179,33 @@ export class LabStore {
     });
     link.onFrame((frame) => this.#receive(frame));
     setInterval(() => {
-      if (this.online && Date.now() - this.toldAt >= SILENT_MS) this.toldAt = Date.now();
+      if (this.online && Date.now() - this.updatedAt >= SILENT_MS) this.updatedAt = Date.now();
     }, SILENT_MS);
   }
 
   call<K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> {
-    // an answer of now is not to be taken for one of then
-    if (this.past !== null && OF_KEYS.has(name))
+    // A live response must not be mistaken for one from the past.
+    if (this.past !== null && RECORDED_COMMANDS.has(name))
       return this.past.keys({ name, args } as unknown as KeyQuestion) as Promise<Commands[K]["reply"]>;
-    if (this.past !== null && !OF_NOW.has(name) && !name.startsWith("labs.") && !name.startsWith("drill"))
+    if (this.past !== null && !LIVE_COMMANDS.has(name) && !name.startsWith("labs.") && !name.startsWith("drill"))
       return Promise.reject(new Error(text.rewind.notThen));
     return this.#commands.call(name, args);
   }
 
-  /** Comes to pass at once unless the host is known to be away; then when it is back. Nothing is to be asked of it before. */
+  /**
+   * Resolves immediately or, if the backend is known to be unreachable, after the reconnect. Await it before loading
+   * code.
+   */
   reachable(): Promise<void> {
     return this.away ? new Promise((resolve) => this.#waiting.push(resolve)) : Promise.resolve();
   }
 
-  /** Tells listeners of what came to pass in a recording at that moment. */
+  /** Emits recorded Raft messages to the listeners during playback. */
   replay(change: Extract<EventChange, { type: "messages" }>): void {
     for (const listener of this.#listeners.get("messages") ?? []) (listener as (event: EventChange) => void)(change);
   }
 
-  /** Returns the way to stop listening. */
+  /** Returns a function that removes the listener. */
   on<T extends EventChange["type"]>(type: T, listener: EventListener<T>): () => void {
     const listeners = this.#listeners.get(type) ?? new Set();
     this.#listeners.set(type, listeners);
@@ -208,31 +217,31 @@ export class LabStore {
     return this.members.find((member) => member.host === host);
   }
 
-  /** Tells the lab that this window looks at something, until what comes back is called. Again after each new connection. */
+  /** Subscribes this window to a topic until the returned function is called. Subscribe again after each reconnect. */
   look(topic: LookTopic, host = ""): () => void {
-    const tell = (on: boolean): void =>
+    const subscribe = (on: boolean): void =>
       void this.call("view.look", { viewer: this.#viewer, topic, host, on }).catch(() => undefined);
-    tell(true);
-    return () => this.online && tell(false);
+    subscribe(true);
+    return () => this.online && subscribe(false);
   }
 
-  /** Entries are drawn when they come, and not when something else is, until what comes back is called. */
+  /** Makes new log entries trigger a render of their own, until the returned function is called. */
   readLogs(): () => void {
     this.#logReaders += 1;
     return () => (this.#logReaders -= 1);
   }
 
-  /** Host name of a member id; "" when no member has it. */
+  /** The host name for a member ID; "" if no member has that ID. */
   hostOf(id: string): string {
     return this.members.find((member) => member.id === id)?.host ?? "";
   }
 
-  /** Words of a member's own, which knows others by id, with the names that the lab knows them by. */
+  /** Replaces the member IDs in a member's message with host names. */
   named(words: string): string {
     return words.replace(/\b[0-9a-f]{12,16}\b/g, (id) => this.hostOf(id) || id);
   }
 
-  /** On the way to another lab nothing that comes is for the screen any more; where the way is barred, all is as before. */
+  /** Runs `go`, which switches labs, and ignores all further frames. If it fails, the current lab is resynchronized. */
   async leave(go: () => Promise<unknown>): Promise<void> {
     this.#leaving = true;
     try {
@@ -244,7 +253,9 @@ export class LabStore {
     }
   }
 
-  /** A connection begins with the lab that the host shows first: this window asks for its own. */
+  /**
+   * A new connection starts with the backend's default lab, so request this window's lab if that is a different one.
+   */
   #askForOwn(state: LabState): void {
     const wanted = wantedLab();
     if (wanted === "" || state.lab.id === undefined || state.lab.id === wanted) this.#away = false;
@@ -252,7 +263,7 @@ export class LabStore {
       const shown = this.call("labs.open", { id: wanted, left: "runs" });
       this.#away = true;
       shown.catch(() => {
-        // it is gone meanwhile, or the connection is
+        // The lab no longer exists, or the connection was lost.
         if (this.online) wantLab("");
         this.#away = false;
         this.#link.resync();
@@ -260,8 +271,10 @@ export class LabStore {
     }
   }
 
-  /** The host shows another lab here, because the one before is about to end: nothing of that is to stay on the screen. */
-  #beginAnew(id: string): void {
+  /**
+   * The backend switched this window to another lab, because the old one is shutting down. Reload to clear its state.
+   */
+  #reloadWith(id: string): void {
     this.#leaving = true;
     wantLab(id);
     location.reload();
@@ -270,7 +283,7 @@ export class LabStore {
   #receive(frame: HostFrame): void {
     if (this.#leaving) return;
     if (frame.type === "snapshot" && this.#settled && frame.state.lab.id !== this.present?.lab.id)
-      return this.#beginAnew(frame.state.lab.id ?? "");
+      return this.#reloadWith(frame.state.lab.id ?? "");
     if (frame.type === "snapshot") this.#askForOwn(frame.state);
     if (this.#away) return;
     if (frame.type === "snapshot") {
@@ -284,7 +297,7 @@ export class LabStore {
     } else if (frame.type === "changes") {
       if (frame.seq <= this.#seq) return;
       if (frame.seq !== this.#seq + 1) {
-        // One was missed: what follows cannot be applied. The next snapshot makes it whole.
+        // A frame was missed, so later changes cannot be applied. Request a new snapshot.
         this.#link.resync();
         return;
       }
@@ -339,7 +352,7 @@ export class LabStore {
   #show(state: LabState): void {
     const now = Date.now();
     this.present = state;
-    if (now - this.toldAt >= TOLD_MS) this.toldAt = now;
+    if (now - this.updatedAt >= STRIP_STEP_MS) this.updatedAt = now;
     const { leader, term } = standingOf(state);
     this.terms = withObservation(
       this.terms.length === 0 ? spansOfTimeline(state) : this.terms,

@@ -1,4 +1,4 @@
-/** The library of labs as this window last heard of it, and the way from one lab to another. */
+/** The last loaded state of the lab library, and switching between labs. */
 import type { LabShape, LabSummary, LeftLab } from "../../core/contract/labs.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { wantLab } from "./which-lab.ts";
@@ -15,7 +15,7 @@ export class LabsStore {
     this.#lab = lab;
   }
 
-  /** the lab that this window shows; undefined where there is no library */
+  /** The lab that this window shows; undefined without a library. */
   get shown(): LabSummary | undefined {
     return this.all.find((one) => one.shown);
   }
@@ -43,12 +43,12 @@ export class LabsStore {
     return id;
   }
 
-  /** This window shows that lab from now on. */
+  /** Switches this window to a lab. */
   show(id: string, left: LeftLab): Promise<void> {
     return this.move(() => this.#lab.call("labs.open", { id, left }).then(() => id));
   }
 
-  /** The window begins anew with the lab whose id `go` gives, so that nothing of the one that it leaves stays on the screen. */
+  /** Reloads the page with the lab whose ID `go` returns, so that no state of the previous lab remains. */
   async move(go: () => Promise<string>): Promise<void> {
     await this.#lab.leave(async () => wantLab(await go()));
     location.reload();

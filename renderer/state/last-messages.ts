@@ -1,13 +1,13 @@
-/** The last messages between members, for whoever wants to know what one of them was. */
+/** The most recent Raft messages, for the message panel. */
 import type { MessageMark } from "../../core/contract/state.ts";
 import type { LabStore } from "./lab.svelte.ts";
 
 const KEPT = 400;
-/** before one that is looked at, and after it */
-const NEIGHBOURS = 6;
+/** How many messages are listed before and after the selected one. */
+const NEIGHBORS = 6;
 
-/** Heartbeats and empty appends come ten times a second and say only that somebody is there. */
-const tells = (mark: MessageMark): boolean =>
+/** Heartbeats and empty appends arrive ten times a second and only show that a member is alive. */
+const isSignificant = (mark: MessageMark): boolean =>
   !mark.type.startsWith("MsgHeartbeat") && (mark.type !== "MsgApp" || mark.entries > 0 || mark.outcome === "dropped");
 
 export class LastMessages {
@@ -18,16 +18,16 @@ export class LastMessages {
   }
 
   get newest(): MessageMark | undefined {
-    return this.#marks.findLast(tells) ?? this.#marks.at(-1);
+    return this.#marks.findLast(isSignificant) ?? this.#marks.at(-1);
   }
 
-  /** What the same two said to each other just before and after, in order of time. */
+  /** The neighboring messages between the same two members, in time order. */
   around(mark: MessageMark): readonly MessageMark[] {
     const ends = [mark.from, mark.to];
     const between = this.#marks
-      .filter((one) => one.id === mark.id || (tells(one) && ends.includes(one.from) && ends.includes(one.to)))
+      .filter((one) => one.id === mark.id || (isSignificant(one) && ends.includes(one.from) && ends.includes(one.to)))
       .sort((a, b) => a.at - b.at || a.id - b.id);
     const place = between.findIndex((one) => one.id === mark.id);
-    return place < 0 ? [mark] : between.slice(Math.max(0, place - NEIGHBOURS), place + NEIGHBOURS + 1);
+    return place < 0 ? [mark] : between.slice(Math.max(0, place - NEIGHBORS), place + NEIGHBORS + 1);
   }
 }

@@ -1,4 +1,4 @@
-/** The last minutes of one member's own measurements. */
+/** The last minutes of one member's metrics. */
 import { type MeterSample, SAMPLES_MAX } from "../../core/contract/member-page.ts";
 import type { LabStore } from "./lab.svelte.ts";
 

@@ -1,6 +1,6 @@
 /**
- * A long list that stays with the lab: only the pages that are looked at are here, and those looked at longest ago go again. Its items
- * are their own numbers; a row that is not here yet is undefined.
+ * A long list in the backend, of which only the most recently viewed pages are cached. `items` holds the row numbers,
+ * and a row that is not loaded yet is undefined.
  */
 
 export interface Page<T> {
@@ -9,14 +9,14 @@ export interface Page<T> {
 }
 
 const PAGE = 200;
-/** Pages kept: some thousand rows, far more than a screen. */
+/** The cache size: a few thousand rows, far more than fit on a screen. */
 const PAGES_MAX = 24;
 
 export class Paged<T> {
   total = $state(0);
   status = $state<"idle" | "loading" | "ready" | "failed">("idle");
   failure = $state("");
-  /** goes up when rows came: what a row shows depends on it */
+  /** Incremented when rows arrive, which makes `row` reactive. */
   #version = $state(0);
   readonly items = $derived(Array.from({ length: this.total }, (_, at) => at));
   readonly #load: (from: number, limit: number) => Promise<Page<T>>;
@@ -34,7 +34,7 @@ export class Paged<T> {
     return this.#kept.get(Math.floor(at / PAGE))?.[at % PAGE];
   }
 
-  /** Begins anew with the first page. */
+  /** Clears the cache and loads the first page. */
   async reload(): Promise<void> {
     this.#generation += 1;
     this.#asked = new Set();
@@ -44,7 +44,7 @@ export class Paged<T> {
     await this.#fetch(0);
   }
 
-  /** These rows are in sight. */
+  /** Loads the pages for this range of visible rows. */
   want(first: number, last: number): void {
     if (this.status !== "ready") return;
     for (let page = Math.floor(first / PAGE); page <= Math.floor(Math.max(first, last - 1) / PAGE); page += 1) {

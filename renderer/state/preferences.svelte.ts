@@ -1,6 +1,7 @@
 /**
- * What a user chose and the window remembers: theme, sizes, what is open. The program keeps it in the user's data folder and hands it to
- * every page, so that it is the same on each port; the browser's own storage tells the other windows, and is all there is without that.
+ * The user's preferences: theme, sizes and open panes. The backend stores them in the user's data directory and embeds
+ * them in every page, so they do not depend on the port. localStorage notifies the other windows, and is the fallback
+ * if the backend does not store them.
  */
 import { type View, views } from "../views/index.ts";
 import type { MemberTab } from "../views/members/member-tab.ts";
@@ -25,13 +26,13 @@ interface Remembered {
   drillSide: "left" | "right" | "hidden";
   drillWidth: number;
   terminalSize: number;
-  /** the first page opens by itself: it has never been closed */
+  /** The welcome page opens automatically, because it has never been closed. */
   welcome: boolean;
 }
 
 const STORAGE_KEY = "quorum-lab.window";
 const VERSION = 1;
-const usual: Remembered = {
+const defaults: Remembered = {
   theme: "system",
   contrast: "system",
   view: "cluster",
@@ -51,7 +52,7 @@ const usual: Remembered = {
   welcome: true,
 };
 
-/** What can be chosen of what is neither a number nor a name: another release may have had more, or others. */
+/** The valid values of enumerated preferences. Another release may have stored others. */
 const CHOICES: { readonly [K in keyof Remembered]?: readonly Remembered[K][] } = {
   theme: ["system", "light", "dark"],
   contrast: ["system", "more"],
@@ -70,18 +71,18 @@ function parsed(text: string): Stored {
     const value: unknown = JSON.parse(text);
     return typeof value === "object" && value !== null ? (value as Stored) : {};
   } catch {
-    // It is empty or something else: the usual will do.
+    // Empty or invalid: use the defaults.
     return {};
   }
 }
 
-/** What the program had when it made this page; later, what was chosen last. */
+/** Initially the preferences that the backend embedded in the page; later the user's latest choices. */
 let held = parsed(document.querySelector<HTMLMetaElement>('meta[name="window-settings"]')?.content ?? "");
-/** The program has none yet, or has not heard of the last choice. */
+/** The backend has no preferences yet, or has not received the latest change. */
 let unkept = Object.keys(held).length === 0;
 if (!unkept) share();
 
-/** All that is remembered, also what only another release knows. */
+/** All stored preferences, including those that only another release uses. */
 function stored(): Stored {
   try {
     const text = localStorage.getItem(STORAGE_KEY);
@@ -92,18 +93,18 @@ function stored(): Stored {
   }
 }
 
-/** With the other windows, and with this one after it was loaded anew. */
+/** Writes to localStorage, for the other windows and for this one after a reload. */
 function share(): void {
   try {
     localStorage.setItem(STORAGE_KEY, JSON.stringify(held));
   } catch {
-    // Storage is off or full: the program has them all the same.
+    // Storage is off or full. The backend still stores the preferences.
   }
 }
 
 function read(): Remembered {
   const found = stored();
-  const known = Object.entries(usual).map(([name, value]) => {
+  const known = Object.entries(defaults).map(([name, value]) => {
     const choices: readonly unknown[] | undefined = CHOICES[name as keyof Remembered];
     const fits = choices === undefined ? typeof found[name] === typeof value : choices.includes(found[name]);
     return [name, fits ? found[name] : value];
@@ -111,26 +112,26 @@ function read(): Remembered {
   return Object.fromEntries(known) as Remembered;
 }
 
-/** What a window of its own shows: one view, or the terminals. */
+/** What a separate window shows: one view, or the terminals. */
 export type Alone = View | "terminal";
 
-/** The view that this window was opened for, from its address; null in the window that has them all. */
+/** The view that the URL of a separate window names; null in the main window. */
 function aloneFromAddress(): Alone | null {
   const wanted = new URLSearchParams(location.search).get("view");
   return wanted === "terminal" ? wanted : (views.find((view) => view === wanted) ?? null);
 }
 
-/** Choices that all windows share; the others are each window's own until it is opened again. */
+/** Preferences that apply to all windows immediately. The others are read only when a window opens. */
 const SHARED: readonly (keyof Remembered)[] = ["theme", "contrast", "moving", "terminalSize"];
 
 export class Preferences {
-  /** this window's one view */
+  /** The only view of a separate window. */
   readonly alone = aloneFromAddress();
   readonly #kept = $state(read());
   #call: (settings: string) => Promise<unknown> = () => Promise.resolve();
 
   constructor() {
-    // a window that was opened for a file begins with the view that shows it
+    // A window that was opened for a file starts with the view that shows the file.
     this.#kept.view =
       views.find((view) => view === new URLSearchParams(location.search).get("begin")) ?? this.#kept.view;
     if (this.alone !== null && this.alone !== "terminal") this.#kept.view = this.alone;
@@ -139,8 +140,8 @@ export class Preferences {
       matchMedia(query).addEventListener("change", () => this.#show());
     addEventListener("storage", (event) => {
       if (event.key !== STORAGE_KEY) return;
-      const told = read();
-      for (const name of SHARED) Object.assign(this.#kept, { [name]: told[name] });
+      const latest = read();
+      for (const name of SHARED) Object.assign(this.#kept, { [name]: latest[name] });
       this.#show();
     });
   }
@@ -152,7 +153,7 @@ export class Preferences {
   set<K extends keyof Remembered>(name: K, value: Remembered[K]): void {
     this.#kept[name] = value;
     this.#show();
-    // where a window of its own is now, is nobody else's business
+    // The view of a separate window is not stored.
     if (this.alone !== null && name === "view") return;
     held = { version: VERSION, ...stored(), [name]: value };
     share();
@@ -160,12 +161,12 @@ export class Preferences {
     this.keep();
   }
 
-  /** @param call tells the program what it is to keep; fails while that is away */
+  /** @param call sends the preferences to the backend; fails while the backend is unreachable */
   keptBy(call: (settings: string) => Promise<unknown>): void {
     this.#call = call;
   }
 
-  /** Has the program keep what it does not have yet. */
+  /** Sends unsaved preferences to the backend. */
   keep(): void {
     const settings = stored();
     if (!unkept || Object.keys(settings).length === 0) return;
@@ -175,7 +176,7 @@ export class Preferences {
     });
   }
 
-  /** Messages do not move when the user or the system says so. */
+  /** Whether the user or the system has turned off message animations. */
   get still(): boolean {
     return !this.#kept.moving || matchMedia("(prefers-reduced-motion: reduce)").matches;
   }

@@ -1,9 +1,10 @@
 /**
- * Reads something again that keeps changing. One reading at a time, and each to its end: one that gives way to the next would never
- * be shown while changes come faster than answers. A slow one is followed by a longer pause, for the cluster has other work.
+ * Throttles the reloading of data that keeps changing. Reads run one at a time and to completion: if a new read
+ * canceled the last, nothing would be shown while changes arrive faster than responses. A slow read is followed by a
+ * longer pause, to limit the load on the cluster.
  */
 
-/** The pause after a reading: so many times what it took. */
+/** The pause after a read, as a multiple of its duration. */
 const REST = 3;
 const REST_MS_MAX = 3000;
 
@@ -15,19 +16,22 @@ export class Rereading {
   #again = false;
   #restsUntil = 0;
 
-  /** @param read shows its own failures. @param pauseMs at least so long changes are gathered */
+  /**
+   * @param read reports its own failures
+   * @param pauseMs the minimum time for which changes are batched
+   */
   constructor(read: () => Promise<void>, pauseMs: number) {
     this.#read = read;
     this.#pauseMs = pauseMs;
   }
 
-  /** It has changed. */
+  /** Schedules a read, because the data has changed. */
   soon(): void {
     if (this.#reads) this.#again = true;
     else this.#timer ??= setTimeout(() => this.now(), Math.max(this.#pauseMs, this.#restsUntil - performance.now()));
   }
 
-  /** At once, unless a reading is under way. */
+  /** Reads immediately or, if a read is in progress, after that one. */
   now(): void {
     if (this.#reads) return this.soon();
     this.stop();
@@ -41,7 +45,7 @@ export class Rereading {
     });
   }
 
-  /** No more readings begin until it is asked again. */
+  /** Cancels the scheduled read. */
   stop(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;

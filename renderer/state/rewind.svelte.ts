@@ -1,6 +1,6 @@
 /**
- * Going back: a moment of a recording in the place of the live lab, moved by hand or played. One segment is held ready, the next
- * is fetched before it is needed; what is on the screen is the state of that moment and nothing of now.
+ * Rewinding and playback: displays a point in a recording instead of the live lab. The next segment is prefetched
+ * during playback. No live state is mixed into the displayed state.
  */
 import type { RecordedChange, RecordingFacts, SegmentSpan } from "../../core/contract/recording.ts";
 import { Replay } from "../../core/contract/replay.ts";
@@ -13,52 +13,52 @@ import type { LabStore } from "./lab.svelte.ts";
 import type { Screen } from "./screen.svelte.ts";
 
 export const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10] as const;
-/** Segments that are held unpacked: the one on the screen, its neighbours. */
+/** The number of decompressed segments to cache: the displayed one and its neighbors. */
 const HELD_MAX = 3;
-/** The next segment is fetched when it is this near, at the speed of playing. */
+/** Prefetch the next segment when playback will reach it within this time. */
 const AHEAD_MS = 1500;
 const SPAN_MS = 2000;
-/** While the lab is live its span is asked for this many times more rarely: the strip shows how far back it reaches. */
+/** While live, poll the recording's time range this many times less often. The time strip still displays it. */
 const SPANS_WHILE_LIVE = 8;
-/** Playing that comes this near to now is live. */
+/** Playback switches to live when it gets this close to the present. */
 const LIVE_MS = 400;
-/** A frame of the browser that came later than this is none to jump by. */
+/** The maximum playback step, so that a late animation frame does not cause a jump. */
 const TICK_MS_MAX = 250;
 /** How far the first step back goes. */
 const STEP_BACK_MS = 10_000;
 
 interface Held {
   readonly segment: Segment;
-  /** of one that is still being recorded: as far as it was read */
+  /** False for a segment that is still being recorded, which was read only up to `to`. */
   readonly whole: boolean;
   readonly to: number;
 }
 
 export class RewindStore {
   segments = $state.raw<readonly SegmentSpan[]>([]);
-  /** where the cursor was put; what is on the screen follows when it is read. null: live */
+  /** The cursor's time; null when live. The display follows once the segment has been read. */
   at = $state<number | null>(null);
   playing = $state(false);
   speed = $state(1);
   busy = $state(false);
-  /** what an opened file, or the host that shows one, says of it; null: the lab's own last minutes */
+  /** The metadata of a recording file, opened here or by the backend; null for the lab's own recent history. */
   facts = $state.raw<(RecordingFacts & { readonly file: string }) | null>(null);
   axis = $state.raw<RecordedAxis | null>(null);
-  /** newest output by terminal, then */
+  /** Each terminal's latest output at the displayed time. */
   terminals = $state.raw<Readonly<Record<string, string>>>({});
-  /** of saving: segments done, of all */
+  /** The progress of saving, in segments. */
   saving = $state.raw<{ readonly done: number; readonly all: number } | null>(null);
 
   readonly from = $derived(this.segments[0]?.from ?? 0);
   readonly to = $derived(this.segments.at(-1)?.to ?? 0);
-  /** there is something to go back to */
+  /** There is a recorded range to rewind to. */
   readonly possible = $derived(this.segments.length > 0 && this.to > this.from);
-  /** the host itself has nothing but a recording: there is no live state to go to */
+  /** Set if the backend serves only a recording, and has no live state. */
   get hostRecording(): (RecordingFacts & { readonly file: string }) | null {
     return this.#lab.present?.lab.recording ?? null;
   }
 
-  /** an opened file can be left for the host's own: a live lab, or the recording that it shows */
+  /** A file opened in this window can be closed, to return to the backend's lab or recording. */
   get closable(): boolean {
     return this.facts !== null && this.#opened;
   }
@@ -67,7 +67,7 @@ export class RewindStore {
   readonly #screen: Screen;
   readonly #live: RecordingSource;
   #source: RecordingSource;
-  /** the source is a file of this window's own */
+  /** The source is a file opened in this window. */
   #opened = $state(false);
   readonly #held = new Map<number, Held>();
   #replay: { readonly id: number; readonly held: Held; readonly replay: Replay } | null = null;
@@ -89,7 +89,7 @@ export class RewindStore {
     }, SPAN_MS);
   }
 
-  /** After each snapshot of the host: another lab, another past. */
+  /** Call after each snapshot from the backend. A different or restarted lab has a different recording. */
   async onSnapshot(): Promise<void> {
     const { present } = this.#lab;
     if (present === null) return;
@@ -103,16 +103,16 @@ export class RewindStore {
     } else await this.#refresh();
   }
 
-  /** Freezes the lab's picture some seconds ago. */
+  /** Shows the lab as it was a few seconds ago, paused. */
   async begin(back = STEP_BACK_MS): Promise<void> {
     await this.#refresh();
     if (this.possible) await this.seek(this.to - back);
     else this.#screen.notice(text.rewind.nothing, "plain");
   }
 
-  /** To a moment; the last of several that come while one is read counts. */
+  /** Moves to a point in time. Of several calls during a read, only the last one takes effect. */
   async seek(at: number): Promise<void> {
-    // what was known of the span while the lab was live is old
+    // The range is polled rarely while live, so it is stale.
     if (this.at === null) await this.#refresh();
     if (!this.possible) return;
     const moment = Math.min(this.to, Math.max(this.from, at));
@@ -135,7 +135,7 @@ export class RewindStore {
     }
   }
 
-  /** Before something is made of the whole span. */
+  /** Refreshes the recorded range. Call before saving. */
   async upToDate(): Promise<void> {
     await this.#refresh();
   }
@@ -148,7 +148,7 @@ export class RewindStore {
       if (!this.playing) return;
       const gone = Math.min(TICK_MS_MAX, Math.max(0, now - last)) * this.speed;
       last = now;
-      // what is still being read is waited for
+      // Do not advance while a segment is being read.
       if (!this.#moving) this.#playTo((this.at ?? 0) + gone);
       this.#frame = requestAnimationFrame(tick);
     };
@@ -162,13 +162,13 @@ export class RewindStore {
 
   toggle(): void {
     if (this.playing) return this.pause();
-    // from the end one plays from the beginning
+    // At the end of a file, restart from the beginning.
     if (this.at !== null && this.facts !== null && this.at >= this.to)
       void this.seek(this.from).then(() => this.play());
     else this.play();
   }
 
-  /** Back to the lab as it is; out of a file. Where the host has only a recording: to its end. */
+  /** Returns to the live lab and closes an opened file. If the backend has only a recording, moves to its end. */
   goLive(): void {
     if (this.#source === this.#live && this.hostRecording !== null) {
       this.pause();
@@ -185,7 +185,7 @@ export class RewindStore {
     void this.#refresh().then(() => (this.hostRecording === null ? undefined : this.#openHostRecording()));
   }
 
-  /** Shows a file in the place of the lab. It is read in this window and goes nowhere else. */
+  /** Shows a recording file instead of the lab. The file is read in this window and is not uploaded. */
   async open(file: File): Promise<void> {
     this.busy = true;
     try {
@@ -204,7 +204,7 @@ export class RewindStore {
     }
   }
 
-  /** The file of a part of what can be gone back to. */
+  /** Creates a file from a range of the recording. */
   async makeFile(wanted: Pick<Wanted, "from" | "to" | "note" | "leftOut">): Promise<Blob> {
     const facts = this.facts;
     const lab = facts?.lab ?? this.#lab.present?.lab.name ?? "";
@@ -222,14 +222,17 @@ export class RewindStore {
 
   async #openHostRecording(): Promise<void> {
     const keys: KeyFrame[] = [];
-    // the strip is drawn from the first and the last state: their timelines overlap with all between
+    // The time strip is built from the first and last states, whose timelines overlap those in between.
     for (const span of [this.segments[0], this.segments.at(-1)])
       if (span !== undefined) keys.push((await this.#read(span)).segment.key);
     this.axis = axisOf([...keys, ...(await this.#end())]);
     await this.seek(this.from);
   }
 
-  /** How it all ended: the last segment begins before that. Nothing where it cannot be read, which shows when somebody goes there. */
+  /**
+   * The final state, replayed from the start of the last segment. Empty if that segment is unreadable; the error is
+   * reported when the user seeks there.
+   */
   async #end(): Promise<readonly Moment[]> {
     const last = this.segments.at(-1);
     if (last === undefined) return [];
@@ -260,18 +263,18 @@ export class RewindStore {
     this.pause();
     if ((error as { readonly code?: unknown }).code === "gone") await this.#refresh();
     this.#screen.notice(text.notices.failed(text.rewind.name, error instanceof Error ? error.message : String(error)));
-    // what is on the screen stays; the cursor goes back to it
+    // Keep the displayed state, and move the cursor back to it.
     this.at = this.#lab.past?.at ?? null;
   }
 
-  /** How far the lab's own recording reaches by now; a file does not change. */
+  /** Updates the range of the lab's own recording. A file's range does not change. */
   async #refresh(): Promise<void> {
     if (this.#source !== this.#live || !this.#lab.online) return;
     try {
       const { segments } = await this.#source.span();
       if (this.#source === this.#live) this.segments = segments;
     } catch {
-      // the connection went, and the window says so: what is known of the span stays
+      // Disconnected, which the banner reports. Keep the known range.
     }
   }
 
@@ -342,18 +345,20 @@ export class RewindStore {
     const passed = this.#show(this.#replay.replay, at);
     for (const change of passed) if (change.type === "messages") this.#lab.replay(change);
     const next = this.segments.find((one) => one.id > span.id);
-    // a failure shows when it is reached
+    // A failure is reported when playback reaches the segment.
     if (next !== undefined && next.from - at < AHEAD_MS * this.speed) void this.#read(next).catch(() => undefined);
   }
 
-  /** Playing has come to where the lab's recording ended when it was asked last: there is more by now, or this is now. */
+  /**
+   * Playback has reached the last known end of the lab's recording. Continue if it has grown, or else switch to live.
+   */
   async #catchUp(at: number): Promise<void> {
     this.#moving = true;
     const generation = this.#generation;
     await this.#refresh();
     this.#moving = false;
     if (generation !== this.#generation) return;
-    // what the hand did meanwhile goes first
+    // A seek by the user in the meantime takes precedence.
     if (this.#wanted !== null) await this.seek(this.#wanted);
     else if (!this.playing) return;
     else if (at >= this.to - LIVE_MS) this.goLive();

@@ -1,10 +1,11 @@
-/** What is on the screen beside the lab itself: the selection, what lies over it (menu, dialog, palette), notices, the time. */
+/** UI state that is not part of the lab: the selection, overlays (menu, dialog, palette), notices and the time. */
 import type { DiskFaultKind } from "../../core/contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../core/contract/link-faults/index.ts";
 import { createSubscriber } from "svelte/reactivity";
 import type { LabTemplate } from "../../core/contract/labs.ts";
 import type { DifferenceRow, SnapshotDiff } from "../../core/contract/snapshots.ts";
 import type { LogEntryView, MessageMark, TimelineEvent } from "../../core/contract/state.ts";
+import type { GlossaryId } from "../../core/contract/glossary.ts";
 
 export type Selection =
   | { readonly kind: "member"; readonly host: string }
@@ -16,10 +17,10 @@ export type Selection =
   | { readonly kind: "message"; readonly mark: MessageMark }
   | { readonly kind: "event"; readonly event: TimelineEvent };
 
-/** A page of the labs dialog: the list, or what is done with one of them. */
+/** A page of the labs dialog: the list, or an operation on a lab. */
 export type LabsPage =
   | { readonly name: "list" | "import" }
-  /** with this template to begin with */
+  /** `template` is preselected. */
   | { readonly name: "create"; readonly template?: LabTemplate["id"] }
   | { readonly name: "open" | "clone" | "rename" | "save" | "delete"; readonly id: string };
 
@@ -40,19 +41,20 @@ export type DialogRequest =
   | { readonly kind: "skew" | "flip" | "break"; readonly host: string }
   | { readonly kind: "save-recording" }
   | { readonly kind: "labs"; readonly page: LabsPage }
+  | { readonly kind: "glossary"; readonly term?: GlossaryId }
   | { readonly kind: "settings" }
   | { readonly kind: "shortcuts" };
 
-/** One thing that can be done: a menu's line, a button, a line of the palette. */
+/** An action, shown as a menu item, a button or a palette entry. */
 export interface Action {
   readonly id: string;
   readonly label: string;
-  /** shorter, where the member or link is clear */
+  /** A shorter label, for places where the member or link is evident. */
   readonly short?: string;
   readonly keys?: string;
   readonly icon?: string;
   readonly tone?: "bad";
-  /** why it cannot be done now; absent or "" when it can */
+  /** Why the action is unavailable; absent or "" if it is available. */
   readonly blocked?: string;
   readonly separated?: boolean;
   run(): void;
@@ -80,23 +82,26 @@ export class Screen {
   dialog = $state.raw<DialogRequest | null>(null);
   menu = $state.raw<OpenMenu | null>(null);
   paletteOpen = $state(false);
-  /** presenter mode: large, bare, with keys shown and a light at the pointer */
+  /** Presenter mode: larger text, no navigation, pressed keys shown, and a laser pointer. */
   presenting = $state(false);
   laser = $state(true);
   notices = $state.raw<readonly Notice[]>([]);
-  /** the moment of a recording that is on the screen; null: live */
+  /** The displayed time in a recording; null when live. */
   then = $state<number | null>(null);
-  /** the log jumps here when it changes, infinite: to its end, which it follows from then on; `at` makes the same index asked twice two requests */
+  /**
+   * Setting this scrolls the log view to an index. Infinity scrolls to the end and follows it. `at` distinguishes two
+   * requests for the same index.
+   */
   jump = $state.raw<{ readonly index: number; readonly at: number } | null>(null);
   #noticeId = 0;
 
-  /** runs only while something on the screen counts seconds: each tick has the page drawn */
+  /** Ticks only while a component reads `now`, because each tick causes a render. */
   readonly #seconds = createSubscriber((update) => {
     const timer = setInterval(update, 1000);
     return () => clearInterval(timer);
   });
 
-  /** wall ms of what is on the screen; for ages, once a second while it is live */
+  /** The displayed wall time in ms, for computing ages. Updated once a second while live. */
   get now(): number {
     if (this.then !== null) return this.then;
     this.#seconds();

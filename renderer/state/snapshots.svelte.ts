@@ -1,4 +1,4 @@
-/** The lab's snapshot files as it tells of them, and the comparison that is on the screen. */
+/** The snapshot files that the lab reports, and the displayed comparison. */
 import type {
   DifferenceKind,
   DifferenceRow,
@@ -18,15 +18,15 @@ export function sideKey({ host, path }: SnapshotSide): string {
 }
 
 export class SnapshotsStore {
-  #told = $state.raw<readonly SnapshotView[] | null>(null);
-  /** now, or at the moment of the past that is on the screen; null: nobody has searched for them */
-  readonly #known = $derived.by(() => (this.#lab.past === null ? this.#told : this.#lab.past.views.snapshots));
+  #reported = $state.raw<readonly SnapshotView[] | null>(null);
+  /** The files at the displayed time; null if no search had run by then. */
+  readonly #known = $derived.by(() => (this.#lab.past === null ? this.#reported : this.#lab.past.views.snapshots));
   readonly all = $derived(this.#known ?? []);
   readonly searched = $derived(this.#known !== null);
   failure = $state("");
-  /** how much of a file on its way has come, 0 to 1; null: none is */
+  /** The progress of an upload, from 0 to 1; null if there is none. */
   received = $state<number | null>(null);
-  /** members' own databases and .snap files too */
+  /** Also list the members' own databases and .snap files. */
   own = $state(false);
   from = $state.raw<SnapshotSide | null>(null);
   to = $state.raw<SnapshotSide>(LIVE);
@@ -41,7 +41,7 @@ export class SnapshotsStore {
   constructor(lab: LabStore) {
     this.#lab = lab;
     lab.on("snapshots", (change) => {
-      if (change.searched) this.#told = change.snapshots;
+      if (change.searched) this.#reported = change.snapshots;
     });
     this.rows = new Paged((from, limit) =>
       this.diff === null
@@ -57,14 +57,14 @@ export class SnapshotsStore {
   async load(): Promise<void> {
     try {
       const { snapshots, searched } = await this.#lab.call("snapshots.list", {});
-      if (searched) this.#told = snapshots;
+      if (searched) this.#reported = snapshots;
       this.failure = "";
     } catch (error) {
       this.failure = error instanceof Error ? error.message : String(error);
     }
   }
 
-  /** Copies a file of the user's to a host, and has it checked there. */
+  /** Uploads a file from the user's computer to a host, and verifies it there. */
   async receive(file: Blob, to: SnapshotSide): Promise<SnapshotView> {
     try {
       for (let offset = 0, last = false; !last; offset += PART_BYTES) {
@@ -102,7 +102,7 @@ export class SnapshotsStore {
     void this.rows.reload();
   }
 
-  /** A comparison belongs to the sides it was made of. */
+  /** Changing a side discards the comparison. */
   choose(which: "from" | "to", side: SnapshotSide): void {
     this[which] = side;
     this.diff = null;

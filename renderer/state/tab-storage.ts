@@ -1,6 +1,6 @@
-/** What a window remembers when it begins anew with another lab, for as long as its tab lives. */
+/** Values that survive the reload on a switch of labs, for the lifetime of the tab. */
 
-/** "": nothing, or storage is off */
+/** Returns "" if the value is not set or storage is off. */
 export function kept(name: string): string {
   try {
     return sessionStorage.getItem(name) ?? "";
@@ -9,12 +9,12 @@ export function kept(name: string): string {
   }
 }
 
-/** "" forgets it. */
+/** "" removes the value. */
 export function keep(name: string, value: string): void {
   try {
     if (value === "") sessionStorage.removeItem(name);
     else sessionStorage.setItem(name, value);
   } catch {
-    // storage is off: whoever asks finds nothing
+    // Storage is off, so later reads return "".
   }
 }

@@ -1,11 +1,11 @@
-/** The terminals of this window: one a host, made when first shown, and which of them is in front. */
+/** This window's terminals, one per host and created when first shown, and the active one. */
 import type { LinkDesk } from "../terminal/link-desk.ts";
 import type { NamedThing } from "../terminal/links-in-line.ts";
 import type { TerminalSession } from "../terminal/terminal-session.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";
 
-/** Keys that the window keeps to itself even while a shell has the focus. */
+/** Shortcuts that the UI handles even while a terminal has the focus. */
 function isWindowKey(event: KeyboardEvent): boolean {
   return (
     (event.ctrlKey && (event.code === "Backquote" || event.key === "`")) ||
@@ -20,11 +20,11 @@ const LARGER = 6;
 export class Terminals {
   active = $state("");
   searching = $state(false);
-  /** for a presenter's audience */
+  /** Use a larger font, in presenter mode. */
   large = false;
-  /** the terminal's own code is here; `session` may be called */
+  /** The terminal's code is loaded, so `session` may be called. */
   ready = $state(false);
-  /** how often in a row it could not be had */
+  /** The number of consecutive failures to load that code. */
   failures = $state(0);
   readonly #lab: LabStore;
   readonly #preferences: Preferences;
@@ -45,13 +45,13 @@ export class Terminals {
     });
   }
 
-  /** The host whose terminal is in front: the chosen one, or the first. */
+  /** The host of the active terminal: the selected one, or the first. */
   get front(): string {
     const hosts = this.#lab.members.map((member) => member.host);
     return hosts.includes(this.active) ? this.active : (hosts[0] ?? "");
   }
 
-  /** Half of the window's code is the terminal's: it comes when the cluster is on screen, or somebody asks for a terminal. */
+  /** The terminal is half of the UI's code. It is loaded after the cluster is displayed, or on demand. */
   load(): Promise<void> {
     this.#loading ??= this.#lab
       .reachable()
@@ -63,7 +63,7 @@ export class Terminals {
           this.failures = 0;
         },
         () => {
-          // the host is about to be away: whoever needs it asks again
+          // The backend is probably unreachable. The next call retries.
           this.#loading = undefined;
           this.failures += 1;
         },
@@ -88,7 +88,7 @@ export class Terminals {
     this.focusSoon();
   }
 
-  /** Puts a command line into a host's terminal, for the reader to look at and to send off. */
+  /** Types a command into a host's terminal without running it, so that the user can review it. */
   propose(host: string, line: string): void {
     this.show(host);
     void this.load().then(() => this.ready && this.session(host).propose(line));
@@ -114,7 +114,7 @@ export class Terminals {
     void this.load().then(() => requestAnimationFrame(() => this.#sessions.get(this.front)?.focus()));
   }
 
-  /** After a snapshot every terminal finds its shell again; while away none is open. */
+  /** Reattaches every terminal after a snapshot, or marks them all as closed on a disconnect. */
   reconnect(connected: boolean): void {
     for (const session of this.#sessions.values()) {
       if (connected) void session.connect();
@@ -122,7 +122,7 @@ export class Terminals {
     }
   }
 
-  /** What the terminal in front names on its screen, each once, the newest last. */
+  /** The distinct links that are visible in the active terminal, newest last. */
   get named(): readonly NamedThing[] {
     return this.#sessions.get(this.front)?.named() ?? [];
   }

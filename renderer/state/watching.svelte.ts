@@ -1,4 +1,4 @@
-/** Watchers and leases as each member told last, now or at the moment of the past that is on the screen. */
+/** Each member's last report of its watchers and leases, at the displayed time. */
 import type { WatchingView } from "../../core/contract/watching.ts";
 import type { LabStore } from "./lab.svelte.ts";
 
@@ -7,7 +7,7 @@ export class WatchingStore {
   readonly views = $derived.by(() =>
     this.#lab.past === null ? [...this.#views.values()] : Object.values(this.#lab.past.views.watching),
   );
-  /** the member whose clock counts for leases; of several that say so the last to speak */
+  /** The report of the member that tracks lease TTLs. If several claim to, the most recent report wins. */
   readonly timer = $derived(this.views.filter((one) => one.timesLeases).sort((a, b) => b.at - a.at)[0]);
 
   readonly #lab: LabStore;
@@ -19,7 +19,7 @@ export class WatchingStore {
     });
   }
 
-  /** Nobody looks any more: what is kept would be old when somebody looks again. */
+  /** Call when the reports are no longer displayed. They would be stale by the next time. */
   clear(): void {
     this.#views = new Map();
   }

@@ -1,4 +1,6 @@
-/** Whether the first page is open, and where in which tour this window is. The tours themselves are loaded with their pane (`welcome/`). */
+/**
+ * Whether the welcome page is open, and the progress of the current tour. The tours are loaded lazily, from `welcome/`.
+ */
 import { isPassingLab } from "../../core/contract/labs.ts";
 import type { View } from "../views/index.ts";
 import type { LabStore } from "./lab.svelte.ts";
@@ -9,20 +11,24 @@ export type TourName = "leader" | "keys" | "kubernetes" | "snapshot";
 
 export interface Progress {
   readonly tour: TourName;
-  /** the id of the lab that was made for it: in no other does it do anything */
+  /** The ID of the lab that was created for the tour. The tour is inactive in any other lab. */
   readonly lab: string;
   readonly step: number;
-  /** the member that its steps speak of */
+  /** The member that the steps refer to. */
   readonly host: string;
-  /** what the window showed before */
+  /** What the window showed before the tour. */
   readonly back: { readonly lab: string; readonly view: View; readonly dockOpen: boolean };
 }
 
-/** Each start of the program has another token in its address, and counts its tours' labs anew. */
+/**
+ * The key includes the token, which differs for each run of the program, because tour lab IDs restart with each run.
+ */
 const PROGRESS = `quorum-lab.tour${location.hash}`;
 
 export class WelcomeStore {
-  /** how often the page was asked for since it was last closed: then it takes the keyboard, which it never does by itself */
+  /**
+   * How often the user has opened the page since it was last closed. The page takes the focus only if this is above 0.
+   */
   asked = $state(0);
   #progress = $state.raw(JSON.parse(kept(PROGRESS) || "null") as Progress | null);
   readonly #lab: LabStore;
@@ -33,7 +39,7 @@ export class WelcomeStore {
     this.#preferences = preferences;
   }
 
-  /** of the tour whose lab is on the screen */
+  /** The progress of the tour whose lab is displayed. */
   get progress(): Progress | null {
     return this.#progress?.lab === this.#lab.present?.lab.id ? this.#progress : null;
   }
@@ -46,7 +52,7 @@ export class WelcomeStore {
   get shown(): "page" | "tour" | "nothing" {
     if (this.asked > 0) return "page";
     if (this.progress !== null) return "tour";
-    // who opened a recording or a drill came for that
+    // Do not open the welcome page in a recording or a drill.
     const id = this.#lab.present?.lab.id;
     return this.#preferences.get("welcome") && id !== undefined && !isPassingLab(id) ? "page" : "nothing";
   }

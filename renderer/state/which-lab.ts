@@ -1,19 +1,19 @@
 /**
- * Which lab this window shows, kept by the browser for as long as its tab lives: a new connection begins with another one. A
- * window of its own was opened for the lab in its address. Of an earlier start, whose address had another token, nothing counts:
- * whoever starts the program with a lab wants to see that one.
+ * Stores this window's lab for the lifetime of the tab, because a new connection starts with the backend's default lab.
+ * A separate window has its lab in the URL. A value stored under another token is ignored: a user who starts the
+ * program with a lab expects to see that lab.
  */
 const KEY = "quorum-lab.lab";
 const start = (): string => `${location.hash} `;
 
-/** "": whichever the host shows first */
+/** Returns "" for the backend's default lab. */
 export function wantedLab(): string {
   const asked = new URLSearchParams(location.search).get("lab") ?? "";
   try {
     const kept = sessionStorage.getItem(KEY);
     return kept?.startsWith(start()) === true ? kept.slice(start().length) : asked;
   } catch {
-    // storage is off: the window begins with the first lab each time
+    // Storage is off: use the lab in the URL, or the default lab.
     return asked;
   }
 }

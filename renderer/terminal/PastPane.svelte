@@ -1,4 +1,4 @@
-<!-- What a host's terminal showed then. -->
+<!-- A host's terminal output at the displayed time in a recording. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { lab, preferences, rewind } from "../state/app.ts";
@@ -15,7 +15,8 @@
     let over = false;
     let made: PastTerminal | null = null;
     const observer = new ResizeObserver(() => made?.fit());
-    // the terminal's code is large and comes when it is wanted; without it the pane stays empty and the next moment tries again
+    // The terminal's code is large, so it is loaded on demand. If that fails, the pane stays empty until it is
+    // remounted.
     void import("./past-terminal.ts").then(
       (module) => {
         if (over) return;

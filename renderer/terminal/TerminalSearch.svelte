@@ -1,4 +1,4 @@
-<!-- Search in the terminal that is in front: Enter goes on, Shift Enter back, Escape ends. -->
+<!-- Searches the active terminal: Enter finds the next match, Shift Enter the previous one, and Escape closes. -->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
   import { terminals } from "../state/app.ts";

@@ -1,4 +1,4 @@
-/** What terminals know of the lab's names, and where a name in their output leads. */
+/** Resolves member and key names in terminal output, and navigates to the target of a link. */
 import { base64OfText } from "../derive/bytes.ts";
 import type { KeysStore } from "../state/keys.svelte.ts";
 import type { LabStore } from "../state/lab.svelte.ts";

@@ -1,7 +1,9 @@
-/** What a line of a terminal names that the window can show: members by name, id or address, keys, revisions, places in the log. Pure. */
+/**
+ * Finds the links in a line of terminal output: members (by name, ID or URL), keys, revisions and log indexes. Pure.
+ */
 
 export interface KnownNames {
-  /** a member's name, id in hex or client URL, to its host; undefined: it is none */
+  /** The host for a member's name, hexadecimal ID or client URL; undefined if no member matches. */
   hostOf(word: string): string | undefined;
   isKey(word: string): boolean;
 }
@@ -9,7 +11,7 @@ export interface KnownNames {
 export interface NamedThing {
   readonly kind: "member" | "key" | "revision" | "index";
   readonly value: string;
-  /** characters of the line, the end exclusive */
+  /** Character offsets in the line. `end` is exclusive. */
   readonly start: number;
   readonly end: number;
 }

@@ -1,4 +1,4 @@
-/** A terminal's output as it was at a moment of a recording: an xterm that nobody types into. */
+/** A read-only xterm that shows a terminal's output at a point in a recording. */
 import { FitAddon } from "@xterm/addon-fit";
 import { Unicode11Addon } from "@xterm/addon-unicode11";
 import { Terminal } from "@xterm/xterm";
@@ -35,12 +35,12 @@ export class PastTerminal {
     this.#fit.fit();
   }
 
-  /** @param output the newest of it up to the moment, all there is to show */
+  /** @param output all output to display, up to that point */
   show(output: string): void {
     if (output === this.#written) return;
     if (output.startsWith(this.#written)) this.#xterm.write(output.slice(this.#written.length));
     else {
-      // from the clean slate in one write, so that nothing flickers
+      // Reset and redraw in one write, to avoid flicker.
       this.#xterm.write(`\x1bc${output}`);
     }
     this.#written = output;

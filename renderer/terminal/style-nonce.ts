@@ -1,6 +1,6 @@
 /**
- * xterm makes `<style>` elements of its own; the page's policy lets a style element live only when it carries the nonce of
- * this answer. xterm has no setting for it, so every style element made from here on gets the nonce.
+ * xterm creates `<style>` elements, which the content security policy allows only with the page's nonce. xterm has no
+ * option for that, so every style element created after this call gets the nonce.
  */
 export function giveStylesTheNonce(): void {
   const nonce = document.querySelector<HTMLMetaElement>('meta[property="csp-nonce"]')?.nonce ?? "";

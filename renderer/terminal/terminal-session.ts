@@ -1,6 +1,6 @@
 /**
- * One host's terminal in this window: an xterm that outlives its pane, joined to a shell at the host. After a reload or a
- * lost connection it goes back to the same shell where that still runs, and says so where it does not.
+ * One host's terminal in this window: an xterm that outlives its pane, attached to a shell in the backend. After a
+ * reload or a disconnect it reattaches to the same shell, or reports that it opened a new one.
  */
 import { FitAddon } from "@xterm/addon-fit";
 import { SearchAddon } from "@xterm/addon-search";
@@ -21,7 +21,7 @@ const OFF = "\x1b[0m";
 const EARLY_BYTES_MAX = 262_144;
 
 export interface SessionKeys {
-  /** true: the key is the window's, not the shell's */
+  /** Whether the UI handles this key instead of the shell. */
   claims(event: KeyboardEvent): boolean;
 }
 
@@ -36,9 +36,9 @@ export class TerminalSession {
   #id = "";
   #state: "closed" | "opening" | "open" = "closed";
   #opened = false;
-  /** typed before the shell was there */
+  /** Input that was typed before the shell was attached. */
   #typed = "";
-  /** output that came while the answer to open or attach was under way, by terminal */
+  /** Output that arrived before the reply to open or attach, by terminal ID. */
   #early = new Map<string, string>();
 
   constructor(lab: LabStore, host: string, fontSize: number, keys: SessionKeys, links: LinkDesk) {
@@ -67,12 +67,12 @@ export class TerminalSession {
     this.#xterm.registerLinkProvider({ provideLinks: (row, answer) => answer(this.#linksOn(row)) });
     this.#xterm.onData((data) => this.#input(data));
     this.#xterm.onResize(({ cols, rows }) => {
-      if (this.#state === "open") this.#tell("terminal.resize", { id: this.#id, columns: cols, rows });
+      if (this.#state === "open") this.#send("terminal.resize", { id: this.#id, columns: cols, rows });
     });
     this.#xterm.attachCustomKeyEventHandler((event) => this.#mayHave(event, keys));
   }
 
-  /** Puts the terminal into a pane; returns the way out. */
+  /** Mounts the terminal in a pane. Returns a function that unmounts it. */
   mount(pane: HTMLElement): () => void {
     pane.append(this.element);
     if (!this.#opened) {
@@ -100,12 +100,12 @@ export class TerminalSession {
     this.#xterm.focus();
   }
 
-  /** As if it had been typed, without the Enter. */
+  /** Types a line without pressing Enter. */
   propose(line: string): void {
     const words = line.replace(/[\r\n]+/g, " ");
     if (this.#state === "open") this.#input(words);
     else {
-      // a shell that is still to come gets it as its first input
+      // Buffered until the shell is attached.
       this.#typed += words;
       if (this.#state === "closed") void this.connect();
     }
@@ -117,7 +117,7 @@ export class TerminalSession {
     this.fit();
   }
 
-  /** To the shell that the lab has for this host, else to a new one. Called at first show and after every snapshot. */
+  /** Attaches to this host's existing shell, or opens a new one. Called on first display and after every snapshot. */
   async connect(): Promise<void> {
     if (this.#state === "opening") return;
     if (!this.#lab.online) {
@@ -150,7 +150,7 @@ export class TerminalSession {
       this.#begin(id, replay);
       return true;
     } catch {
-      // It ended in between: a new one is opened instead, and says so.
+      // The shell exited in the meantime. The caller opens a new one.
       return false;
     }
   }
@@ -165,7 +165,9 @@ export class TerminalSession {
     if (typed !== "") this.#input(typed);
   }
 
-  /** Output of any terminal; kept when it may turn out to be ours. */
+  /**
+   * Receives the output of every terminal. While connecting it is buffered, because this session's ID is not known yet.
+   */
   output(id: string, data: string): void {
     if (this.#state === "open") {
       if (id === this.#id) this.#xterm.write(data);
@@ -199,13 +201,13 @@ export class TerminalSession {
     this.focus();
   }
 
-  /** What the lines in sight name, each once, the newest last. */
+  /** The distinct links in the visible lines, newest last. */
   named(): readonly NamedThing[] {
     const { viewportY } = this.#xterm.buffer.active;
     const things = new Map<string, NamedThing>();
     for (let y = viewportY; y < viewportY + this.#xterm.rows; y += 1) {
       const line = this.#lineFrom(y);
-      // what began further up was looked at there
+      // A wrapped row was already scanned as part of its line.
       if (y > viewportY && this.#xterm.buffer.active.getLine(y)?.isWrapped === true) continue;
       for (const thing of linksIn(line.text, this.#links)) {
         things.delete(`${thing.kind} ${thing.value}`);
@@ -215,7 +217,7 @@ export class TerminalSession {
     return [...things.values()];
   }
 
-  /** @param row counts from 1, as xterm asks */
+  /** @param row 1-based, as in xterm's link provider */
   #linksOn(row: number): ILink[] {
     const { text: line, cells } = this.#lineFrom(row - 1);
     const links: ILink[] = [];
@@ -231,7 +233,7 @@ export class TerminalSession {
     return links;
   }
 
-  /** The whole line that the buffer's row belongs to, however it is wrapped, and for each of its characters where it stands (from 1). */
+  /** The full unwrapped line that contains a buffer row, and the 1-based cell position of each character. */
   #lineFrom(row: number): {
     readonly text: string;
     readonly cells: readonly { readonly x: number; readonly y: number; readonly width: number }[];
@@ -265,18 +267,18 @@ export class TerminalSession {
   #input(data: string): void {
     if (this.#typed.length + data.length > PASTE_CHARS_MAX) this.#note(text.terminal.pasteTooLarge(PASTE_CHARS_MAX));
     else if (this.#state === "open")
-      for (const part of inputParts(data)) this.#tell("terminal.input", { id: this.#id, data: part });
+      for (const part of inputParts(data)) this.#send("terminal.input", { id: this.#id, data: part });
     else if (this.#state === "opening") this.#typed += data;
     else if (data.includes("\r")) void this.connect();
   }
 
-  #tell(
+  #send(
     ...[name, args]:
       | ["terminal.input", { id: string; data: string }]
       | ["terminal.resize", { id: string; columns: number; rows: number }]
   ): void {
     this.#lab.call(name, args).catch(() => {
-      // The shell or the connection is gone; the closed or the connection event tells the reader.
+      // The shell exited or the connection was lost. The corresponding event informs the user.
       return undefined;
     });
   }
@@ -285,7 +287,7 @@ export class TerminalSession {
     this.#xterm.write(`\r\n${DIM}${words}${OFF}\r\n`);
   }
 
-  /** Copy and paste as terminals have them; everything the window claims goes past the shell. */
+  /** Whether xterm should process the key: false for copy, paste and the UI's shortcuts. */
   #mayHave(event: KeyboardEvent, keys: SessionKeys): boolean {
     if (keys.claims(event)) return false;
     if (event.type !== "keydown") return true;

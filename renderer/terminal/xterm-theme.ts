@@ -1,4 +1,4 @@
-/** The terminal's colours, taken from the tokens: xterm wants them resolved, so an unseen element resolves them. */
+/** The terminal's colors, from the design tokens. xterm needs resolved values, which a hidden element provides. */
 import type { ITheme } from "@xterm/xterm";
 
 const names = {

@@ -1,6 +1,6 @@
 /**
- * All views, in the order of the rail. A view is a folder here, found by itself: `view.ts` says what the rail shows, and the component
- * whose name ends in View.svelte is loaded when it is opened (`later.ts`).
+ * All views, in the order of the rail. The build discovers each view's directory: its `view.ts` describes the rail
+ * button, and its `*View.svelte` component is loaded on demand (`lazy.ts`).
  */
 import * as catalogue from "./catalogue.ts";
 import type { ViewEntry } from "./view.ts";

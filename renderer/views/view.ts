@@ -1,8 +1,8 @@
-/** What the window knows of a view before it is opened. */
+/** The metadata of a view, available before its code is loaded. */
 export interface ViewEntry {
-  /** its place in the rail, from the top; the first nine have that number as their key */
+  /** The position in the rail, from the top. For the first nine it is also the keyboard shortcut. */
   readonly at: number;
   readonly name: string;
-  /** 16 by 16, stroked 1.5 */
+  /** An SVG path for a 16 by 16 box with a stroke width of 1.5. */
   readonly icon: string;
 }

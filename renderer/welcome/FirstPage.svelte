@@ -1,4 +1,4 @@
-<!-- What somebody could do first. -->
+<!-- The welcome page, which offers tours and a first drill. -->
 <script lang="ts">
   import { focusView } from "../frame/pane-focus.ts";
   import Icon from "../parts/Icon.svelte";
@@ -13,7 +13,7 @@
   let list: HTMLElement;
 
   $effect(() => {
-    // a menu or the palette gives the focus back before
+    // Wait until a menu or the palette has restored the focus.
     if (welcome.asked > 0) requestAnimationFrame(() => list?.querySelector("button")?.focus());
   });
 

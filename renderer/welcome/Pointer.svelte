@@ -1,9 +1,9 @@
-<!-- A line around the part of the window that a step speaks of, with the step's number. Clicks go through it. -->
+<!-- Outlines the element that a tour step refers to, with the step's number. It does not intercept clicks. -->
 <script lang="ts">
   import { onMount } from "svelte";
 
   const { at, number }: { at: readonly string[]; number: number } = $props();
-  /** Parts come late, and move with panes and members: no one event tells of all that. */
+  /** Polled, because elements appear late and move with panes and members, and no single event covers that. */
   const LOOK_MS = 100;
   const GAP = 4;
   let box = $state.raw<DOMRect>();
@@ -12,7 +12,7 @@
     const part = at.map((name) => document.querySelector(`[data-testid="${name}"]`)).find((found) => found !== null);
     if (part === undefined) return undefined;
     const own = part.getBoundingClientRect();
-    // what scrolls is larger than its pane
+    // A scrolling element is larger than its pane.
     const pane = (part.closest("main, [data-pane]") ?? document.body).getBoundingClientRect();
     const [left, top] = [Math.max(own.left - GAP, pane.left + 2), Math.max(own.top - GAP, pane.top + 2)];
     const [right, bottom] = [Math.min(own.right + GAP, pane.right - 2), Math.min(own.bottom + GAP, pane.bottom - 2)];

@@ -1,4 +1,4 @@
-<!-- A tour: its steps, the one that is due, and the way out. -->
+<!-- A tour: its steps, with the current one expanded, and buttons to leave or restart it. -->
 <script lang="ts">
   import Icon from "../parts/Icon.svelte";
   import { lab, welcome } from "../state/app.ts";

@@ -1,4 +1,4 @@
-<!-- The step that is due: it arranges the window, says what to see and do, and waits until that has happened. -->
+<!-- The current tour step. It opens the right view, gives the instructions, and waits for the result. -->
 <script lang="ts">
   import { onMount } from "svelte";
   import { offlineOr } from "../act.ts";
@@ -12,14 +12,14 @@
   interface Props {
     readonly step: Step;
     readonly number: number;
-    /** what its button says where there is nothing to do */
+    /** The button's label if the step has no task. */
     readonly onward: string;
     readonly onnext: () => void;
   }
   const { step, number, onward, onnext }: Props = $props();
-  /** Ctrl-E and Ctrl-U: what was half typed makes room */
+  /** Ctrl-E and Ctrl-U, which clear a partly typed line. */
   const CLEAR_LINE = "\x05\x15";
-  /** nobody wants to copy a longer line: it waits in the terminal */
+  /** A longer command is typed into the terminal for the user. */
   const BY_HAND_MAX = 60;
   const attempt = new Attempt();
   let reached = $state(false);
@@ -28,7 +28,7 @@
   const ready = $derived(lab.connected && !attempt.busy && (isTask || reached));
   const trouble = $derived(offlineOr(lab.members.length > 1 && lab.term > 1 ? amiss() : ""));
 
-  /** What the reader has broken, and why the step may not end. */
+  /** A warning if a fault that the user caused may keep the step from completing. */
   function amiss(): string {
     if (lab.sentence.tone === "bad") return t.noQuorum;
     const member = step.type === undefined ? undefined : lab.member(step.type.host);
@@ -43,7 +43,7 @@
     if (step.type !== undefined && step.type.line.length > BY_HAND_MAX)
       terminals.propose(step.type.host, CLEAR_LINE + step.type.line);
     else if (step.type !== undefined) terminals.show(step.type.host);
-    // the last step's button is gone; whoever is at work elsewhere keeps the keyboard
+    // The previous step's button was removed. Do not take the focus from any other element.
     else if (document.activeElement === document.body) button.focus();
     button.scrollIntoView({ block: "nearest" });
     return awaitStep(
@@ -97,7 +97,7 @@
     border-radius: var(--radius-s);
     background: var(--sunken);
   }
-  /* no flag is broken at its hyphens */
+  /* Do not wrap a flag at its hyphens. */
   code span {
     display: inline-block;
     white-space: pre-wrap;

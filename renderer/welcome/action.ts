@@ -1,4 +1,4 @@
-/** The way back to the first page, for the lab's menu and the palette. */
+/** Reopens the welcome page, from the lab menu or the command palette. */
 import { welcome } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";

@@ -1,4 +1,4 @@
-/** One thing at a time that a button set off: whether it is under way, and why the last one failed. */
+/** Runs one asynchronous action at a time, and tracks whether it is running and why it last failed. */
 export class Attempt {
   busy = $state(false);
   failure = $state("");

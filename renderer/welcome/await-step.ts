@@ -1,4 +1,4 @@
-/** Waits for what a step waits for. */
+/** Polls until the condition of a tour step is met. */
 import { lab } from "../state/app.ts";
 import type { Step } from "./tour.ts";
 
@@ -7,7 +7,10 @@ const PRINTED_MAX = 16_384;
 // oxlint-disable-next-line no-control-regex -- a terminal's sequences begin with one
 const SEQUENCES = /\x1b\[[\d;?]*[A-Za-z]/g;
 
-/** @param step as it reads at the moment. @returns the way to stop waiting */
+/**
+ * @param step returns the step's current definition
+ * @returns a function that stops polling
+ */
 export function awaitStep(step: () => Step, reached: () => void): () => void {
   let printed = "";
   let stopped = false;
@@ -18,10 +21,10 @@ export function awaitStep(step: () => Step, reached: () => void): () => void {
 
   async function happened(): Promise<boolean> {
     try {
-      // the past on the screen proves nothing of now
+      // A rewound state says nothing about the live lab.
       return lab.connected && (await (step().until?.(printed.replace(SEQUENCES, "")) ?? true));
     } catch {
-      // no member answers yet, which the sentence on top says
+      // No member responds yet, which the status bar reports.
       return false;
     }
   }

@@ -1,4 +1,6 @@
-/** What the first page offers, and the ways into a tour and out of it. Each offer gets a new lab: none touches the one that the user has. */
+/**
+ * The welcome page's options, and starting and leaving a tour. Each option gets a new lab, so the user's is untouched.
+ */
 import { LAB_TEMPLATES } from "../../core/contract/labs.ts";
 import { focusView } from "../frame/pane-focus.ts";
 import { drills, lab, labs, preferences, rewind, welcome } from "../state/app.ts";
@@ -16,7 +18,7 @@ export const offers: readonly (readonly [offer: Offer, icon: string])[] = [
   ["snapshot", "snapshots"],
 ];
 
-/** Why none can be taken now; "" when they can. */
+/** Why the options are unavailable; "" if they are available. */
 export function whyNoOffer(): string {
   if (!lab.online) return t.blocked.away;
   if (lab.present?.lab.id === undefined) return t.blocked.alone;
@@ -29,7 +31,7 @@ export async function takeOffer(offer: Offer): Promise<void> {
 }
 
 async function beginDrill(): Promise<void> {
-  // first, so that a drill which is in the way is on the screen with the refusal
+  // Switch views first, so that if another drill is running, it is displayed together with the error.
   preferences.set("view", "drills");
   await drills.start("restore-one-member", 0);
   preferences.set("dockOpen", true);

@@ -1,30 +1,36 @@
-/** What a tour is made of. It waits for what the lab observes, so the window's own buttons and terminals move it on as its button does. */
+/**
+ * The definition of a tour. Steps wait for observed lab state, so the user can also complete them with the UI's normal
+ * buttons and terminals.
+ */
 import type { LabShape } from "../../core/contract/labs.ts";
 import type { View } from "../views/index.ts";
 
 export interface Step {
   readonly title: string;
   readonly says: string;
-  /** opened when the step begins */
+  /** The view to open when the step begins. */
   readonly view?: View;
-  /** `data-testid` of what it points at; of several, the first that is on the screen */
+  /** The `data-testid`s of the elements to highlight. The first one on screen is used. */
   readonly at: readonly string[];
-  /** done when the step begins, and again after a reload */
+  /** Runs when the step begins, and again after a reload. */
   readonly begin?: () => unknown;
-  /** what the reader is to do: press a button, or type a line. Then the step ends by itself, and without either by Next */
+  /**
+   * The user's task: press a button or type a command. A step with a task advances automatically; others have a Next
+   * button.
+   */
   readonly press?: { readonly label: string; readonly run: () => Promise<unknown> };
   readonly type?: { readonly host: string; readonly line: string };
-  /** what must have happened before the step can end; given what the terminal of `type` printed during it */
+  /** The condition for completing the step. It receives what the terminal of `type` printed during the step. */
   readonly until?: (printed: string) => boolean | Promise<boolean>;
-  /** said until then */
+  /** Shown until the condition is met. */
   readonly waiting?: string;
 }
 
 export interface Tour {
-  /** how its lab differs from the usual one */
+  /** How the tour's lab differs from the default. */
   readonly shape: Partial<LabShape>;
-  /** the name under which its lab stays in the library; absent: it is deleted */
+  /** The name under which the lab is kept in the library. If absent, the lab is deleted. */
   readonly keptAs?: string;
-  /** as they read now: their words follow the lab */
+  /** The steps, with text that reflects the lab's current state. */
   steps(): readonly Step[];
 }

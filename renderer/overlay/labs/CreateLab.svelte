@@ -1,4 +1,4 @@
-<!-- A new lab: a template, and what is to be otherwise. -->
+<!-- Creates a lab from a template, with optional changes. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import {
@@ -13,6 +13,7 @@
   import Segments from "../../parts/Segments.svelte";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import { Attempt } from "../../welcome/attempt.svelte.ts";
 
   const { first, onback }: { first?: LabTemplate["id"] | undefined; onback: () => void } = $props();
   const t = text.labs;
@@ -20,8 +21,7 @@
   const begin = untrack(() => LAB_TEMPLATES.find((one) => one.id === first) ?? LAB_TEMPLATES[0]!);
   let template = $state(begin.id);
   let shape = $state.raw<LabShape>(begin.shape);
-  let failure = $state("");
-  let underWay = $state(false);
+  const attempt = new Attempt();
   const problem = $derived(shapeProblem(shape) || (name === "" ? "" : nameProblem(name)));
 
   function choose(id: typeof template): void {
@@ -35,16 +35,10 @@
 
   async function create(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    underWay = true;
-    failure = "";
-    try {
+    await attempt.run(async () => {
       const id = await labs.create(name, shape);
       screen.dialog = { kind: "labs", page: { name: "open", id } };
-    } catch (error) {
-      failure = error instanceof Error ? error.message : String(error);
-    } finally {
-      underWay = false;
-    }
+    });
   }
 </script>
 
@@ -167,14 +161,14 @@
       data-testid="lab-kubernetes"
     />{t.withKubernetes}
   </label>
-  <p class="small {failure === '' && problem === '' ? 'muted' : 'bad'}" role="status">
-    {underWay ? t.creating : failure || problem || (shape.tls || shape.auth ? t.profile : t.shapeOf(shape))}
+  <p class="small {attempt.failure === '' && problem === '' ? 'muted' : 'bad'}" role="status">
+    {attempt.busy ? t.creating : attempt.failure || problem || (shape.tls || shape.auth ? t.profile : t.shapeOf(shape))}
   </p>
   <footer>
     <button type="button" class="btn" onclick={onback}>{t.back}</button>
     <button
       class="btn main"
-      disabled={underWay || !lab.online || name === "" || problem !== ""}
+      disabled={attempt.busy || !lab.online || name === "" || problem !== ""}
       data-testid="lab-create"
     >
       {t.createGo}

@@ -1,4 +1,4 @@
-<!-- Deletes a lab for good, when its name was typed. -->
+<!-- Deletes a lab permanently, after the user has typed its name. -->
 <script lang="ts">
   import type { LabSummary } from "../../../core/contract/labs.ts";
   import { lab, labs, screen } from "../../state/app.ts";

@@ -1,4 +1,4 @@
-<!-- A lab from a file that was saved here or sent by somebody. -->
+<!-- Imports a lab from a saved file. -->
 <script lang="ts">
   import { onDestroy } from "svelte";
   import { type ImportProgress, nameProblem } from "../../../core/contract/labs.ts";
@@ -14,7 +14,7 @@
   let progress = $state<ImportProgress | null>(null);
   const PROGRESS_MS = 300;
 
-  // a call that fails here fails for the import too, which reports it
+  // Ignore a failed progress call: the import then fails too, and reports the error.
   $effect(() => {
     if (!unpacking) return;
     const timer = setInterval(

@@ -1,23 +1,24 @@
-<!-- One thing that is done with a lab: what is asked, what it means, and one button. -->
+<!-- The form for one operation on a lab: fields, an explanation and a submit button. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import { Attempt } from "../../welcome/attempt.svelte.ts";
 
   interface Props {
     readonly hint: string;
-    /** what it costs, said with weight; "" when nothing */
+    /** A highlighted consequence of the operation; "" if there is none. */
     readonly warning?: string;
     readonly go: string;
     readonly doing: string;
     readonly danger?: boolean;
-    /** leaving the form cancels what is under way */
+    /** Leaving the form cancels the running operation. */
     readonly cancellable?: boolean;
-    /** the form can be sent */
+    /** The form can be submitted. */
     readonly ready: boolean;
     readonly testid: string;
     readonly onback: () => void;
-    /** does it; what it throws is shown */
+    /** Performs the operation. An error that it throws is displayed. */
     readonly ongo: () => Promise<void>;
     readonly children?: Snippet;
   }
@@ -34,34 +35,29 @@
     ongo,
     children,
   }: Props = $props();
-  let failure = $state("");
-  let underWay = $state(false);
+  const attempt = new Attempt();
 
   async function send(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    underWay = true;
-    failure = "";
-    try {
-      await ongo();
-    } catch (error) {
-      failure = error instanceof Error ? error.message : String(error);
-    } finally {
-      underWay = false;
-    }
+    await attempt.run(ongo);
   }
 </script>
 
 <form onsubmit={send}>
   {@render children?.()}
   {#if warning !== ""}<p class="small warn">{warning}</p>{/if}
-  <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">
-    {underWay ? doing : failure === "" ? hint : failure}
+  <p class="small {attempt.failure === '' ? 'muted' : 'bad'}" role="status">
+    {attempt.busy ? doing : attempt.failure === "" ? hint : attempt.failure}
   </p>
   <footer>
-    <button type="button" class="btn" disabled={underWay && !cancellable} onclick={onback}>
-      {underWay && cancellable ? text.labs.cancel : text.labs.back}
+    <button type="button" class="btn" disabled={attempt.busy && !cancellable} onclick={onback}>
+      {attempt.busy && cancellable ? text.labs.cancel : text.labs.back}
     </button>
-    <button class="btn {danger ? 'danger' : 'main'}" disabled={underWay || !ready || !lab.online} data-testid={testid}>
+    <button
+      class="btn {danger ? 'danger' : 'main'}"
+      disabled={attempt.busy || !ready || !lab.online}
+      data-testid={testid}
+    >
       {go}
     </button>
   </footer>

@@ -1,4 +1,4 @@
-<!-- A row a lab, and below the list what can be done with the chosen one. -->
+<!-- The list of labs, with buttons for the selected one. -->
 <script lang="ts">
   import { act } from "../../act.ts";
   import { size, span } from "../../derive/format.ts";
@@ -27,7 +27,7 @@
     if (selected !== undefined) screen.dialog = { kind: "labs", page: { name, id: selected.id } };
   }
 
-  /** Why something cannot be done with the chosen lab; "" when it can. */
+  /** Why an operation is unavailable for the selected lab; "" if it is available. */
   function barred(what: "open" | "clone" | "rename" | "save" | "stop" | "delete"): string {
     if (!lab.online) return text.actions.offline;
     if (selected === undefined) return t.blocked.choose;

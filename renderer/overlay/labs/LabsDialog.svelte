@@ -1,4 +1,4 @@
-<!-- The library of labs: the list, and a page for each thing that is done with one. -->
+<!-- The lab library: the list of labs, and a page for each operation. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import Dialog from "../../parts/Dialog.svelte";
@@ -19,7 +19,7 @@
   const about = $derived("id" in page ? labs.find(page.id) : undefined);
   const list = (): void => void (screen.dialog = { kind: "labs", page: { name: "list" } });
 
-  // sizes, and what other windows and processes have open
+  // Poll for sizes, and for labs that other windows and processes have open.
   $effect(() => {
     if (!lab.online) return;
     untrack(() => void labs.load());
@@ -50,7 +50,7 @@
   });
 </script>
 
-<!-- a page of its own begins with its own first field -->
+<!-- Recreate the dialog for each page, so that the page's first field gets the focus. -->
 {#key page.name}
   <Dialog {title} broad={page.name === "list" || page.name === "create"} wide {onclose}>
     {#if page.name === "list"}<LabList />

@@ -1,4 +1,4 @@
-<!-- A name for a lab: a new one for itself, or that of its copy. -->
+<!-- Asks for a name to rename or clone a lab. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { type LabSummary, nameProblem } from "../../../core/contract/labs.ts";

@@ -1,4 +1,4 @@
-<!-- This window shows another lab: what becomes of the one that it leaves is asked, and said. -->
+<!-- Switches this window to another lab, and asks whether the current lab keeps running. -->
 <script lang="ts">
   import type { LabSummary, LeftLab } from "../../../core/contract/labs.ts";
   import Segments from "../../parts/Segments.svelte";

@@ -1,4 +1,4 @@
-<!-- A lab as one file. -->
+<!-- Saves a lab to a single file. -->
 <script lang="ts">
   import type { LabSummary } from "../../../core/contract/labs.ts";
   import { lab, labs, screen } from "../../state/app.ts";

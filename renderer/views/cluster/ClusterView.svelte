@@ -1,4 +1,4 @@
-<!-- The cluster: as a ring one can watch, or as rows one can read. -->
+<!-- The cluster, as an animated ring or as a table. -->
 <script lang="ts">
   import { isBare } from "../../derive/member-look.ts";
   import Empty from "../../parts/Empty.svelte";
@@ -7,9 +7,9 @@
   import Icon from "../../parts/Icon.svelte";
   import { lab, preferences } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import MailRoom from "../step-mode/MailRoom.svelte";
+  import StepQueue from "../step-mode/MailRoom.svelte";
   import MemberRows from "./MemberRows.svelte";
-  import Pace from "./Pace.svelte";
+  import RaftSpeed from "./Pace.svelte";
   import Ring from "./Ring.svelte";
 
   const t = text.cluster;
@@ -33,7 +33,7 @@
     >
       <Icon name="step" size={14} />{t.step}
     </button>
-    <Pace />
+    <RaftSpeed />
     <Segments
       label={t.layout}
       choices={[
@@ -53,7 +53,7 @@
   {:else}
     <MemberRows />
   {/if}
-  {#if lab.mail.stepping}<MailRoom />{/if}
+  {#if lab.mail.stepping}<StepQueue />{/if}
 </section>
 
 <style>

@@ -1,21 +1,23 @@
-<!-- What the shapes mean, as far as there is room for whole words, and how much is not drawn. -->
+<!-- The ring's legend, limited to the items that fit, and the number of messages that are not drawn. -->
 <script lang="ts">
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const { undrawn }: { undrawn: number } = $props();
   const t = text.cluster.legend;
 </script>
 
 <div class="legend">
-  <div class="shapes">
+  <!-- Focusing an item on the hidden second line scrolls to it. -->
+  <div class="shapes" onfocusout={(event) => (event.currentTarget.scrollTop = 0)}>
     {#if lab.members.length > 1}
       <span><i class="filled"></i>{t.request}</span>
       <span><i></i>{t.reply}</span>
-      <span><i class="filled beat"></i>{t.beat}</span>
+      <span><i class="filled beat"></i><Term id="heartbeat" label={t.beat} /></span>
     {/if}
-    <span>{t.leader}</span>
-    {#if lab.members.length > 1}<span>{t.arc}</span>{/if}
+    <span><Term id="leader" label={t.leader} /></span>
+    {#if lab.members.length > 1}<span><Term id="election-timeout" label={t.arc} /></span>{/if}
   </div>
   <span aria-live="off">{undrawn > 0 ? text.cluster.notDrawn(undrawn) : ""}</span>
 </div>
@@ -32,13 +34,15 @@
     flex: none;
     white-space: nowrap;
   }
-  /* what does not fit goes to a second line, which is out of sight */
+  /* Items that do not fit wrap to a second line, which is hidden. */
   .shapes {
     display: flex;
     flex-wrap: wrap;
     gap: 0 var(--s4);
     height: 20px;
     overflow: hidden;
+    margin-left: -2px;
+    padding-left: 2px;
     flex: 1 1 0;
     min-width: 0;
   }

@@ -1,6 +1,6 @@
 <!--
-  The lines between members: strong from the leader to those it reaches, dotted where one end is down, with what is wrong
-  written on the direction it is wrong in. A press opens that pair's menu; the keyboard has the same in the inspector.
+  The links between members: darker from the leader, dotted if an end is down, and labeled with each direction's faults.
+  A click opens the link's menu. The inspector has the same actions for keyboard users.
 -->
 <script lang="ts">
   import type { ActiveFault } from "../../../core/contract/state.ts";
@@ -15,7 +15,7 @@
   const { places }: { places: ReadonlyMap<string, Place> } = $props();
   const t = text.cluster;
   const RIM = 38;
-  /** of a link: in a ring of five the others cross it at 0.38 and 0.62 */
+  /** The position of a label along its link. In a ring of five, other links cross at 0.38 and 0.62. */
   const NEAR_SENDER = 0.24;
 
   interface Mark {
@@ -50,7 +50,9 @@
     ),
   );
 
-  /** A cut of both directions is one mark in the middle; anything else stands on its direction, nearer to the sender. */
+  /**
+   * A cut in both directions gets one mark in the middle. Other faults are marked on their direction, near the sender.
+   */
   const marks = $derived.by(() => {
     const found: Mark[] = [];
     for (const { a, b, ends } of pairs) {
@@ -156,7 +158,7 @@
   text {
     font: 11px/1 var(--sans);
     fill: var(--ink-2);
-    stroke: var(--ground);
+    stroke: var(--background);
     stroke-width: 4;
     paint-order: stroke;
   }

@@ -1,4 +1,4 @@
-<!-- A member by its shape: what it is can be read without colour; the term is printed where its colour is. -->
+<!-- A member on the ring. Its role is shown by shape, not color, and its term by both color and number. -->
 <script lang="ts">
   import type { MemberView } from "../../../core/contract/state.ts";
   import { memberActions, memberMenu } from "../../actions.ts";
@@ -14,20 +14,20 @@
     readonly member: MemberView;
     readonly place: Place;
     readonly apart: Apart;
-    /** it is cut off from the rest */
+    /** The member is partitioned from the rest. */
     readonly separated: boolean;
     readonly ondrop: (carried: Carried) => void;
   }
   const { member, place, apart, separated, ondrop }: Props = $props();
   const SIZE = 80;
-  /** a press that became a drag is no press */
+  /** Suppresses the click that follows a drag. */
   let dragged = false;
   const CENTER = { x: 40, y: 40 };
   const shape = $derived(shapeOf(member));
   const raft = $derived(member.raft);
   const hollow = $derived(shape === "down" || shape === "starting" || shape === "bare" || raft === null);
   const selected = $derived(screen.selection?.kind === "member" && screen.selection.host === member.host);
-  /** time left before it stands for election, as a share; leaders have none */
+  /** The remaining fraction of the election timeout. It is not drawn for a leader. */
   const left = $derived(
     raft === null || raft.electionTimeout <= 0 ? 0 : Math.max(0, 1 - raft.electionElapsed / raft.electionTimeout),
   );
@@ -52,7 +52,7 @@
     });
   }
 
-  /** Where the pointer is in the view's own pixels, however much it is magnified. */
+  /** The pointer's position in the view's own pixels, corrected for zoom. */
   function pointAt(event: PointerEvent): { x: number; y: number } {
     const scale = (event.currentTarget as HTMLElement).getBoundingClientRect().width / SIZE || 1;
     return { x: event.clientX / scale, y: event.clientY / scale };
@@ -74,7 +74,7 @@
     if (carried !== null) ondrop(carried);
   }
 
-  /** What dragging does, by key: I cuts it off and lets it back, Escape lets it back. */
+  /** The keyboard alternative to dragging: I isolates or reconnects the member, and Escape reconnects it. */
   function separateByKey(event: KeyboardEvent): boolean {
     const wanted = event.key === "i" || event.key === "I" || (event.key === "Escape" && separated);
     const action = memberActions(member).find((one) => one.id === `${separated ? "join" : "isolate"}-${member.host}`);
@@ -157,7 +157,7 @@
 {/if}
 
 <style>
-  /* above another member's facts: where members were dragged close to each other, each can still be taken */
+  /* Above the cards, so that members that were dragged close together can still be grabbed. */
   .member-node {
     position: absolute;
     z-index: 1;
@@ -193,7 +193,7 @@
     stroke: var(--track);
     stroke-width: 2;
   }
-  /* a follower's timer is nearly full all the time: it must not pass for the leader's ring */
+  /* A follower's timer is nearly always full, and must not look like the leader's ring. */
   .rim.left {
     stroke: var(--ink-3);
     stroke-width: 1.25;

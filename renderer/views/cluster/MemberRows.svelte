@@ -1,12 +1,13 @@
-<!-- The same members as a table: every number in a column, for reading and for screen readers. -->
+<!-- The members as a table, for comparing figures and for screen readers. -->
 <script lang="ts">
-  import { memberActions, memberMenu } from "../../actions.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
   import { isLive, roleOf, wordFor } from "../../derive/member-look.ts";
-  import Icon from "../../parts/Icon.svelte";
   import TermChip from "../../parts/TermChip.svelte";
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import MemberButtons from "./MemberButtons.svelte";
+  import Term from "../../glossary/Term.svelte";
+  import { roleTerm } from "../../glossary/terms.ts";
 
   const t = text.cluster;
   const selected = $derived(screen.selection?.kind === "member" ? screen.selection.host : "");
@@ -16,12 +17,18 @@
   <table>
     <thead>
       <tr>
-        <th>{t.host}</th><th>{t.role}</th><th>{t.term}</th><th class="right">{t.commit}</th><th class="right">
-          {t.applied}
+        <th><Term id="member" label={t.host} /></th><th>{t.role}</th><th><Term id="term" label={t.term} /></th><th
+          class="right"
+        >
+          <Term id="commit-index" label={t.commit} />
         </th><th class="right">
-          {t.revision}
+          <Term id="applied-index" label={t.applied} />
+        </th><th class="right">
+          <Term id="revision" label={t.revision} />
         </th>
-        <th class="right">{t.keys}</th><th class="right">{t.db}</th><th class="right">{t.fsync}</th><th>
+        <th class="right">{t.keys}</th><th class="right"><Term id="db-size" label={t.db} /></th><th class="right">
+          <Term id="fsync" label={t.fsync} />
+        </th><th>
           <span class="unseen">{t.more("")}</span>
         </th>
       </tr>
@@ -45,7 +52,9 @@
               {member.host}
             </button>
           </th>
-          <td data-testid="role-{member.host}" class:strong={roleOf(member) === "leader"}>{wordFor(member)}</td>
+          <td data-testid="role-{member.host}" class:strong={roleOf(member) === "leader"}>
+            <Term id={roleTerm(member)} label={wordFor(member)} focusable={false} />
+          </td>
           <td>
             {#if raft !== null}<TermChip term={raft.term} />{/if}
           </td>
@@ -58,36 +67,7 @@
             {raft === null ? "" : milliseconds(raft.fsyncMs)}
           </td>
           <td class="actions">
-            {#each memberActions(member).slice(0, 2) as action (action.id)}
-              <button
-                class="btn quiet icon"
-                class:danger={action.tone === "bad"}
-                aria-label={action.label}
-                title={action.blocked || action.label}
-                disabled={(action.blocked ?? "") !== ""}
-                data-testid={action.id}
-                onclick={() => action.run()}
-              >
-                <Icon name={action.icon ?? ""} size={14} />
-              </button>
-            {/each}
-            <button
-              class="btn quiet icon"
-              aria-label={t.more(member.host)}
-              aria-haspopup="menu"
-              onclick={(event) => {
-                const box = event.currentTarget.getBoundingClientRect();
-                screen.openMenu({
-                  x: box.left,
-                  y: box.bottom + 2,
-                  label: member.host,
-                  actions: memberMenu(member),
-                  returnTo: event.currentTarget,
-                });
-              }}
-            >
-              <Icon name="more" />
-            </button>
+            <MemberButtons {member} count={2} />
           </td>
         </tr>
       {/each}
@@ -114,7 +94,7 @@
     border-bottom: 1px solid var(--line);
     position: sticky;
     top: 0;
-    background: var(--ground);
+    background: var(--background);
   }
   td,
   th {
@@ -143,7 +123,7 @@
   .actions {
     text-align: right;
   }
-  .actions .btn {
+  .actions :global(.btn) {
     height: 26px;
   }
 </style>

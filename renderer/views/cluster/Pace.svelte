@@ -1,4 +1,4 @@
-<!-- How fast raft goes, from real time to a hundredth, on all members alike. -->
+<!-- A slider for the speed of Raft on all members, from real time down to 1/100. -->
 <script lang="ts">
   import { act } from "../../act.ts";
   import { PACES } from "../../actions.ts";
@@ -6,11 +6,13 @@
   import { text } from "../../text/index.ts";
 
   const t = text.cluster;
-  /** how long the slider keeps what was chosen after the lab took it, should the lab go on to something else at once */
+  /**
+   * How long the slider keeps the chosen value after the lab accepted it, in case the lab reports another one at once.
+   */
   const KEEP_MS = 1000;
 
   const slowdown = $derived(lab.faults.find((fault) => fault.kind === "slow-motion")?.amount ?? 1);
-  /** chosen here and not yet heard back: what the lab tells meanwhile is older and must not move the slider under the hand */
+  /** Chosen here but not confirmed yet. Updates that arrive meanwhile are older, and must not move the slider. */
   let asked = $state<number | null>(null);
   const shown = $derived(asked ?? slowdown);
   const at = $derived(PACES.findLastIndex((pace) => pace <= shown));

@@ -1,6 +1,6 @@
 <!--
-  Members on a ring, the links between them, and what travels on those. Places never change while the members are the same, but for
-  those that somebody drags away: they are cut off from the rest, and stand apart as long as that is so.
+  The members on a ring, with their links and the messages in flight. Positions are fixed for a given set of members,
+  except that a member that is dragged away is partitioned, and stays there until it is reconnected.
 -->
 <script lang="ts">
   import { act } from "../../act.ts";
@@ -17,7 +17,7 @@
   import MemberFacts from "./MemberFacts.svelte";
   import MemberNode from "./MemberNode.svelte";
 
-  /** among more members than these, words would lie on them */
+  /** With more members than this, message labels would overlap them. */
   const WORDED_MAX = 6;
 
   let width = $state(832);
@@ -42,7 +42,7 @@
   $effect(() => apart.follow(names, lab.faults, lab.connected));
 
   function dropped({ host, side, home }: Carried): void {
-    // home is with those who were never moved away
+    // Dropping a member on the ring joins the members that were not dragged away.
     const ring = sides.find((one) => one.some((each) => each !== host && !apart.isAway(each))) ?? [];
     const together = home ? [...ring.filter((one) => one !== host), host] : side;
     const already = sides.some((one) => one.length === together.length && together.every((each) => one.includes(each)));
@@ -69,7 +69,7 @@
   }
 
   function fly(layer: HTMLElement): () => void {
-    // begun anew when the ring has another size: what flies would go where nobody stands any more
+    // Restart when the ring is resized, because messages in flight would move to the old positions.
     void [width, height];
     const flights = new Flights(layer, {
       place: (host) => places.get(host) ?? places.get(lab.hostOf(host)),
@@ -158,7 +158,7 @@
     min-width: 0;
     overflow: hidden;
   }
-  /* a wall of a screen: members grow with it */
+  /* Scale up on very large screens. */
   @container cluster (min-width: 1900px) and (min-height: 1000px) {
     .stage {
       zoom: 1.5;
@@ -175,7 +175,7 @@
     top: 0;
     overflow: visible;
   }
-  /* above the members: what lies over a thing that moves is drawn on a picture of its own, and again for each flight */
+  /* Above the members: an element over an animated one gets its own compositor layer, repainted for each message. */
   .flights {
     position: absolute;
     inset: 0;
@@ -191,7 +191,7 @@
     will-change: transform;
     pointer-events: auto;
   }
-  /* a moving thing is hard to hit */
+  /* Enlarge the click target, because it moves. */
   .flights :global(.flight::before) {
     content: "";
     position: absolute;
@@ -209,7 +209,7 @@
     stroke-width: 1.5;
   }
   .flights :global(.reply svg) {
-    fill: var(--ground);
+    fill: var(--background);
   }
   .flights :global(path) {
     fill: none;
@@ -229,8 +229,8 @@
     white-space: nowrap;
     color: var(--ink-2);
     text-shadow:
-      0 0 2px var(--ground),
-      0 0 2px var(--ground),
-      0 0 3px var(--ground);
+      0 0 2px var(--background),
+      0 0 2px var(--background),
+      0 0 3px var(--background);
   }
 </style>

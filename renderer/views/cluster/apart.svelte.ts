@@ -1,34 +1,35 @@
 /**
- * Members that somebody dragged away from the ring. Where one is dropped says with whom it can still talk: alone, beside others who were
- * moved away, or at home with the rest. Only the place is kept here; the cuts are the lab's, and without them nobody stands apart.
+ * Dragging members away from the ring. The drop position determines the partition: alone, with other dragged members,
+ * or back with the rest. Only positions are stored here. The lab stores the link cuts, and a member returns to the ring
+ * when they are healed.
  */
 import type { ActiveFault } from "../../../core/contract/state.ts";
 import { HOME, sideAt, sidesOf } from "../../derive/partition.ts";
 import type { Place, Point } from "./geometry.ts";
 
-/** A press that moves less than this is a press; px. */
+/** A pointer movement below this distance is a click, in px. */
 const STILL = 6;
-/** A cut that was asked for is seen by then, or was undone before anybody saw it; ms. */
+/** By this time a requested cut has been observed, or was undone before it could be. */
 const SETTLE_MS = 3000;
 
 export interface Carried {
   readonly host: string;
   readonly at: Point;
-  /** whom it would be with, were it let go now */
+  /** The partition that the member would join if it were dropped now. */
   readonly side: readonly string[];
   readonly home: boolean;
 }
 
 export class Apart {
-  /** by host, as moved from home */
+  /** Each dragged host's offset from its position on the ring. */
   #moved = $state.raw<ReadonlyMap<string, Point>>(new Map());
   carried = $state.raw<Carried | null>(null);
   #homes: ReadonlyMap<string, Place> = new Map();
   #from: Point | null = null;
-  /** dropped, and its cuts not seen yet */
+  /** Hosts that were dropped, but whose cuts have not been observed yet. */
   #pending = $state.raw<ReadonlySet<string>>(new Set());
 
-  /** Places with those who were moved away where they were put, inside the box. */
+  /** The positions of all members, with dragged members kept inside the box. */
   places(homes: ReadonlyMap<string, Place>, width: number, height: number): ReadonlyMap<string, Place> {
     this.#homes = homes;
     const { carried } = this;
@@ -46,12 +47,12 @@ export class Apart {
     );
   }
 
-  /** @param at where the pointer is */
+  /** @param at the pointer's position */
   press(at: Point): void {
     this.#from = at;
   }
 
-  /** True while a member is carried. */
+  /** Returns true while a member is being dragged. */
   drag(host: string, at: Point): boolean {
     const home = this.#homes.get(host);
     if (this.#from === null || home === undefined) return false;
@@ -68,7 +69,7 @@ export class Apart {
     return true;
   }
 
-  /** Lets go. @returns whom it is with now; null when it was not carried */
+  /** Finishes the drag. Returns the member with its new partition, or null if none was being dragged. */
   drop(): Carried | null {
     const { carried } = this;
     this.#from = null;
@@ -86,12 +87,12 @@ export class Apart {
     return carried;
   }
 
-  /** It could not be cut off: back to its place. */
+  /** Returns a member to the ring after its partition request failed. */
   home(host: string): void {
     this.#moved = new Map([...this.#moved].filter(([one]) => one !== host));
   }
 
-  /** As if nobody had touched it. */
+  /** Cancels the drag. */
   cancel(): void {
     this.#from = null;
     this.carried = null;
@@ -101,14 +102,14 @@ export class Apart {
     return this.#moved.has(host);
   }
 
-  /** Who can talk to those on the ring again goes home, whoever brought that about. */
+  /** Returns to the ring each member that can reach it again, regardless of how the cut was healed. */
   follow(hosts: readonly string[], faults: readonly ActiveFault[], connected: boolean): void {
     if (this.#moved.size === 0 || !connected) return;
     const onRing = sidesOf(hosts, faults)
       .filter((side) => side.some((host) => !this.#moved.has(host)))
       .flat();
     this.#settle([...this.#pending].filter((host) => !onRing.includes(host)));
-    // of those that are pending, the word that cuts them off is still on its way
+    // For pending hosts, the partition command is still in flight.
     const back = [...this.#moved.keys()].filter((host) => onRing.includes(host) && !this.#pending.has(host));
     if (back.length === 0) return;
     const moved = new Map(this.#moved);
@@ -131,7 +132,7 @@ export class Apart {
   }
 }
 
-/** The whole member stays in sight. */
+/** Clamps a position so that the whole member is visible. */
 function within(at: Point, width: number, height: number): Point {
   const edge = 44;
   return {

@@ -1,7 +1,7 @@
 /**
- * Messages on their way: one mark each, moved by the browser's own animations, so that nothing of ours runs while they fly. Bounded:
- * what does not fit is counted and said. Under the pointer a mark stands still; pressed, it says what it carries. Where motion is
- * unwanted, it stands at both ends for as long as the flight would last.
+ * Animates Raft messages with the Web Animations API, so that no script runs while they move. Their number is bounded,
+ * and the excess is counted. A mark pauses under the pointer, and a click selects its message. With reduced motion, it
+ * is shown at both ends for the duration of the flight.
  */
 import type { MessageMark } from "../../../core/contract/state.ts";
 import { termClass } from "../../derive/member-look.ts";
@@ -10,48 +10,51 @@ import { along, besideWay, rims } from "./geometry.ts";
 import type { Point } from "./geometry.ts";
 
 const FLIGHT_MS = 600;
-/** heartbeats say nothing to read, and at rest the whole page is drawn for them */
+/** Heartbeats are quicker: they have no label, and in an idle cluster they are the only cause of repaints. */
 const BEAT_MS = 420;
-/** a lost message ends here, as a share of its way, and its cross stays for so long */
+/** A dropped message stops at this fraction of its path, and its cross stays for LOST_MS. */
 const LOST_SHARE = 0.45;
 const LOST_MS = 320;
-/** for so long a flight would stand at its end: the browser draws the whole page again and again when an animation is about to end, and none does */
+/**
+ * Extra time at the end of an animation, which is canceled before then. The browser repaints the whole page repeatedly
+ * when an animation is about to finish.
+ */
 const BEYOND_MS = 200;
 const DRAWN_MAX = 72;
 const LABELS_MAX = 5;
 const ASIDE = 6;
-/** what goes one way in one picture goes one after the other: so far apart, and the first so far ahead at most, ms */
+/** Messages of one batch and direction are staggered by APART_MS. The first leads by at most AHEAD_MS. */
 const APART_MS = 45;
 const AHEAD_MS = 180;
 const RIM = 40;
-/** half of a mark's box */
+/** Half the size of a mark's box. */
 const HALF = 8;
-/** from a label's top to its baseline */
+/** The distance from a label's top to its baseline. */
 const ASCENT = 9;
 const SVG = "http://www.w3.org/2000/svg";
 
 interface Flight {
   readonly mark: MessageMark;
   readonly element: HTMLElement;
-  /** the way on which it alone has words; "": it has none */
+  /** The direction on which this message has the only label; "" if it has no label. */
   readonly worded: string;
-  /** while it flies */
+  /** Set while the message moves. */
   motion?: Animation;
-  /** what comes of it then */
+  /** Called when the current phase is over. */
   next: () => void;
-  /** when that is, on the page's clock, ms */
+  /** When that happens, in `performance.now()` time. */
   due: number;
-  /** none: it is held under the pointer, and `due` says how long it has left */
+  /** Undefined while paused under the pointer; `due` then holds the remaining time. */
   timer?: ReturnType<typeof setTimeout> | undefined;
 }
 
 export interface FlightOptions {
-  /** where a host stands now; undefined when it is not drawn */
+  /** A host's current position; undefined if it is not drawn. */
   readonly place: (host: string) => Point | undefined;
-  /** the term a host is in: some messages carry none of their own */
+  /** A host's current term, for messages that carry none. */
   readonly termOf: (host: string) => number;
   readonly still: () => boolean;
-  /** there is room for words beside the marks */
+  /** Whether there is space for labels. */
   readonly worded: () => boolean;
   readonly onundrawn: (count: number) => void;
   readonly onchoose: (mark: MessageMark) => void;
@@ -101,7 +104,7 @@ export class Flights {
   readonly #layer: HTMLElement;
   readonly #options: FlightOptions;
   readonly #flights = new Map<HTMLElement, Flight>();
-  /** ways on which words fly: others would lie on them */
+  /** The directions that already have a label. A second one would overlap it. */
   readonly #worded = new Set<string>();
 
   constructor(layer: HTMLElement, options: FlightOptions) {
@@ -114,7 +117,7 @@ export class Flights {
       if (flight !== undefined) options.onchoose(flight.mark);
     };
     layer.oncontextmenu = (event) => {
-      // the other button is for the link that a mark flies over
+      // Forward a right click to the link under the mark.
       const { clientX, clientY } = event;
       event.preventDefault();
       document
@@ -159,7 +162,7 @@ export class Flights {
     return element === null ? undefined : this.#flights.get(element);
   }
 
-  /** @param ahead so much of its flight is over, ms */
+  /** @param ahead how much of the flight has already elapsed, in ms */
   #start(mark: MessageMark, way: readonly [Point, Point], ahead: number, worded: boolean): void {
     const term = mark.term > 0 ? mark.term : this.#options.termOf(mark.from);
     const element = drawMark(mark, term);
@@ -205,7 +208,7 @@ export class Flights {
       [{ transform: from }, { transform: to, offset: duration / whole }, { transform: to }],
       { duration: whole },
     );
-    // told when they begin, those of one moment begin in one frame
+    // An explicit start time makes all animations of a batch start in the same frame.
     flight.motion.startTime = Number(document.timeline.currentTime) - ahead;
     this.#wait(flight, duration - ahead);
   }

@@ -1,4 +1,4 @@
-/** Where members stand: fixed places on a ring, by their number and the room there is. Pixels. */
+/** The geometry of the ring, in pixels. Positions depend only on the number of members and the available space. */
 
 export interface Point {
   readonly x: number;
@@ -6,27 +6,29 @@ export interface Point {
 }
 
 export interface Place extends Point {
-  /** on which side of the member its facts stand */
+  /** The side of the member on which its card is. */
   readonly side: "left" | "right";
 }
 
-/** Half of what a member takes, its ring included. */
+/** A member's radius, including its outer ring. */
 export const NODE_RADIUS = 36;
-/** Room for the facts beside a member; where members stand too close for that, two lines are all that is said. */
+/** The width of a member's card. If members are too close for it, the tight card has only two lines. */
 export const FACTS_WIDTH = 156;
 export const FACTS_WIDTH_TIGHT = 92;
 const FACTS_HEIGHT = 118;
 const FACTS_HEIGHT_SHORT = 62;
-/** between the member and its facts, and what of their room they fill */
+/** The gap between a member and its card, and the width that the card's text fills. */
 const FACTS_GAP = 16;
 const FACTS_INK = 110;
 const EDGE_Y = 66;
 const RADIUS_MAX = 250;
 
-/** From the box's edge to a member's middle: room for its facts, and where it is low for the member alone. */
+/**
+ * The distance from the box's edge to a member's center: enough for its card or, in a low box, for the member alone.
+ */
 const edge = (height: number): number => Math.max(NODE_RADIUS + 4, Math.min(EDGE_Y, height / 5));
 
-/** Places for `count` members in a box: the first on top, the rest clockwise. Two stand side by side, one in the middle. */
+/** Positions for `count` members, clockwise from the top. Two are side by side, and a single one is centered. */
 export function ringPlaces(count: number, width: number, height: number, factsWidth = FACTS_WIDTH): Place[] {
   const middle = { x: width / 2, y: height / 2 };
   if (count === 0) return [];
@@ -48,15 +50,15 @@ export function ringPlaces(count: number, width: number, height: number, factsWi
 }
 
 /**
- * Where the facts beside a member begin: around its middle, and in a low box as far off that as they need to be seen whole. Short ones keep
- * clear of its links: those of a member in the lower half go up.
+ * The top of a member's card: centered on the member, but shifted to stay inside the box. A short card in the lower
+ * half is placed to avoid the member's links.
  */
 export function factsTop(place: Point, height: number, short = false): number {
   if (short && place.y > height / 2) return Math.min(place.y - 12, height - FACTS_HEIGHT_SHORT);
   return Math.max(0, Math.min(place.y - FACTS_HEIGHT / 2, height - FACTS_HEIGHT));
 }
 
-/** Whole facts would run into a neighbour or its facts, or out of the box. */
+/** Whether full cards would overlap a neighbor or its card, or leave the box. */
 export function isCrowded(places: readonly Place[], width: number): boolean {
   const reach = NODE_RADIUS + FACTS_WIDTH;
   if (
@@ -74,16 +76,16 @@ export function isCrowded(places: readonly Place[], width: number): boolean {
   );
 }
 
-/** A line between two members runs through the room of this one's facts: then only as much is said as stands above it. */
+/** Whether a link crosses this member's card, which is then shortened. */
 export function isCrossed(place: Place, places: readonly Place[]): boolean {
-  // names and numbers stand at the left end of their room, on either side of the member
+  // The text is left-aligned in the card, on either side of the member.
   const left = place.side === "left" ? place.x - NODE_RADIUS - FACTS_WIDTH : place.x + NODE_RADIUS + FACTS_GAP;
   const right = left + FACTS_INK;
   const [top, bottom] = [place.y - FACTS_HEIGHT / 2, place.y + FACTS_HEIGHT / 2];
   return places.some((a, at) => places.slice(at + 1).some((b) => crosses(a, b, left, right, top, bottom)));
 }
 
-/** Where the line is between left and right, it is between top and bottom somewhere. */
+/** Whether the line from `a` to `b` intersects the rectangle. */
 function crosses(a: Point, b: Point, left: number, right: number, top: number, bottom: number): boolean {
   const [from, to] = a.x <= b.x ? [a, b] : [b, a];
   if (to.x < left || from.x > right) return false;
@@ -93,7 +95,9 @@ function crosses(a: Point, b: Point, left: number, right: number, top: number, b
   return Math.min(...ends) < bottom && Math.max(...ends) > top;
 }
 
-/** Where the words of a mark stand that travels on the right of its way: on that same side, so that those of two that meet do not. */
+/**
+ * The offset of a message's label. Marks and labels keep to the right of their path, so opposite ones do not overlap.
+ */
 export function besideWay(
   from: Point,
   to: Point,
@@ -105,7 +109,7 @@ export function besideWay(
   return { x: right > 0 ? 9 : -9, y: 4 + 6 * below, anchor: right > 0 ? "start" : "end" };
 }
 
-/** The point a share of the way from one to the other, moved `aside` to the right of the way. */
+/** The point at a fraction of the path, shifted to its right by `aside`. */
 export function along(from: Point, to: Point, share: number, aside = 0): Point {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
@@ -113,13 +117,13 @@ export function along(from: Point, to: Point, share: number, aside = 0): Point {
   return { x: from.x + dx * share - (dy / length) * aside, y: from.y + dy * share + (dx / length) * aside };
 }
 
-/** Both ends of the way between two members, at their rims. */
+/** The endpoints of the path between two members, at their rims. */
 export function rims(from: Point, to: Point, gap: number): readonly [Point, Point] {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   return [along(from, to, gap / length), along(from, to, 1 - gap / length)];
 }
 
-/** A part of a circle, from the top clockwise, as a path. `share` 0..1. */
+/** An SVG path for an arc, clockwise from the top. `share` is from 0 to 1. */
 export function arc(center: Point, radius: number, share: number): string {
   if (share >= 0.999) return `M${center.x} ${center.y - radius}a${radius} ${radius} 0 1 1 -0.01 0`;
   const angle = share * 2 * Math.PI - Math.PI / 2;

@@ -1,15 +1,15 @@
-<!-- All drills, and what the chosen one is about. -->
+<!-- The drill catalog, with a description of the selected drill. -->
 <script lang="ts">
   import type { DrillSummary } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { drills, lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import { drillsText as t } from "../../text/drills.ts";
-  import ExamWish from "./ExamWish.svelte";
+  import ExamDialog from "./ExamWish.svelte";
   import Markdown from "./Markdown.svelte";
   import { readRecords, saveOverview } from "./files.ts";
 
@@ -28,17 +28,17 @@
         `${one.title} ${one.name}`.toLowerCase().includes(words.toLowerCase()),
     ),
   );
-  /** the chosen one, or what comes next for this learner */
+  /** The selected drill or, by default, the first one that the user has not passed. */
   const chosen = $derived(
     drills.all.find((one) => one.name === drills.chosen) ??
       shown.find((one) => one.problem === "" && one.best?.passed !== true) ??
       shown[0],
   );
-  /** where the keyboard was last */
+  /** The drill that last had the focus. */
   let at = $state("");
-  /** one stop on the way of Tab for the whole list: arrow keys lead through it */
+  /** The list has one tab stop. Arrow keys move within it. */
   const entry = $derived(shown.find((one) => one.name === at) ?? shown.find((one) => one === chosen) ?? shown[0]);
-  /** of other learners, for a teacher's overview */
+  /** Other students' records, for a teacher's overview. */
   let records = $state.raw<readonly string[]>([]);
   let picker: HTMLInputElement;
   const number = $derived(seed.trim() === "" ? 0 : Number(seed));
@@ -99,12 +99,12 @@
     {t.exam.open}
   </button>
 </div>
-{#if wishing}<ExamWish onclose={() => (wishing = false)} />{/if}
+{#if wishing}<ExamDialog onclose={() => (wishing = false)} />{/if}
 {#if drills.failure !== ""}
   <Empty title={t.failed} hint={drills.failure}>
     <button class="btn" onclick={() => void drills.load()}>{t.again}</button>
   </Empty>
-{:else if !drills.loaded}<Reading title={t.loading} />
+{:else if !drills.loaded}<Loading title={t.loading} />
 {:else if drills.all.length === 0}<Empty
     title={t.emptyFolder}
     hint={t.emptyFolderHint}
@@ -302,7 +302,7 @@
   .about:focus-visible {
     box-shadow: inset 0 0 0 2px var(--accent);
   }
-  /* in sight, however long the text is */
+  /* Keep the button visible however long the text is. */
   .go {
     position: sticky;
     bottom: calc(-1 * var(--s4));

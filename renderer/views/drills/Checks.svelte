@@ -1,4 +1,4 @@
-<!-- The checks of a drill as they were looked at last. -->
+<!-- The latest results of a drill's checks. -->
 <script lang="ts">
   import type { DrillCheck } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";

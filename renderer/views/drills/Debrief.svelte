@@ -1,4 +1,4 @@
-<!-- What is left of a drill: the result, the two numbers of a recovery in plain words, what happened, what it was about. -->
+<!-- The debrief after a drill: the score, RPO and RTO, the explanation and the timeline. -->
 <script lang="ts">
   import type { DrillReport, DrillView } from "../../../core/contract/drills.ts";
   import { count, milliseconds, span } from "../../derive/format.ts";
@@ -7,10 +7,11 @@
   import { drillsText } from "../../text/drills.ts";
   import Checks from "./Checks.svelte";
   import { saveReport } from "./files.ts";
-  import LeaveAsk from "./LeaveAsk.svelte";
+  import ConfirmLeave from "./LeaveAsk.svelte";
   import Link from "./Link.svelte";
   import Markdown from "./Markdown.svelte";
   import TimeBar from "./TimeBar.svelte";
+  import Term from "../../glossary/Term.svelte";
 
   const { drill, report }: { drill: DrillView; report: DrillReport } = $props();
   const t = drillsText.debrief;
@@ -37,7 +38,7 @@
   </p>
   {#if report.notKept !== ""}<p class="bad" role="alert">{t.notKept(report.notKept)}</p>{/if}
   <div class="buttons">
-    {#if drills.leaving}<LeaveAsk />{:else}
+    {#if drills.leaving}<ConfirmLeave />{:else}
       <button class="btn" disabled={busy || !lab.online} data-testid="drill-again" onclick={() => again(drill.seed)}>
         {t.again}
       </button>
@@ -63,7 +64,7 @@
   {:else}
     <div class="two">
       {#if rpo !== null}<div>
-          <h3>{t.rpo}</h3>
+          <h3><Term id="rpo" label={t.rpo} /></h3>
           <p><b>{rpo.known ? count(rpo.lost) : "?"}</b> {t.rpoWords(rpo.lost, rpo.acknowledged)}</p>
           <p class="small muted">
             {rpo.known ? (rpo.lost === 0 ? t.rpoNone : rpo.expected ? t.rpoExpected : t.rpoSome) : t.rpoUnknown}
@@ -74,7 +75,7 @@
             </p>{/if}
         </div>{/if}
       <div>
-        <h3>{t.rto}</h3>
+        <h3><Term id="rto" label={t.rto} /></h3>
         <p><b>{milliseconds(rto.longestMs)}</b> {t.rtoWords(rto.service)}</p>
         <p class="small muted">
           {rto.outages.length === 0
@@ -86,7 +87,7 @@
   {/if}
   <TimeBar {report} />
   {#if report.faults.length > 0}
-    <h3>{t.faults}</h3>
+    <h3><Term id="fault-injection" label={t.faults} /></h3>
     <table class="small" data-testid="debrief-faults">
       <thead>
         <tr>

@@ -1,4 +1,4 @@
-<!-- The drill that is open, beside whatever view is: the task, the checks, hints, and the ways to end it. -->
+<!-- The open drill, beside any view: its task, checks and hints, and buttons to finish or leave it. -->
 <script lang="ts">
   import { act } from "../../act.ts";
   import { count, span } from "../../derive/format.ts";
@@ -6,7 +6,7 @@
   import { drills, lab, preferences, screen } from "../../state/app.ts";
   import { drillsText } from "../../text/drills.ts";
   import Checks from "./Checks.svelte";
-  import LeaveAsk from "./LeaveAsk.svelte";
+  import ConfirmLeave from "./LeaveAsk.svelte";
   import Markdown from "./Markdown.svelte";
 
   const t = drillsText.pane;
@@ -19,7 +19,7 @@
   let asking = $state(false);
   let hints: HTMLElement | undefined = $state();
   let hintsShown: number | undefined;
-  // a new one stands below the checks, where it may be out of sight
+  // A new hint appears below the checks, where it may be scrolled out of view.
   $effect(() => {
     const taken = drill?.hints.length ?? 0;
     if (hintsShown !== undefined && taken > hintsShown) hints?.lastElementChild?.scrollIntoView({ block: "nearest" });
@@ -85,7 +85,7 @@
           {#each drill.hints as hint, at (at)}<li><Markdown text={hint} /></li>{/each}
         </ol>
       {/if}
-      <!-- the view of drills has them large, above the cluster -->
+      <!-- The Drills view already shows these figures above the cluster. -->
       {#if preferences.get("view") !== "drills"}<p class="small muted">
           {f.brief(drill.figures.commands, drill.figures.dangers)}{#if drill.writes}; {count(
               drill.figures.acknowledged,
@@ -98,7 +98,7 @@
         </p>{/if}
     </div>
     <footer>
-      {#if drills.leaving}<LeaveAsk />
+      {#if drills.leaving}<ConfirmLeave />
       {:else if drill.phase === "ending"}<p class="small" role="status">{t.ending}</p>
       {:else if inExam}
         {#if asking}<p class="small">{drillsText.exam.noWayBack}</p>{/if}

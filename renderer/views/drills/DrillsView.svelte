@@ -1,13 +1,13 @@
-<!-- Drills: the catalogue, a set-up, the drill that is open over its cluster, and the debrief. -->
+<!-- The Drills view: the catalog, the setup progress, the open drill's cluster, or the debrief. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { count, span } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import { drills, lab, preferences, screen } from "../../state/app.ts";
   import { drillsText as t } from "../../text/drills.ts";
   import ClusterView from "../cluster/ClusterView.svelte";
-  import Catalogue from "./Catalogue.svelte";
+  import Catalog from "./Catalogue.svelte";
   import Debrief from "./Debrief.svelte";
   import DrillPane from "./DrillPane.svelte";
   import ExamSheet from "./ExamSheet.svelte";
@@ -37,9 +37,9 @@
   {/if}
   {#if drills.absent}<Empty title={t.none} hint={t.noneHint} />
   {:else if lab.state === null}<Empty title={lab.sentence.first} hint={lab.sentence.rest} />
-  {:else if drill === undefined && drills.failure === ""}<Reading title={t.loading} />
+  {:else if drill === undefined && drills.failure === ""}<Loading title={t.loading} />
   {:else if (drill === null || drill === undefined) && drills.exam !== null}<ExamSheet exam={drills.exam} />
-  {:else if drill === null || drill === undefined}<Catalogue />
+  {:else if drill === null || drill === undefined}<Catalog />
   {:else if drill.phase === "set-up" || drill.phase === "failed"}<SetupPage {drill} />
   {:else if drill.report !== null}<Debrief {drill} report={drill.report} />
   {:else if !drills.shown}

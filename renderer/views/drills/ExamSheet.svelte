@@ -1,4 +1,4 @@
-<!-- An exam between its tasks: the one clock, what is left to do, and at the end the marks. -->
+<!-- An exam between its tasks: the remaining time, the task list and, at the end, the scores. -->
 <script lang="ts">
   import type { ExamView } from "../../../core/contract/drills.ts";
   import { act } from "../../act.ts";

@@ -1,4 +1,4 @@
-<!-- What an exam is to be made of. -->
+<!-- Asks for an exam's number of tasks, level and topic. -->
 <script lang="ts">
   import { DRILL_TOPICS, type ExamWish } from "../../../core/contract/drills.ts";
   import { act } from "../../act.ts";

@@ -1,4 +1,4 @@
-<!-- Before a drill is left: its lab ends, and whoever is not done is not scored. -->
+<!-- Asks for confirmation to leave a drill. Its lab shuts down, and an unfinished attempt is not scored. -->
 <script lang="ts">
   import { drills, lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

@@ -1,4 +1,4 @@
-<!-- A page elsewhere: a browser opens it; the app goes nowhere, so there its address is copied. -->
+<!-- An external link. A browser opens it; the desktop app never navigates, so it copies the URL. -->
 <script lang="ts">
   import { screen } from "../../state/app.ts";
   import { text as words } from "../../text/index.ts";

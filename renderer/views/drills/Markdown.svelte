@@ -1,12 +1,12 @@
-<!-- The Markdown of drills: each piece in an element of its own, never as HTML; what has none here is shown as it is written. -->
+<!-- Renders a drill's Markdown token by token, never as raw HTML. Unsupported syntax is shown as written. -->
 <script lang="ts">
   import { lexer, type Token, type Tokens } from "marked";
   import Link from "./Link.svelte";
 
   const { text }: { text: string } = $props();
-  /** where there is no room a path goes on below from a slash on, not from the middle of a name */
+  /** A long path wraps after a slash, not in the middle of a name. */
   const AT_SLASHES = /(?<=\w\/)/;
-  /** marked's own types leave room for what others add to it */
+  /** marked's token type includes extension tokens, so checking `type` does not narrow it. */
   const of = <T extends Token>(token: Token): T => token as T;
 </script>
 
@@ -87,7 +87,7 @@
     padding: var(--s1) var(--s3) var(--s1) 0;
     border-bottom: 1px solid var(--line);
   }
-  /* a column is as wide as its longest word */
+  /* A column is at least as wide as its longest word. */
   table {
     overflow-wrap: break-word;
   }

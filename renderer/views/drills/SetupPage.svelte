@@ -1,4 +1,4 @@
-<!-- While a drill is being made ready, and where it could not be. -->
+<!-- The progress of a drill's setup, or the error if it failed. -->
 <script lang="ts">
   import type { DrillView } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";

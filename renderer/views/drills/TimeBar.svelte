@@ -1,4 +1,6 @@
-<!-- The time at a drill as one line: when nothing could be written, what was done, when checks went green. The list below has the words. -->
+<!--
+  A drill attempt on a time axis: outages, commands, hints and passed checks. The debrief also lists them as text.
+-->
 <script lang="ts">
   import type { DrillLine, DrillReport } from "../../../core/contract/drills.ts";
   import { span } from "../../derive/format.ts";

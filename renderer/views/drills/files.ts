@@ -1,4 +1,4 @@
-/** Debriefs and overviews as files, for the browser to keep. */
+/** Downloads debriefs and overviews, and reads students' records. */
 import type { DrillFile, OverviewFormat, ReportFormat } from "../../../core/contract/drills.ts";
 import { download } from "../../rewind/save.ts";
 import { lab, screen } from "../../state/app.ts";
@@ -23,7 +23,7 @@ export function saveOverview(format: OverviewFormat, records: readonly string[])
   return save(drillsText.overview.title, lab.call("drills.overview", { format, records }));
 }
 
-/** Records of learners from files: each has one, or is an overview as JSON with many. Whoever makes the overview checks them. */
+/** Each file holds one record, or a JSON overview with many. The backend validates them when it builds the overview. */
 export async function readRecords(files: FileList | null): Promise<string[]> {
   const texts = await Promise.all([...(files ?? [])].map((file) => file.text()));
   return texts.flatMap((text) => {

@@ -1,21 +1,22 @@
-<!-- Keys in order, a row each; the next page is read before one gets to it. -->
+<!-- The keys in order, one per row. The next page is loaded before the user reaches it. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { userAction } from "../../actions.ts";
   import { printableKey } from "../../derive/bytes.ts";
   import { count, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { keys, lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const t = text.keys;
-  /** what all rows have in common: where there is no room it gives way, not what tells them apart */
+  /** The prefix that all rows share. It is truncated first if a key does not fit. */
   const common = $derived(keys.prefix === "" ? "" : printableKey(keys.prefix));
   const selected = $derived(screen.selection?.kind === "key" ? screen.selection.key : null);
 
-  // A filter looks at what is loaded, so the rest is loaded page by page while it stands.
+  // The filter searches only loaded rows, so the remaining pages are loaded while a filter is set.
   $effect(() => {
     void keys.rows;
     if (keys.filter !== "" && keys.more && keys.status === "ready") untrack(() => void keys.loadMore());
@@ -23,12 +24,12 @@
 </script>
 
 <div class="table">
-  <div class="head micro faint" aria-hidden="true">
+  <div class="head micro faint">
     <span class="key">{t.columns.key}</span><span class="n">{t.columns.size}</span><span class="n version">
-      {t.columns.version}
+      <Term id="key-version" label={t.columns.version} />
     </span><span class="n revision">
-      {t.columns.revision}
-    </span><span class="lease">{t.columns.lease}</span>
+      <Term id="mod-revision" label={t.columns.revision} />
+    </span><span class="lease"><Term id="lease" label={t.columns.lease} /></span>
   </div>
   {#if keys.status === "failed" && keys.needsUser}
     <div class="failed" role="alert">
@@ -48,7 +49,7 @@
   {:else if keys.status === "failed" && keys.unrecorded}
     <Empty title={t.unrecorded} hint={t.unrecordedHint} />
   {:else if keys.status === "loading" || (keys.status === "idle" && lab.connected)}
-    <Reading title={t.loading} />
+    <Loading title={t.loading} />
   {:else if keys.shown.length === 0 && keys.filter !== "" && !keys.more}
     <Empty title={t.nothing(keys.filter)} />
   {:else if keys.shown.length === 0 && keys.status === "ready"}
@@ -136,7 +137,7 @@
     padding: var(--s2) var(--s4);
     background: var(--bad-soft);
   }
-  /* narrow: the inspector has these too */
+  /* Hide these columns when narrow. The inspector also shows them. */
   @container (max-width: 480px) {
     .version,
     .lease {

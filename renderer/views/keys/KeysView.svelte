@@ -1,4 +1,4 @@
-<!-- The store: prefixes as a tree, keys as a table, the chosen key in the inspector. -->
+<!-- The Keys view: a tree of prefixes and a table of keys. The inspector shows the selected key. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
   import { putAction } from "../../actions.ts";
@@ -21,12 +21,12 @@
     keys.leave();
   });
 
-  // Read at first sight and after each snapshot; the tree counts anew when keys came or went.
+  // Load on mount and after each snapshot. The tree reloads when keys are added or removed.
   $effect(() => {
     void lab.epoch;
     if (lab.connected) untrack(() => void keys.reload());
   });
-  // Going back, the recording is asked for what the store held: again when that was another revision, or not to be had.
+  // When rewound, query the recording again if the revision changed or the last query failed.
   $effect(() => {
     if (keys.status === "failed") void lab.past?.at;
     if (keys.then > 0) untrack(() => keys.reloadSoon());

@@ -1,10 +1,11 @@
-<!-- The certificates of one host, under the authority that has signed each: who shows it to whom, and when it ends. -->
+<!-- One host's certificates, grouped by CA, with their purpose and expiry date. -->
 <script lang="ts">
   import type { HeldCertificate } from "../../../core/contract/kubernetes.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { lab, screen } from "../../state/app.ts";
   import { kubernetesText } from "../../text/kubernetes.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const t = kubernetesText.certificates;
   const LOOK_MS = 2000;
@@ -21,7 +22,7 @@
     })),
   );
 
-  // files change by what is typed, which nobody tells of
+  // Poll, because no event reports a file that was changed in a terminal.
   $effect(() => {
     const asked = host;
     const look = (): void =>
@@ -54,10 +55,10 @@
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll all" role="region" tabindex="0" aria-label={t.title} data-testid="certificates">
-    {#each groups as { authority, all } (authority)}
+    {#each groups as { authority, all }, at (authority)}
       {@const head = all.find(({ use }) => use === "authority")}
       <h3>
-        {#if head === undefined}{t.others}{:else}{t.signedBy(head.subject)}
+        {#if head === undefined}{t.others}{:else}<Term id="ca" label={t.signedBy(head.subject)} focusable={at === 0} />
           <span class="mono small muted">{head.path}</span>
           <span class="small muted">{@render end(head)}</span>{/if}
       </h3>

@@ -1,10 +1,10 @@
-<!-- Commands as their requests came, newest first; the chosen one is followed. -->
+<!-- API requests grouped by command, newest first, with the trace of the selected command. -->
 <script lang="ts">
   import { clock, milliseconds } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
-  import Followed from "./Followed.svelte";
+  import CommandTrace from "./Followed.svelte";
   import { kubernetes } from "./store.svelte.ts";
   import { untrack } from "svelte";
 
@@ -64,7 +64,7 @@
     {/if}
   </div>
   {#if kubernetes.commands.length > 0}
-    <div class="follow"><Followed /></div>
+    <div class="follow"><CommandTrace /></div>
   {/if}
 </div>
 

@@ -1,11 +1,11 @@
-<!-- Things to try, each line a button that puts it into the terminal; nothing is sent off but by the reader. -->
+<!-- Suggested experiments. Clicking a line types it into the terminal without running it. -->
 <script lang="ts">
   import { drills, lab, preferences, terminals } from "../../state/app.ts";
   import { kubernetesText } from "../../text/kubernetes.ts";
   import { experiments } from "./experiments.ts";
 
   const t = kubernetesText.experiments;
-  /** the drill about caches that remember what a restore took back */
+  /** The drill about caches that are stale after a restore. */
   const STALE_CACHES = "stale-caches";
   const all = $derived(
     experiments(

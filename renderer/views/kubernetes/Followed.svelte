@@ -1,4 +1,4 @@
-<!-- The command that is followed: its way as one picture, then what came of it, then each of its own requests. -->
+<!-- The trace of a command: an overview of its stages, the writes that it caused, and its own requests. -->
 <script lang="ts">
   import { agentName } from "../../../core/contract/kube-commands.ts";
   import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
@@ -8,7 +8,7 @@
   import Empty from "../../parts/Empty.svelte";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { causeTree, isEvent } from "./cause-tree.ts";
-  import Journey from "./Journey.svelte";
+  import CommandStages from "./Journey.svelte";
   import Lanes from "./Lanes.svelte";
   import { kubernetes } from "./store.svelte.ts";
 
@@ -16,7 +16,7 @@
   const followed = $derived(kubernetes.followed ?? []);
   const own = $derived(followed.filter((one) => one.depth === 0));
   const branches = $derived(causeTree(followed, events));
-  const told = $derived(followed.filter((one) => one.depth > 0 && isEvent(one)).length);
+  const eventCount = $derived(followed.filter((one) => one.depth > 0 && isEvent(one)).length);
   const wrote = $derived(own.some((one) => one.written.length > 0));
   const begin = $derived(Math.min(...followed.map((one) => one.request.at)));
   const command = $derived(kubernetes.commandShown);
@@ -69,14 +69,14 @@
 {:else if followed.length === 0}
   <Empty title={t.lost} />
 {:else}
-  <Journey {followed} words={command?.words ?? ""} />
+  <CommandStages {followed} words={command?.words ?? ""} />
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll all" role="region" tabindex="0" aria-label={t.followTitle} data-testid="followed">
     {#if wrote}
       <div class="between">
-        <h3 data-testid="followed-rest">{t.consequences(followed.length - own.length - told)}</h3>
-        {#if told > 0}<button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>
-            {t.events(told)}
+        <h3 data-testid="followed-rest">{t.consequences(followed.length - own.length - eventCount)}</h3>
+        {#if eventCount > 0}<button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>
+            {t.events(eventCount)}
           </button>{/if}
       </div>
       <ol data-testid="followed-tree">
@@ -134,7 +134,7 @@
   details[open] > summary {
     background: var(--hover);
   }
-  /* from the write that brought it about down to this one */
+  /* The tree line from a write to the one that caused it. */
   .line {
     position: relative;
     flex: 0 0 10px;

@@ -1,10 +1,17 @@
-<!-- A command's way in six stops, each lit when something was seen there. -->
+<!-- The six stages of a command. Each is highlighted once it has been observed. -->
 <script lang="ts">
   import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { journey } from "./journey.ts";
+  import type { GlossaryId } from "../../../core/contract/glossary.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const { followed, words }: { followed: readonly FollowedRequest[]; words: string } = $props();
+  const TERMS: Readonly<Record<string, GlossaryId>> = {
+    server: "api-server",
+    caches: "watch-cache",
+    controllers: "controller",
+  };
   const stops = $derived(journey(followed));
 </script>
 
@@ -12,7 +19,9 @@
   {#each stops as stop (stop.name)}
     <li class={stop.state} data-testid="stop-{stop.name}" data-state={stop.state}>
       <i aria-hidden="true"></i>
-      <span class="small strong cut">{stop.name === "client" ? words : t.stops.names[stop.name]}</span>
+      <span class="small strong cut">
+        <Term id={TERMS[stop.name]} label={stop.name === "client" ? words : t.stops.names[stop.name]} />
+      </span>
       <span class="micro words" title={stop.words}>{stop.words}</span>
       {#if stop.after !== null}<span class="micro mono faint">+{t.after(stop.after)}</span>{/if}
     </li>
@@ -59,7 +68,7 @@
       background var(--change),
       border-color var(--change);
   }
-  /* the way to this stop */
+  /* The line that leads to this stage. */
   li + li::before {
     content: "";
     position: absolute;

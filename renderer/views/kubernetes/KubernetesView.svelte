@@ -1,4 +1,4 @@
-<!-- Kubernetes as etcd has it: objects beside their keys, commands followed through both, API servers against the store they stand on. -->
+<!-- The Kubernetes view: objects with their etcd keys, command traces, API server state and certificates. -->
 <script lang="ts">
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
@@ -20,7 +20,7 @@
     ["certificates", t.tabs.certificates],
   ];
   const host = $derived(lab.members[0]?.host ?? "");
-  /** neither an API server nor anything that one has left */
+  /** There is no API server, and there are no stored objects. */
   const nothing = $derived(
     kubernetes.traced && kubernetes.servers.length === 0 && kubernetes.total === 0 && kubernetes.status !== "loading",
   );

@@ -1,4 +1,4 @@
-<!-- The steps of one request, each an arrow from lane to lane with its time and words. -->
+<!-- A sequence diagram of one request. -->
 <script lang="ts">
   import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
   import { preferences, screen } from "../../state/app.ts";

@@ -1,4 +1,4 @@
-<!-- One object beside the bytes of its key, and the number that is both its resourceVersion and the key's mod_revision. -->
+<!-- An object beside its stored bytes, showing that its resourceVersion is the key's mod_revision. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { ObjectDetail, KubeRequest } from "../../../core/contract/kubernetes.ts";
@@ -11,6 +11,7 @@
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import { agentName } from "../../../core/contract/kube-commands.ts";
   import { kubernetes } from "./store.svelte.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const props: { name: string } = $props();
   const name = untrack(() => props.name);
@@ -30,7 +31,7 @@
     ["object", t.object],
     ["bytes", t.bytes],
   ];
-  /** the request that wrote what stands here */
+  /** The request that wrote the displayed revision. */
   const writer = $derived(
     found === null
       ? undefined
@@ -55,7 +56,7 @@
     try {
       const answer = await lab.call("kubernetes.object", { key: name, revision: 0 });
       if (mine !== asked) return;
-      // what was shown stays readable after it is gone
+      // Null if the object has been deleted.
       found = answer.found;
       status = "ready";
     } catch (error) {
@@ -114,14 +115,22 @@
   {:else}
     <div class="scroll body">
       <div class="equal" data-testid="object-revision">
-        <span class="pair"><span class="faint micro">{t.facts.rv}</span><b class="mono">{found.modRevision}</b></span>
+        <span class="pair">
+          <span class="faint micro"><Term id="resource-version" label={t.facts.rv} /></span><b class="mono">
+            {found.modRevision}
+          </b>
+        </span>
         <span class="sign" aria-hidden="true">=</span>
-        <span class="pair"><span class="faint micro">{t.facts.mod}</span><b class="mono">{found.modRevision}</b></span>
+        <span class="pair">
+          <span class="faint micro"><Term id="mod-revision" label={t.facts.mod} /></span><b class="mono">
+            {found.modRevision}
+          </b>
+        </span>
         <span class="muted small words" title={t.notStored}>{t.same}</span>
       </div>
       {#if found.form === "encrypted"}
         <p class="sealed small" data-testid="object-sealed">
-          <b class="strong">{t.sealed(found.provider, found.keyName)}.</b>
+          <b class="strong"><Term id="encryption-at-rest" label={t.sealed(found.provider, found.keyName)} />.</b>
           {t.sealedHint}
         </p>
       {:else if found.problem !== ""}
@@ -150,11 +159,11 @@
       <dl class="facts small">
         <dt>{t.facts.key}</dt>
         <dd class="mono">{printableKey(found.key)}</dd>
-        <dt>{t.facts.create}</dt>
+        <dt><Term id="create-revision" label={t.facts.create} /></dt>
         <dd>{count(found.createRevision)}, <span class="muted">{t.writes(found.version)}</span></dd>
         <dt>{t.facts.bytes}</dt>
         <dd>{count(found.valueBytes)} B, <span class="muted">{t.form(found.form)}</span></dd>
-        {#if found.lease !== ""}<dt>{t.facts.lease}</dt>
+        {#if found.lease !== ""}<dt><Term id="lease" label={t.facts.lease} /></dt>
           <dd class="mono">{found.lease}</dd>{/if}
         {#if found.owners.length > 0}<dt>{t.owners}</dt>
           <dd>{found.owners.map((owner) => `${owner.resource} ${owner.name}`).join(", ")}</dd>{/if}

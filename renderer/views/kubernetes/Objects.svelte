@@ -1,9 +1,9 @@
-<!-- Resources as a tree, objects of one as a table with the key beside each, the chosen one in full. -->
+<!-- The resource tree, a table of one resource's objects with their keys, and the selected object. -->
 <script lang="ts">
   import { printableKey } from "../../derive/bytes.ts";
   import { count, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { lab, screen } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
@@ -11,9 +11,10 @@
   import ObjectDetail from "./ObjectDetail.svelte";
   import ResourceTree from "./ResourceTree.svelte";
   import { kubernetes } from "./store.svelte.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const namespaced = $derived(kubernetes.namespace === "" && kubernetes.rows.some((row) => row.namespace !== ""));
-  /** minions are Nodes: the folder's name is not always the type's */
+  /** The key prefix does not always match the kind: Nodes are stored under "minions". */
   const kind = $derived(kubernetes.resources.find((one) => one.resource === kubernetes.resource)?.kind ?? "");
 </script>
 
@@ -43,7 +44,7 @@
       </div>
     {/if}
     {#if kubernetes.status === "loading" || kubernetes.rowStatus === "loading"}
-      <Reading title={t.loading} />
+      <Loading title={t.loading} />
     {:else if kubernetes.resource === ""}
       {#if kubernetes.status !== "failed"}<Empty title={t.chooseResource} hint={t.chooseResourceHint} />{/if}
     {:else if kubernetes.shown.length === 0}
@@ -52,12 +53,14 @@
         hint={kubernetes.filter === "" ? t.noObjectsHint : ""}
       />
     {:else}
-      <div class="head micro faint" aria-hidden="true">
+      <div class="head micro faint">
         <span class="name">{t.columns.name}</span>{#if namespaced}<span class="ns">
             {t.columns.namespace}
           </span>{/if}<span class="age">
           {t.columns.age}
-        </span><span class="rv">{t.columns.version}</span><span class="size">{t.columns.size}</span><span class="key">
+        </span><span class="rv"><Term id="resource-version" label={t.columns.version} /></span><span class="size">
+          {t.columns.size}
+        </span><span class="key">
           {t.columns.key}
         </span>
       </div>
@@ -100,7 +103,7 @@
     grid-template: minmax(0, 1fr) / minmax(132px, 200px) minmax(0, 1fr);
     border-top: 1px solid var(--line);
   }
-  /* narrow: the object lies below the table; wide: beside it */
+  /* The selected object is below the table when narrow, and beside it when wide. */
   .panes.open {
     grid-template: minmax(116px, 1fr) minmax(0, 3fr) / minmax(132px, 200px) minmax(0, 1fr);
   }
@@ -183,7 +186,7 @@
       display: none;
     }
   }
-  /* the object's page has its key, too */
+  /* The object's details also show its key. */
   @container (max-width: 700px) {
     .panes.open .key {
       display: none;

@@ -1,4 +1,6 @@
-<!-- etcd's revision and the newest that each API server has seen, as bars of one scale: what stands beyond etcd's is a past that is no more. -->
+<!--
+  Bars for etcd's revision and the highest one that each API server has seen. A longer bar means that etcd was restored.
+-->
 <script lang="ts">
   import { count } from "../../derive/format.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";

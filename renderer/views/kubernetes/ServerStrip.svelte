@@ -1,4 +1,4 @@
-<!-- One chip an API server: whether it serves, and in words where something is not as it should be. -->
+<!-- One status chip per API server, followed by an explanation of each problem. -->
 <script lang="ts">
   import { clock, count } from "../../derive/format.ts";
   import { lab } from "../../state/app.ts";
@@ -9,7 +9,7 @@
 
   const revision = $derived(storeRevision(lab.members));
   const judged = $derived(kubernetes.servers.map((server) => ({ server, ...judge(server, revision) })));
-  /** the same trouble of several is said once */
+  /** A problem that several API servers share is shown once. */
   const troubles = $derived.by(() => {
     const all = new Map<string, { hosts: string[]; tone: Judged["tone"]; words: string }>();
     for (const one of judged) {

@@ -1,4 +1,4 @@
-<!-- API servers against the store: what reads showed last, caches by resource and host, and who watches. -->
+<!-- The API servers compared with etcd: their revisions, last responses, watch caches and watches. -->
 <script lang="ts">
   import { agentName } from "../../../core/contract/kube-commands.ts";
   import type { KubeRequest } from "../../../core/contract/kubernetes.ts";
@@ -10,6 +10,7 @@
   import { judge, lastAnswers, storeRevision } from "./judge.ts";
   import Revisions from "./Revisions.svelte";
   import { kubernetes } from "./store.svelte.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const STREAMS_MAX = 200;
   const revision = $derived(storeRevision(lab.members));
@@ -66,7 +67,9 @@
     <table class="small" data-testid="last-reads">
       <thead>
         <tr>
-          <th scope="col">{t.streamColumns.server}</th><th scope="col">{t.readFrom.etcd}</th><th scope="col">
+          <th scope="col"><Term id="api-server" label={t.streamColumns.server} /></th><th scope="col">
+            {t.readFrom.etcd}
+          </th><th scope="col">
             {t.readFrom.cache}
           </th><th scope="col">
             {t.readFrom.write}
@@ -91,7 +94,7 @@
     <p class="muted small">{t.experiments.hint}</p>
     <Experiments />
 
-    <h2>{t.caches}</h2>
+    <h2><Term id="watch-cache" label={t.caches} /></h2>
     <p class="muted small">{t.cachesHint}</p>
     {#if resources.length === 0}<p class="faint small">{t.noCaches}</p>{:else}
       <table class="small numbers" data-testid="caches">
@@ -131,7 +134,7 @@
       </table>
     {/if}
 
-    <h2>{t.streams}</h2>
+    <h2><Term id="watch" label={t.streams} /></h2>
     {#if streams.length === 0}<p class="faint small">{t.noStreams}</p>{:else}
       <table class="small" data-testid="streams">
         <thead>
@@ -143,7 +146,7 @@
             </th><th scope="col" class="n">{t.streamColumns.at}</th><th scope="col" class="n">
               {t.streamColumns.events}
             </th><th scope="col" class="n">
-              {t.streamColumns.bookmarks}
+              <Term id="bookmark" label={t.streamColumns.bookmarks} />
             </th><th scope="col">{t.streamColumns.state}</th>
           </tr>
         </thead>
@@ -176,7 +179,7 @@
     {/if}
 
     <h2>{t.real}</h2>
-    <p class="muted small" data-testid="pretended">{t.realWords}</p>
+    <p class="muted small" data-testid="simulated">{t.realWords}</p>
   {/if}
 </div>
 

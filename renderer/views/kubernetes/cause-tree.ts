@@ -1,18 +1,20 @@
-/** What came of a command, each write below the one that brought it about. Pure. */
+/** Arranges the writes that a command caused as a tree, each below its cause. Pure. */
 import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
 
 export interface Branch {
   readonly one: FollowedRequest;
-  /** for each level above it, whether its line goes on further down; the last says it of its own */
+  /**
+   * For each ancestor level, whether its tree line continues below this row. The last value is for the row's own level.
+   */
   readonly lines: readonly boolean[];
 }
 
-/** Events tell people what was done; nothing comes of them. */
+/** Kubernetes Events are informational, and cause no further writes. */
 export function isEvent({ request }: FollowedRequest): boolean {
   return request.resource === "events";
 }
 
-/** @param followed causes before what they caused, as the lab tells them */
+/** @param followed with causes before their effects, as the lab reports them */
 export function causeTree(followed: readonly FollowedRequest[], events: boolean): Branch[] {
   const made = new Map<number, FollowedRequest>();
   for (const one of followed) for (const { revision } of one.written) made.set(revision, one);
@@ -20,7 +22,7 @@ export function causeTree(followed: readonly FollowedRequest[], events: boolean)
   for (const one of followed) {
     if (one.depth === 0 || (!events && isEvent(one))) continue;
     const cause = made.get(one.cause);
-    // what the command itself wrote is the trunk
+    // The command's own writes are the root.
     const parent = cause === undefined || cause.depth === 0 || cause === one ? undefined : cause;
     below.set(parent, [...(below.get(parent) ?? []), one]);
   }

@@ -1,4 +1,4 @@
-/** What to try, so that the difference between an API server's memory and etcd is seen: lines for a host's terminal. Pure. */
+/** Terminal commands that show the difference between an API server's cache and etcd. Pure. */
 import { kubernetesText } from "../../text/kubernetes.ts";
 
 const t = kubernetesText.experiments;
@@ -8,14 +8,14 @@ export interface Experiment {
   readonly lines: readonly string[];
 }
 
-/** Asks what may be old: an API server answers it from memory. */
+/** A read that allows stale data, which the API server answers from its watch cache. */
 const FROM_MEMORY = "kubectl get --raw '/apis/apps/v1/deployments?resourceVersion=0'";
 const GATEWAY =
   "curl -s --cacert $ETCDCTL_CACERT --cert $ETCDCTL_CERT --key $ETCDCTL_KEY https://127.0.0.1:2379/v3/maintenance/alarm";
 
-/** @param hosts those whose members vote */
+/** @param hosts the hosts of the voting members */
 export function experiments(hosts: readonly string[]): Experiment[] {
-  // so many gone that no quorum is left, the last ones first: the terminal in front is the first one's
+  // Pause enough members to lose the quorum. Take the last ones, because the active terminal is on the first.
   const gone = hosts.slice(-(hosts.length - Math.floor(hosts.length / 2)));
   return [
     { name: "memory", lines: ["kubectl get deployments", FROM_MEMORY] },

@@ -1,6 +1,6 @@
 /**
- * A command's way through the control plane in six stops: who asked, the API server, etcd, the watch caches, the controllers, and
- * etcd again. Pure over what was told; a stop that nothing has reached yet waits.
+ * The six stages of a command: client, API server, etcd, watch caches, controllers, and etcd again. Pure. A stage that
+ * has not been reached yet has the state "waits".
  */
 import { mainOf } from "../../../core/contract/kube-commands.ts";
 import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
@@ -11,12 +11,12 @@ const t = kubernetesText.stops;
 export interface Stop {
   readonly name: keyof typeof t.names;
   readonly state: "reached" | "waits" | "failed";
-  /** ms after the command's first request; null: not reached, or nothing to time */
+  /** Milliseconds after the command's first request; null if the stage was not reached or has no time. */
   readonly after: number | null;
   readonly words: string;
 }
 
-/** @param followed of one command, one request at least */
+/** @param followed the requests of one command, at least one */
 export function journey(followed: readonly FollowedRequest[]): Stop[] {
   const own = followed.filter((one) => one.depth === 0);
   const request = mainOf(own.map((one) => one.request));
@@ -51,7 +51,7 @@ export function journey(followed: readonly FollowedRequest[]): Stop[] {
     return stops;
   }
 
-  // a cache may hear of it before the API server has its answer: what counts is when it was committed, where members told
+  // A cache may get the event before the API server gets its response, so use the commit time if members reported it.
   const stored = written.map(({ revision, entry }) => {
     const answer = own.flatMap((one) => one.request.operations).find((one) => one.revision === revision);
     return entry !== null && entry.committedAt > 0

@@ -1,4 +1,4 @@
-/** What can be said of an API server from what it told and what members told. Pure. */
+/** Derives an API server's status from its own reports and those of the members. Pure. */
 import { isWrite } from "../../../core/contract/kube-commands.ts";
 import type { ApiserverView, KubeRequest } from "../../../core/contract/kubernetes.ts";
 import type { MemberView } from "../../../core/contract/state.ts";
@@ -9,7 +9,7 @@ export type Standing = "ended" | "silent" | "serves" | "ahead" | "haunted" | "aw
 export interface Judged {
   readonly standing: Standing;
   readonly tone: "good" | "warn" | "bad" | "plain";
-  /** the newest revision that any of its caches has seen; 0: none */
+  /** The highest revision that any of its caches has seen; 0 for none. */
   readonly seen: number;
 }
 
@@ -23,7 +23,7 @@ const TONES: Readonly<Record<Standing, Judged["tone"]>> = {
   refused: "warn",
 };
 
-/** The store's revision as members that are alive told it last; 0: none does. */
+/** The highest revision that a running member reported; 0 if none did. */
 export function storeRevision(members: readonly MemberView[]): number {
   return Math.max(0, ...members.filter(isLive).map((member) => member.raft?.revision ?? 0));
 }
@@ -38,10 +38,10 @@ function standingOf({ runs, etcd }: ApiserverView, seen: number, revision: numbe
   if (!runs) return "ended";
   if (etcd === null) return "silent";
   if (etcd.failure !== "") return "away";
-  // its own calls found etcd further back than before: it is not only that members told their revision a moment later
+  // Require that its own calls saw etcd's revision decrease, because the members' reports may only be slightly late.
   if (revision > 0 && seen > revision && etcd.highest > etcd.revision) return "ahead";
   if (etcd.refused !== "") return "refused";
-  // etcd has passed what it had seen, and what its caches missed on the way they never hear of
+  // After a restore, etcd has passed the old revision again, but the caches never receive the events that they missed.
   return etcd.forgotten > 0 ? "haunted" : "serves";
 }
 
@@ -51,7 +51,10 @@ export interface LastAnswers {
   readonly write: KubeRequest | undefined;
 }
 
-/** The last requests from outside that each kind of answer was given to. @param requests in order of time */
+/**
+ * The last external read from etcd, read from the cache, and write.
+ * @param requests in time order
+ */
 export function lastAnswers(requests: readonly KubeRequest[], host: string): LastAnswers {
   const own = requests.filter((one) => one.host === host && one.from === "http" && one.resource !== "");
   return {

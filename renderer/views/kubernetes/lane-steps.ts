@@ -1,4 +1,4 @@
-/** One request as steps between lanes, in order of time. Pure. */
+/** Converts a request into the steps of a sequence diagram, in time order. Pure. */
 import { agentName } from "../../../core/contract/kube-commands.ts";
 import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
 import { kubernetesText as t } from "../../text/kubernetes.ts";
@@ -8,16 +8,16 @@ export type Lane = (typeof LANES)[number];
 
 export interface LaneStep {
   readonly id: string;
-  /** ms after the request came */
+  /** Milliseconds after the request arrived. */
   readonly after: number;
   readonly from: Lane;
   readonly to: Lane;
   readonly words: string;
   readonly result: string;
   readonly tone: "plain" | "good" | "bad" | "warn";
-  /** log entry that it leads to; 0 none */
+  /** The index of the linked log entry; 0 for none. */
   readonly index: number;
-  /** key whose object it leads to; "" none */
+  /** The key of the linked object; "" for none. */
   readonly key: string;
 }
 
@@ -111,14 +111,14 @@ export function laneSteps({ request, written }: FollowedRequest): LaneStep[] {
     request.message === "" ? t.after(request.ms) : facts.join(", "),
     request.message === "" ? "plain" : "bad",
   );
-  // the answer came after all that it waited for, whatever whole ms say
+  // Steps in the same millisecond keep their order, so that the response follows everything that it waited for.
   return steps
     .map((step, at) => ({ step, at }))
     .sort((a, b) => a.step.after - b.step.after || a.at - b.at)
     .map(({ step }) => step);
 }
 
-/** Several watches of one client on one host are one line. */
+/** Merges the watches of one client on one host into one line. */
 function gathered(told: FollowedRequest["written"][number]["told"]): [string, number][] {
   const lines = new Map<string, number>();
   for (const { host, at, agent, command } of told) {

@@ -1,4 +1,4 @@
-/** What the Kubernetes view knows: resources, the objects of one, API servers, requests as commands, and the command that is followed. */
+/** The state of the Kubernetes view: resources, objects, API servers, commands and the selected command's trace. */
 import {
   commandsOf,
   isByHand,
@@ -20,10 +20,10 @@ import { Rereading } from "../../state/rereading.ts";
 const PAGE = 300;
 const ROWS_MAX = 20_000;
 const REFRESH_MS = 400;
-/** how often at most a command that is followed is asked for again, and for how long something may still come of it */
+/** The minimum interval between reloads of a trace, and how long a command may still cause new writes. */
 const FOLLOW_MS = 500;
 const GROWS_MS = 60_000;
-/** requests of one command that are followed: those that came last */
+/** Only this many of a command's most recent requests are traced. */
 const FOLLOWED_MAX = 200;
 
 export type KubernetesTab = "objects" | "commands" | "servers" | "certificates";
@@ -31,7 +31,7 @@ type Status = "idle" | "loading" | "ready" | "failed";
 
 const words = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** As the terminals below have their hosts, not as they spoke first. */
+/** Sorts by host, like the terminal tabs, instead of by order of arrival. */
 function inOrder(apiservers: readonly ApiserverView[]): readonly ApiserverView[] {
   return [...apiservers].sort((a, b) => a.host.localeCompare(b.host, "en", { numeric: true }));
 }
@@ -44,7 +44,7 @@ class KubernetesStore {
   others = $state(0);
   whole = $state(true);
   revision = $state(0);
-  /** what is shown in the table */
+  /** The resource in the table. */
   resource = $state("");
   namespace = $state("");
   filter = $state("");
@@ -52,16 +52,16 @@ class KubernetesStore {
   rowCount = $state(0);
   more = $state(false);
   rowStatus = $state<Status>("idle");
-  /** base64 key of the object that is shown */
+  /** The base64 key of the displayed object. */
   key = $state("");
-  /** goes up when keys changed */
+  /** Incremented when keys change. */
   changes = $state(0);
 
   servers = $state.raw<readonly ApiserverView[]>([]);
   requests = $state.raw<readonly KubeRequest[]>([]);
   traced = $state(false);
   everybody = $state(false);
-  /** the chosen command; "": the newest is followed as it goes */
+  /** The selected command; "" follows the newest one. */
   command = $state("");
   #answer = $state.raw<{ readonly id: string; readonly requests: readonly FollowedRequest[]; readonly more: boolean }>({
     id: "",
@@ -79,7 +79,7 @@ class KubernetesStore {
       this.commands.find((one) => isByHand(one.main)) ??
       this.commands[0],
   );
-  /** null: not asked yet */
+  /** Null until the trace has been loaded. */
   readonly followed = $derived(
     this.#answer.id !== "" && this.#answer.id === this.commandShown?.id ? this.#answer.requests : null,
   );
@@ -109,7 +109,7 @@ class KubernetesStore {
     });
   }
 
-  /** Begins to look. Returns the way to end it. */
+  /** Subscribes to updates. Returns a function that unsubscribes. */
   look(): () => void {
     const stop = lab.look("kubernetes");
     const stopHearing = lab.on("keys", () => this.#refresh.soon());
@@ -126,16 +126,16 @@ class KubernetesStore {
     try {
       const { apiservers, requests } = await lab.call("kubernetes.trace", {});
       this.servers = inOrder(apiservers);
-      // what came as news while this was asked is in it too
+      // The reply includes the requests that arrived as updates in the meantime.
       this.requests = requests;
       this.traced = true;
     } catch {
-      // the objects' own state says that there is no connection
+      // The object list reports the lost connection.
       this.traced = false;
     }
   }
 
-  /** Reads again what is shown. */
+  /** Reloads the displayed data. */
   async reload(): Promise<void> {
     if (!lab.connected) return;
     if (this.status !== "ready") this.status = "loading";
@@ -195,7 +195,7 @@ class KubernetesStore {
     const { rows } = this;
     try {
       const page = await this.#page(rows.at(-1)?.key ?? "");
-      // what was read anew meanwhile may end at another key
+      // A reload in the meantime may have changed the last key.
       if (this.rows.at(-1)?.key !== rows.at(-1)?.key) return;
       this.rows = [...this.rows, ...page.objects];
       this.more = page.more;
@@ -217,13 +217,13 @@ class KubernetesStore {
     });
   }
 
-  /** Shows the object of a key wherever it lies. */
+  /** Shows the object that is stored under a key, whatever its resource. */
   show(key: string): void {
     this.key = key;
     this.tab = "objects";
   }
 
-  /** From now on the command that is shown is asked for, as long as something may come of it. Returns the way to end it. */
+  /** Keeps the selected command's trace up to date while it can still grow. Returns a function that stops this. */
   follow(): () => void {
     this.#follows = true;
     void this.#ask();
@@ -251,7 +251,7 @@ class KubernetesStore {
         ...(await lab.call("kubernetes.follow", { requests: requests.slice(-FOLLOWED_MAX).map(requestName) })),
       };
     } catch {
-      // what is shown stays; the window says on top that it is not live
+      // Keep the displayed trace. The banner reports that the UI is not live.
     }
   }
 }

@@ -1,4 +1,4 @@
-<!-- The same entries in words, newest first: those of the lane that is selected, else of the leader. -->
+<!-- The log entries as a list, newest first: those of the selected lane, or else of the leader. -->
 <script lang="ts">
   import { clockMs, count, size } from "../../derive/format.ts";
   import TermChip from "../../parts/TermChip.svelte";
@@ -6,10 +6,11 @@
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import { entryAt } from "./lanes.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const { onselect }: { onselect: (host: string, index: number) => void } = $props();
   const t = text.log;
-  /** a key of so many characters is seen whole in every window */
+  /** A key of this length is never truncated, so it needs no tooltip. */
   const SHORT_KEY = 24;
 
   const chosen = $derived(screen.selection?.kind === "entry" ? screen.selection : null);
@@ -22,8 +23,10 @@
   }
 </script>
 
-<div class="head micro faint" aria-hidden="true">
-  <span class="index">{t.columns.index}</span><span class="term-column"></span><span class="kind">
+<div class="head micro faint">
+  <span class="index"><Term id="raft-log" label={t.columns.index} /></span><span class="term-column"></span><span
+    class="kind"
+  >
     {t.columns.kind}
   </span><span class="key">
     {t.columns.key}

@@ -1,4 +1,7 @@
-<!-- One member's log. Solid: committed. Dashed: not yet. Hatched: overwritten. Line: commit. Bar: applied. -->
+<!--
+  One member's Raft log. Solid: committed. Dashed: uncommitted. Hatched: overwritten. Line: commit index. Bar: applied
+  index.
+-->
 <script lang="ts">
   import type { LogView, MemberView, PeerProgress } from "../../../core/contract/state.ts";
   import { roleOf, termClass, wordFor } from "../../derive/member-look.ts";
@@ -6,6 +9,8 @@
   import { text } from "../../text/index.ts";
   import { CELL_PITCH, CELL_WIDTH, HEAD_WIDTH } from "./cell-size.ts";
   import type { Cell, Columns } from "./lanes.ts";
+  import Term from "../../glossary/Term.svelte";
+  import { roleTerm } from "../../glossary/terms.ts";
 
   interface Props {
     readonly member: MemberView;
@@ -27,7 +32,7 @@
   const applied = $derived(member.raft?.applied ?? 0);
   const firstHeld = $derived(log?.entries[0]?.index ?? columns.last + 1);
   const firstIndex = $derived(member.raft?.firstIndex ?? 0);
-  /** what stands before the first entry that is shown */
+  /** The label for the entries before the first displayed one. */
   const before = $derived(
     firstIndex > 1 && firstIndex >= firstHeld
       ? t.snapshot(firstIndex - 1)
@@ -41,7 +46,9 @@
 <div class="lane" role="row" aria-label={member.host} data-testid="lane-{member.host}">
   <div class="head" role="rowheader">
     <b class="strong">{member.host}</b>
-    <span class="faint" class:lead={roleOf(member) === "leader"}>{wordFor(member)}</span>
+    <span class="faint" class:lead={roleOf(member) === "leader"}>
+      <Term id={roleTerm(member)} label={wordFor(member)} focusable={false} />
+    </span>
   </div>
   <div class="cells" role="presentation" style:left="{HEAD_WIDTH}px">
     {#if firstHeld > columns.first && before !== ""}
@@ -53,7 +60,10 @@
         <span>{before}</span>
       </div>
     {/if}
-    <!-- by place and not by index: under load each picture has other entries, and no cell is made anew for them, nor moved: all move as one -->
+    <!--
+      Keyed by position, not by index: under load all entries change in every render, so cells are reused and move as
+      one.
+    -->
     <div class="run" role="presentation" style:left="{x(from)}px">
       {#each cells as cell, at (at)}
         <!-- svelte-ignore a11y_click_events_have_key_events -->
@@ -123,7 +133,7 @@
     gap: 6px;
     align-items: center;
     font-size: 12px;
-    background: linear-gradient(to right, var(--ground) 92%, transparent);
+    background: linear-gradient(to right, var(--background) 92%, transparent);
   }
   .lead {
     color: var(--ink);
@@ -167,14 +177,14 @@
     color: var(--ink-2);
     background: repeating-linear-gradient(135deg, var(--line-strong) 0 1px, transparent 1px 5px);
   }
-  /* what stood there is gone, and leaves its hatching below */
+  /* Hatching at the bottom marks an entry that overwrote another. */
   .instead::after {
     content: "";
     position: absolute;
     inset: auto 0 0;
     height: 6px;
-    border-top: 1px solid var(--ground);
-    background: var(--ground) repeating-linear-gradient(135deg, var(--ink-2) 0 1px, transparent 1px 4px);
+    border-top: 1px solid var(--background);
+    background: var(--background) repeating-linear-gradient(135deg, var(--ink-2) 0 1px, transparent 1px 4px);
   }
   i:hover {
     box-shadow:
@@ -195,7 +205,7 @@
   }
   .sel.own {
     border: 2px solid var(--accent);
-    box-shadow: inset 0 0 0 1px var(--ground);
+    box-shadow: inset 0 0 0 1px var(--background);
   }
   .commit {
     top: -6px;
@@ -248,7 +258,7 @@
     padding: 0 6px;
     white-space: nowrap;
   }
-  /* five lanes and what they say in words, in the smallest window */
+  /* Fit five lanes and the entry list into the smallest window. */
   @container log (max-height: 480px) {
     .lane,
     .head {

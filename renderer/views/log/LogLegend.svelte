@@ -1,18 +1,19 @@
-<!-- What the cells and marks of the log mean. -->
+<!-- The legend of the log view. -->
 <script lang="ts">
   import { text } from "../../text/index.ts";
+  import Term from "../../glossary/Term.svelte";
   const t = text.log.legend;
 </script>
 
 <div class="legend t1">
-  <span><i class="solid"></i>{t.solid}</span>
-  <span><i class="dashed"></i>{t.dashed}</span>
+  <span><i class="solid"></i><Term id="commit-index" label={t.solid} focusable={false} /></span>
+  <span><i class="dashed"></i><Term id="wal" label={t.dashed} /></span>
   <span><i class="open"></i>{t.open}</span>
   <span><i class="hatched"></i>{t.hatched}</span>
-  <span><b class="match"></b>{t.match}</span>
-  <span><b class="next"></b>{t.next}</span>
-  <span>{t.commit}</span>
-  <span>{t.applied}</span>
+  <span><b class="match"></b><Term id="match-index" label={t.match} /></span>
+  <span><b class="next"></b><Term id="next-index" label={t.next} /></span>
+  <span><Term id="commit-index" label={t.commit} /></span>
+  <span><Term id="applied-index" label={t.applied} /></span>
 </div>
 
 <style>

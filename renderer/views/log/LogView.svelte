@@ -1,4 +1,7 @@
-<!-- The logs side by side: a lane a member, a column an index. Only what is in sight exists; the end is followed until one scrolls away. -->
+<!--
+  The Raft logs side by side: a lane per member, and a column per index. Only visible cells are rendered. The view
+  follows the end until the user scrolls away.
+-->
 <script lang="ts">
   import { tick, untrack } from "svelte";
   import { jumpAction } from "../../actions.ts";
@@ -9,7 +12,7 @@
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import { lab, preferences, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import MailRoom from "../step-mode/MailRoom.svelte";
+  import StepQueue from "../step-mode/MailRoom.svelte";
   import EntryList from "./EntryList.svelte";
   import Lane from "./Lane.svelte";
   import LogLegend from "./LogLegend.svelte";
@@ -31,7 +34,9 @@
   const columns = $derived(picture.state === null ? { first: 1, last: 0 } : columnsOf(picture.state));
   const empty = $derived(columns.last < columns.first);
   const total = $derived((columns.last - columns.first + 1 + TAIL_COLUMNS) * CELL_PITCH);
-  /** where the end is followed it is known before the browser has scrolled there: the cells are made once, not twice */
+  /**
+   * While following, compute the scroll position before the browser scrolls, so that the cells are rendered only once.
+   */
   const start = $derived(following ? Math.max(0, total + HEAD_WIDTH - width) : left);
   const from = $derived(columns.first + Math.max(0, Math.floor(start / CELL_PITCH) - (following ? 1 : OVERSCAN)));
   const to = $derived(
@@ -42,7 +47,7 @@
   );
   const entrySelection = $derived(screen.selection?.kind === "entry" ? screen.selection : null);
   const leader = $derived(lab.standing?.leader ?? null);
-  // The leader's lane is on top only in the eye: members keep their places, so that nothing jumps at an election.
+  // The leader is not moved to the top, so that lanes do not jump after an election.
   const lanes = $derived(
     (picture.state?.members ?? []).map((member) => {
       const log = picture.state?.logs.find((one) => one.host === member.host);
@@ -54,7 +59,7 @@
 
   $effect(() => lab.readLogs());
 
-  // The end is followed: when entries come, the scroller goes with them.
+  // While following, scroll to the end when entries arrive.
   $effect(() => {
     void total;
     void width;
@@ -89,7 +94,7 @@
   }
 
   function onscroll(event: Event): void {
-    // the last of it comes when the view has gone already, and `scroller` with it
+    // The last scroll event can fire after unmount, when `scroller` is no longer set.
     const pane = event.currentTarget as HTMLElement;
     left = pane.scrollLeft;
     following = left + pane.clientWidth - HEAD_WIDTH >= total - 2 * CELL_PITCH;
@@ -203,8 +208,8 @@
       </div>
     </div>
     <LogLegend />
-    <!-- by hand one wants to see what each message does to the logs -->
-    {#if lab.mail.stepping}<MailRoom />{:else}<EntryList onselect={select} />{/if}
+    <!-- In step mode, show the held messages, so that the effect of each on the logs is visible. -->
+    {#if lab.mail.stepping}<StepQueue />{:else}<EntryList onselect={select} />{/if}
   {/if}
 </section>
 
@@ -225,7 +230,7 @@
     outline-offset: -2px;
     border-radius: 0;
   }
-  /* with a cell selected, that cell shows where the keyboard is */
+  /* The selected cell indicates the focus. */
   .lanes.chosen:focus-visible {
     outline-color: transparent;
   }
@@ -247,7 +252,7 @@
     display: block;
     width: 122px;
     height: 22px;
-    background: var(--ground);
+    background: var(--background);
   }
   .heads i {
     position: absolute;

@@ -1,4 +1,7 @@
-/** Why an entry is safe, or not yet: sections 5.4.1 (election restriction) and 5.4.2 (entries of earlier terms) of the Raft paper. Pure. */
+/**
+ * Explains whether an entry is safe, following sections 5.4.1 (election restriction) and 5.4.2 (entries of earlier
+ * terms) of the Raft paper. Pure.
+ */
 import { text } from "../../text/index.ts";
 import type { Fate } from "./lanes.ts";
 

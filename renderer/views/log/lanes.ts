@@ -1,4 +1,4 @@
-/** The log view's numbers: which columns there are, what each cell is, what became of one entry. Pure. */
+/** Computes the log view's columns and cells, and the replication status of an entry. Pure. */
 import type { LabState, LogEntryView, LogView, MemberView } from "../../../core/contract/state.ts";
 
 export type CellState = "committed" | "durable" | "pending" | "overwritten";
@@ -9,7 +9,7 @@ export interface Columns {
   readonly last: number;
 }
 
-/** A member far behind must not stretch the picture without bound. */
+/** Bounds the width of the view when a member is far behind. */
 const COLUMNS_MAX = 20_000;
 
 export function columnsOf(state: LabState): Columns {
@@ -27,12 +27,12 @@ export function columnsOf(state: LabState): Columns {
 
 const ON_KEYS: ReadonlySet<string> = new Set(["put", "delete", "txn", "range"]);
 
-/** The key in the store that an entry is about; "" where it is about members, leases or anything else. */
+/** The key that an entry operates on; "" for membership, lease and other entries. */
 export function storeKeyOf({ operation, key }: LogEntryView): string {
   return ON_KEYS.has(operation) ? key : "";
 }
 
-/** The entry of an index in an ascending list; entries are nearly always without gaps, so the first guess is right. */
+/** Finds an entry by index in a sorted list. The list rarely has gaps, so a direct lookup is tried first. */
 export function entryAt(entries: readonly LogEntryView[], index: number): LogEntryView | undefined {
   const guess = entries[index - (entries[0]?.index ?? 0)];
   if (guess?.index === index) return guess;
@@ -58,11 +58,11 @@ export interface Cell {
   readonly index: number;
   readonly entry: LogEntryView;
   readonly state: CellState;
-  /** term of the entry that stood here before and was overwritten; 0: none */
+  /** The term of the entry that this one overwrote; 0 for none. */
   readonly overwrote: number;
 }
 
-/** The cells of one lane from `from` to `to`, inclusive. Where an overwritten entry has no successor yet, it stays in sight. */
+/** The cells of one lane from `from` to `to`, inclusive. A truncated entry stays visible until another replaces it. */
 export function cellsOf(log: LogView | undefined, commit: number, from: number, to: number): Cell[] {
   if (log === undefined) return [];
   const cells: Cell[] = [];
@@ -85,14 +85,14 @@ export function commitOf(member: MemberView): number {
 export interface Fate {
   readonly entry: LogEntryView | null;
   readonly state: CellState;
-  /** hosts that have this very entry (index and term) on disk */
+  /** The hosts that have this entry, with the same index and term, on disk. */
   readonly durableAt: readonly string[];
   /** how many of those hosts vote: a learner's copy does not count toward a majority */
   readonly votingCopies: number;
   readonly majority: number;
 }
 
-/** What became of the entry that was selected in `host`'s lane. */
+/** The replication status of the entry that was selected in `host`'s lane. */
 export function fateOf(state: LabState, host: string, index: number, remembered: LogEntryView | null): Fate {
   const own = state.logs.find((log) => log.host === host);
   const there = own === undefined ? undefined : entryAt(own.entries, index);

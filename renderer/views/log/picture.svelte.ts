@@ -1,14 +1,14 @@
 /**
- * The lab as the lanes draw it: hundreds of cells, which under load are all new each time, so it changes some three times a second at most, and
- * at once after a quiet time. It is taken when members tell how far they are: only then are entries and commit lines of one moment.
- * Called while a component is made.
+ * A throttled copy of the lab's state for the lanes, whose hundreds of cells all change under load. It updates about
+ * three times a second at most, and immediately after an idle period. It is taken when members report their status,
+ * because only then do the entries and the commit indexes match. Call during component initialization.
  */
 import { untrack } from "svelte";
 import type { LabState } from "../../../core/contract/state.ts";
 import { lab } from "../../state/app.ts";
 
 const PACE_MS = 300;
-/** What members tell of their logs alone waits so long for the rest, ms. */
+/** How long a log update waits for the matching status update. */
 const ALONE_MS = 160;
 
 export function pictureOfLogs(): { readonly state: LabState | null } {
@@ -27,7 +27,7 @@ export function pictureOfLogs(): { readonly state: LabState | null } {
     const whole = lab.state?.members !== untrack(() => shown)?.members;
     const wait = Math.max(0, shownAt + PACE_MS - performance.now());
     if (whole && wait === 0) show();
-    // in a frame, with whatever else that brings
+    // In an animation frame, together with that frame's other changes.
     else timer ??= setTimeout(() => requestAnimationFrame(show), wait + ALONE_MS);
   });
   $effect(() => () => clearTimeout(timer));

@@ -1,4 +1,4 @@
-<!-- Buckets with their sizes; the chosen one's pairs below, a stretch at a time. -->
+<!-- The buckets of a database with their sizes, and the selected bucket's key-value pairs, loaded in pages. -->
 <script lang="ts">
   import type { Damage } from "../../../core/contract/damage.ts";
   import type { BucketView, PairRow } from "../../../core/contract/data-dir.ts";
@@ -7,11 +7,12 @@
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import PairList from "./PairList.svelte";
+  import Term from "../../glossary/Term.svelte";
 
   const { host, file, buckets }: { host: string; file: string; buckets: readonly BucketView[] } = $props();
   const t = text.member.disk;
   const PAGE = 500;
-  /** pairs that stay here; whoever goes on loses the first ones */
+  /** The limit on loaded pairs. Scrolling further drops the first ones. */
   const KEPT_MAX = 5000;
   let bucket = $state("");
   let pairs = $state.raw<readonly PairRow[]>([]);
@@ -41,7 +42,9 @@
   <table data-testid="buckets">
     <thead>
       <tr>
-        <th>{t.bucketColumns.name}</th><th class="n">{t.bucketColumns.keys}</th><th class="n">
+        <th><Term id="bucket" label={t.bucketColumns.name} /></th><th class="n">{t.bucketColumns.keys}</th><th
+          class="n"
+        >
           {t.bucketColumns.leaves}
         </th><th class="n">
           {t.bucketColumns.branches}
@@ -101,7 +104,7 @@
     font-weight: 500;
     position: sticky;
     top: 0;
-    background: var(--ground);
+    background: var(--background);
     height: 24px;
   }
   th {

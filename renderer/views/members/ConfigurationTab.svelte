@@ -1,9 +1,9 @@
-<!-- What the member was told, word by word, and what it says it took. -->
+<!-- A member's configuration, as given and as the member reports it. -->
 <script lang="ts">
   import type { MemberConfiguration } from "../../../core/contract/member-page.ts";
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
 
@@ -14,7 +14,7 @@
   let asked = $state(0);
   const process = $derived(lab.member(host)?.process ?? "");
 
-  // Read again when the member has started anew.
+  // Reload when the member restarts.
   $effect(() => {
     void lab.epoch;
     void asked;
@@ -33,7 +33,7 @@
 {#if failure !== ""}
   <Empty title={t.failed} hint={failure}><button class="btn" onclick={() => (asked += 1)}>{t.again}</button></Empty>
 {:else if found === null}
-  <Reading title={t.loading} />
+  <Loading title={t.loading} />
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="scroll all" tabindex="0" role="region" aria-label={t.tabs.configuration} data-testid="configuration">

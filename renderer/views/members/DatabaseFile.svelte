@@ -1,4 +1,4 @@
-<!-- A database: its two meta pages, its buckets and their pairs, its pages and what each holds. -->
+<!-- A bbolt database: its two meta pages, its buckets and its pages. -->
 <script lang="ts">
   import type { Damage } from "../../../core/contract/damage.ts";
   import type { DatabaseView } from "../../../core/contract/data-dir.ts";

@@ -1,9 +1,9 @@
-<!-- The data-dir as it is: its files on the left, what the chosen one holds on the right. -->
+<!-- A member's data directory: the files on the left, and the selected file's contents on the right. -->
 <script lang="ts">
   import type { DataFile } from "../../../core/contract/data-dir.ts";
   import { size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
@@ -52,7 +52,7 @@
     <button class="btn" onclick={() => (asked += 1)}>{text.member.again}</button>
   </Empty>
 {:else if status === "loading"}
-  <Reading title={text.member.loading} />
+  <Loading title={text.member.loading} />
 {:else if files.length === 0}
   <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
 {:else}

@@ -1,10 +1,10 @@
-<!-- The member's own log, newest first, live; by level and by words. -->
+<!-- The member's process log, live and newest first, filtered by level and text. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { LOG_LINES_MAX, type LogLevel, type LogLineView } from "../../../core/contract/member-page.ts";
   import { clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import Segments from "../../parts/Segments.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { lab } from "../../state/app.ts";
@@ -96,7 +96,7 @@
     <button class="btn" onclick={() => void load()}>{text.member.again}</button>
   </Empty>
 {:else if status === "loading"}
-  <Reading title={text.member.loading} />
+  <Loading title={text.member.loading} />
 {:else if lines.length === 0}
   <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
 {:else if shown.length === 0}

@@ -1,4 +1,4 @@
-<!-- One member whole: what it measures, what it was told, what it writes to its log, what is on its disk. -->
+<!-- The Members view: one member's metrics, configuration, process log and data directory. -->
 <script lang="ts">
   import { isBare, wordFor } from "../../derive/member-look.ts";
   import Empty from "../../parts/Empty.svelte";
@@ -10,6 +10,8 @@
   import LogTab from "./LogTab.svelte";
   import type { MemberTab } from "./member-tab.ts";
   import MetricsTab from "./MetricsTab.svelte";
+  import Term from "../../glossary/Term.svelte";
+  import { roleTerm } from "../../glossary/terms.ts";
 
   const t = text.member;
   const tabs = Object.entries(t.tabs) as readonly (readonly [MemberTab, string])[];
@@ -25,7 +27,7 @@
 <section class="view" aria-label={text.views.members} data-testid="members">
   <div class="pane-head">
     <h1>{host === "" ? text.views.members : host}</h1>
-    {#if member !== undefined}<span class="count">{wordFor(member)}</span>{/if}
+    {#if member !== undefined}<span class="count"><Term id={roleTerm(member)} label={wordFor(member)} /></span>{/if}
     <Segments label={t.tabsLabel} choices={tabs} value={tab} onchange={(one) => preferences.set("memberTab", one)} />
     <span class="grow"></span>
     {#if hosts.length > 1}<Segments

@@ -1,18 +1,26 @@
-<!-- What the member measured of itself in the last minutes, a small chart each. -->
+<!-- A chart for each of the member's metrics over the last minutes. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { MeterSample } from "../../../core/contract/member-page.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import LineChart, { type Line } from "../../parts/LineChart.svelte";
   import { lab, meters } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import type { GlossaryId } from "../../../core/contract/glossary.ts";
 
   const { host }: { host: string } = $props();
   const t = text.member;
-  /** two gaps in a row are a member that was away */
+  /** A longer gap between samples means that the member was down, and interrupts the line. */
   const GAP_MS = 5000;
+  const TERMS: Readonly<Record<string, GlossaryId>> = {
+    committed: "commit-index",
+    fsync: "fsync",
+    commit: "backend",
+    db: "db-size",
+    pending: "proposal",
+  };
 
   $effect(() => {
     void lab.epoch;
@@ -63,7 +71,7 @@
     <button class="btn" onclick={() => void meters.show(host)}>{t.again}</button>
   </Empty>
 {:else if past === null && (meters.status === "loading" || meters.host !== host)}
-  <Reading title={t.loading} />
+  <Loading title={t.loading} />
 {:else if samples.length === 0}
   <Empty title={t.chartEmpty} />
 {:else}
@@ -71,6 +79,7 @@
     {#each charts as { id, name, print, lines } (id)}
       <LineChart
         {name}
+        term={TERMS[id]}
         {print}
         {lines}
         gapMs={GAP_MS}

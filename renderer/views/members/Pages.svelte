@@ -1,4 +1,4 @@
-<!-- Every page of the database in its order; the chosen one opened below. -->
+<!-- All pages of a database in order, and the selected page's contents. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Damage } from "../../../core/contract/damage.ts";
@@ -12,6 +12,7 @@
   import { Paged } from "../../state/paged.svelte.ts";
   import { text } from "../../text/index.ts";
   import PairList from "./PairList.svelte";
+  import Term from "../../glossary/Term.svelte";
 
   const { host, file }: { host: string; file: string } = $props();
   const t = text.member.disk;
@@ -46,11 +47,11 @@
 {:else}
   <div class="panes">
     <div class="list">
-      <div class="columns micro faint" aria-hidden="true">
+      <div class="columns micro faint">
         <span class="id">{t.pageColumns.id}</span><span class="kind">{t.pageColumns.kind}</span><span
           class="bucket cut"
         >
-          {t.pageColumns.bucket}
+          <Term id="bucket" label={t.pageColumns.bucket} />
         </span><span class="items">
           {t.pageColumns.count}
         </span><span class="fill">{t.pageColumns.fill}</span>

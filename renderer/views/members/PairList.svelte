@@ -1,4 +1,4 @@
-<!-- Pairs as they stand in a leaf, or children of a branch, with what they mean. -->
+<!-- The decoded key-value pairs of a leaf page, or the children of a branch page. -->
 <script lang="ts">
   import type { PairRow } from "../../../core/contract/data-dir.ts";
   import { count } from "../../derive/format.ts";

@@ -1,4 +1,4 @@
-<!-- A raft snapshot: where in the log it stands, who the members were, and the members as JSON. -->
+<!-- A Raft snapshot file: its index and term, its voters and learners, and its membership data as JSON. -->
 <script lang="ts">
   import type { Damage } from "../../../core/contract/damage.ts";
   import type { SnapFileView } from "../../../core/contract/data-dir.ts";
@@ -8,6 +8,7 @@
   import Empty from "../../parts/Empty.svelte";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const { host, file }: { host: string; file: string } = $props();
   const t = text.member.disk;
@@ -33,13 +34,13 @@
   {#if answer.snap !== null}
     {@const snap = answer.snap}
     <dl class="kv" data-testid="snap-file">
-      <dt>{t.snapFacts.index}</dt>
+      <dt><Term id="raft-snapshot" label={t.snapFacts.index} /></dt>
       <dd>{count(snap.index)}</dd>
-      <dt>{t.snapFacts.term}</dt>
+      <dt><Term id="term" label={t.snapFacts.term} /></dt>
       <dd>{snap.term}</dd>
-      <dt>{t.snapFacts.voters}</dt>
+      <dt><Term id="voter" label={t.snapFacts.voters} /></dt>
       <dd>{names(snap.voters)}</dd>
-      <dt>{t.snapFacts.learners}</dt>
+      <dt><Term id="learner" label={t.snapFacts.learners} /></dt>
       <dd>{names(snap.learners)}</dd>
       <dt>{t.snapFacts.crc}</dt>
       <dd class="mono">{snap.crc}</dd>

@@ -1,4 +1,4 @@
-<!-- A segment of the log, record by record, as it is in the file. -->
+<!-- The records of a WAL segment, in file order. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import type { Damage } from "../../../core/contract/damage.ts";
@@ -11,6 +11,7 @@
   import { lab } from "../../state/app.ts";
   import { Paged } from "../../state/paged.svelte.ts";
   import { text } from "../../text/index.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const { host, file }: { host: string; file: string } = $props();
   const t = text.member.disk;
@@ -32,7 +33,7 @@
 </script>
 
 <div class="head small">
-  <b class="strong">{t.records}</b><span class="faint" data-testid="wal-count">
+  <b class="strong"><Term id="wal" label={t.records} /></b><span class="faint" data-testid="wal-count">
     {rows.status === "ready" ? t.recordCount(rows.total) : ""}
   </span>
   <span class="grow"></span>
@@ -46,11 +47,11 @@
 {:else if rows.status !== "ready"}
   <Empty title={text.member.loading} />
 {:else}
-  <div class="columns micro faint" aria-hidden="true">
+  <div class="columns micro faint">
     <span class="offset">{t.walColumns.offset}</span><span class="type">{t.walColumns.type}</span><span class="chip">
-      {t.walColumns.term}
+      <Term id="term" label={t.walColumns.term} />
     </span><span class="index">
-      {t.walColumns.index}
+      <Term id="raft-log" label={t.walColumns.index} />
     </span><span class="what">{t.walColumns.what}</span>
   </div>
   <PagedRows paged={rows} label={t.records} selected={chosen} testid="wal-rows" onchoose={(_, at) => (chosen = at)}>

@@ -1,2 +1,2 @@
-/** What of a member its page shows. */
+/** The tabs of the Members view. */
 export type MemberTab = "metrics" | "configuration" | "log" | "disk";

@@ -1,4 +1,6 @@
-<!-- Two sides, and every key that is not the same in both. The lab compares; here are only the rows in sight. -->
+<!--
+  The keys that differ between two snapshots, or a snapshot and the cluster. The backend compares; rows load on demand.
+-->
 <script lang="ts">
   import type { DifferenceKind, SnapshotSide } from "../../../core/contract/snapshots.ts";
   import { DIFF_ROWS_MAX } from "../../../core/contract/snapshots.ts";

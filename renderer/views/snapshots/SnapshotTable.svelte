@@ -1,4 +1,4 @@
-<!-- A row a file: where it is, what it holds, whether it is sound. -->
+<!-- The snapshot files, with the location, contents and integrity of each. -->
 <script lang="ts">
   import type { SnapshotView } from "../../../core/contract/snapshots.ts";
   import { count, size, span } from "../../derive/format.ts";
@@ -6,6 +6,7 @@
   import { screen, snapshots } from "../../state/app.ts";
   import { sideKey } from "../../state/snapshots.svelte.ts";
   import { text } from "../../text/index.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const t = text.snapshots;
   const tones: Record<SnapshotView["state"], string> = {
@@ -19,9 +20,9 @@
 </script>
 
 <div class="table">
-  <div class="head micro faint" aria-hidden="true">
+  <div class="head micro faint">
     <span class="host">{t.columns.host}</span><span class="file">{t.columns.file}</span><span class="n">
-      {t.columns.revision}
+      <Term id="revision" label={t.columns.revision} />
     </span><span class="n">
       {t.columns.keys}
     </span><span class="n">{t.columns.size}</span>

@@ -1,14 +1,15 @@
-<!-- Every snapshot file of the lab, what is in it and whether it is sound; below, what differs between two of them. -->
+<!-- The Snapshots view: all snapshot files in the lab, and a comparison of two of them. -->
 <script lang="ts">
   import { untrack } from "svelte";
   import { saveSnapshotAction } from "../../actions.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import Icon from "../../parts/Icon.svelte";
   import { lab, snapshots } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import Compare from "./Compare.svelte";
   import SnapshotTable from "./SnapshotTable.svelte";
+  import Term from "../../glossary/Term.svelte";
 
   const t = text.snapshots;
 
@@ -23,7 +24,9 @@
 <section class="view" aria-label={text.views.snapshots} data-testid="snapshots">
   <div class="pane-head">
     <h1>{text.views.snapshots}</h1>
-    {#if snapshots.searched}<span class="count">{t.count(snapshots.shown.length)}</span>{/if}
+    {#if snapshots.searched}<span class="count">
+        <Term id="snapshot" label={t.count(snapshots.shown.length)} />
+      </span>{/if}
     <span class="grow"></span>
     <button
       class="btn"
@@ -58,7 +61,7 @@
     {#if lab.past !== null}<Empty
         title={t.notRecorded}
         hint={text.rewind.laterHint}
-      />{:else if snapshots.failure === ""}<Reading title={t.searching} />{/if}
+      />{:else if snapshots.failure === ""}<Loading title={t.searching} />{/if}
   {:else if snapshots.shown.length === 0}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
   {:else}

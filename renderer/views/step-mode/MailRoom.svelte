@@ -1,4 +1,6 @@
-<!-- Step mode: what waits to be sent, oldest first, each to be let go or lost; and the members' clocks, moved by hand. -->
+<!--
+  Step mode: the held Raft messages, oldest first, to deliver or drop, and buttons that advance the members' timers.
+-->
 <script lang="ts">
   import { letterWords } from "../../../core/contract/letter-words.ts";
   import type { WaitingLetter } from "../../../core/contract/state.ts";
@@ -10,11 +12,11 @@
   import { text } from "../../text/index.ts";
 
   const t = text.mail;
-  /** ticks that no follower campaigns in, yet after which it would vote: etcd's election timeout is ten */
+  /** etcd's election timeout in ticks. After this many a follower would grant a vote, but does not campaign yet. */
   const ELECTION_TICKS = 10;
 
   let chosen = $state("");
-  /** decided here, and not yet heard back: a second press must not decide the same letter again */
+  /** Delivered or dropped here, but not confirmed yet. A second key press must not act on the same message. */
   let decided = $state.raw<ReadonlySet<string>>(new Set());
   const letters = $derived(lab.mail.letters.filter((letter) => !decided.has(letter.id)));
   const live = $derived(lab.members.filter((member) => member.raft?.stepping === true && isLive(member)));
@@ -88,7 +90,7 @@
     </button>
   </div>
   {#if letters.length === 0}<p class="muted small">{t.none}</p>{/if}
-  <!-- also while it is empty: who works by keyboard stays here for the next letter -->
+  <!-- Rendered even when empty, so that the keyboard focus stays here for the next message. -->
   <!-- svelte-ignore a11y_no_static_element_interactions -->
   <div class="letters" {onkeydown}>
     <VirtualList

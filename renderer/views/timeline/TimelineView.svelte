@@ -1,4 +1,4 @@
-<!-- Everything that happened, newest first: a lane a member on the left, the words on the right. -->
+<!-- All events, newest first, with a lane per member on the left and the description on the right. -->
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
   import type { TimelineEvent } from "../../../core/contract/state.ts";
@@ -180,7 +180,7 @@
     width: 22px;
     height: 22px;
     border-radius: 50%;
-    background: var(--ground);
+    background: var(--background);
     border: 1px solid var(--line-strong);
   }
   .mark.bad {

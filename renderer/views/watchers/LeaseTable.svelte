@@ -1,4 +1,4 @@
-<!-- Leases, the soonest to end first: a ring that empties, the seconds beside it, the keys that go with it. -->
+<!-- The leases, soonest to expire first, with their remaining TTL and attached keys. -->
 <script lang="ts">
   import { act } from "../../act.ts";
   import { printableKey } from "../../derive/bytes.ts";
@@ -9,16 +9,17 @@
   import VirtualList from "../../parts/VirtualList.svelte";
   import { lab, screen, watching } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import Term from "../../glossary/Term.svelte";
 
   const t = text.watching;
   const timer = $derived(watching.timer);
   const counts = $derived(
     timer !== undefined && lab.members.some((member) => member.host === timer.host && isLive(member)),
   );
-  /** without a leader any member knows which there are */
+  /** Without a leader, any member can still list the leases. */
   const view = $derived(timer ?? watching.views[0]);
   const leases = $derived(view?.leases ?? []);
-  /** nobody knows what became of them since the lab went away */
+  /** Stop the countdown while disconnected, because the leases may have been renewed. */
   const now = $derived(lab.away ? lab.seenAt : screen.now);
   const selected = $derived(screen.selection?.kind === "lease" ? screen.selection.id : null);
   const chosen = $derived(leases.find((one) => one.id === selected));
@@ -37,7 +38,7 @@
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="table" {onkeydown}>
   <div class="bar small">
-    <h2>{t.leases}</h2>
+    <h2><Term id="lease" label={t.leases} /></h2>
     {#if view !== undefined}<span class="faint" data-testid="lease-count">
         {t.leaseCount(view.leaseCount, leases.length)}
       </span>{/if}
@@ -56,9 +57,9 @@
   {#if leases.length === 0}
     <Empty title={t.noLeases} hint={t.noLeasesHint} command={t.noLeasesCommand} />
   {:else}
-    <div class="head micro faint" aria-hidden="true">
+    <div class="head micro faint">
       <span class="left">{t.leaseColumns.left}</span><span class="id">{t.leaseColumns.id}</span><span class="n">
-        {t.leaseColumns.granted}
+        <Term id="ttl" label={t.leaseColumns.granted} />
       </span><span class="keys">
         {t.leaseColumns.keys}
       </span>

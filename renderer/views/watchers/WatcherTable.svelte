@@ -1,4 +1,4 @@
-<!-- A row a watcher; those that are behind come first. -->
+<!-- The watchers, with those that lag the most first. -->
 <script lang="ts">
   import type { WatcherFact } from "../../../core/contract/watching.ts";
   import { count } from "../../derive/format.ts";
@@ -9,6 +9,7 @@
   import VirtualList from "../../parts/VirtualList.svelte";
   import { lab, watching } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
+  import Term from "../../glossary/Term.svelte";
 
   interface Row extends WatcherFact {
     readonly host: string;
@@ -19,11 +20,11 @@
   const t = text.watching;
   let host = $state("*");
   let chosen = $state<string | null>(null);
-  // what a member that is down told last is not how it is
-  const told = $derived(
+  // The last report of a member that is down is stale.
+  const reports = $derived(
     watching.views.filter((view) => lab.members.some((member) => member.host === view.host && isLive(member))),
   );
-  const views = $derived(told.filter((view) => host === "*" || view.host === host));
+  const views = $derived(reports.filter((view) => host === "*" || view.host === host));
   const all = $derived(views.reduce((sum, view) => sum + view.watcherCount, 0));
   const rows = $derived<readonly Row[]>(
     views
@@ -47,7 +48,7 @@
 
 <div class="table">
   <div class="bar small">
-    <h2>{t.watchers}</h2>
+    <h2><Term id="watch" label={t.watchers} /></h2>
     <span class="faint" data-testid="watcher-count">{t.watcherCount(all, rows.length)}</span>
     <span class="grow"></span>
     {#if lab.members.length > 1}<Segments
@@ -60,11 +61,11 @@
   {#if rows.length === 0}
     <Empty title={t.noWatchers} hint={t.noWatchersHint} command={t.noWatchersCommand} />
   {:else}
-    <div class="head micro faint" aria-hidden="true">
+    <div class="head micro faint">
       <span class="member">{t.columns.member}</span><span class="client">{t.columns.client}</span><span class="range">
         {t.columns.range}
       </span><span class="n">
-        {t.columns.from}
+        <Term id="revision" label={t.columns.from} />
       </span><span class="n">{t.columns.at}</span><span class="n">{t.columns.events}</span><span class="state">
         {t.columns.behind}
       </span>

@@ -1,8 +1,8 @@
-<!-- Who watches what and how far behind; which leases count down, and what goes with them. As the members tell it, once a second. -->
+<!-- The Watchers view: watchers and leases, as the members report them once a second. -->
 <script lang="ts">
   import Empty from "../../parts/Empty.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
-  import Reading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Reading.svelte";
   import { lab, watching } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LeaseTable from "./LeaseTable.svelte";
@@ -19,7 +19,7 @@
     <Empty title={text.cluster.empty} hint={text.cluster.emptyHint} command={text.cluster.emptyCommand} />
   {:else if lab.bare}<NoEtcd />
   {:else if watching.views.length === 0}
-    {#if lab.past === null}<Reading title={t.waiting} />{:else}<Empty
+    {#if lab.past === null}<Loading title={t.waiting} />{:else}<Empty
         title={t.notRecorded}
         hint={text.rewind.laterHint}
       />{/if}

@@ -1,0 +1,32 @@
+<!-- Icon buttons for a member's most common actions, and one that opens its full menu. -->
+<script lang="ts">
+  import type { MemberView } from "../../../core/contract/state.ts";
+  import { memberActions, memberMenu } from "../../actions.ts";
+  import Icon from "../../parts/Icon.svelte";
+  import { screen } from "../../state/app.ts";
+  import { text } from "../../text/index.ts";
+
+  const { member, count }: { member: MemberView; count: number } = $props();
+
+  function openMenu({ currentTarget: button }: { currentTarget: HTMLElement }): void {
+    const { left, bottom } = button.getBoundingClientRect();
+    screen.openMenu({ x: left, y: bottom + 2, label: member.host, actions: memberMenu(member), returnTo: button });
+  }
+</script>
+
+{#each memberActions(member).slice(0, count) as action (action.id)}
+  <button
+    class="btn quiet icon"
+    class:danger={action.tone === "bad"}
+    aria-label={action.label}
+    title={action.blocked || action.label}
+    disabled={(action.blocked ?? "") !== ""}
+    data-testid={action.id}
+    onclick={() => action.run()}
+  >
+    <Icon name={action.icon ?? ""} size={14} />
+  </button>
+{/each}
+<button class="btn quiet icon" aria-label={text.cluster.more(member.host)} aria-haspopup="menu" onclick={openMenu}>
+  <Icon name="more" />
+</button>
