@@ -19,10 +19,6 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
 
 export default defineConfig({
   root: here(".."),
-  // tests that lie beside the code take these from this folder's list, as `paths` in tsconfig.json says too
-  resolve: {
-    alias: Object.fromEntries(["fast-check", "protobufjs"].map((name) => [name, here(`node_modules/${name}`)])),
-  },
   test: {
     include: ["core/**/*.test.ts", "electron/**/*.test.ts", "test/**/*.test.ts"],
     pool: "forks",

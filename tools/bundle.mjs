@@ -1,13 +1,30 @@
 /** How code for node is bundled. */
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
 import { manifest, project } from "./freshness.mjs";
 import { lazyModules } from "./lazy-modules.mjs";
 
-/** What `overrides` keeps from being installed. Those commands of just-bash that would use it are on no host. */
-const alias = Object.fromEntries(
-  Object.keys(manifest.overrides["just-bash"]).map((name) => [name, join(project, "tools/nothing.cjs")]),
-);
+/** Dependencies of just-bash that only its unused commands need. They would add megabytes to the bundle. */
+const UNUSED = [
+  "@mongodb-js/zstd",
+  "fast-xml-parser",
+  "file-type",
+  "node-liblzma",
+  "quickjs-emscripten",
+  "re2js",
+  "sql.js",
+  "undici",
+];
+const alias = Object.fromEntries(UNUSED.map((name) => [name, join(project, "tools/empty-module.cjs")]));
+
+/** The commit that `--version` prints; empty outside a git checkout. */
+function commit() {
+  if (!existsSync(join(project, ".git"))) return "";
+  const describe = ["describe", "--always", "--dirty", "--abbrev=8", "--exclude=*"];
+  return spawnSync("git", describe, { cwd: project, encoding: "utf8" }).stdout?.trim() ?? "";
+}
 
 export const common = {
   alias,
@@ -44,7 +61,11 @@ export async function bundleScripts(entries, { external = [], rare = [], maps = 
     sourcesContent: false,
     external: [...external],
     plugins: [lazyModules(rare)],
-    define: { "import.meta.url": "__scriptUrl", QUORUM_LAB_VERSION: JSON.stringify(manifest.version) },
+    define: {
+      "import.meta.url": "__scriptUrl",
+      QUORUM_LAB_VERSION: JSON.stringify(manifest.version),
+      QUORUM_LAB_COMMIT: JSON.stringify(commit()),
+    },
   });
   const scripts = outputFiles
     .filter(({ path }) => path.endsWith(".js"))

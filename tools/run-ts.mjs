@@ -14,8 +14,8 @@ if (file === undefined) {
   process.exit(2);
 }
 const source = resolve(project, file);
-// from there node finds the packages of the tests, and those of the project
-const folder = join(project, "test", "node_modules", ".cache", "run-ts");
+// Below node_modules, so that the bundle finds the project's packages.
+const folder = join(project, "node_modules", ".cache", "run-ts");
 mkdirSync(folder, { recursive: true });
 const outfile = join(folder, `${createHash("sha256").update(source).digest("hex").slice(0, 16)}-${process.pid}.mjs`);
 /** In one bundle `import.meta.url` would be the bundle's; every file is to see its own. */

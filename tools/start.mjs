@@ -9,7 +9,7 @@ import { constants } from "node:os";
 import { dirname, join } from "node:path";
 import { isFresh, project } from "./freshness.mjs";
 
-const electronFolder = join(project, "tools/installers/node_modules/electron");
+const electronFolder = join(project, "node_modules/electron");
 const args = process.argv.slice(2);
 
 /** The download is given up when nothing arrived for this long, or when it takes longer than this in all. */

@@ -4,8 +4,10 @@ import { CommandError } from "../contract/host.ts";
 import { LabFolderError } from "../lab/index.ts";
 import { readArguments, USAGE, UsageError } from "./arguments.ts";
 
-declare const QUORUM_LAB_VERSION: string | undefined;
-const version = typeof QUORUM_LAB_VERSION === "string" ? QUORUM_LAB_VERSION : "0.1.0";
+/** Defined by the build. */
+declare const QUORUM_LAB_VERSION: string, QUORUM_LAB_COMMIT: string;
+const version = QUORUM_LAB_VERSION;
+const commit = QUORUM_LAB_COMMIT;
 
 nameSources();
 const stop = new AbortController();
@@ -30,7 +32,7 @@ async function run(): Promise<number> {
       process.stdout.write(USAGE);
       return 0;
     case "version":
-      process.stdout.write(`quorum-lab ${version}\n`);
+      process.stdout.write(`quorum-lab ${version}${commit === "" ? "" : ` (commit ${commit})`}\n`);
       return 0;
     case "sh":
       return (await import("./run-sh.ts")).runSh(args, version, stop.signal);

@@ -98,7 +98,9 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
       code: 7,
     });
     copyFileSync(own("kept/hosts/m1/root/mine.db"), own("my snapshot.db"));
-    expect(await typed(installed.command, "--version")).toBe(`quorum-lab ${version}\n`);
+    expect(await typed(installed.command, "--version")).toMatch(
+      new RegExp(`^quorum-lab ${version} \\(commit [0-9a-f]{8}`),
+    );
     expect(await typed(installed.command, "drill", "list")).toContain("first-key");
   });
 

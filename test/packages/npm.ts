@@ -69,6 +69,5 @@ export function install(home: string): { readonly folder: string; readonly packe
 
 /** Puts a package that the project has beside the one that was installed. */
 export function lend(name: string, folder: string): void {
-  const own = ["node_modules", "test/node_modules"].map((above) => join(project, above, name)).find(existsSync)!;
-  symlinkSync(own, join(folder, "node_modules", name), "junction");
+  symlinkSync(join(project, "node_modules", name), join(folder, "node_modules", name), "junction");
 }

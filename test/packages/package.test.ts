@@ -69,7 +69,7 @@ export const urls: string[] = cluster.endpoints;
 await startCluster({ member: 1 });
 `,
     );
-    const compiler = join(project, "test/node_modules/typescript/bin/tsc");
+    const compiler = join(project, "node_modules/typescript/bin/tsc");
     run(
       process.execPath,
       [compiler, "--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--lib", "es2022", "use.mts"],

@@ -22,20 +22,15 @@ const lowestMajor = (range: string): number =>
   Math.min(...range.split("||").map((one) => Number(/\d+/.exec(one)?.[0] ?? 0)));
 
 it("only known packages ask for a later Node than the project does", () => {
-  const locks = [".", "test", "tools/installers"].map(
-    (folder) => JSON.parse(readFileSync(`${folder}/package-lock.json`, "utf8")) as Lock,
-  );
-  const ours = lowestMajor(locks[0]!.packages[""]!.engines!.node!);
-  const later = locks
-    .flatMap(({ packages }) => Object.entries(packages))
-    .filter(([, { engines }]) => lowestMajor(engines?.node ?? "*") > ours);
+  const { packages } = JSON.parse(readFileSync("package-lock.json", "utf8")) as Lock;
+  const ours = lowestMajor(packages[""]!.engines!.node!);
+  const later = Object.entries(packages).filter(([, { engines }]) => lowestMajor(engines?.node ?? "*") > ours);
   expect(later.map(([path]) => path.replace("node_modules/", "")).sort()).toEqual(KNOWN.toSorted());
 });
 
 it.each(FETCH_ELECTRON)("%s, with which `npm start` fetches Electron, loads on this Node", (name) => {
   expect(
     execFileSync(process.execPath, ["-p", `Object.keys(require("${name}")).length > 0`], {
-      cwd: "tools/installers",
       encoding: "utf8",
     }),
   ).toContain("true");

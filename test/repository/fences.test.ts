@@ -36,7 +36,7 @@ describe("import directions", () => {
 
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), "fences-"));
-    symlinkSync(join(project, "test/node_modules"), join(folder, "node_modules"));
+    symlinkSync(join(project, "node_modules"), join(folder, "node_modules"));
     writeFileSync(
       join(folder, "tsconfig.json"),
       JSON.stringify({
@@ -63,7 +63,7 @@ describe("import directions", () => {
     }
     write("test/one.ts", 'import { two } from "./two.ts";\nexport const one = (): number => two();\n');
     write("test/two.ts", 'import { one } from "./one.ts";\nexport const two = (): number => one();\n');
-    const program = join(project, "test/node_modules/dependency-cruiser/bin/dependency-cruise.mjs");
+    const program = join(project, "node_modules/dependency-cruiser/bin/dependency-cruise.mjs");
     try {
       report = execFileSync(
         process.execPath,

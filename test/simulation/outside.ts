@@ -10,7 +10,7 @@ import type { OutsideBug } from "./bugs/bug.ts";
 import { project, withBug } from "./bundle.ts";
 
 const COPIED = ["core", "renderer", "resources", "test", "tools", "package.json", "tsconfig.json"];
-const VITEST = ["test/node_modules/vitest/vitest.mjs", "run", "--config", "test/vitest.config.ts"];
+const VITEST = ["node_modules/vitest/vitest.mjs", "run", "--config", "test/vitest.config.ts"];
 
 interface Report {
   readonly testResults: readonly {
@@ -27,8 +27,7 @@ export function testThatFinds(bug: OutsideBug): string | undefined {
         recursive: true,
         filter: (path) => basename(path) !== "node_modules",
       });
-    for (const name of ["node_modules", "test/node_modules"])
-      symlinkSync(join(project, name), join(cwd, name), "junction");
+    symlinkSync(join(project, "node_modules"), join(cwd, "node_modules"), "junction");
     for (const path of new Set(bug.edits.map(({ file }) => join(cwd, file))))
       writeFileSync(path, withBug(path, readFileSync(path, "utf8"), bug));
     execFileSync(process.execPath, ["tools/build.mjs", "--only", "bin", "--without-caches"], { cwd });

@@ -11,9 +11,9 @@ import { freePort } from "../peers/harness/ports.ts";
 function runtime(): string | undefined {
   const own = process.env["ELECTRON_OVERRIDE_DIST_PATH"];
   if (own !== undefined && own !== "") return join(own, "electron");
-  const pathFile = resolve("tools/installers/node_modules/electron/path.txt");
+  const pathFile = resolve("node_modules/electron/path.txt");
   if (!existsSync(pathFile)) return undefined;
-  const path = resolve("tools/installers/node_modules/electron/dist", readFileSync(pathFile, "utf8"));
+  const path = resolve("node_modules/electron/dist", readFileSync(pathFile, "utf8"));
   return existsSync(path) ? path : undefined;
 }
 

@@ -1,0 +1,2 @@
+/** Replaces an unused dependency in a bundle: see tools/bundle.mjs. */
+module.exports = {};

@@ -1,2 +1,0 @@
-/** Stands in a bundle for a package that is not installed: see tools/bundle.mjs. */
-module.exports = {};
