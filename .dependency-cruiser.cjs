@@ -1,6 +1,6 @@
 /**
- * Which folder may import which: the map of docs/architecture.md as a check. What is not listed is forbidden.
- * test/repository/fences.test.ts makes sure that each rule really bites.
+ * Which directory may import which: the module map of docs/architecture.md as a check. Anything not listed is
+ * forbidden. test/repository/import-rules.test.ts verifies that each rule reports a violation.
  */
 const may = {
   "base/platform": [],
@@ -49,7 +49,7 @@ const may = {
   "etcd/rpc": ["base/h2", "base/tls", "etcd/server", "etcd/mvcc", "base/proto", "base/platform"],
   "etcd/client": ["base/h2", "base/tls", "base/platform", "base/proto"],
   "etcd/grpc-proxy": ["etcd/client", "etcd/rpc", "etcd/server", "base/tls", "base/platform", "base/proto"],
-  // the words that a lab and the programs it starts have in common
+  // Shared by the lab and the programs that it starts.
   programs: ["base/platform", "base/probe", "base/proto"],
   "programs/etcd": [
     "etcd/grpc-proxy",
@@ -122,7 +122,7 @@ const may = {
     "programs",
   ],
   "userland/tools/haproxy": ["base/platform", "programs"],
-  // of the server its label selectors, by which -l picks among files
+  // From the server it needs the label selectors, with which -l filters files.
   "programs/kubectl": ["kubernetes/schema", "kubernetes/server", "base/platform", "base/tls", "programs"],
   "userland/tools/openssl": ["base/platform", "base/tls", "programs"],
   "userland/tools/cfssl": ["base/platform", "base/tls", "programs"],
@@ -153,7 +153,7 @@ const may = {
     "base/platform",
     "programs",
   ],
-  // of the lab its words alone, as the rest of a host
+  // It sees the lab only through the contract, as the rest of a host does.
   userland: [
     "contract",
     "programs",
@@ -198,7 +198,7 @@ const may = {
     "base/proto",
     "base/schedule",
   ],
-  // bbolt, wal, snap and mvcc to read what stands on a member's disk, never to write
+  // bbolt, wal, snap and mvcc are for reading a member's data directory, never for writing.
   lab: [
     "hosts",
     "userland",
@@ -240,7 +240,7 @@ const may = {
 };
 const tests = "\\.test\\.ts$|/testing/";
 
-/** A pattern for files of a folder, without those of nested folders that have rules of their own. */
+/** Matches the files of a directory, except subdirectories that have their own rules. */
 function inFolder(folder) {
   const inner = Object.keys(may)
     .filter((name) => name.startsWith(`${folder}/`))
@@ -249,7 +249,7 @@ function inFolder(folder) {
 }
 
 const directions = Object.entries(may).map(([folder, targets]) => ({
-  name: `core/${folder} imports only what stands below it`,
+  name: `core/${folder} imports only the modules listed for it`,
   severity: "error",
   from: { path: inFolder(folder), pathNot: tests },
   to: {
@@ -262,19 +262,19 @@ module.exports = {
   forbidden: [
     ...directions,
     {
-      name: "no folder of core without a rule",
+      name: "every directory of core has a rule",
       severity: "error",
       from: { path: "^core/", pathNot: [...Object.keys(may).map(inFolder), tests] },
       to: { path: "." },
     },
     {
-      name: "renderer imports only the contract of the lab",
+      name: "renderer imports only the contract",
       severity: "error",
       from: { path: "^renderer/" },
       to: { path: "^(core|electron|test|tools)/", pathNot: "^core/contract/|^core/base/probe/records\\.ts$" },
     },
     {
-      name: "core knows neither electron nor svelte",
+      name: "core imports neither electron nor svelte",
       severity: "error",
       from: { path: "^core/" },
       to: { path: "^(electron|svelte)$|node_modules/(electron|svelte)/|^electron/|^renderer/" },

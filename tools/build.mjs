@@ -1,9 +1,11 @@
 /**
- * `npm run build`: makes dist/bin/{etcd,etcdctl,etcdutl,quorum-lab}, dist/window and dist/electron, and what the npm package has beside them.
- * `--if-stale`: only when a source changed since the last build. `--only bin,window,electron`: parts of it. `--without-caches`: programs that
- * start a little later, built in a second. `--without-maps`: stacks name no source, as in the npm package.
- * The programs are launchers in dist/bin with a script each in dist/lib, and need nothing but `node`; through a symlink node
- * finds the real file, so they run from anywhere.
+ * `npm run build`: builds dist/bin/{etcd,etcdctl,etcdutl,quorum-lab}, dist/window, dist/electron and the files of the
+ * npm package. Each program is a launcher in dist/bin plus a script in dist/lib, needs only `node`, and also runs
+ * through a symlink.
+ * - `--if-stale`: build only if a source file changed since the last build.
+ * - `--only bin,window,electron`: build these parts.
+ * - `--without-caches`: skip the code caches. The build takes a second, and programs start a little slower.
+ * - `--without-maps`: no source maps, as in the npm package.
  */
 import { chmodSync, cpSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -18,10 +20,10 @@ import { launcherText } from "./launcher.mjs";
 import { writeLicences } from "./licences.mjs";
 import { writeNpmPackage } from "./npm-package.mjs";
 
-/** `ws` does without them. */
+/** Optional dependencies of `ws`. */
 const OPTIONAL = ["bufferutil", "utf-8-validate"];
 
-/** Modules that a start does not need: node's own take milliseconds each, however small their use. */
+/** Loaded on first use: startup does not need them, and each costs milliseconds. */
 const RARE = [
   "node:child_process",
   "node:dgram",
@@ -39,9 +41,9 @@ const RARE = [
 ];
 /** What most commands of the tools never use: TLS, HTTP, digests, names. */
 const TOOL_RARE = ["node:crypto", "node:fs/promises", "node:http", "node:os", "node:tls"];
-/** just-bash is kept apart: it is large, and few commands need it. */
+/** just-bash is a separate bundle: it is large, and few commands need it. */
 const SHELL_LIBRARY = "just-bash";
-/** No scripts of a launcher: node starts each from its file. */
+/** Worker threads: Node starts each from its own file, not through a launcher. */
 const THREADS = ["core/etcd/server/password-thread.mjs", "core/userland/tools/jq/jq-thread.mjs"];
 const JQ = "jq.wasm";
 
@@ -53,7 +55,7 @@ const PROGRAMS = {
   "quorum-lab": { parts: [SHELL_LIBRARY], entry: "core/api/script.ts", calls: "main" },
 };
 
-/** @returns the files that are in it */
+/** @returns the bundled source files */
 async function buildThread(source) {
   const path = join(dist, "lib", basename(source));
   const { metafile } = await build({
@@ -84,7 +86,7 @@ async function buildPrograms() {
     Promise.all(THREADS.map(buildThread)),
     bundle(mains(false), { external: [...OPTIONAL, SHELL_LIBRARY], rare: RARE }),
     bundle(mains(true), { rare: [...RARE, ...TOOL_RARE] }),
-    // it comes minified, and domino in it goes by the names of its functions
+    // It is already minified, and its dependency domino relies on function names.
     bundle(
       [{ in: fileURLToPath(import.meta.resolve(SHELL_LIBRARY)), out: SHELL_LIBRARY }],
       {},
@@ -95,13 +97,13 @@ async function buildPrograms() {
   for (const { name, text, map } of scripts) {
     const path = join(dist, "lib", `${name}.js`);
     if (maps) writeFileSync(`${path}.map`, map);
-    // in one step: a program that starts meanwhile finds the old one or the new one
+    // Replaced atomically: a program that starts meanwhile gets the old file or the new one.
     writeFileSync(`${path}.new`, text);
     renameSync(`${path}.new`, path);
   }
   cpSync(createRequire(import.meta.url).resolve(`jq-wasm/${JQ}`), join(dist, "lib", JQ));
   writeLicences("programs", [...bundled.map(({ files }) => files), ...threads].flat());
-  // what earlier builds left, other names and caches of other scripts, would stay
+  // Remove the scripts and caches of earlier builds.
   const names = new Set([
     JQ,
     ...THREADS.map((path) => basename(path)),
@@ -148,9 +150,9 @@ async function buildElectron() {
       js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
     },
   });
-  // npm packs the file that `main` names, whatever `files` says, and the npm package has no use for the desktop app
+  // npm always packs the file that `main` names. This stub keeps the desktop app out of the npm package.
   writeFileSync(join(dist, "electron/main.mjs"), 'import "./app.mjs";\n');
-  // a sandboxed preload must be one CommonJS file, and a command starts sooner as one
+  // A sandboxed preload must be one CommonJS file, and the command starts faster as one.
   for (const name of ["preload", "command"])
     await build({
       ...shared,

@@ -1,4 +1,4 @@
-/** How code for node is bundled. */
+/** Bundles code for Node. */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -37,14 +37,15 @@ export const common = {
 };
 
 /**
- * Programs, or parts of one, each as a script whose value is the function that node's own loader would make of the module: what
- * tools/launcher.mjs starts. Sources that several have in common are read once.
- * - `import()` becomes a require, because in a script that came from a code cache V8 knows nobody to ask for a module.
- * - All is ASCII, so that a script is read without being decoded and takes one byte a letter in memory.
- * @param {import("esbuild").BuildOptions} entries with `outfile` or `outdir` in the project's folder, from which sources are named
- * @param {{ external?: readonly string[], rare?: readonly string[], maps?: boolean }} options `rare`: modules to load when they are first used
- * @returns {Promise<{ scripts: { name: string, text: string, map?: string }[], files: string[] }>} with maps by which
- *   core/base/platform/node/source-stack.ts finds places of the source, and the files that are in the scripts
+ * Bundles programs as scripts that evaluate to a CommonJS module function, which tools/launcher.mjs calls.
+ * - `import()` becomes `require`, because V8 has no module loader for a script restored from a code cache.
+ * - The output is ASCII, so it is read without decoding and takes one byte per character in memory.
+ * @param {import("esbuild").BuildOptions} entries `outfile` or `outdir` must be the project's directory: source names
+ *   are relative to it
+ * @param {{ external?: readonly string[], rare?: readonly string[], maps?: boolean }} options `rare`: modules to load
+ *   on first use
+ * @returns {Promise<{ scripts: { name: string, text: string, map?: string }[], files: string[] }>} the scripts with
+ *   their source maps (for core/base/platform/node/source-stack.ts), and the bundled files
  */
 export async function bundleScripts(entries, { external = [], rare = [], maps = true } = {}) {
   const { outputFiles, metafile } = await build({
@@ -52,7 +53,7 @@ export async function bundleScripts(entries, { external = [], rare = [], maps = 
     ...entries,
     format: "cjs",
     minifyWhitespace: true,
-    // what is written in escapes below moves the rest of its line only
+    // Short lines limit how far the escapes added below shift source map positions.
     lineLimit: 500,
     supported: { "dynamic-import": false },
     write: false,
@@ -85,7 +86,7 @@ function asFunction(text) {
   const url = text.includes("__scriptUrl")
     ? 'const __scriptUrl=require("node:url").pathToFileURL(__filename).href;'
     : "";
-  // esbuild writes strings in ASCII; what is left stands in regular expressions, which take the same escapes
+  // esbuild escapes strings. Other non-ASCII characters are in regular expressions, which accept the same escapes.
   return `(function(exports,require,module,__filename,__dirname){${url}\n${text}\n})`.replace(
     /[^\x00-\x7f]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,

@@ -1,9 +1,10 @@
 /**
- * Makes the code caches of the programs in dist/lib, by using the programs once as they are mostly used: a lab with its window
- * and a terminal, its members, an API server, the tools. What ran then is in the caches, what did not run is compiled when it is first called.
- * Each run takes up where the last one ended, so that the caches grow with what is tried here.
+ * Creates the V8 code caches of the programs in dist/lib by running a typical workload: a lab with a UI connection and
+ * a terminal, its members, an API server and the tools. Functions that ran are cached; the others are compiled on first
+ * call. Each run starts from the previous run's cache, so the caches accumulate.
  *
- * They are for speed alone: where this fails (no loopback, no signals, a lab folder that cannot be made), the programs run without.
+ * The caches only speed up startup. If this fails (no loopback, no signals, no temporary directory), the programs run
+ * without them.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -18,7 +19,7 @@ import { launcherText } from "./launcher.mjs";
 
 const TRIAL_MS = 120_000;
 
-/** The window's side of the contract, as far as a trial needs it. */
+/** A minimal UI client. */
 class Window {
   #next = 1;
   #waiting = new Map();
@@ -47,7 +48,7 @@ class Window {
     return new Promise((resolve) => this.#waiting.set(id, resolve));
   }
 
-  /** The first frame that `wanted` takes. */
+  /** The first frame that matches `wanted`. */
   next(wanted, signal) {
     return new Promise((resolve, reject) => {
       signal.addEventListener("abort", () => reject(signal.reason), { once: true });
@@ -60,7 +61,7 @@ class Window {
     });
   }
 
-  /** All members' views, when all of them serve. */
+  /** Waits until all members serve, and returns their views. */
   async running(signal) {
     for (;;) {
       const snapshot = this.next((frame) => frame.type === "snapshot", signal);
@@ -72,7 +73,7 @@ class Window {
   }
 }
 
-/** Runs a tool to its end; what it says and how it ends does not matter. */
+/** Runs a tool until it exits. Its output and exit code do not matter. */
 async function run(program, args, signal) {
   const child = spawn(process.execPath, [program, ...args], {
     stdio: ["ignore", "pipe", "pipe"],
@@ -102,7 +103,7 @@ function freePort() {
   });
 }
 
-/** An API server until its controllers work, and asked once. */
+/** Runs an API server until its controllers have started, and sends it one request. */
 async function tryApiserver(program, endpoint, cache, folder, signal) {
   const port = await freePort();
   const args = [
@@ -124,10 +125,10 @@ async function tryApiserver(program, endpoint, cache, folder, signal) {
   let output = "";
   for (const stream of [server.stdout, server.stderr]) stream.on("data", (chunk) => (output += chunk));
   while (!/scheduler: became leader/.test(output)) {
-    if (server.exitCode !== null) throw new Error("kube-apiserver ended early");
+    if (server.exitCode !== null) throw new Error("kube-apiserver exited early");
     await pause(10, undefined, { signal });
   }
-  // its certificate is one of its own
+  // Its certificate is self-signed.
   const [answer] = await once(
     get({ host: "127.0.0.1", port, path: "/api/v1/nodes", rejectUnauthorized: false, signal }),
     "response",
@@ -143,7 +144,7 @@ async function trial(bin, lib, folder, signal) {
     stdio: ["ignore", "pipe", "ignore"],
   });
   const ended = once(lab, "exit");
-  // members end when their lab is gone
+  // Members exit when their lab is gone.
   signal.addEventListener("abort", () => lab.kill("SIGKILL"), { once: true });
   let output = "";
   lab.stdout.on("data", (chunk) => (output += chunk));
@@ -167,7 +168,7 @@ async function trial(bin, lib, folder, signal) {
   );
   const { id } = await window.call("terminal.open", { host: "m1", columns: 80, rows: 24 });
   const shown = window.next((frame) => JSON.stringify(frame).includes("trial-3"), signal);
-  // of the last member, whose cache is the one that stays
+  // The last member's cache is the one that is kept.
   const ctl = `ETCDCTL_ENDPOINTS=${endpoints.at(-1)} etcdctl`;
   const line = [
     String.raw`printf 'mod("b") = "0"\n\nput b 1\nget b\ndel c\n\n\n' | ${ctl} txn`,
@@ -180,7 +181,7 @@ async function trial(bin, lib, folder, signal) {
   await shown;
   for (const { pid } of members) await keep(pid, join(lib, "etcd.cache"), signal);
   await keep(lab.pid, join(lib, "quorum-lab.cache"), signal);
-  // last: the others have their caches whatever becomes of it
+  // Last, so that a failure here leaves the other programs their caches.
   await tryApiserver(
     program("kube-apiserver"),
     endpoints[0],

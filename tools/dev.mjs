@@ -1,6 +1,6 @@
 /**
- * `npm run dev`: a lab whose window shows every change of `renderer` at once, and whose members run what is new when `core` changes. Options go to
- * the lab, as with `npm start`. The page comes from vite's server, which passes what it says on to the lab, as the lab's own page would say it.
+ * `npm run dev`: a lab whose UI reloads when `renderer` changes, and whose members restart when `core` changes. Options
+ * go to the lab, as with `npm start`. Vite serves the page and proxies its WebSocket to the lab.
  */
 import { spawn } from "node:child_process";
 import { existsSync, mkdirSync, watch, writeFileSync } from "node:fs";
@@ -14,7 +14,7 @@ import { project } from "./freshness.mjs";
 /** Editors write several files at a time, ms. */
 const SETTLED_MS = 200;
 
-/** The same one for every start of the lab, so that the page finds it again. */
+/** The lab keeps this port across restarts, so that the page can reconnect. */
 const port = await new Promise((resolve) => {
   const server = createTcpServer().listen(0, "127.0.0.1", () => {
     const { port: free } = server.address();
@@ -32,10 +32,10 @@ function build() {
 }
 
 let lab;
-/** of the lab's present start */
+/** The token of the running lab. */
 let token = "";
 
-/** Resolves when its window's port is open. */
+/** Resolves when the lab's UI port is open. */
 function start() {
   const own = spawn(
     process.execPath,
@@ -51,7 +51,7 @@ function start() {
       if (url === undefined) console.log(line);
       else resolve((token = new URL(url).hash.slice(1)));
     });
-    own.once("exit", (code) => reject(new Error(`the lab ended with ${code}`)));
+    own.once("exit", (code) => reject(new Error(`the lab exited with ${code}`)));
   });
 }
 
@@ -60,7 +60,7 @@ async function stop() {
   await lab.ended;
 }
 
-// the lab serves a window of its own, which nobody looks at here
+// The lab insists on a UI directory to serve, which is not used here.
 const unused = join(project, "dist/window");
 if (!existsSync(join(unused, "index.html"))) {
   mkdirSync(unused, { recursive: true });
@@ -80,7 +80,7 @@ const vite = await createServer({
         changeOrigin: true,
         configure: (proxy) =>
           proxy.on("proxyReqWs", (request, { headers }) => {
-            // pages of other sites are not let in by way of this server either
+            // The proxy rejects other origins, as the lab does.
             if (headers.origin !== page) {
               request.destroy();
               return;
@@ -94,7 +94,7 @@ const vite = await createServer({
 });
 await vite.listen();
 page = new URL(vite.resolvedUrls.local[0]).origin;
-console.log(`The window, with every change at once: ${page}/#dev`);
+console.log(`UI with live reload: ${page}/#dev`);
 
 let settled;
 let work = Promise.resolve();
@@ -103,9 +103,9 @@ async function renew(name) {
   if (!(await build())) return;
   await stop();
   await start();
-  console.log("Members run what is new.");
+  console.log("Members restarted with the new code.");
 }
-// a new view is in the rail as soon as it is there
+// A new view appears in the sidebar at once.
 watch(join(project, "renderer/views"), { recursive: true }, () => void writeCatalogues());
 watch(join(project, "core"), { recursive: true }, (_, name) => {
   // the build writes catalogues itself

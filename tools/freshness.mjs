@@ -1,4 +1,4 @@
-/** Whether dist was built from the sources as they are: told without loading a builder, because every start asks. */
+/** Whether dist is up to date. Every start checks this, so it must not load a bundler. */
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,7 @@ export const manifest = JSON.parse(readFileSync(join(project, "package.json"), "
 const SOURCES = ["core", "electron", "renderer", "resources", "tools", "package.json", "package-lock.json"];
 const stamp = join(dist, ".stamp");
 
-/** A fingerprint of names, sizes and times of all sources: cheap, and any edit changes it. Code caches are good for one build of node alone. */
+/** Hashes the names, sizes and times of all sources, and the Node build, for which the code caches are made. */
 function fingerprint() {
   const hash = createHash("sha256").update(`${process.version} ${statSync(process.execPath).size}\n`);
   const note = (name) => {
@@ -37,7 +37,7 @@ export function isFresh() {
   return existsSync(stamp) && readFileSync(stamp, "utf8") === now;
 }
 
-/** Remembers that dist now is what the sources were when `isFresh` looked, or else are now. */
+/** Records dist as built from the sources that `isFresh` saw, or else from the current ones. */
 export function noteBuilt() {
   writeFileSync(stamp, now ?? fingerprint());
 }

@@ -1,18 +1,22 @@
 /**
- * The text of dist/bin/NAME. It starts the program whose code lies in ../lib as one script, with what V8 made of that script when
- * the program was built (tools/code-cache.mjs) beside it: a start then neither parses nor compiles what every start uses.
+ * Generates dist/bin/NAME. The launcher runs the program's script in ../lib with its V8 code cache
+ * (tools/code-cache.mjs), so that startup code is neither parsed nor compiled.
  *
- * A cache is taken only where it was made of these very bytes (two checksums, ours) by this very node under these flags; else it is as if it
- * were not there. V8's own check lets the cache of another build of its version pass, and crashes on it: builds are told apart by the size of
- * node's file. A cache has the trust of the program itself and lies where the program lies.
+ * A cache is used only if its checksums match and it was made by this Node build with these flags. V8's own check
+ * accepts the cache of another build of the same version and then crashes, so builds are distinguished by the size of
+ * the Node binary. A cache is as trusted as the program, and is stored next to it.
  */
 
-/** Bytes before V8's data in a cache: "QLCC", CRC-32 of the script, CRC-32 of the data, size of node's file. V8 wants eight's multiple. */
+/**
+ * The cache header: "QLCC", CRC-32 of the script, CRC-32 of the data, size of the Node binary. V8 needs a multiple of
+ * 8.
+ */
 export const CACHE_HEAD_BYTES = 16;
 
 /**
- * For the shell an order, for node a string and a comment. Where NODE_EXTRA_CA_CERTS is set, as on many a company's machine, node reads
- * that file at each start, which is 40 ms of the 100 that etcdctl takes; authorities are those of the system's file here, as with etcd.
+ * A command for the shell, and a string and a comment for Node. Where NODE_EXTRA_CA_CERTS is set, as on many corporate
+ * computers, Node reads that file at each start: 40 of etcdctl's 100 ms. These programs use the system's CA bundle, as
+ * etcd does.
  */
 const firstLines = (nodeFlags, setting) => `#!/bin/sh
 ":" //; unset NODE_EXTRA_CA_CERTS; ${setting}exec ${["node", ...nodeFlags].join(" ")} "$0" "$@"
@@ -21,28 +25,29 @@ const firstLines = (nodeFlags, setting) => `#!/bin/sh
 /** As a lab starts its servers (core/hosts/member/member-process.ts has the reason). */
 const ONE_ARENA = "export MALLOC_ARENA_MAX=1; ";
 
-/** By itself V8 compiles on four threads at once, while the one that does the work waits for a core. */
+/** By default V8 compiles on four threads, which starves the main thread on a small computer. */
 const ONE_HELPER = "--v8-pool-size=1";
 
 /**
- * By itself V8 lets a heap grow to four times what lives in it, and with it the buffers that its garbage holds. Each start takes 20 ms more for
- * these flags: node's own modules were compiled under others.
+ * By default V8 lets the heap grow to four times the live data, and garbage keeps its buffers meanwhile. These flags
+ * cost 20 ms per start, because Node's built-in code cache was made with other flags.
  */
 const SMALL_HEAP = ["--heap-growing-percent=20", "--max-semi-space-size=8"];
 
 /**
  * @param {string} name of the script in ../lib, without .js
  * @param {object} options
- * @param {readonly string[]} [options.parts] modules that are scripts of their own in ../lib
- * @param {boolean} [options.signals] SIGINT and SIGTERM are noted from the first line on: a program with an end of its own (core/programs/node-io.ts)
- *   finds those that came while it was loaded in globalThis[Symbol.for("quorum-lab.signals")]
- * @param {boolean} [options.ownAuthorities] it names the authorities of every TLS connection itself (core/base/tls/authorities.ts): node's are not loaded
- * @param {boolean} [options.server] it runs for long, and starts no other program
- * @param {boolean} [options.tool] it runs for a moment, beside the members that it asks
- * @param {boolean} [options.frugal] many of it run side by side, with small heaps
- * @param {string} [options.calls] the script runs nothing by itself: this export of it is the program
- * @param {boolean} [options.keeps] makes the caches: at the end, and whenever SIGUSR2 comes
- * @param {readonly string[]} [options.exports] it is no program but a module with these names, which stand in its text so that `import` finds them
+ * @param {readonly string[]} [options.parts] modules that are separate scripts in ../lib
+ * @param {boolean} [options.signals] record SIGINT and SIGTERM during loading in
+ *   globalThis[Symbol.for("quorum-lab.signals")], for a program that handles them (core/programs/node-io.ts)
+ * @param {boolean} [options.ownAuthorities] the program names the CAs of every TLS connection, so Node's are not loaded
+ * @param {boolean} [options.server] long-running, and starts no other program
+ * @param {boolean} [options.tool] short-lived, and competes for CPU with the members that it calls
+ * @param {boolean} [options.frugal] many instances run at once, with small heaps
+ * @param {string} [options.calls] the export to call; the script runs nothing by itself
+ * @param {boolean} [options.keeps] write the caches at exit and on SIGUSR2
+ * @param {readonly string[]} [options.exports] generate a module instead of a program. The names are written out so
+ *   that `import` detects them
  */
 export function launcherText(name, options = {}) {
   const {
@@ -106,7 +111,7 @@ const NOTING = `const told = (globalThis[Symbol.for("quorum-lab.signals")] = [])
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => told.push(signal));
 `;
 
-/** Under another name first: a program that starts meanwhile finds the old cache or the new one. */
+/** Replaced atomically: a program that starts meanwhile gets the old cache or the new one. */
 const KEEPING = `  const keep = () => {
     const { writeFileSync, renameSync } = require("node:fs");
     const data = script.createCachedData();

@@ -1,7 +1,7 @@
 /**
- * An esbuild plugin: modules that a start does not need are loaded when something of theirs is first used. In the bundle stands,
- * in the module's place, an object with a getter for each of its exports; static imports keep working as they are written,
- * because a bundle looks an imported name up at each use. What extends a class of such a module at the top level loads it at once.
+ * An esbuild plugin that loads the given modules on first use. Each is replaced by an object with a getter per export.
+ * Static imports keep working, because a bundle looks up an imported name at each use. Extending a class of such a
+ * module at the top level loads it at once.
  */
 
 /** @param {string} name @param {readonly string[]} exports */

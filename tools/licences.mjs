@@ -1,4 +1,4 @@
-/** The licences of the packages whose code is in the built product: their terms ask that the text goes along. */
+/** Collects the licenses of the bundled packages, which require that their text is distributed. */
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { dist, project } from "./freshness.mjs";
@@ -6,7 +6,7 @@ import { dist, project } from "./freshness.mjs";
 const PACKAGE_FOLDER = /^.*node_modules\/(?:@[^/]+\/)?[^/]+/;
 const LINE = "-".repeat(80);
 
-/** What a package holds of others, and does not name. */
+/** Third-party code inside a package that its own license file does not name. */
 const HELD = { "jq-wasm": "core/userland/tools/jq/LICENCES.txt" };
 
 function licenceOf(folder) {
@@ -16,7 +16,10 @@ function licenceOf(folder) {
   return `${name} ${version}: ${license}\n${texts.map((path) => `\n${readFileSync(path, "utf8").trim()}\n`).join("")}`;
 }
 
-/** @param {string} part of the product @param {readonly string[]} files that are in it */
+/**
+ * @param {string} part of the product
+ * @param {readonly string[]} files bundled in it
+ */
 export function writeLicences(part, files) {
   const folders = new Set(files.flatMap((file) => PACKAGE_FOLDER.exec(file.replaceAll("\\", "/"))?.[0] ?? []));
   mkdirSync(join(dist, "licences"), { recursive: true });

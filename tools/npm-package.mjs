@@ -1,4 +1,4 @@
-/** What the npm package has beside the programs: commands that npm can link on every system, and the API for tests with its types. */
+/** Writes the npm package's own files: commands that npm can link on every system, and the test API with its types. */
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { manifest, project } from "./freshness.mjs";
@@ -8,10 +8,10 @@ import { launcherText } from "./launcher.mjs";
 const API = "quorum-lab";
 const API_EXPORTS = ["startCluster"];
 
-/** npm makes a command of Windows from the first line, and there is no /bin/sh. */
+/** npm generates the Windows command from the shebang, and Windows has no /bin/sh. */
 const commandText = (name) => `#!/usr/bin/env node\nrequire("../bin/${name}");\n`;
 
-/** Users without node's types get the one word of newer JavaScript that stands in the contract. */
+/** The reference declares Symbol.asyncDispose for users without Node's types. */
 const typesText = (contract) =>
   `/// <reference lib="esnext.disposable" />\n${contract}\nexport declare const startCluster: StartCluster;\n`;
 

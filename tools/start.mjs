@@ -1,6 +1,6 @@
 /**
- * `npm start`: builds what is stale and opens the lab. In Electron where its runtime is there or arrives in bounded time,
- * else (or with --browser or --port) as the same app on loopback. All other options go to the lab: --port, --lab, --members, --no-open.
+ * `npm start`: builds if needed and opens the lab: in Electron if its runtime is installed or downloads in time,
+ * otherwise (or with --browser or --port) in a browser. All other options go to the lab.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, readdirSync, statSync } from "node:fs";
@@ -12,7 +12,7 @@ import { isFresh, project } from "./freshness.mjs";
 const electronFolder = join(project, "node_modules/electron");
 const args = process.argv.slice(2);
 
-/** The download is given up when nothing arrived for this long, or when it takes longer than this in all. */
+/** The download is abandoned if it stalls for this long, or exceeds the total time. */
 const SILENCE_MS = 8_000;
 const DOWNLOAD_MS = 240_000;
 
@@ -26,7 +26,7 @@ function electronRuntime() {
 
 const SET_USER_ID = 0o4000;
 
-/** Why Chromium's sandbox, without which the app does not run, cannot work here; undefined: it can. */
+/** Why Chromium's sandbox, which the app requires, cannot work here. Undefined if it can. */
 function sandboxProblem(runtime) {
   if (process.platform !== "linux") return undefined;
   const helper = join(dirname(runtime), "chrome-sandbox");
@@ -36,7 +36,7 @@ function sandboxProblem(runtime) {
     existsSync(`/proc/sys/kernel/${name}`) && readFileSync(`/proc/sys/kernel/${name}`, "utf8").trim() === value;
   const refused = says("apparmor_restrict_unprivileged_userns", "1") || says("unprivileged_userns_clone", "0");
   return refused
-    ? `this system keeps programs from making a sandbox; to allow it to Electron: sudo chown root ${helper} && sudo chmod 4755 ${helper}`
+    ? `this system restricts the sandbox that Electron needs; to allow it: sudo chown root ${helper} && sudo chmod 4755 ${helper}`
     : undefined;
 }
 
@@ -45,7 +45,7 @@ function bytesUnder(folder) {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) sum += bytesUnder(path);
-    // a file may vanish between the listing and the look: it was moved to its place
+    // A file may be moved between the listing and the stat.
     else sum += statSync(path, { throwIfNoEntry: false })?.size ?? 0;
   }
   return sum;
@@ -77,7 +77,7 @@ async function downloadRuntime() {
       moved = Date.now();
     }
     if (Date.now() - moved > SILENCE_MS || Date.now() - started > DOWNLOAD_MS) {
-      reason = "nothing arrived any more";
+      reason = "the download stalled";
       child.kill("SIGKILL");
     }
   }, 500);
@@ -85,7 +85,7 @@ async function downloadRuntime() {
   clearInterval(watch);
   if (code !== 0)
     console.log(
-      `The Electron runtime could not be had (${reason.trim().split("\n")[0] || `exit ${code}`}); opening in the browser instead.`,
+      `Could not download the Electron runtime (${reason.trim().split("\n")[0] || `exit ${code}`}); opening in the browser instead.`,
     );
 }
 
@@ -113,13 +113,13 @@ if (!args.some((arg) => /^--(browser$|port\b)/.test(arg))) {
 }
 
 if (runtime === undefined) {
-  // in this very process: one less to start and to keep
+  // In this process, which saves starting another.
   const program = join(project, "dist/bin/quorum-lab");
   process.argv = [process.execPath, program, "start", ...rest];
   createRequire(import.meta.url)(program);
 } else {
   const child = spawn(runtime, [project, ...rest], { stdio: "inherit" });
-  // the terminal sends Ctrl-C to the whole group: the child ends its own processes, we wait for it
+  // The terminal sends Ctrl-C to the whole process group. The child stops its own processes, and we wait for it.
   for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => signal === "SIGTERM" && child.kill(signal));
   child.on("exit", (code, signal) => {
     process.exitCode = signal === null ? (code ?? 1) : 128 + constants.signals[signal];

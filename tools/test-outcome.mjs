@@ -1,20 +1,17 @@
-/**
- * What the tests came to, told at the end by name,
- * because whoever reads a long log reads its last lines.
- */
+/** Collects test results and prints them by name at the end, where the reader of a long log looks. */
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 
-/** Lines of an error that are told at the end; all of it stands further up. */
+/** Lines of each error that are repeated at the end. The full text is further up. */
 const ERROR_LINES = 6;
 /** Each of its tests is one script. */
 const CORPUS = join("test", "shell", "same-as-bash.test.ts");
 
 function shortened(message) {
   const lines = stripVTControlCharacters(message)
-    // vitest's report has this in place of its message about a test that took too long
-    .replace("Error: STACK_TRACE_ERROR", "Error: took longer than it may")
+    // Vitest's JSON report has this instead of the timeout message.
+    .replace("Error: STACK_TRACE_ERROR", "Error: timed out")
     .trim()
     .split("\n")
     .filter((line) => !/^\s+at .*(node_modules|node:internal)/.test(line));
@@ -48,10 +45,10 @@ export function readReport(report, project) {
 export class Outcome {
   /** @type {Map<string, FileOutcome>} */
   #files = new Map();
-  /** Those that did not come again when their file ran by itself. @type {Set<Failure>} */
+  /** Failures that did not recur when their file ran alone. @type {Set<Failure>} */
   #unsteady = new Set();
 
-  /** What is no test file: a check with one outcome, or many counted by a program of their own. */
+  /** Adds the result of a check that is not a test file. */
   add(name, { passed = 0, failed = [] }) {
     this.#files.set(name, { passed, failed, skipped: [] });
   }
@@ -64,7 +61,7 @@ export class Outcome {
     return [...this.#files].filter(([, { failed }]) => failed.length > 0).map(([file]) => file);
   }
 
-  /** Notes which failures did not come again when their files ran by themselves: that says where to look, they stay failures. */
+  /** Marks the failures that did not recur when their files ran alone. They still count as failures. */
   noteAlone(files) {
     for (const [file, outcome] of files) {
       const again = new Set(outcome.failed.map(({ name }) => name));
@@ -82,10 +79,10 @@ export class Outcome {
     for (const name of skipped) console.log(`skipped: ${name}`);
     for (const { file, failure } of failed)
       console.log(
-        `failed${this.#unsteady.has(failure) ? " beside others, not by itself" : ""}: ${file}: ${failure.name}\n    ${failure.why}`,
+        `failed${this.#unsteady.has(failure) ? " (passed when run alone)" : ""}: ${file}: ${failure.name}\n    ${failure.why}`,
       );
     const corpus = this.#files.get(CORPUS)?.passed;
-    if (corpus !== undefined) console.log(`${corpus} scripts of the corpus ran beside real bash as they should`);
+    if (corpus !== undefined) console.log(`${corpus} scripts of the corpus match real bash`);
     console.log(`${passed} passed, ${failed.length} failed, ${skipped.length} skipped`);
     return failed.length === 0;
   }

@@ -1,4 +1,4 @@
-/** Where a cluster of a test has its files. A test that was killed could not remove them: the next one does. */
+/** The temporary directory of a test cluster. The next test removes the directories that a killed test left. */
 import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -12,12 +12,12 @@ export function clusterFolder(): string {
   return mkdtempSync(join(place, PREFIX));
 }
 
-/** A folder without a lock is about to get one. */
+/** A directory without a lock is still being created. */
 function clearDead(folder: string): void {
   try {
     if (wasLocked(folder) && !isOpen(folder)) rmSync(folder, { recursive: true, force: true });
   } catch (error) {
-    // another user's, or one that somebody else removes just now
+    // It belongs to another user, or another process is removing it.
     if ((error as NodeJS.ErrnoException).code === undefined) throw error;
   }
 }

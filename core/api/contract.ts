@@ -1,50 +1,50 @@
 /**
- * What the package is for whoever writes `import { startCluster } from "quorum-lab"`. The build hands this file out as the package's
- * types: it holds nothing else, and imports nothing.
+ * The public API behind `import { startCluster } from "quorum-lab"`. The build ships this file as the package's types,
+ * so it holds nothing else and imports nothing.
  */
 
 export interface ClusterOptions {
-  /** how many members there are, 1 to 9; absent: 3 */
+  /** Number of members, 1 to 9. Default: 3. */
   readonly members?: number;
-  /** Members and clients show each other certificates. Yours are in `certificates`. */
+  /** Use mTLS for peers and clients. The client's certificates are in `certificates`. */
   readonly tls?: boolean;
-  /** A Kubernetes API server for teaching runs beside each member. `kubeconfig` leads to the first. */
+  /** Run the teaching Kubernetes API server next to each member. `kubeconfig` points to the first. */
   readonly kubernetes?: boolean;
-  /** the etcd that the members are; absent: 3.7 */
+  /** The etcd version that the members implement. Default: 3.7. */
   readonly compatibleWith?: "3.7" | "3.6";
 }
 
-/** PEM, as clients take it. */
+/** PEM text, ready to pass to a client. */
 export interface ClientCertificates {
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
 }
 
-/** A cluster on addresses and files of its own. It ends with `stop()`, and at the latest with the process that started it. */
+/** A cluster with its own addresses and files. It runs until `stop()`, or until the process that started it exits. */
 export interface Cluster {
-  /** names of the members: m1, m2, ... */
+  /** Member names: m1, m2, ... */
   readonly members: string[];
-  /** their URLs for clients, in the same order */
+  /** Client URLs, in the same order. */
   readonly endpoints: string[];
-  /** undefined without `tls` */
+  /** Undefined without `tls`. */
   readonly certificates: ClientCertificates | undefined;
-  /** the text of a kubeconfig; undefined without `kubernetes` */
+  /** The text of a kubeconfig. Undefined without `kubernetes`. */
   readonly kubeconfig: string | undefined;
-  /** The member that leads. While none does, it waits for an election. */
+  /** The current leader. If there is none, waits for an election. */
   leader(): Promise<string>;
-  /** Ends a member's process as a crash would. It stays down until `restart`. */
+  /** Kills a member's process, as in a crash. It stays down until `restart`. */
   kill(member: string): Promise<void>;
-  /** Starts a member on the files that it has, whether it runs or not. Resolves when it serves. */
+  /** Restarts a member, or starts a stopped one, on its existing data. Resolves when it serves requests. */
   restart(member: string): Promise<void>;
-  /** Loses all messages between these members and the others. Among themselves they still talk. */
+  /** Partitions these members from the others. They can still reach each other. */
   cut(...members: string[]): Promise<void>;
-  /** Ends every cut. Resolves when all members that run serve again. */
+  /** Removes all partitions. Resolves when all running members serve requests again. */
   heal(): Promise<void>;
-  /** Ends every process and removes every file. */
+  /** Stops every process and removes every file. */
   stop(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }
 
-/** Starts a cluster. Resolves when all of its members serve. */
+/** Starts a cluster. Resolves when all members serve requests. */
 export type StartCluster = (options?: ClusterOptions) => Promise<Cluster>;

@@ -1,4 +1,4 @@
-/** The package's API for tests of other people's programs: a lab without a window. */
+/** The package's API for testing other programs: a lab without a UI. */
 import { rmSync } from "node:fs";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { createLab, PLAIN_SHAPE, spawnNodeMember } from "../lab/index.ts";
@@ -25,7 +25,7 @@ export const startCluster: StartCluster = async ({
       spawnMember: spawnNodeMember,
       etcdProgram: etcdProgram(),
       literalAddresses: true,
-      // nobody types here
+      // There is no terminal.
       programs: {},
     });
     const cluster = new LabCluster(lab, kubernetes);

@@ -1,4 +1,4 @@
-/** A lab as tests use it. */
+/** Implements the public `Cluster` interface on a lab. */
 import { readFileSync, rmSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { ADMIN_CONFIG } from "../hosts/apiserver/kubernetes-pki.ts";
@@ -28,7 +28,7 @@ export class LabCluster implements Cluster {
     this.kubeconfig = kubernetes ? readFileSync(first.files.real(ADMIN_CONFIG), "utf8") : undefined;
   }
 
-  /** Resolves when all that is to run answers. */
+  /** Resolves when every member that should be running responds. */
   async served(): Promise<void> {
     await this.until("serve", async () =>
       (await Promise.all(this.lab.hosts.map((host) => this.serves(host)))).every(Boolean),
@@ -49,9 +49,9 @@ export class LabCluster implements Cluster {
 
   async restart(member: string): Promise<void> {
     const host = this.lab.machine(member);
-    // systemd gives up a unit that starts too often; a test may do it in a loop
+    // systemd stops restarting a unit that starts too often, but a test may restart it in a loop.
     host.services.resetFailed(host.memberUnit);
-    // the watches of a test would hold the member for seven seconds
+    // The test's open watches would delay the member's shutdown by seven seconds.
     host.member.send({ type: "hurry" });
     await host.restartMember();
     await this.until("serve", () => host.isHealthy(HEALTH_MS));
@@ -78,7 +78,7 @@ export class LabCluster implements Cluster {
     return this.stop();
   }
 
-  /** Of two that believe it, as when the old one was cut off, the one of the newer term is right. */
+  /** If two members report being leader, as after a partition, the one with the higher term is. */
   private leads(): string | undefined {
     const views = this.lab.hosts.filter((host) => host.member.runs).map((host) => host.view());
     const leaders = views.filter(({ raft }) => raft?.role === "leader");
@@ -90,7 +90,7 @@ export class LabCluster implements Cluster {
     return !this.kubernetes || host.isApiserverReady(HEALTH_MS);
   }
 
-  /** @throws Error that says how the members are, when it does not come about */
+  /** @throws Error with the state of each member, on timeout */
   private async until(what: string, isSo: () => boolean | Promise<boolean>): Promise<void> {
     const deadline = performance.now() + PATIENCE_MS;
     while (!(await isSo())) {

@@ -1,4 +1,4 @@
-/** The API and the program quorum-lab are nearly the same code: they are built and packed as one script, from here. */
+/** The entry point of one bundle for the API and the quorum-lab program, which share nearly all their code. */
 export { startCluster } from "./index.ts";
 
 export const main = (): Promise<unknown> => import("../cli/main.ts");

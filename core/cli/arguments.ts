@@ -6,7 +6,7 @@ import { DRILL_TOPICS, EXAM_TASKS_MAX, type ExamWish } from "../contract/drills.
 
 export interface ShArguments {
   readonly command: "sh";
-  /** a folder, or the name of a lab in the library; undefined: a fresh one that is removed afterwards */
+  /** A directory, or the name of a lab in the library. Undefined: a temporary lab. */
   readonly lab: string | undefined;
   readonly library: string | undefined;
   readonly members: number;
@@ -16,26 +16,26 @@ export interface ShArguments {
 
 export interface ServeArguments {
   readonly command: "serve";
-  /** a folder, or the name of a lab in the library; undefined: the one in the user's data directory */
+  /** A directory, or the name of a lab in the library. Undefined: the default lab. */
   readonly lab: string | undefined;
-  /** undefined: the one in the user's data directory */
+  /** Undefined: the library in the user's data directory. */
   readonly library: string | undefined;
   readonly members: number;
-  /** a folder of drills; undefined: those that came with the program */
+  /** A directory of drills. Undefined: the built-in drills. */
   readonly drills: string | undefined;
   /** 0: any */
   readonly port: number;
   readonly open: boolean;
-  /** ports of this machine that lead into the lab */
+  /** Ports of this computer that are forwarded into the lab. */
   readonly published: readonly PublishedPort[];
 }
 
-/** A recording's file in the window, without a cluster. */
+/** Opens a recording in the UI, without a cluster. */
 export interface OpenArguments {
   readonly command: "open";
   readonly file: string;
   readonly port: number;
-  /** a browser is opened too */
+  /** Also open a browser. */
   readonly open: boolean;
 }
 
@@ -46,20 +46,20 @@ export interface DrillArguments {
   readonly verb: DrillVerb;
   /** drills for lint, show and run; files for overview */
   readonly names: readonly string[];
-  /** a folder of drills; undefined: those that came with the program */
+  /** A directory of drills. Undefined: the built-in drills. */
   readonly library: string | undefined;
-  /** reference, wrong-1, ..., or a file; undefined: somebody works by hand */
+  /** reference, wrong-1, ..., or a file. Undefined: interactive. */
   readonly solution: string | undefined;
   readonly seed: number | undefined;
   readonly json: boolean;
-  /** a page of the debrief, .md, .html or .json by its name; of an overview also .csv */
+  /** File for the debrief: .md, .html or .json by its extension. An overview can also be .csv. */
   readonly report: string | undefined;
 }
 
 export interface ExamArguments extends Pick<DrillArguments, "library" | "json"> {
   readonly command: "exam";
   readonly wish: ExamWish;
-  /** undefined: somebody works by hand */
+  /** Undefined: interactive. */
   readonly solution: "reference" | undefined;
 }
 
@@ -80,28 +80,31 @@ export class UsageError extends Error {
   }
 }
 
-export const USAGE = `quorum-lab: learn, practise and rehearse etcd on a real cluster on this machine
+export const USAGE = `quorum-lab: learn, practise and rehearse etcd operations on a simulated cluster
 
   quorum-lab [start] [--port N] [--lab DIR|NAME] [--members N] [--drills DIR] [--no-open] [--browser]
-      opens the lab in a browser; Ctrl-C ends every process it started
-      --publish [ADDRESS:]PORT:HOST:HOSTPORT lets other machines reach a host of this lab, as 12379:m1:2379 does; may be given again
+      Start a lab and open it in a browser. Ctrl-C stops all its processes.
+      --publish [ADDRESS:]PORT:HOST:HOSTPORT makes a port of a lab host reachable from other computers,
+      for example 12379:m1:2379. Can be repeated.
   quorum-lab open FILE [--port N] [--no-open]
-      opens a recording that somebody saved, without a cluster; start --open FILE is the same
+      Open a recording, without a cluster. Same as start --open FILE.
   quorum-lab sh [--lab DIR|NAME] [--members N] [--host m1] (FILE | -c 'LINE')
-      runs a script in the shell of a host, on a fresh lab or on the one in DIR; FILE may be - for standard input
+      Run a script on a host of a temporary lab, or of the lab given by --lab. FILE can be - for standard input.
 ${LAB_USAGE}  quorum-lab drill list [--json]
-      the drills, with what you have done so far
+      List the drills and your best results.
   quorum-lab drill show NAME [--seed N]
-      the task of a drill, without starting it
+      Print a drill's task without starting it.
   quorum-lab drill run NAME [--seed N] [--solution reference|correct-1|wrong-1|FILE] [--report FILE] [--json]
-      a drill on a lab of its own: by hand in this terminal, or by a script; exits with 0 when it is passed
+      Run a drill in its own lab, interactively or with a solution script. Exits with 0 if it is passed.
   quorum-lab drill lint [NAME...]
-      says what in a drill's folder is not as its format says
+      Validate a drill directory.
   quorum-lab drill progress [--json], drill overview FILE... [--report FILE]
-      your record; and an overview over the records of many learners
+      Show your progress, or summarize the progress files of several learners.
   quorum-lab exam [--tasks N] [--level N] [--topic ${DRILL_TOPICS.join("|")}] [--seed N] [--json]
-      drills up to a level on one clock, without hints, marked at the end; exits with 0 when it is passed
-      --drills DIR takes the drills of another folder
+      Take a timed exam of drills up to a level, without hints, graded at the end. Exits with 0 if it is passed.
+      --drills DIR uses the drills in another directory.
+  quorum-lab --version
+      Print the version and the commit it was built from.
 `;
 
 const text = { type: "string" } as const;
@@ -135,12 +138,12 @@ function parse(argv: readonly string[]) {
   try {
     return parseArgs({ args: [...argv], options: OPTIONS, allowPositionals: true });
   } catch (error) {
-    // what follows the first sentence is about words that begin with a dash
+    // The rest of Node's message is about arguments that begin with a dash.
     throw new UsageError((error as Error).message.split(". ")[0]!);
   }
 }
 
-/** The words that are neither options nor their values, also among options that this program does not know. */
+/** The positional arguments, even among options that this program does not know. */
 export function plainWords(argv: readonly string[]): string[] {
   return parseArgs({ args: [...argv], options: OPTIONS, strict: false }).positionals;
 }
@@ -153,12 +156,12 @@ export function readArguments(argv: readonly string[]): Arguments {
   const [verb = "start", ...rest] = positionals;
   const published = (values.publish ?? []).map(publishedPort);
   if (published.length > 0 && (verb !== "start" || values.open !== undefined))
-    throw new UsageError("--publish belongs to quorum-lab start");
+    throw new UsageError("--publish applies only to quorum-lab start");
   if (verb === "lab") return labArguments(rest, values, { fail, count: wholeNumber });
   for (const name of Object.keys(LAB_OPTIONS))
-    if (name !== "labs" && name in values) fail(`--${name} belongs to quorum-lab lab`);
+    if (name !== "labs" && name in values) fail(`--${name} applies only to quorum-lab lab`);
   if (verb === "exam") return examArguments(rest, values);
-  for (const name of ["tasks", "level", "topic"]) if (name in values) fail(`--${name} belongs to quorum-lab exam`);
+  for (const name of ["tasks", "level", "topic"]) if (name in values) fail(`--${name} applies only to quorum-lab exam`);
   const members = wholeNumber("members", values.members, 3, 1, 9);
   const { lab, labs: library } = values;
   if (verb === "sh") {
@@ -190,7 +193,7 @@ export function readArguments(argv: readonly string[]): Arguments {
   }
   if (verb !== "start" || rest.length > 0) throw new UsageError(`unknown command ${[verb, ...rest].join(" ")}`);
   if (values.line !== undefined || values.host !== undefined)
-    fail(`${values.host === undefined ? "-c" : "--host"} belongs to quorum-lab sh`);
+    fail(`${values.host === undefined ? "-c" : "--host"} applies only to quorum-lab sh`);
   return {
     command: "serve",
     lab,
@@ -224,7 +227,7 @@ function drillArguments(words: readonly string[], values: Values): DrillArgument
   if ((verb === "list" || verb === "progress") && names.length > 0)
     throw new UsageError(`drill ${verb} takes no names`);
   if (verb === "overview" && names.length === 0)
-    throw new UsageError("drill overview takes the records of learners, such as drills.json");
+    throw new UsageError("drill overview takes the progress files of learners, such as drills.json");
   const seed = values.seed === undefined ? undefined : wholeNumber("seed", values.seed, 1, 0, 4_294_967_295);
   return {
     command: "drill",
@@ -241,11 +244,11 @@ function drillArguments(words: readonly string[], values: Values): DrillArgument
 function examArguments(words: readonly string[], values: Values): ExamArguments {
   if (words.length > 0) fail("exam takes no names");
   const { solution } = values;
-  if (solution !== undefined && solution !== "reference") return fail("--solution of an exam is reference");
+  if (solution !== undefined && solution !== "reference") return fail("--solution of an exam must be reference");
   const topic =
     values.topic === undefined
       ? ""
-      : (DRILL_TOPICS.find((one) => one === values.topic) ?? fail(`--topic is one of ${DRILL_TOPICS.join(", ")}`));
+      : (DRILL_TOPICS.find((one) => one === values.topic) ?? fail(`--topic must be one of ${DRILL_TOPICS.join(", ")}`));
   const wish = {
     tasks: wholeNumber("tasks", values.tasks, 5, 1, EXAM_TASKS_MAX),
     level: wholeNumber("level", values.level, 3, 1, 5),
@@ -255,11 +258,11 @@ function examArguments(words: readonly string[], values: Values): ExamArguments 
   return { command: "exam", wish, library: values.drills, solution, json: values.json === true };
 }
 
-/** What stands behind an option; `initial` where it was not given. */
+/** An option's value, or `initial` if it was not given. */
 function wholeNumber(name: string, given: string | undefined, initial: number, min: number, max: number): number {
   if (given === undefined) return initial;
   const value = Number(given);
   return /^\d+$/.test(given) && value >= min && value <= max
     ? value
-    : fail(`--${name} is a whole number from ${min} to ${max}`);
+    : fail(`--${name} must be an integer from ${min} to ${max}`);
 }

@@ -1,10 +1,10 @@
-/** Where a lab lives when nobody says, and where this program's own parts lie. */
+/** Default locations of labs and settings, and the locations of this program's own files. */
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { WindowSettings } from "../lab/ui-server/window-settings.ts";
 
-/** The user's data directory of this program, as the system has it. */
+/** This program's per-user data directory, by the convention of the operating system. */
 export function dataFolder(): string {
   const { env, platform } = process;
   const base =
@@ -25,12 +25,12 @@ export function libraryFolder(): string {
   return join(dataFolder(), "labs");
 }
 
-/** Where saved labs go: beside the library. */
+/** The default directory for saved labs, next to the library. */
 export function savedFolder(library: string | undefined): string {
   return join(dirname(resolve(library ?? libraryFolder())), "saved-labs");
 }
 
-/** The folder dist, from the bundled program that lies in dist/lib. */
+/** The dist directory, found from the bundled program in dist/lib. */
 function distFolder(): string {
   return dirname(dirname(fileURLToPath(import.meta.url)));
 }
@@ -39,26 +39,27 @@ export function etcdProgram(): string {
   return join(distFolder(), "bin", "etcd");
 }
 
-/** KUBE_APISERVER names one that a lab's hosts run in place of ours, such as Kubernetes' own. */
+/** KUBE_APISERVER names a program that a lab's hosts run instead of our API server, such as the real one. */
 export function otherApiserver(): { readonly kubeApiserverProgram?: string } {
   const program = process.env["KUBE_APISERVER"] ?? "";
   return program === "" ? {} : { kubeApiserverProgram: resolve(program) };
 }
 
-/** In a packed or built program beside it, and in a working copy where they are written. */
+/** The built-in drills, which the build copies to dist. */
 export function drillsFolder(): string {
   return join(distFolder(), "drills");
 }
 
-/** The learner's record of drills. */
+/** The learner's progress file. */
 export function drillsRecord(): string {
   return join(dataFolder(), "drills.json");
 }
 
-/** What the user chose in the window. */
+/** The user's UI preferences. */
 export function windowSettings(): WindowSettings {
   const settings = new WindowSettings(join(dataFolder(), "window.json"));
-  if (settings.refusal !== "") process.stderr.write(`quorum-lab: ${settings.refusal}. The window opens without it.\n`);
+  if (settings.refusal !== "")
+    process.stderr.write(`quorum-lab: ${settings.refusal}. The UI opens with default settings.\n`);
   return settings;
 }
 

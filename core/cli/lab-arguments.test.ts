@@ -49,15 +49,15 @@ describe("quorum-lab lab", () => {
   it.each([
     ["lab make a", "lab takes one of"],
     ["lab create", "takes a name"],
-    ["lab create a --compatible-with 3.5", "--compatible-with is 3.7 or 3.6"],
-    ["lab rename a", "and a new one"],
+    ["lab create a --compatible-with 3.5", "--compatible-with must be 3.7 or 3.6"],
+    ["lab rename a", "and a new name"],
     ["lab create a --members 9 --learners 1", "1 to 9 hosts"],
-    ["lab create a --template seven", "--template is one of"],
+    ["lab create a --template seven", "--template must be one of"],
     ["lab create a --flags 3.5", "--flags is"],
     ["lab create a --flavour docker", "--flavour is"],
     ["lab create a --kubernetes --auth", "no password for etcd"],
-    ["start --tls", "belongs to quorum-lab lab"],
-    ["sh --template tls -c x", "belongs to quorum-lab lab"],
+    ["start --tls", "applies only to quorum-lab lab"],
+    ["sh --template tls -c x", "applies only to quorum-lab lab"],
   ])("%s is refused: %s", (line, words) => {
     expect(() => read(line)).toThrow(words);
   });

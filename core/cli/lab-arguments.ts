@@ -11,22 +11,22 @@ export type LabRequest =
 
 export interface LabArguments {
   readonly command: "lab";
-  /** undefined: the one in the user's data directory */
+  /** Undefined: the library in the user's data directory. */
   readonly library: string | undefined;
   readonly json: boolean;
   readonly request: LabRequest;
 }
 
 export const LAB_USAGE = `  quorum-lab lab list [--json]
-      the labs of your library; --labs DIR takes another folder for the library, with start and sh too
+      List the labs in your library. --labs DIR uses another library directory, also with start and sh.
   quorum-lab lab create NAME [--template ${LAB_TEMPLATES.map((one) => one.id).join("|")}]
-             [--members N] [--learners N] [--spare N] [--tls] [--auth] [--flags 3.6|3.4] [--kubernetes] [--flavour systemd|kubeadm]
-             [--compatible-with 3.7|3.6]
-      a new lab; start it with quorum-lab --lab NAME
+             [--members N] [--learners N] [--spare N] [--tls] [--auth] [--flags 3.6|3.4] [--kubernetes]
+             [--flavour systemd|kubeadm] [--compatible-with 3.7|3.6]
+      Create a lab. Start it with quorum-lab --lab NAME.
   quorum-lab lab clone NAME NEW-NAME, lab rename NAME NEW-NAME, lab delete NAME [--confirm NAME]
-      of labs that are not open; delete asks for the name
+      Clone, rename or delete a lab that is not open. delete asks you to confirm the name.
   quorum-lab lab save NAME [FILE], lab open FILE [NAME]
-      a lab as one file, and a lab from such a file
+      Save a lab to a file, or import a saved lab.
 `;
 
 const text = { type: "string" } as const;
@@ -55,7 +55,7 @@ type Values = {
 interface Checks {
   /** throws a usage error */
   readonly fail: (message: string) => never;
-  /** a whole number of an option */
+  /** Parses an integer option. */
   readonly count: (name: string, given: string | undefined, initial: number, min: number, max: number) => number;
 }
 
@@ -73,17 +73,17 @@ export function labArguments(words: readonly string[], values: Values, checks: C
         return { verb, name: take(1, 1, "a name")[0]!, shape: shapeOf(values, checks) };
       case "clone":
       case "rename": {
-        const [lab = "", name = ""] = take(2, 2, "the name of a lab, and a new one");
+        const [lab = "", name = ""] = take(2, 2, "the name of a lab and a new name");
         return { verb, lab, name };
       }
       case "delete":
         return { verb, lab: take(1, 1, "the name of a lab")[0]!, confirm: values.confirm };
       case "save": {
-        const [lab = "", file] = take(1, 2, "the name of a lab, and a file or none");
+        const [lab = "", file] = take(1, 2, "the name of a lab and an optional file");
         return { verb, lab, file };
       }
       case "open": {
-        const [file = "", name = ""] = take(1, 2, "a file, and a name or none");
+        const [file = "", name = ""] = take(1, 2, "a file and an optional name");
         return { verb, file, name };
       }
       default:
@@ -96,14 +96,14 @@ export function labArguments(words: readonly string[], values: Values, checks: C
 function shapeOf(values: Values, { fail, count }: Checks): LabShape {
   const wanted = values.template ?? LAB_TEMPLATES[0]!.id;
   const template = LAB_TEMPLATES.find((one) => one.id === wanted);
-  if (template === undefined) return fail(`--template is one of ${LAB_TEMPLATES.map((one) => one.id).join(", ")}`);
+  if (template === undefined) return fail(`--template must be one of ${LAB_TEMPLATES.map((one) => one.id).join(", ")}`);
   const { shape } = template;
   const style = values.flags ?? shape.flags;
-  if (style !== "3.6" && style !== "3.4") return fail("--flags is 3.6 or 3.4");
+  if (style !== "3.6" && style !== "3.4") return fail("--flags must be 3.6 or 3.4");
   const flavour = values.flavour ?? shape.flavour;
-  if (flavour !== "systemd" && flavour !== "kubeadm") return fail("--flavour is systemd or kubeadm");
+  if (flavour !== "systemd" && flavour !== "kubeadm") return fail("--flavour must be systemd or kubeadm");
   const etcd = values["compatible-with"] ?? usualEtcd(flavour);
-  if (etcd !== "3.7" && etcd !== "3.6") return fail("--compatible-with is 3.7 or 3.6");
+  if (etcd !== "3.7" && etcd !== "3.6") return fail("--compatible-with must be 3.7 or 3.6");
   const made = settledShape({
     ...shape,
     voters: count("members", values.members, shape.voters, 0, 9),

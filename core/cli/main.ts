@@ -13,7 +13,7 @@ nameSources();
 const stop = new AbortController();
 for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   process.on(name, () => {
-    // the second time somebody means it: nothing is waited for; members end when this process is gone
+    // A second signal exits at once. Members exit by themselves when this process is gone.
     if (stop.signal.aborted) process.exit(130);
     stop.abort(name === "SIGINT" ? "SIGINT" : "SIGTERM");
   });
@@ -55,7 +55,7 @@ run().then(
   },
   (error: unknown) => {
     if (error instanceof UsageError) process.stderr.write(`quorum-lab: ${error.message}\n\n${USAGE}`);
-    // a system's refusal, such as that of a full or read-only disk, says what and where by itself
+    // A system error, such as a full or read-only disk, already names the cause and the path.
     else if (
       error instanceof LabFolderError ||
       error instanceof CommandError ||

@@ -1,7 +1,7 @@
-/** The user's browser, started beside this program. */
+/** Opens a URL in the user's browser. */
 import { spawn } from "node:child_process";
 
-/** The address stands on the terminal too, so a browser that cannot be started is no failure. */
+/** The URL is printed too, so a browser that fails to start is not an error. */
 export function openBrowser(url: string): void {
   const [program, ...args] =
     process.platform === "darwin"
@@ -10,6 +10,6 @@ export function openBrowser(url: string): void {
         ? ["cmd", "/c", "start", "", url]
         : ["xdg-open", url];
   const child = spawn(program!, args, { stdio: "ignore", detached: true });
-  child.on("error", () => process.stderr.write("No browser could be started; open the address above.\n"));
+  child.on("error", () => process.stderr.write("Could not start a browser. Open the address above.\n"));
   child.unref();
 }

@@ -1,4 +1,4 @@
-/** This user's labs and drills, for whatever shows them: a browser, or the desktop app. */
+/** Opens the user's labs and drills, for the browser UI or the desktop app. */
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
@@ -17,9 +17,9 @@ import { openCatalogue } from "./run-lab.ts";
 import { labFolder } from "./which-lab.ts";
 
 export interface DeskParts {
-  /** the program that members run; the API server's lies beside it */
+  /** The program that members run. The API server is in the same directory. */
   readonly etcdProgram: string;
-  /** the drills that came with the program */
+  /** The built-in drills. */
   readonly drillsFolder: string;
   readonly spawnMember: SpawnMember;
 }
@@ -45,7 +45,7 @@ function refuseChange(option: string, given: string | undefined, inUse: string):
     throw new Error(`${option} cannot change while Quorum Lab is running with ${resolve(inUse)}. Quit it first.`);
 }
 
-/** The desk with its first lab, which is not started yet. @throws LabFolderError */
+/** Creates the lab manager with its first lab, which is not started yet. @throws LabDirectoryError */
 export async function openDesk(
   args: StartOptions,
   version: string,
@@ -70,7 +70,7 @@ export async function openDesk(
       name: "lab",
       members: requested.get(folder)?.members ?? args.members,
     });
-  // a start does not pay for what reads drills
+  // Loaded on demand, to keep startup fast.
   const drills: MakeDrillsHost = async (door) =>
     (await import("../drills/service/index.ts")).drillsForWindows(
       { folder: args.drills ?? drillsFolder, record: drillsRecord(), lab: every },

@@ -1,4 +1,4 @@
-/** quorum-lab open FILE: a recording in the window, without a cluster, until it is interrupted. */
+/** quorum-lab open FILE: serves a recording in the UI, without a cluster, until interrupted. */
 import { RecordingError } from "../contract/recording-pack.ts";
 import { serveWindow } from "../lab/ui-server/serve-window.ts";
 import { openRecordingFile, type RecordingHost } from "../lab/recording/recording-host.ts";
@@ -7,13 +7,13 @@ import { windowFolder, windowSettings } from "./folders.ts";
 import { openBrowser } from "./open-browser.ts";
 import { plainLine } from "./plain-line.ts";
 
-/** @returns 1 when the file is no recording, or not a whole one */
+/** @returns 1 if the file is not a recording, or is truncated */
 export async function openRecordingInWindow(args: OpenArguments, signal: AbortSignal): Promise<number> {
   let host: RecordingHost;
   try {
     host = await openRecordingFile(args.file);
   } catch (error) {
-    // of the system: no such file, no permission
+    // System errors, such as a missing file or a denied permission.
     const refused = error instanceof RecordingError || (error as NodeJS.ErrnoException).syscall !== undefined;
     if (!refused) throw error;
     process.stderr.write(`quorum-lab: ${(error as Error).message}\n`);

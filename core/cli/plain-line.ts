@@ -1,4 +1,4 @@
-/** Text of somebody else's file for a terminal: no character in it moves the cursor, sets a title or answers for the user. */
+/** Sanitizes untrusted text for a terminal, so that it cannot move the cursor, set the title or inject input. */
 export function plainLine(text: string): string {
   return text.replace(/[\p{Cc}\p{Cf}]+/gu, " ");
 }

@@ -1,4 +1,4 @@
-/** This process's own standard streams as a lab's shell sees them. */
+/** Adapts this process's standard streams to a lab's shell. */
 import type { ShellInput, ShellTerminal } from "../userland/terminal.ts";
 
 /** Reads standard input only when a command asks for it, so that a script that needs none does not hold the process. */
@@ -12,7 +12,7 @@ class ProcessInput implements ShellInput {
 
   async read(signal: AbortSignal): Promise<Buffer | undefined> {
     this.iterator ??= process.stdin[Symbol.asyncIterator]() as AsyncIterator<Buffer>;
-    // a read that was given up goes on, and the next one gets what it brings
+    // An abandoned read continues, and the next read gets its data.
     this.pending ??= this.iterator.next();
     const { pending } = this;
     const aborted = new Promise<never>((_, reject) => {
@@ -25,7 +25,7 @@ class ProcessInput implements ShellInput {
     return next.done === true ? undefined : Buffer.from(next.value);
   }
 
-  /** Lets the process end although a read is under way. */
+  /** Lets the process exit although a read is pending. */
   release(): void {
     if (this.iterator !== undefined) process.stdin.destroy();
   }

@@ -6,7 +6,7 @@ export class ProgressLine {
   private readonly began = performance.now();
   private shown = -1;
 
-  /** @param describe the text for so many bytes of all */
+  /** @param describe formats the bytes done and the total */
   constructor(private readonly describe: (done: number, total: number) => string) {}
 
   readonly update = (done: number, total: number): void => {

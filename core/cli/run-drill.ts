@@ -1,4 +1,4 @@
-/** quorum-lab drill: drills without a window. */
+/** quorum-lab drill: drills without the UI. */
 import { randomInt } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
@@ -34,12 +34,12 @@ import { drillsFolder, drillsRecord, etcdProgram } from "./folders.ts";
 
 export const SEEDS = 1_000_000;
 
-/** @returns 0, or 1 where a drill was not passed or a folder is not as it should be */
+/** @returns 0, or 1 if a drill was not passed or a drill directory is invalid */
 export function runDrill(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
   return inWords(() => perform(args, version, signal));
 }
 
-/** What goes wrong with drills is said in a line, and the exit code is 1. */
+/** Prints an expected drill error as one line, and returns exit code 1. */
 export async function inWords(action: () => Promise<number> | number): Promise<number> {
   try {
     return await action();
@@ -115,7 +115,7 @@ function list(library: DrillLibrary, json: boolean): number {
   for (const drill of drills) {
     const top = best(known, drill.name);
     process.stdout.write(
-      `${drill.name.padEnd(width)}  level ${drill.level}  ${String(drill.minutes).padStart(3)} min  ${drill.flavour.padEnd(7)}  ${drill.title}${top === undefined ? "" : ` (${top.passed ? "passed" : "open"}, ${top.points} points)`}\n`,
+      `${drill.name.padEnd(width)}  level ${drill.level}  ${String(drill.minutes).padStart(3)} min  ${drill.flavour.padEnd(7)}  ${drill.title}${top === undefined ? "" : ` (${top.passed ? "passed" : "not passed"}, ${top.points} points)`}\n`,
     );
   }
   return code;
@@ -131,9 +131,7 @@ function lint(library: DrillLibrary, names: readonly string[]): number {
     }
   }
   const sound = all.length === 1 ? "1 drill is" : `${all.length} drills are`;
-  process.stdout.write(
-    count === 0 ? `${sound} as the format says\n` : `${count} ${count === 1 ? "problem" : "problems"}\n`,
-  );
+  process.stdout.write(count === 0 ? `${sound} valid\n` : `${count} ${count === 1 ? "problem" : "problems"}\n`);
   return count === 0 ? 0 : 1;
 }
 
@@ -162,9 +160,9 @@ function formatOf(file: string): "markdown" | "csv" | "html" | "json" {
 async function run(library: DrillLibrary, args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
   const name = args.names[0]!;
   const seed = args.seed ?? randomInt(1, SEEDS);
-  // what cannot be read is told before a lab is made
+  // Report an invalid drill before a lab is created.
   const sample = library.read(name, seed);
-  if (!args.json) process.stdout.write(`${sample.title}: the lab is being made ready (seed ${seed})\n`);
+  if (!args.json) process.stdout.write(`${sample.title}: preparing the lab (seed ${seed})\n`);
   return withDrill({ library, name, seed, version }, signal, async (drill) => {
     const report =
       args.solution === undefined && process.stdin.isTTY === true
@@ -178,7 +176,7 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
   });
 }
 
-/** On a lab of its own, which is gone afterwards. */
+/** Runs a drill in a temporary lab. */
 export async function withDrill<T>(
   which: Pick<DrillRunOptions, "library" | "name" | "seed" | "version" | "exam">,
   signal: AbortSignal,
@@ -214,7 +212,7 @@ function page(report: Report, file: string): string {
       : toMarkdown(report);
 }
 
-/** A solution of the drill by its name, a file, or standard input. */
+/** Runs a solution: one of the drill's own by name, a file, or standard input. */
 export async function byScript(
   drill: DrillRun,
   args: Pick<DrillArguments, "solution" | "json">,
@@ -237,16 +235,16 @@ export async function byScript(
       };
   await drill.solve(script, terminal, signal);
   if (!signal.aborted) return drill.finish(solution ?? "");
-  // how far it came is all that there is to tell
+  // The output so far is the only diagnostic there is.
   process.stderr.write(Buffer.concat([quiet.stdout, quiet.stderr]));
   return undefined;
 }
 
-/** This terminal becomes the shell of the drill's host until `drill finish` or the end of the shell. */
+/** Attaches this terminal to a shell on the drill's host, until `drill finish` or until the shell exits. */
 export async function byHand(drill: DrillRun, signal: AbortSignal): Promise<Report | undefined> {
   const { stdin, stdout } = process;
   stdout.write(
-    `\n${taskText(drill)}\n${drill.isExam ? "drill finish hands the task in" : "drill check, drill hint and drill finish are commands of this shell"}; drill alone shows the task again.\n\n`,
+    `\n${taskText(drill)}\n${drill.isExam ? "Submit the task with drill finish" : "In this shell, use drill check, drill hint and drill finish"}. Run drill to show the task again.\n\n`,
   );
   const world = drill.lab.world;
   await new Promise<void>((resolve) => {
@@ -276,7 +274,7 @@ export async function byHand(drill: DrillRun, signal: AbortSignal): Promise<Repo
     stdin.on("data", onData);
     stdout.on("resize", onResize);
     signal.addEventListener("abort", end, { once: true });
-    // the clock of an exam may end it while nothing is typed
+    // An exam can time out while the shell is idle.
     drill.onChange(() => void (drill.isEnding && drill.isExam && end()));
     session.start();
   });

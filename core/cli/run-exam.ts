@@ -8,30 +8,30 @@ import type { ExamArguments } from "./arguments.ts";
 import { drillsFolder, drillsRecord } from "./folders.ts";
 import { byHand, byScript, inWords, SEEDS, withDrill } from "./run-drill.ts";
 
-/** @returns 0 where it is passed */
+/** @returns 0 if the exam is passed */
 export function runExam(args: ExamArguments, version: string, signal: AbortSignal): Promise<number> {
   return inWords(async () => {
     const { solution, json } = args;
     if (solution === undefined && process.stdin.isTTY !== true)
-      throw new RangeError("an exam is written in a terminal; --solution reference shows one without");
+      throw new RangeError("an exam needs a terminal; to run one without, use --solution reference");
     const library = new DrillLibrary(args.library ?? drillsFolder());
     const exam = new Exam(library.readAll().drills, { ...args.wish, seed: args.wish.seed || randomInt(1, SEEDS) });
     const say = (text: string): void => void (json || process.stdout.write(text));
     say(
-      `An exam with ${exam.minutes} minutes (seed ${exam.wish.seed}). The clock runs while a task is open; marks come at the end.\n`,
+      `Exam: ${exam.minutes} minutes (seed ${exam.wish.seed}). The clock runs while a task is open. Scores are shown at the end.\n`,
     );
     for (const [at, { name, title, seed }] of exam.tasks.entries()) {
       if (exam.isOver) break;
       const { tasks, leftMs } = exam.view;
       say(
-        `\nTask ${at + 1} of ${tasks.length}, ${tasks[at]!.weight} %: ${title}. ${Math.ceil(leftMs / 60_000)} minutes are left; its lab is being made ready.\n`,
+        `\nTask ${at + 1} of ${tasks.length} (weight ${tasks[at]!.weight}%): ${title}. ${Math.ceil(leftMs / 60_000)} minutes left. Preparing the lab.\n`,
       );
       await withDrill({ library, name, seed, version, exam: true }, signal, async (drill) => {
         let endedAt: number | undefined;
         drill.onChange(() => void (drill.isEnding && (endedAt ??= nodeClock.now())));
         const timer = nodeClock.after(exam.begin(name, drill.startedAt), () => {
-          say("\r\nThe time is up.\r\n");
-          // whoever waits below hears how it comes out
+          say("\r\nTime is up.\r\n");
+          // The code below awaits the result, and sees any error.
           drill.finish().catch(() => undefined);
         });
         const report = await (
@@ -49,8 +49,8 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
 
 function sheet({ tasks, result, passMark }: ExamView): string {
   const rows = tasks.flatMap(({ title, weight, mark }) => [
-    `${String(mark!.points).padStart(3)} of 100, counts ${String(weight).padStart(2)} %  ${title}`,
+    `${String(mark!.points).padStart(3)} of 100, weight ${String(weight).padStart(2)}%  ${title}`,
     ...mark!.missed.map((line) => `      [ ] ${line}`),
   ]);
-  return `\n${rows.join("\n")}\n\n${result!.passed ? "Passed" : "Not passed"}: ${result!.points} %; ${passMark} % pass.\n`;
+  return `\n${rows.join("\n")}\n\n${result!.passed ? "Passed" : "Not passed"}: ${result!.points}% (pass mark: ${passMark}%).\n`;
 }

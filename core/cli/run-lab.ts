@@ -1,4 +1,4 @@
-/** quorum-lab lab: the library of labs without a window. */
+/** quorum-lab lab: manages the library of labs without the UI. */
 import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { CommandError } from "../contract/host.ts";
@@ -18,7 +18,7 @@ export function openCatalogue(library: string | undefined, version: string): Lab
   });
 }
 
-/** @returns 0; 1 where it could not be done; 130 when it was interrupted */
+/** @returns 0; 1 on failure; 130 if interrupted */
 export async function runLab(args: LabArguments, version: string, signal: AbortSignal): Promise<number> {
   try {
     await perform(args, openCatalogue(args.library, version), signal);
@@ -40,7 +40,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalogue,
     case "list": {
       const labs = await catalogue.list(() => false);
       if (json) say(JSON.stringify(labs, null, 1));
-      else if (labs.length === 0) say(`No labs in ${catalogue.folder} yet. Make one: quorum-lab lab create NAME`);
+      else if (labs.length === 0) say(`No labs in ${catalogue.folder} yet. Create one: quorum-lab lab create NAME`);
       else for (const line of table(labs)) say(line);
       return;
     }
@@ -56,13 +56,13 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalogue,
     }
     case "rename":
       catalogue.rename(catalogue.find(request.lab), request.name);
-      say(`${request.lab} is called ${request.name} now`);
+      say(`Renamed ${request.lab} to ${request.name}`);
       return;
     case "delete": {
       const id = catalogue.find(request.lab);
       const { name } = catalogue.fileOf(id);
-      await catalogue.delete(id, request.confirm ?? (await typed(`Type ${name} to delete it for good: `)));
-      say(`${name} is deleted`);
+      await catalogue.delete(id, request.confirm ?? (await typed(`Type ${name} to delete it permanently: `)));
+      say(`Deleted ${name}`);
       return;
     }
     case "save": {
@@ -88,7 +88,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalogue,
   }
 }
 
-/** "" where nobody is there to type */
+/** Returns "" if the input is not a terminal. */
 async function typed(question: string): Promise<string> {
   if (process.stdin.isTTY !== true) return "";
   const lines = createInterface({ input: process.stdin, output: process.stderr });
@@ -126,7 +126,7 @@ function shapeWords({ voters, learners, spare, tls, auth, etcd, flags, flavour, 
     ...(tls ? ["TLS"] : []),
     ...(auth ? ["auth"] : []),
     ...(etcd === "3.6" ? ["etcd 3.6"] : []),
-    ...(flags === "3.4" ? ["flags of 3.4"] : []),
+    ...(flags === "3.4" ? ["etcd 3.4 flags"] : []),
     ...(flavour === "kubeadm" ? ["kubeadm"] : kubernetes ? ["Kubernetes"] : []),
   ].join(", ");
 }

@@ -1,4 +1,4 @@
-/** quorum-lab sh: a script in a lab's shell, without a window. */
+/** quorum-lab sh: runs a script in a lab's shell, without the UI. */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,7 +15,7 @@ import { openCatalogue } from "./run-lab.ts";
 import { labFolder } from "./which-lab.ts";
 
 const LEADER_WAIT_MS = 30_000;
-/** In a lab that was left without a quorum. */
+/** The shorter wait for a lab that was closed without a quorum. */
 const NO_QUORUM_WAIT_MS = 5000;
 
 /** @returns the last command's exit code; 130 when it was interrupted */
@@ -53,9 +53,9 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       const expected = lab.hosts.some((one) => one.member.runs);
       const waitMs = mayElectLeader(lab.hosts, lab.faults.list()) ? LEADER_WAIT_MS : NO_QUORUM_WAIT_MS;
       if (expected && !(await lab.waitForLeader(waitMs, signal)) && !signal.aborted) {
-        terminal.err("lab: no member serves; the script runs all the same\n");
+        terminal.err("lab: no member is serving; running the script anyway\n");
       } else if (!(await lab.whenFounded(LEADER_WAIT_MS)) && !signal.aborted) {
-        terminal.err("lab: its learners and users are not all there yet; the script runs all the same\n");
+        terminal.err("lab: the lab's learners and users are not all created yet; running the script anyway\n");
       }
       if (signal.aborted) return 130;
       return await runScript(script, { world: lab.world, host, terminal }, signal);

@@ -1,4 +1,4 @@
-/** quorum-lab: the lab with its window on a loopback port, until it is interrupted. */
+/** quorum-lab start: runs the lab and serves its UI on a loopback port, until interrupted. */
 import { outliveOwnFaults } from "../base/platform/node/own-faults.ts";
 import { serveWindow } from "../lab/ui-server/serve-window.ts";
 import { spawnNodeMember } from "../lab/index.ts";
@@ -7,7 +7,7 @@ import { drillsFolder, etcdProgram, windowFolder, windowSettings } from "./folde
 import { openBrowser } from "./open-browser.ts";
 import { openDesk } from "./open-desk.ts";
 
-/** @returns 0, or 1 where the program met a fault of its own on the way */
+/** @returns 0, or 1 if an internal error occurred */
 export async function serveApp(args: ServeArguments, version: string, signal: AbortSignal): Promise<number> {
   const { desk } = await openDesk(args, version, {
     etcdProgram: etcdProgram(),
@@ -19,11 +19,11 @@ export async function serveApp(args: ServeArguments, version: string, signal: Ab
   outliveOwnFaults((stack) => {
     code = 1;
     process.stderr.write(
-      `quorum-lab: a fault of Quorum Lab itself; the labs go on, but a part of them may have stopped: ${stack}\n`,
+      `quorum-lab: internal error; the labs keep running, but some features may have stopped: ${stack}\n`,
     );
   });
   try {
-    // first the window, then the members: a browser starts beside them
+    // Serve the UI first, so that the browser starts while the members do.
     const served = await serveWindow({
       host: desk,
       folder: windowFolder(),
@@ -33,8 +33,7 @@ export async function serveApp(args: ServeArguments, version: string, signal: Ab
     try {
       process.stdout.write(`Quorum Lab: ${served.url}\n`);
       for (const host of lab.hosts) process.stdout.write(`${host.name}\t${host.outsideUrl}\n`);
-      for (const { at, leadsTo } of lab.published)
-        process.stdout.write(`${leadsTo}\tother machines reach it at ${at}\n`);
+      for (const { at, leadsTo } of lab.published) process.stdout.write(`${leadsTo}\tpublished at ${at}\n`);
       if (args.open) openBrowser(served.url);
       lab.start();
       await new Promise<void>((resolve) => {

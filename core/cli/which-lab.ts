@@ -1,12 +1,13 @@
-/** What `--lab` names: a folder, or a lab of the library. */
+/** Resolves `--lab` to a directory: a path, or a lab in the library. */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { CommandError } from "../contract/host.ts";
 import { type LabCatalogue, LabFolderError } from "../lab/index.ts";
 
 /**
- * A word without a slash is the id or the name of a lab in the library, unless a lab lies in a folder of that name.
- * @returns the lab's folder. @throws LabFolderError when the name is that of several labs
+ * An argument without a slash is the ID or name of a lab in the library, unless a directory of that name holds a lab.
+ * @returns the lab's directory
+ * @throws LabDirectoryError if several labs have that name
  */
 export function labFolder(given: string, catalogue: LabCatalogue, cwd = "."): string {
   if (/[\\/]/.test(given) || given === "." || given === ".." || existsSync(resolve(cwd, given, "lab.json")))

@@ -1,9 +1,9 @@
-/** Gives the packed app its commands: scripts that run electron/command.ts with the app's own Electron as node. */
+/** Adds the commands to the packaged app: scripts that run electron/command.ts with the app's Electron as Node. */
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { FUSES } from "./fuses.mjs";
 
-/** Each command, and the word that it puts before its arguments. */
+/** Each command, and the argument that it prepends. */
 const COMMANDS = { "quorum-lab": "", etcd: "etcd ", etcdctl: "etcdctl ", etcdutl: "etcdutl " };
 
 const shellScript = (electron, entry, word) => `#!/bin/sh
@@ -26,7 +26,7 @@ const batchFile = (electron, entry, word) =>
 /** @param {import("electron-builder").AfterPackContext} context */
 export async function afterPack(context) {
   const { appOutDir, electronPlatformName: system, packager } = context;
-  // not by `electronFuses` in the configuration: that runs later, when on Linux a script has taken the binary's name
+  // Not through `electronFuses` in the configuration: that runs later, when on Linux a script has the binary's name.
   await packager.addElectronFuses(context, FUSES);
   const resources = packager.getResourcesDir(appOutDir);
   const product = packager.appInfo.productFilename;
@@ -47,7 +47,7 @@ export async function afterPack(context) {
   };
   for (const [name, word] of Object.entries(COMMANDS)) write(join(resources, "commands", name), word);
   if (system === "linux") {
-    // what an AppImage starts, and whoever has unpacked the archive: Electron itself would want a display even for `sh -c`
+    // The entry point of the AppImage and the archive is a script: Electron would need a display even for `sh -c`.
     const started = join(appOutDir, packager.executableName);
     renameSync(started, electron);
     write(started, "");

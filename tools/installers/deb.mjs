@@ -1,13 +1,13 @@
 /**
- * The Debian package, made by dpkg-deb: electron-builder's own would fetch a Ruby for it. It has no scripts, since dpkg's triggers
- * tell the desktop of menus and file types.
+ * Builds the Debian package with dpkg-deb; electron-builder would download Ruby for it. It needs no maintainer scripts,
+ * since dpkg's triggers register menus and file types.
  */
 import { execFileSync } from "node:child_process";
 import { chmodSync, cpSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { manifest, project } from "../freshness.mjs";
 
-/** What Electron is linked to, less what GTK brings along. */
+/** The libraries that Electron links to, except those that GTK depends on. */
 const DEPENDS = ["libgtk-3-0t64 | libgtk-3-0", "libasound2t64 | libasound2", "libgbm1", "libnss3", "libudev1"];
 
 const SHARED = {
@@ -33,7 +33,11 @@ Description: lab for etcd clusters
  ${manifest.description}
 `;
 
-/** @param {string} app the folder of the packed app @param {string} file to be written @param {boolean} fast */
+/**
+ * @param {string} app the packaged app's directory
+ * @param {string} file the output
+ * @param {boolean} fast
+ */
 export function makeDeb(app, file, fast) {
   const root = `${file}.tree`;
   try {
@@ -44,7 +48,7 @@ export function makeDeb(app, file, fast) {
     symlinkSync("/opt/quorum-lab/quorum-lab", join(root, "usr/bin/quorum-lab"));
     writeFileSync(join(root, "DEBIAN/control"), control(Number.parseInt(run("du", "-sk", root), 10)));
     run("chmod", "-R", "u=rwX,go=rX", root);
-    // Chromium's way to a sandbox where users may not make namespaces, as on Ubuntu
+    // Chromium's setuid sandbox, for systems that restrict user namespaces, such as Ubuntu.
     chmodSync(join(root, "opt/quorum-lab/chrome-sandbox"), 0o4755);
     run("dpkg-deb", "--root-owner-group", fast ? "-Znone" : "-Zxz", "--build", root, file);
   } finally {

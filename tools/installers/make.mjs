@@ -1,6 +1,7 @@
 /**
- * `npm run installers -- [KIND...] [--fast] [--out FOLDER]`: packs what dist holds into the installers of this system. The kind `dir` is the
- * app's folder alone. `--fast` hardly compresses. ELECTRON_OVERRIDE_DIST_PATH names a runtime to be packed in place of a fetched one.
+ * `npm run installers -- [KIND...] [--fast] [--out DIR]`: packages dist as the installers of this system. The kind
+ * `dir` is only the app's directory. `--fast` uses minimal compression. ELECTRON_OVERRIDE_DIST_PATH names a runtime to
+ * package instead of a downloaded one.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";

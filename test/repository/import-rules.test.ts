@@ -1,4 +1,4 @@
-/** The fences of the house really bite: one deliberate violation a rule, in a copy of the folder map, must be reported. */
+/** Verifies the import rules: one deliberate violation of each, in a copy of the directory tree, must be reported. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,23 +10,31 @@ const project = fileURLToPath(new URL("../../", import.meta.url));
 
 /** importing file, imported file or package, words the report must contain */
 const violations = [
-  ["core/etcd/raft/a.ts", "core/etcd/wal/b.ts", "core/etcd/raft imports only what stands below it"],
-  ["core/etcd/bbolt/a.ts", "core/etcd/mvcc/b.ts", "core/etcd/bbolt imports only what stands below it"],
-  ["core/base/proto/a.ts", "core/etcd/server/b.ts", "core/base/proto imports only what stands below it"],
-  ["core/etcd/mvcc/a.ts", "core/etcd/rpc/b.ts", "core/etcd/mvcc imports only what stands below it"],
-  ["core/etcd/server/a.ts", "core/programs/etcd/b.ts", "core/etcd/server imports only what stands below it"],
-  ["core/etcd/client/a.ts", "core/etcd/rpc/b2.ts", "core/etcd/client imports only what stands below it"],
-  ["core/etcd/grpc-proxy/a.ts", "core/programs/etcd/b3.ts", "core/etcd/grpc-proxy imports only what stands below it"],
-  ["core/etcd/rpc/a2.ts", "core/etcd/grpc-proxy/b.ts", "core/etcd/rpc imports only what stands below it"],
-  ["core/userland/a.ts", "core/lab/b.ts", "core/userland imports only what stands below it"],
-  ["core/programs/etcdctl/a.ts", "core/etcd/backend/b.ts", "core/programs/etcdctl imports only what stands below it"],
-  ["core/contract/a.ts", "core/lab/b3.ts", "core/contract imports only what stands below it"],
-  ["core/lab/c.ts", "core/drills/b.ts", "core/lab imports only what stands below it"],
-  ["core/drills/a.ts", "core/etcd/server/b5.ts", "core/drills imports only what stands below it"],
-  ["core/api/a.ts", "core/etcd/server/b6.ts", "core/api imports only what stands below it"],
-  ["core/somewhere/a.ts", "core/base/proto/b.ts", "no folder of core without a rule"],
-  ["renderer/a.ts", "core/lab/b4.ts", "renderer imports only the contract of the lab"],
-  ["core/lab/a.ts", "electron/b.ts", "core knows neither electron nor svelte"],
+  ["core/etcd/raft/a.ts", "core/etcd/wal/b.ts", "core/etcd/raft imports only the modules listed for it"],
+  ["core/etcd/bbolt/a.ts", "core/etcd/mvcc/b.ts", "core/etcd/bbolt imports only the modules listed for it"],
+  ["core/base/proto/a.ts", "core/etcd/server/b.ts", "core/base/proto imports only the modules listed for it"],
+  ["core/etcd/mvcc/a.ts", "core/etcd/rpc/b.ts", "core/etcd/mvcc imports only the modules listed for it"],
+  ["core/etcd/server/a.ts", "core/programs/etcd/b.ts", "core/etcd/server imports only the modules listed for it"],
+  ["core/etcd/client/a.ts", "core/etcd/rpc/b2.ts", "core/etcd/client imports only the modules listed for it"],
+  [
+    "core/etcd/grpc-proxy/a.ts",
+    "core/programs/etcd/b3.ts",
+    "core/etcd/grpc-proxy imports only the modules listed for it",
+  ],
+  ["core/etcd/rpc/a2.ts", "core/etcd/grpc-proxy/b.ts", "core/etcd/rpc imports only the modules listed for it"],
+  ["core/userland/a.ts", "core/lab/b.ts", "core/userland imports only the modules listed for it"],
+  [
+    "core/programs/etcdctl/a.ts",
+    "core/etcd/backend/b.ts",
+    "core/programs/etcdctl imports only the modules listed for it",
+  ],
+  ["core/contract/a.ts", "core/lab/b3.ts", "core/contract imports only the modules listed for it"],
+  ["core/lab/c.ts", "core/drills/b.ts", "core/lab imports only the modules listed for it"],
+  ["core/drills/a.ts", "core/etcd/server/b5.ts", "core/drills imports only the modules listed for it"],
+  ["core/api/a.ts", "core/etcd/server/b6.ts", "core/api imports only the modules listed for it"],
+  ["core/somewhere/a.ts", "core/base/proto/b.ts", "every directory of core has a rule"],
+  ["renderer/a.ts", "core/lab/b4.ts", "renderer imports only the contract"],
+  ["core/lab/a.ts", "electron/b.ts", "core imports neither electron nor svelte"],
   ["core/etcd/rpc/a.ts", "@grpc/grpc-js", "grpc-js and etcd3 are for tests"],
 ] as const;
 
