@@ -18,7 +18,7 @@ describe("the packaged app", () => {
   });
 
   test("the docs name the version of Electron that is shipped, and the oldest macOS that it runs on", () => {
-    const { devDependencies } = JSON.parse(readFileSync("tools/installers/package.json", "utf8")) as {
+    const { devDependencies } = JSON.parse(readFileSync("package.json", "utf8")) as {
       devDependencies: { electron: string };
     };
     const page = readFileSync("docs/install.md", "utf8");
