@@ -7,7 +7,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { app, BrowserWindow, dialog } from "electron";
 import type { LabHost, LabHosts } from "../core/contract/host.ts";
-import { outliveOwnFaults } from "../core/base/platform/node/own-faults.ts";
+import { surviveUncaughtErrors } from "../core/base/platform/node/own-faults.ts";
 import { nameSources } from "../core/base/platform/node/source-stack.ts";
 import { dataFolder, windowSettings } from "../core/cli/folders.ts";
 import { openDesk, type OpenedDesk, type StartOptions } from "../core/cli/open-desk.ts";
@@ -156,7 +156,7 @@ if (app.requestSingleInstanceLock(first)) {
   let turn = app.whenReady().then(() => {
     setMenu();
     // Replaces Electron's error dialog, which would block the event loop and with it the labs.
-    outliveOwnFaults((stack) => {
+    surviveUncaughtErrors((stack) => {
       process.stderr.write(`${stack}\n`);
       void showError(
         "Quorum Lab hit an internal error. Your labs are still running, but some of their components may have stopped.",

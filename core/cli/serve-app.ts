@@ -1,5 +1,5 @@
 /** quorum-lab start: runs the lab and serves its UI on a loopback port, until interrupted. */
-import { outliveOwnFaults } from "../base/platform/node/own-faults.ts";
+import { surviveUncaughtErrors } from "../base/platform/node/own-faults.ts";
 import { serveWindow } from "../lab/ui-server/serve-window.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import type { ServeArguments } from "./arguments.ts";
@@ -16,7 +16,7 @@ export async function serveApp(args: ServeArguments, version: string, signal: Ab
   });
   const lab = desk.first;
   let code = 0;
-  outliveOwnFaults((stack) => {
+  surviveUncaughtErrors((stack) => {
     code = 1;
     process.stderr.write(
       `quorum-lab: internal error; the labs keep running, but some features may have stopped: ${stack}\n`,

@@ -6,13 +6,13 @@ import type {
   ApiserverHello,
   CacheFact,
   EtcdOperation,
-  EtcdSight,
+  ObservedEtcd,
   ObjectName,
   RequestFact,
   StreamFact,
 } from "../base/probe/apiserver-channel.ts";
 
-export type { CacheFact, EtcdOperation, EtcdSight, ObjectName, RequestFact, StreamFact };
+export type { CacheFact, EtcdOperation, ObservedEtcd, ObjectName, RequestFact, StreamFact };
 
 /** Maximum keys read by one scan of the registry. The reply indicates whether there are more. */
 export const REGISTRY_KEYS_MAX = 50_000;
@@ -97,7 +97,7 @@ export interface ApiserverView {
   readonly hello: Omit<ApiserverHello, "type">;
   readonly caches: readonly CacheFact[];
   /** null until reported */
-  readonly etcd: EtcdSight | null;
+  readonly etcd: ObservedEtcd | null;
   /** open streams, and the most recently closed ones */
   readonly streams: readonly StreamFact[];
   /** number of records dropped because of the buffer limit */

@@ -5,7 +5,7 @@
 import type { HostFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
 import type { RecordingFacts } from "./recording.ts";
-import type { HappeningRecord, PeerProgress, Role, StateRecord } from "../base/probe/records.ts";
+import type { TimelineEventRecord, PeerProgress, Role, StateRecord } from "../base/probe/records.ts";
 
 export type { PeerProgress, Role };
 
@@ -171,7 +171,7 @@ export interface TimelineEvent {
    * "mended" (a fault was removed) is stored in recordings.
    */
   readonly what:
-    | HappeningRecord["what"]
+    | TimelineEventRecord["what"]
     | "down"
     | "up"
     | "link-fault"

@@ -6,7 +6,7 @@
  * files specify distinct ports.
  */
 import { createServer, type Server } from "node:net";
-import { fold, FOLDED_PORTS } from "../base/platform/folded-addresses.ts";
+import { mapToLoopback, MAPPED_PORTS } from "../base/platform/folded-addresses.ts";
 import type { HostAddresses } from "../base/probe/channel.ts";
 
 const CLIENT_PORT = 2379;
@@ -125,11 +125,11 @@ async function planOwn(
 async function planFolded(hosts: readonly string[], blocks: readonly number[]): Promise<AddressPlan | undefined> {
   for (const block of blocks) {
     // No host has the number 0.
-    const claimed = fold({ host: `127.0.${block}.0`, port: CLIENT_PORT });
+    const claimed = mapToLoopback({ host: `127.0.${block}.0`, port: CLIENT_PORT });
     const claim = await listen(claimed.host, claimed.port);
     if (claim === undefined) continue;
     const plan = hostsIn(block, hosts);
-    const places = plan.flatMap(({ address }) => FOLDED_PORTS.map((port) => fold({ host: address, port })));
+    const places = plan.flatMap(({ address }) => MAPPED_PORTS.map((port) => mapToLoopback({ host: address, port })));
     const free = await Promise.all(places.map(({ host, port }) => portFree(host, port)));
     if (free.every(Boolean)) return { hosts: plan, folded: true, release: () => claim.close() };
     await close(claim);

@@ -7,8 +7,8 @@ import { createPrivateKey, randomBytes, X509Certificate } from "node:crypto";
 import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { replaceFile } from "../base/platform/node/replace-file.ts";
-import { unlessInTheWay } from "../base/platform/node/in-the-way.ts";
-import { Authority, validity } from "../base/tls/authority.ts";
+import { unlessPathConflict } from "../base/platform/node/in-the-way.ts";
+import { CertificateAuthority, validity } from "../base/tls/authority.ts";
 import { datedCopy } from "../base/tls/dated-copy.ts";
 import { signerOf } from "../base/tls/signed.ts";
 import { AUTHORITY_DAYS, HOST_DAYS } from "./member/lab-pki.ts";
@@ -41,10 +41,10 @@ interface Renewed {
 
 /** @param now wall ms */
 export function renewCertificates(labFolder: string, hosts: readonly Renewed[], now: number): void {
-  const authorities: Authority[] = [];
+  const authorities: CertificateAuthority[] = [];
   const places = [
     ...LAB_CAS.map((name) => join(labFolder, name)),
-    ...hosts.flatMap(({ files }) => KUBEADM_CAS.flatMap((path) => unlessInTheWay(() => files.real(path)) ?? [])),
+    ...hosts.flatMap(({ files }) => KUBEADM_CAS.flatMap((path) => unlessPathConflict(() => files.real(path)) ?? [])),
   ];
   for (const path of places) authorities.push(...renewCa(path, authorities, now));
   // All copies of a certificate are replaced by the same new certificate.
@@ -62,7 +62,7 @@ export function renewCertificates(labFolder: string, hosts: readonly Renewed[], 
   };
   for (const { files, journal } of hosts) {
     const changed = DIRECTORIES.flatMap((folder) => {
-      const names = unlessInTheWay(() => filesIn(files.real(folder))) ?? [];
+      const names = unlessPathConflict(() => filesIn(files.real(folder))) ?? [];
       return names.flatMap((name) =>
         replace(join(files.real(folder), name), renewed, now) ? [`${folder}/${name}`] : [],
       );
@@ -82,7 +82,7 @@ export function renewCertificates(labFolder: string, hosts: readonly Renewed[], 
  * missing, does not match its key, or is a copy of a `known` one. An intermediate CA, such as a company's, is not
  * renewed.
  */
-function renewCa(path: string, known: readonly Authority[], now: number): Authority[] {
+function renewCa(path: string, known: readonly CertificateAuthority[], now: number): CertificateAuthority[] {
   const [file, keyFile] = [`${path}.crt`, `${path}.key`];
   // A symlink on a host may point anywhere.
   if (![file, keyFile].every((name) => existsSync(name) && lstatSync(name).isFile())) return [];
@@ -101,7 +101,7 @@ function renewCa(path: string, known: readonly Authority[], now: number): Author
     (text) => (endsSoon(new X509Certificate(text), now) ? again(text, text, key, AUTHORITY_DAYS, now) : text),
     now,
   );
-  return [Authority.of(readFileSync(file, "latin1"), key)];
+  return [CertificateAuthority.of(readFileSync(file, "latin1"), key)];
 }
 
 /** Symlinks are skipped: their target is either found in its own directory or is not the lab's to renew. */
@@ -124,7 +124,7 @@ function replace(path: string, change: (text: string) => string, now: number): b
   return true;
 }
 
-function renewedCertificate(pem: string, authorities: readonly Authority[], now: number): string {
+function renewedCertificate(pem: string, authorities: readonly CertificateAuthority[], now: number): string {
   let known: X509Certificate;
   try {
     known = new X509Certificate(pem);

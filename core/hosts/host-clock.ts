@@ -5,12 +5,12 @@
  */
 import type { Clock } from "../base/platform/clock.ts";
 import { CLOCK_SKEW } from "../base/platform/node/process-time.ts";
-import type { ClockWord } from "../base/probe/channel.ts";
+import type { ClockMessage } from "../base/probe/channel.ts";
 import type { MemberProcess, MemberSpawn, SpawnMember } from "./member/member-process.ts";
 
 export class HostClock {
   private skew = 0;
-  private readonly processes = new Set<Pick<MemberProcess<ClockWord>, "send">>();
+  private readonly processes = new Set<Pick<MemberProcess<ClockMessage>, "send">>();
 
   constructor(private readonly clock: Clock) {}
 
@@ -31,7 +31,7 @@ export class HostClock {
   /** Like `spawn`, but the processes follow this clock. */
   spawner(spawn: SpawnMember): SpawnMember {
     return <Order, Word>(options: MemberSpawn): MemberProcess<Order, Word> => {
-      const process = spawn<Order | ClockWord, Word>({
+      const process = spawn<Order | ClockMessage, Word>({
         ...options,
         env: { ...options.env, [CLOCK_SKEW]: String(this.skew) },
       });

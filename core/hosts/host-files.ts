@@ -22,7 +22,7 @@ import { FIRST_ACCOUNTS } from "../userland/accounts.ts";
 import { replaceFile } from "../base/platform/node/replace-file.ts";
 import { CONFIG_PATH, DEFAULT_CONFIG } from "../userland/tools/openssl/config.ts";
 import { chmodSync, existsSync, mkdirSync } from "../base/platform/permissions/fs.ts";
-import { unlessInTheWay } from "../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../base/platform/node/in-the-way.ts";
 
 export const UNIT_FOLDER = "/etc/systemd/system";
 const ETCD_UNIT = `${UNIT_FOLDER}/etcd.service`;
@@ -83,7 +83,7 @@ export interface HostPlan {
 /** Writes missing files. Existing files are left as the user edited them. */
 export function furnishHost(tree: HostTree, plan: HostPlan): void {
   const { all, member, spare } = plan;
-  for (const folder of DIRECTORIES) unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));
+  for (const folder of DIRECTORIES) unlessPathConflict(() => mkdirSync(tree.real(folder), { recursive: true }));
   const programs = ["etcd", "etcdctl", "etcdutl"];
   // As after downloading and extracting a release: the binaries are in the shell's initial directory.
   for (const program of programs) write(tree, `/root/${program}`, programFile(program), 0o755);
@@ -132,12 +132,12 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
 /** Like a package install: a newly installed unit is enabled. */
 function installUnit(tree: HostTree, name: string, text: string): void {
   const file = `/usr/lib/systemd/system/${name}`;
-  if (write(tree, file, text)) unlessInTheWay(() => new UnitFolder(tree).enable(name, file, ["multi-user.target"]));
+  if (write(tree, file, text)) unlessPathConflict(() => new UnitFolder(tree).enable(name, file, ["multi-user.target"]));
 }
 
 /** @returns whether the file was missing and has been created */
 function write(tree: HostTree, name: string, text: string, mode = 0o644): boolean {
-  const written = unlessInTheWay(() => {
+  const written = unlessPathConflict(() => {
     const path = tree.real(name);
     if (existsSync(path)) return false;
     mkdirSync(dirname(path), { recursive: true });

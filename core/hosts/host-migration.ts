@@ -1,6 +1,6 @@
 /** Migrates the files of a stored host when its lab is opened. File owners are migrated in files/host-owners.ts. */
 import { existsSync, readFileSync, rmSync } from "node:fs";
-import { unlessInTheWay } from "../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../base/platform/node/in-the-way.ts";
 import type { HostFiles } from "../userland/world.ts";
 import { APISERVER_UNIT } from "./apiserver/apiserver-unit.ts";
 
@@ -10,7 +10,7 @@ const PLACEHOLDER_MARK = "(here: only watches etcd)";
 
 /** Run this before the host's missing files are written: it deletes files so that they are generated again. */
 export function migrateHost(tree: HostFiles): { readonly needsKubernetesPki: boolean } {
-  return { needsKubernetesPki: unlessInTheWay(() => removePlaceholderUnit(tree)) ?? false };
+  return { needsKubernetesPki: unlessPathConflict(() => removePlaceholderUnit(tree)) ?? false };
 }
 
 /**

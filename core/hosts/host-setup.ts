@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import type { Clock } from "../base/platform/clock.ts";
 import type { Owners } from "../base/platform/permissions/owners.ts";
-import type { ApiserverWord } from "../base/probe/apiserver-channel.ts";
-import type { HostAddresses, MemberWord } from "../base/probe/channel.ts";
+import type { ApiserverMessage } from "../base/probe/apiserver-channel.ts";
+import type { HostAddresses, MemberMessage } from "../base/probe/channel.ts";
 import type { ProcessState } from "../contract/state.ts";
 import type { EtcdFiles, ShellWorld } from "../userland/world.ts";
 import type { HostAddress } from "./addresses.ts";
@@ -28,9 +28,9 @@ export interface SimulatedHostOptions {
   readonly kubeApiserverProgram: string | undefined;
   readonly spawnMember: SpawnMember;
   /** Called with each message on the member's control channel. */
-  readonly onWord: (word: MemberWord) => void;
+  readonly onWord: (word: MemberMessage) => void;
   /** Called with each message on the control channel of the host's kube-apiserver. */
-  readonly onApiserverWord: (word: ApiserverWord) => void;
+  readonly onApiserverWord: (word: ApiserverMessage) => void;
   /** Called when the member's view or a service changes. */
   readonly onChange: () => void;
   readonly onProcess: (state: ProcessState, text: string) => void;

@@ -27,7 +27,7 @@ import { TlsError } from "../base/tls/tls-info.ts";
 import { asUser, currentUser, ROOT } from "../base/platform/permissions/user.ts";
 import type { Owners } from "../base/platform/permissions/owners.ts";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../base/platform/etcd-versions.ts";
-import { isInTheWay } from "../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../base/platform/node/in-the-way.ts";
 import { BANNER, KERNEL, kernelSays } from "../userland/kernel/log.ts";
 import { staticHostname } from "../userland/kernel/hostname.ts";
 import type { ProcFolder } from "../userland/kernel/proc-folder.ts";
@@ -228,7 +228,7 @@ export class LabHostMachine implements ShellHost {
     try {
       return this.files.real(this.dataDirectory());
     } catch (error) {
-      if (error instanceof UnitFileError || isInTheWay(error)) return undefined;
+      if (error instanceof UnitFileError || isPathConflict(error)) return undefined;
       throw error;
     }
   }
@@ -433,7 +433,7 @@ export class LabHostMachine implements ShellHost {
       return settingsOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);
     } catch (error) {
       // An unreadable unit is reported when it is started.
-      if (error instanceof UnitFileError || isInTheWay(error)) return new Map();
+      if (error instanceof UnitFileError || isPathConflict(error)) return new Map();
       throw error;
     }
   }

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import type { Clock } from "../base/platform/clock.ts";
 import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../base/platform/kubernetes-versions.ts";
 import { asUser, ROOT } from "../base/platform/permissions/user.ts";
-import { type ApiserverWord, PARTS_APART } from "../base/probe/apiserver-channel.ts";
+import { type ApiserverMessage, SEPARATE_COMPONENTS } from "../base/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../base/probe/channel.ts";
 import type { ProgramIo } from "../programs/program.ts";
 import type { ApiserverService } from "./apiserver/apiserver-service.ts";
@@ -36,7 +36,7 @@ interface StarterOptions {
   readonly etcdProgram: string;
   readonly kubeApiserverProgram: string | undefined;
   readonly spawnMember: SpawnMember;
-  readonly onApiserverWord: (word: ApiserverWord) => void;
+  readonly onApiserverWord: (word: ApiserverMessage) => void;
   /** Provided by the host, which tracks its member. */
   readonly startEtcd: (
     command: readonly string[],
@@ -108,7 +108,7 @@ export class ProgramStarter {
     return this.host.apiservers.start(command, {
       program,
       // On a kubeadm host, the other components run as separate pods.
-      environment: { ...environment, ...(this.host.kubeadm !== undefined && { [PARTS_APART]: "1" }) },
+      environment: { ...environment, ...(this.host.kubeadm !== undefined && { [SEPARATE_COMPONENTS]: "1" }) },
       cwd,
       tree,
       addresses,

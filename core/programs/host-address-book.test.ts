@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { HostAddressBook } from "../base/platform/address-book.ts";
-import { fold } from "../base/platform/folded-addresses.ts";
+import { mapToLoopback } from "../base/platform/folded-addresses.ts";
 import { hostAddressBook } from "./host-address-book.ts";
 
 let folder: string;
@@ -52,8 +52,8 @@ it.each([
 
 it("leads to the ports that stand for a host, where addresses are folded", () => {
   write("m1", "127.0.1.1 a\n127.0.1.2 b\n");
-  expect(bookOf(true).resolve({ host: "b", port: 2380 })).toEqual(fold({ host: "127.0.1.2", port: 2380 }));
-  expect(bookOf(true).listenAt({ host: "a", port: 2380 })).toEqual(fold({ host: "127.0.1.1", port: 2380 }));
+  expect(bookOf(true).resolve({ host: "b", port: 2380 })).toEqual(mapToLoopback({ host: "127.0.1.2", port: 2380 }));
+  expect(bookOf(true).listenAt({ host: "a", port: 2380 })).toEqual(mapToLoopback({ host: "127.0.1.1", port: 2380 }));
 });
 
 it("dials by its own file only, and answers to the names of all", () => {

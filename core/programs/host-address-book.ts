@@ -4,8 +4,8 @@
  */
 import type { Address, HostAddressBook } from "../base/platform/address-book.ts";
 import { plainAddressBook } from "../base/platform/address-book.ts";
-import { fold } from "../base/platform/folded-addresses.ts";
-import { isEverywhere } from "../base/platform/listening.ts";
+import { mapToLoopback } from "../base/platform/folded-addresses.ts";
+import { isWildcardHost } from "../base/platform/listening.ts";
 import { HOST_ADDRESSES, type HostAddresses } from "../base/probe/channel.ts";
 import { AddressRegister } from "../base/platform/node/address-register.ts";
 import { HostNames } from "./host-names.ts";
@@ -22,12 +22,12 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
   const inLab = (address: Address): Address => {
     const meant = names.meant(address.host);
     // who dials all addresses means this machine, as the system takes it
-    const name = ownNames.has(meant) || isEverywhere(meant) ? host.self : meant;
+    const name = ownNames.has(meant) || isWildcardHost(meant) ? host.self : meant;
     const port = host.ports[`${name}:${address.port}`] ?? host.ports[`${meant}:${address.port}`] ?? address.port;
     return { host: Object.hasOwn(host.hosts, name) ? host.hosts[name]! : meant, port };
   };
   const onMachine = (at: Address): Address =>
-    host.folded === true && (at.host === own || others.has(at.host)) ? fold(at) : at;
+    host.folded === true && (at.host === own || others.has(at.host)) ? mapToLoopback(at) : at;
   const resolve = (address: Address): Address => (address.port === 0 ? inLab(address) : onMachine(inLab(address)));
   const { register, roots = host.hosts } = host;
   return {

@@ -1,12 +1,12 @@
 /** Name resolution on a lab host: the names that the lab assigns, and those that users add to /etc/hosts. */
 import { isIP } from "node:net";
 import type { LabNames } from "../base/platform/address-book.ts";
-import { followLinks, placesBelow } from "../base/platform/node/follow-links.ts";
+import { followLinks, pathMappingUnder } from "../base/platform/node/follow-links.ts";
 import type { HostAddresses } from "../base/probe/channel.ts";
 import { type HostsLine, lineOf, readHostsFile } from "./hosts-file.ts";
 
 const linesBelow = (root: string): HostsLine[] =>
-  readHostsFile({ real: (name) => followLinks(name, "/", placesBelow(root)) });
+  readHostsFile({ real: (name) => followLinks(name, "/", pathMappingUnder(root)) });
 
 export class HostNames implements LabNames {
   /** today's addresses by the lab's names, by themselves and by those of earlier days */

@@ -1,5 +1,5 @@
 /** The IPC channel to the lab that started this program as a child process. */
-import type { ClockWord, SignalWord } from "../base/probe/channel.ts";
+import type { ClockMessage, SignalMessage } from "../base/probe/channel.ts";
 import { setProcessSkew } from "../base/platform/node/process-time.ts";
 
 export interface ParentChannel<Word> {
@@ -12,8 +12,8 @@ export interface ParentChannel<Word> {
 
 const BUSY_WORDS = 8;
 
-const isSignal = (word: unknown): word is SignalWord => (word as Partial<SignalWord> | null)?.type === "signal";
-const isClock = (word: unknown): word is ClockWord => (word as Partial<ClockWord> | null)?.type === "clock";
+const isSignal = (word: unknown): word is SignalMessage => (word as Partial<SignalMessage> | null)?.type === "signal";
+const isClock = (word: unknown): word is ClockMessage => (word as Partial<ClockMessage> | null)?.type === "clock";
 
 /** undefined: nobody started it as a lab does. @param onGone called when the parent is no more: what a lab started does not outlive it */
 export function parentChannel<Word>(onGone: () => void): ParentChannel<Word> | undefined {

@@ -1,6 +1,6 @@
 /** Waits for another process to release a database lock, as etcd's own tools do, unless the program is interrupted. */
 import { nodeClock } from "../base/platform/node/clock.ts";
-import { untilUnlocked, type Waiting } from "../base/platform/until-unlocked.ts";
+import { untilUnlocked, type LockWaitOptions } from "../base/platform/until-unlocked.ts";
 import { ExitError } from "./cobra/command.ts";
 import type { ProgramIo } from "./program.ts";
 
@@ -11,7 +11,7 @@ const ENDED_BY_SIGNAL = 130;
 export async function whenUnlocked<T>(
   io: ProgramIo,
   open: () => Promise<T>,
-  patience: Pick<Waiting, "late" | "limitMs"> = {},
+  patience: Pick<LockWaitOptions, "late" | "limitMs"> = {},
 ): Promise<T> {
   try {
     return await untilUnlocked(open, { clock: nodeClock, signal: io.signal, ...patience });

@@ -81,7 +81,7 @@ export class Completer {
     if (positional[0] === "exec")
       return positional.length === 1 ? this.world.hostNames().map((host) => `etcd-${host} `) : undefined;
     if (["-f", "--filename"].includes(args.at(-1) ?? "")) return undefined;
-    const { kubectlWords } = await import("../programs/kubectl/completion.ts");
+    const { kubectlCompletions } = await import("../programs/kubectl/completion.ts");
     const ask = (argv: readonly string[]): Promise<string> => answerOf(this.world, this.session.host, argv);
     return (await kubectlWords(positional, args, typed, ask))?.map((word) =>
       word.endsWith("=") || word.endsWith("/") ? word : `${word} `,

@@ -19,7 +19,7 @@ import type { ShellTerminal } from "./terminal.ts";
 import type { ShellHost, ShellWorld } from "./world.ts";
 import { existsSync, readdirSync } from "../base/platform/permissions/fs.ts";
 import { ROOT, type User } from "../base/platform/permissions/user.ts";
-import { unlessInTheWay } from "../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../base/platform/node/in-the-way.ts";
 import { userVariables } from "./accounts.ts";
 import { shortName } from "./kernel/hostname.ts";
 import { loginVariables } from "./login-variables.ts";
@@ -277,9 +277,9 @@ async function logIn(frame: Frame, signal: AbortSignal): Promise<void> {
 
 function profileFiles({ host: { files }, user }: Frame): string[] {
   const bashrc = `${user.home}/.bashrc`;
-  const isThere = (name: string): boolean => unlessInTheWay(() => existsSync(files.real(name))) === true;
+  const isThere = (name: string): boolean => unlessPathConflict(() => existsSync(files.real(name))) === true;
   const names =
-    (isThere(PROFILE_FOLDER) ? unlessInTheWay(() => readdirSync(files.real(PROFILE_FOLDER))) : undefined) ?? [];
+    (isThere(PROFILE_FOLDER) ? unlessPathConflict(() => readdirSync(files.real(PROFILE_FOLDER))) : undefined) ?? [];
   const scripts = names.filter((name) => name.endsWith(".sh")).sort();
   return [...scripts.map((name) => `${PROFILE_FOLDER}/${name}`), ...(isThere(bashrc) ? [bashrc] : [])];
 }

@@ -8,7 +8,7 @@ import type { ShellControl } from "./commands/command.ts";
 import type { RestoreCommand } from "./corrections/correction.ts";
 import { isRunning, turnStaticPod, whenReady } from "./static-pods.ts";
 import { type ShellHost, UnitError } from "./world.ts";
-import { isInTheWay } from "../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../base/platform/node/in-the-way.ts";
 import { existsSync, renameSync } from "../base/platform/permissions/fs.ts";
 
 /** Repeats on the other hosts the restore that has just run on this one. */
@@ -170,7 +170,7 @@ async function onEach(
       await act(host);
       return true;
     } catch (error) {
-      if (!(error instanceof UnitError || isInTheWay(error))) throw error;
+      if (!(error instanceof UnitError || isPathConflict(error))) throw error;
       shell.remark(
         `${service} on ${host.name} could not be ${what}: ${error.message.replaceAll(host.files.root, "").split("\n")[0]!}`,
       );

@@ -6,7 +6,7 @@ import { describe, expect, it } from "vitest";
 import { Connection } from "../../core/base/h2/connection.ts";
 import { HpackDecoder } from "../../core/base/h2/hpack-decoder.ts";
 import { HpackEncoder } from "../../core/base/h2/hpack-encoder.ts";
-import { ConnectionFault, Flag, Frame } from "../../core/base/h2/protocol.ts";
+import { Http2ConnectionError, Flag, Frame } from "../../core/base/h2/protocol.ts";
 import {
   dataOf,
   frameOf,
@@ -129,7 +129,7 @@ describe("HTTP/2", () => {
         const list = new HpackDecoder(500).decode(input, 0, input.length);
         expect(list.fields.reduce((sum, field) => sum + field.size, 0)).toBeLessThanOrEqual(500);
       },
-      (error) => error instanceof ConnectionFault,
+      (error) => error instanceof Http2ConnectionError,
     );
   });
 });

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { bootstrap } from "../../core/kubernetes/controllers/bootstrap.ts";
-import { Cluster, MIRRORED } from "../../core/kubernetes/controllers/cluster.ts";
-import { InnerDoor } from "../../core/kubernetes/controllers/inner-door.ts";
+import { Cluster, CACHED_RESOURCES } from "../../core/kubernetes/controllers/cluster.ts";
+import { InProcessApiAccess } from "../../core/kubernetes/controllers/inner-door.ts";
 import { syncDaemonSets } from "../../core/kubernetes/controllers/workloads/daemonset.ts";
 import { syncDeployments } from "../../core/kubernetes/controllers/workloads/deployment.ts";
 import { syncStatefulSets } from "../../core/kubernetes/controllers/workloads/statefulset.ts";
@@ -26,8 +26,8 @@ beforeEach(async () => {
   store = new MemoryStore();
   api = memoryApi(nodeClock, kinds, { storeFor: () => store });
   cluster = new Cluster({
-    door: new InnerDoor(api),
-    mirrored: MIRRORED,
+    door: new InProcessApiAccess(api),
+    mirrored: CACHED_RESOURCES,
     clock: nodeClock,
     draw: Math.random,
     log: () => undefined,

@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Authority, newPrivateKey, validity } from "../../core/base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../core/base/tls/authority.ts";
 
 const project = join(import.meta.dirname, "../..");
 
@@ -17,7 +17,7 @@ export const ownProgram = (name: string): string => join(project, "dist/bin", na
 export class Servers {
   readonly folder = mkdtempSync(join(tmpdir(), "apiserver-"));
   private readonly now = new Date();
-  private readonly authority = Authority.make("kubernetes", this.now, 10);
+  private readonly authority = CertificateAuthority.make("kubernetes", this.now, 10);
   private readonly running: ChildProcess[] = [];
 
   constructor() {

@@ -12,9 +12,9 @@ import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { KubeClient } from "../../core/kubernetes/client/kube-client.ts";
 import { readAccess } from "../../core/kubernetes/client/kubeconfig.ts";
 import { Cluster } from "../../core/kubernetes/controllers/cluster.ts";
-import { OuterDoor } from "../../core/kubernetes/controllers/outer-door.ts";
-import { PretendedNode } from "../../core/kubernetes/controllers/simulated/node.ts";
-import { PretendedPods } from "../../core/kubernetes/controllers/simulated/pods.ts";
+import { RemoteApiAccess } from "../../core/kubernetes/controllers/outer-door.ts";
+import { SimulatedNode } from "../../core/kubernetes/controllers/simulated/node.ts";
+import { SimulatedPods } from "../../core/kubernetes/controllers/simulated/pods.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import { ApiServer } from "./api-server.ts";
 import { isBuilt } from "./empty-hosts.ts";
@@ -121,7 +121,7 @@ describe.skipIf(!canRun || !existsSync(theirs("kube-controller-manager")))(
       );
       server.employ(theirs("kube-scheduler"), "--secure-port", scheduler, "--leader-elect=false");
       // only the kubelet is ours
-      const door = new OuterDoor(clientOf(server));
+      const door = new RemoteApiAccess(clientOf(server));
       const cluster = new Cluster({
         door,
         mirrored: { pods: {}, nodes: {}, leases: {} },
@@ -130,7 +130,7 @@ describe.skipIf(!canRun || !existsSync(theirs("kube-controller-manager")))(
         log: () => {},
       });
       const machine = { name: "m1", address: "127.0.0.1" };
-      const [node, pods] = [new PretendedNode(cluster, machine), new PretendedPods(cluster, machine)];
+      const [node, pods] = [new SimulatedNode(cluster, machine), new SimulatedPods(cluster, machine)];
       cluster.start();
       cluster.repeat(async () => Math.min(await node.sync(), await pods.sync()));
       return () => cluster.close();

@@ -14,7 +14,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest
 import type { ProgramIo } from "../../core/programs/program.ts";
 import { etcdctl as ourEtcdctl } from "../../core/programs/etcdctl/index.ts";
 import { plainAddressBook } from "../../core/base/platform/address-book.ts";
-import { type Pair, TestAuthority, hasOpenssl, replacePair } from "../../core/base/tls/testing/authority.ts";
+import { type Pair, TestCa, hasOpenssl, replacePair } from "../../core/base/tls/testing/authority.ts";
 import { MemberProcess } from "./harness/member-process.ts";
 import { freePorts } from "./harness/ports.ts";
 import { type Outcome, needsPeers, realEtcd, realEtcdctl } from "./harness/programs.ts";
@@ -33,15 +33,15 @@ describe.skipIf(realEtcd === undefined || realEtcdctl === undefined || !hasOpens
   `TLS with real etcd (${needsPeers} openssl)`,
   () => {
     let folder: string;
-    let authority: TestAuthority;
-    let stranger: TestAuthority;
+    let authority: TestCa;
+    let stranger: TestCa;
     let server: Pair;
     let client: Pair;
     const members: MemberProcess[] = [];
     beforeAll(async () => {
       folder = await mkdtemp(join(tmpdir(), "peers-tls-"));
-      authority = new TestAuthority(folder);
-      stranger = new TestAuthority(folder, "stranger");
+      authority = new TestCa(folder);
+      stranger = new TestCa(folder, "stranger");
       server = authority.issue("server");
       client = authority.issue("client");
     });

@@ -9,7 +9,7 @@ import { RequestWays } from "../../core/lab/observation/request-ways.ts";
 import { Telemetry } from "../../core/lab/observation/telemetry.ts";
 import { Timeline } from "../../core/lab/observation/timeline.ts";
 import type { Clock } from "../../core/base/platform/clock.ts";
-import type { MemberWord } from "../../core/base/probe/channel.ts";
+import type { MemberMessage } from "../../core/base/probe/channel.ts";
 import { BEGINNING, type Host } from "./world/host.ts";
 import { peerUrl } from "./world/member-options.ts";
 import type { Onlooker, World } from "./world/world.ts";
@@ -67,7 +67,7 @@ export class Recording implements Onlooker {
     this.parts = { clock, feed, recorder, timeline, telemetry };
   }
 
-  told(host: Host, word: MemberWord): void {
+  told(host: Host, word: MemberMessage): void {
     this.parts?.telemetry.accept(host.name, word);
   }
 

@@ -28,7 +28,7 @@ interface Way {
 /** A counted repetition is unrolled, so each iteration adds steps. */
 const STEPS_MAX = 200_000;
 
-export class AllWays {
+export class NfaMatcher {
   private readonly patterns = new Map<string, RegExp>();
   private readonly numbers = new Map<Node, number>();
   private readonly first: Step;

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { boundedExpression, mayTakeForEver, testerOf } from "./bounded.ts";
+import { boundedExpression, mayBacktrackExponentially, testerOf } from "./bounded.ts";
 
 it.each([
   String.raw`(\d+\.){3}\d+`,
   String.raw`(?<!\w)v\d+(?<part>\.\d+?)+(?!\w)`,
   String.raw`"(?:[^"\\]|\\.)*"`,
   String.raw`(a)\1.*`,
-])("%s runs as it is", (source) => expect(mayTakeForEver(source, false)).toBe(false));
+])("%s runs as it is", (source) => expect(mayBacktrackExponentially(source, false)).toBe(false));
 
 it.each([
   "(a+)+b",
@@ -17,7 +17,7 @@ it.each([
   String.raw`(\p{L}+)+b`,
   String.raw`(a*)*\1b`,
   String.raw`(?<x>a)(\k<x>|a)+b`,
-])("%s runs against the clock", (source) => expect(mayTakeForEver(source, false)).toBe(true));
+])("%s runs against the clock", (source) => expect(mayBacktrackExponentially(source, false)).toBe(true));
 
 it("finds and replaces as any other", () => {
   expect("aab-ab".replace(boundedExpression("(a+)+b", "g"), "<$1>")).toBe("<aa>-<a>");

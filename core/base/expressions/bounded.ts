@@ -3,7 +3,7 @@
  * the whole lab.
  */
 import { createContext, Script } from "node:vm";
-import { AllWays } from "./all-ways.ts";
+import { NfaMatcher } from "./all-ways.ts";
 import { isAmbiguous } from "./ambiguity.ts";
 import { ExpressionError } from "./expression-error.ts";
 import { type Node, REPEATED_GROUP, treeOf } from "./tree.ts";
@@ -45,7 +45,7 @@ function trimmedTree(source: string): Node | undefined {
 }
 
 /** @returns false only if the expression is known to be safe */
-export function mayTakeForEver(source: string, ignoresCase: boolean): boolean {
+export function mayBacktrackExponentially(source: string, ignoresCase: boolean): boolean {
   if (!REPEATED_GROUP.test(source)) return false;
   const tree = trimmedTree(source);
   try {
@@ -59,13 +59,13 @@ export function mayTakeForEver(source: string, ignoresCase: boolean): boolean {
 
 /** Like `new RegExp`, but a search may throw ExpressionError. */
 export function boundedExpression(source: string, flags: string): RegExp {
-  return mayTakeForEver(source, flags.includes("i")) ? new Bounded(source, flags) : new RegExp(source, flags);
+  return mayBacktrackExponentially(source, flags.includes("i")) ? new Bounded(source, flags) : new RegExp(source, flags);
 }
 
 /** Returns a match test that, like Go's regexp, finishes in bounded time for any expression. @throws SyntaxError */
 export function testerOf(source: string): (text: string) => boolean {
   const expression = boundedExpression(source, "u");
   const tree = expression instanceof Bounded ? trimmedTree(source) : undefined;
-  const ways = tree === undefined ? undefined : new AllWays(tree, "u");
+  const ways = tree === undefined ? undefined : new NfaMatcher(tree, "u");
   return (text) => (ways === undefined ? expression.test(text) : ways.find(text, 0) !== undefined);
 }

@@ -10,13 +10,13 @@ import type { HeaderList } from "./header-field.ts";
 import { HpackDecoder } from "./hpack-decoder.ts";
 import type { Pairs } from "./hpack-encoder.ts";
 import {
-  ConnectionFault,
+  Http2ConnectionError,
   ErrorCode,
   Flag,
   Frame,
   FRAME_BYTES_MAX,
   PREFACE,
-  StreamFault,
+  Http2StreamError,
   STREAM_ID_MAX,
   WINDOW_DEFAULT,
 } from "./protocol.ts";
@@ -49,7 +49,7 @@ export interface ConnectionEvents {
   /** The peer accepts no new streams; our streams above `lastId` were reset as refused. */
   onGoaway(lastId: number, code: number, debug: string): void;
   /** The connection failed and all streams were reset. GOAWAY is in the output: write it and close. */
-  onFault(fault: ConnectionFault): void;
+  onFault(fault: Http2ConnectionError): void;
 }
 
 /** Limits on early stream resets and errors, and on frames without content: a burst, then a rate per second. */
@@ -84,7 +84,7 @@ export class Connection {
   /** streams above this ID are no longer accepted */
   private acceptUpTo = STREAM_ID_MAX;
   private nextId: number;
-  private over: ConnectionFault | undefined;
+  private over: Http2ConnectionError | undefined;
   private goneAway = false;
   /** bytes received that no WINDOW_UPDATE has returned to the connection window yet */
   private taken = 0;
@@ -131,7 +131,7 @@ export class Connection {
       const from = this.prefaceSeen < PREFACE.length ? this.greet(chunk) : 0;
       if (from < chunk.length) this.reader.push(chunk, from);
     } catch (error) {
-      if (!(error instanceof ConnectionFault)) throw error;
+      if (!(error instanceof Http2ConnectionError)) throw error;
       this.fail(error);
     }
   }
@@ -262,7 +262,7 @@ export class Connection {
   }
 
   /** Closes the connection with GOAWAY and notifies all streams. */
-  fail(fault: ConnectionFault): void {
+  fail(fault: Http2ConnectionError): void {
     if (this.over !== undefined) return;
     this.sender.goaway(this.lastPeerId, fault.code, fault.message);
     this.end(fault);
@@ -271,10 +271,10 @@ export class Connection {
 
   /** Reports that the socket has closed, and notifies all streams. */
   lost(): void {
-    if (this.over === undefined) this.end(new ConnectionFault(ErrorCode.NoError, "connection lost"));
+    if (this.over === undefined) this.end(new Http2ConnectionError(ErrorCode.NoError, "connection lost"));
   }
 
-  private end(fault: ConnectionFault): void {
+  private end(fault: Http2ConnectionError): void {
     this.over = fault;
     for (const stream of this.streams.all()) {
       stream.gone = true;
@@ -287,7 +287,7 @@ export class Connection {
   private greet(chunk: Buffer): number {
     const count = Math.min(PREFACE.length - this.prefaceSeen, chunk.length);
     if (chunk.compare(PREFACE, this.prefaceSeen, this.prefaceSeen + count, 0, count) !== 0)
-      throw new ConnectionFault(ErrorCode.ProtocolError, "bogus greeting from client");
+      throw new Http2ConnectionError(ErrorCode.ProtocolError, "bogus greeting from client");
     this.prefaceSeen += count;
     return count;
   }
@@ -334,7 +334,7 @@ export class Connection {
           this.idle();
       }
     } catch (error) {
-      if (!(error instanceof StreamFault)) throw error;
+      if (!(error instanceof Http2StreamError)) throw error;
       this.failStream(id, error);
     }
   }
@@ -342,10 +342,10 @@ export class Connection {
   /** Charges the budget for a frame without content. */
   private idle(): void {
     if (!this.idleFrames.spend(this.now))
-      throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "too many frames without content");
+      throw new Http2ConnectionError(ErrorCode.EnhanceYourCalm, "too many frames without content");
   }
 
-  private failStream(id: number, fault: StreamFault): void {
+  private failStream(id: number, fault: Http2StreamError): void {
     this.spendReset();
     const stream = this.streams.get(id);
     this.sender.reset(id, fault.code);
@@ -358,7 +358,7 @@ export class Connection {
   }
 
   private spendReset(): void {
-    if (!this.resets.spend(this.now)) throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "too many streams reset");
+    if (!this.resets.spend(this.now)) throw new Http2ConnectionError(ErrorCode.EnhanceYourCalm, "too many streams reset");
   }
 
   // ---- DATA
@@ -367,7 +367,7 @@ export class Connection {
     if (id === 0) throw protocolError("DATA on stream 0");
     const length = end - start;
     this.receiveWindow -= length;
-    if (this.receiveWindow < 0) throw new ConnectionFault(ErrorCode.FlowControlError, "connection window exceeded");
+    if (this.receiveWindow < 0) throw new Http2ConnectionError(ErrorCode.FlowControlError, "connection window exceeded");
     this.taken += length;
     // as in grpc-go, the connection window does not wait for slow readers of individual streams
     if (this.taken >= this.limits.connectionWindowBytes / 2) {
@@ -387,16 +387,16 @@ export class Connection {
       this.strayData(id);
       return;
     }
-    if (stream.remoteClosed) throw new StreamFault(ErrorCode.StreamClosed, "DATA after the end of a stream");
+    if (stream.remoteClosed) throw new Http2StreamError(ErrorCode.StreamClosed, "DATA after the end of a stream");
     if (!stream.headed) throw protocolError("DATA before HEADERS");
     stream.receiveWindow -= length;
-    if (stream.receiveWindow < 0) throw new StreamFault(ErrorCode.FlowControlError, "stream window exceeded");
+    if (stream.receiveWindow < 0) throw new Http2StreamError(ErrorCode.FlowControlError, "stream window exceeded");
     const ended = (flags & Flag.EndStream) !== 0;
     const content = to - from;
     if (stream.contentLeft >= 0) {
       stream.contentLeft -= content;
       if (stream.contentLeft < 0 || (ended && stream.contentLeft > 0))
-        throw new StreamFault(ErrorCode.ProtocolError, "DATA do not match content-length");
+        throw new Http2StreamError(ErrorCode.ProtocolError, "DATA do not match content-length");
     }
     if (content === 0 && !ended) this.idle();
     if (content < length) this.consumed(stream, length - content);
@@ -408,7 +408,7 @@ export class Connection {
   private strayData(id: number): void {
     if (this.isIdle(id)) throw protocolError("DATA on an idle stream");
     if (id > this.acceptUpTo || this.recall(id) === "reset") return;
-    throw new StreamFault(ErrorCode.StreamClosed, "DATA on a closed stream");
+    throw new Http2StreamError(ErrorCode.StreamClosed, "DATA on a closed stream");
   }
 
   // ---- HEADERS and CONTINUATION
@@ -422,7 +422,7 @@ export class Connection {
       from++;
     }
     if ((flags & Flag.Priority) !== 0) from += 5;
-    if (from > end) throw new ConnectionFault(ErrorCode.FrameSizeError, "HEADERS cut short");
+    if (from > end) throw new Http2ConnectionError(ErrorCode.FrameSizeError, "HEADERS cut short");
     if (to < from) throw protocolError("padding longer than its frame");
     if ((flags & Flag.Priority) !== 0 && dependency(bytes, from - 5) === id)
       throw protocolError("a stream that depends on itself");
@@ -455,7 +455,7 @@ export class Connection {
       this.blockPieces.length > CONTINUATIONS_MAX + this.blockBytes / FRAME_BYTES_MAX ||
       this.blockBytes > 2 * this.limits.headerListBytesMax
     )
-      throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "header block too large");
+      throw new Http2ConnectionError(ErrorCode.EnhanceYourCalm, "header block too large");
     this.blockPieces.push(Buffer.from(bytes.subarray(start, end)));
   }
 
@@ -467,25 +467,25 @@ export class Connection {
     }
     if (this.role === "client" || id % 2 === 0) {
       if (this.isIdle(id)) throw protocolError("HEADERS on an idle stream");
-      if (this.recall(id) !== "reset") throw new ConnectionFault(ErrorCode.StreamClosed, "HEADERS on a closed stream");
+      if (this.recall(id) !== "reset") throw new Http2ConnectionError(ErrorCode.StreamClosed, "HEADERS on a closed stream");
       return;
     }
     if (id <= this.lastPeerId) {
       const was = this.recall(id);
-      if (was === "closed") throw new ConnectionFault(ErrorCode.StreamClosed, "HEADERS on a closed stream");
+      if (was === "closed") throw new Http2ConnectionError(ErrorCode.StreamClosed, "HEADERS on a closed stream");
       if (was === undefined) throw protocolError("received an illegal stream id");
       return;
     }
     if (id > this.acceptUpTo) return;
     this.lastPeerId = id;
-    if (list.truncated) throw new StreamFault(ErrorCode.FrameSizeError, "header list too large");
+    if (list.truncated) throw new Http2StreamError(ErrorCode.FrameSizeError, "header list too large");
     const known = list.memo as RequestHead | string | undefined;
     const head = known ?? requestHead(list);
     list.memo = head;
-    if (typeof head === "string") throw new StreamFault(ErrorCode.ProtocolError, head);
-    if (this.streams.size >= this.limits.streamsMax) throw new StreamFault(ErrorCode.RefusedStream, "too many streams");
+    if (typeof head === "string") throw new Http2StreamError(ErrorCode.ProtocolError, head);
+    if (this.streams.size >= this.limits.streamsMax) throw new Http2StreamError(ErrorCode.RefusedStream, "too many streams");
     if (ended && head.contentLength > 0)
-      throw new StreamFault(ErrorCode.ProtocolError, "no DATA where content-length says some");
+      throw new Http2StreamError(ErrorCode.ProtocolError, "no DATA where content-length says some");
     const opened = new Stream(id, this.sender.peer.initialWindowSize, this.limits.streamWindowBytes, this.now);
     opened.headed = true;
     opened.remoteClosed = ended;
@@ -495,18 +495,18 @@ export class Connection {
   }
 
   private laterHeaders(stream: Stream, ended: boolean, list: HeaderList): void {
-    if (stream.remoteClosed) throw new StreamFault(ErrorCode.StreamClosed, "HEADERS after the end of a stream");
-    if (list.truncated) throw new StreamFault(ErrorCode.FrameSizeError, "header list too large");
+    if (stream.remoteClosed) throw new Http2StreamError(ErrorCode.StreamClosed, "HEADERS after the end of a stream");
+    if (list.truncated) throw new Http2StreamError(ErrorCode.FrameSizeError, "header list too large");
     if (stream.headed) {
       // trailers, which end the stream
       const flaw = ended ? trailersFlaw(list) : "trailers that do not end their stream";
-      if (flaw !== undefined) throw new StreamFault(ErrorCode.ProtocolError, flaw);
-      if (stream.contentLeft > 0) throw new StreamFault(ErrorCode.ProtocolError, "DATA do not match content-length");
+      if (flaw !== undefined) throw new Http2StreamError(ErrorCode.ProtocolError, flaw);
+      if (stream.contentLeft > 0) throw new Http2StreamError(ErrorCode.ProtocolError, "DATA do not match content-length");
     } else {
       const status = responseStatus(list);
-      if (typeof status === "string") throw new StreamFault(ErrorCode.ProtocolError, status);
+      if (typeof status === "string") throw new Http2StreamError(ErrorCode.ProtocolError, status);
       if (status < 200) {
-        if (ended) throw new StreamFault(ErrorCode.ProtocolError, "an interim response that ends its stream");
+        if (ended) throw new Http2StreamError(ErrorCode.ProtocolError, "an interim response that ends its stream");
         this.idle();
         return;
       }
@@ -522,14 +522,14 @@ export class Connection {
   private onPriority(id: number, bytes: Buffer, start: number, end: number): void {
     if (id === 0) throw protocolError("PRIORITY on stream 0");
     if (end - start !== 5) {
-      if (this.isIdle(id)) throw new ConnectionFault(ErrorCode.FrameSizeError, "PRIORITY of a wrong size");
-      throw new StreamFault(ErrorCode.FrameSizeError, "PRIORITY of a wrong size");
+      if (this.isIdle(id)) throw new Http2ConnectionError(ErrorCode.FrameSizeError, "PRIORITY of a wrong size");
+      throw new Http2StreamError(ErrorCode.FrameSizeError, "PRIORITY of a wrong size");
     }
     if (dependency(bytes, start) === id) throw protocolError("a stream that depends on itself");
   }
 
   private onRstStream(id: number, bytes: Buffer, start: number, end: number): void {
-    if (end - start !== 4) throw new ConnectionFault(ErrorCode.FrameSizeError, "RST_STREAM of a wrong size");
+    if (end - start !== 4) throw new Http2ConnectionError(ErrorCode.FrameSizeError, "RST_STREAM of a wrong size");
     if (id === 0 || this.isIdle(id)) throw protocolError("RST_STREAM on an idle stream");
     const stream = this.streams.get(id);
     if (stream === undefined) {
@@ -545,12 +545,12 @@ export class Connection {
     if (id !== 0) throw protocolError("SETTINGS on a stream");
     const length = end - start;
     if ((flags & Flag.Ack) !== 0) {
-      if (length !== 0) throw new ConnectionFault(ErrorCode.FrameSizeError, "SETTINGS acknowledgement with content");
+      if (length !== 0) throw new Http2ConnectionError(ErrorCode.FrameSizeError, "SETTINGS acknowledgement with content");
       if (!this.greeted) throw protocolError("the first frame is not SETTINGS");
       return;
     }
-    if (length % 6 !== 0) throw new ConnectionFault(ErrorCode.FrameSizeError, "SETTINGS of a wrong size");
-    if (length / 6 > SETTINGS_MAX) throw new ConnectionFault(ErrorCode.EnhanceYourCalm, "too many settings");
+    if (length % 6 !== 0) throw new Http2ConnectionError(ErrorCode.FrameSizeError, "SETTINGS of a wrong size");
+    if (length / 6 > SETTINGS_MAX) throw new Http2ConnectionError(ErrorCode.EnhanceYourCalm, "too many settings");
     const { peer } = this.sender;
     const windowBefore = peer.initialWindowSize;
     for (let at = start; at < end; at += 6)
@@ -562,7 +562,7 @@ export class Connection {
     if (wider !== 0)
       for (const stream of this.streams.all())
         if (!this.sender.widen(stream, wider))
-          throw new ConnectionFault(
+          throw new Http2ConnectionError(
             ErrorCode.FlowControlError,
             "SETTINGS_INITIAL_WINDOW_SIZE makes a window too large",
           );
@@ -572,7 +572,7 @@ export class Connection {
 
   private onPing(flags: number, id: number, bytes: Buffer, start: number, end: number): void {
     if (id !== 0) throw protocolError("PING on a stream");
-    if (end - start !== 8) throw new ConnectionFault(ErrorCode.FrameSizeError, "PING of a wrong size");
+    if (end - start !== 8) throw new Http2ConnectionError(ErrorCode.FrameSizeError, "PING of a wrong size");
     if ((flags & Flag.Ack) !== 0) {
       this.idle();
       this.events.onPingAck(bytes.subarray(start, end));
@@ -585,7 +585,7 @@ export class Connection {
 
   private onGoaway(id: number, bytes: Buffer, start: number, end: number): void {
     if (id !== 0) throw protocolError("GOAWAY on a stream");
-    if (end - start < 8) throw new ConnectionFault(ErrorCode.FrameSizeError, "GOAWAY of a wrong size");
+    if (end - start < 8) throw new Http2ConnectionError(ErrorCode.FrameSizeError, "GOAWAY of a wrong size");
     this.idle();
     const lastId = bytes.readUInt32BE(start) & 0x7fffffff;
     if (this.role === "client") {
@@ -604,14 +604,14 @@ export class Connection {
   }
 
   private onWindowUpdate(id: number, bytes: Buffer, start: number, end: number): void {
-    if (end - start !== 4) throw new ConnectionFault(ErrorCode.FrameSizeError, "WINDOW_UPDATE of a wrong size");
+    if (end - start !== 4) throw new Http2ConnectionError(ErrorCode.FrameSizeError, "WINDOW_UPDATE of a wrong size");
     const increment = bytes.readUInt32BE(start) & 0x7fffffff;
     if (this.sender.spoke) this.idleFrames.earn();
     this.idle();
     if (id === 0) {
       if (increment === 0) throw protocolError("WINDOW_UPDATE of nothing");
       if (!this.sender.widen(undefined, increment))
-        throw new ConnectionFault(ErrorCode.FlowControlError, "connection window above 2^31-1");
+        throw new Http2ConnectionError(ErrorCode.FlowControlError, "connection window above 2^31-1");
       return;
     }
     const stream = this.streams.get(id);
@@ -619,9 +619,9 @@ export class Connection {
       if (this.isIdle(id)) throw protocolError("WINDOW_UPDATE on an idle stream");
       return;
     }
-    if (increment === 0) throw new StreamFault(ErrorCode.ProtocolError, "WINDOW_UPDATE of nothing");
+    if (increment === 0) throw new Http2StreamError(ErrorCode.ProtocolError, "WINDOW_UPDATE of nothing");
     if (!this.sender.widen(stream, increment))
-      throw new StreamFault(ErrorCode.FlowControlError, "stream window above 2^31-1");
+      throw new Http2StreamError(ErrorCode.FlowControlError, "stream window above 2^31-1");
   }
 
   // ---- closing streams
@@ -667,6 +667,6 @@ function dependency(bytes: Buffer, at: number): number {
   return bytes.readUInt32BE(at) & 0x7fffffff;
 }
 
-function protocolError(message: string): ConnectionFault {
-  return new ConnectionFault(ErrorCode.ProtocolError, message);
+function protocolError(message: string): Http2ConnectionError {
+  return new Http2ConnectionError(ErrorCode.ProtocolError, message);
 }

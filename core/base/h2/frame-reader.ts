@@ -1,5 +1,5 @@
 /** Splits bytes into frames in place. Only a frame that spans two reads is copied. */
-import { ConnectionFault, ErrorCode, FRAME_BYTES_MAX, FRAME_HEADER_BYTES } from "./protocol.ts";
+import { Http2ConnectionError, ErrorCode, FRAME_BYTES_MAX, FRAME_HEADER_BYTES } from "./protocol.ts";
 
 /** The first three bytes of an HTTP/1 response read as a frame length, and golang.org/x/net's error for it. */
 const HTTP1_LENGTH = 0x485454;
@@ -84,7 +84,7 @@ export class FrameReader {
 function lengthAt(bytes: Buffer, position: number): number {
   const length = (bytes[position]! << 16) | (bytes[position + 1]! << 8) | bytes[position + 2]!;
   if (length > FRAME_BYTES_MAX)
-    throw new ConnectionFault(
+    throw new Http2ConnectionError(
       ErrorCode.FrameSizeError,
       length === HTTP1_LENGTH ? HTTP1_TEXT : `frame of ${length} bytes`,
     );

@@ -5,7 +5,7 @@
 import { Field, HeaderList } from "./header-field.ts";
 import { DYNAMIC_FIRST, DynamicTable, STATIC_TABLE, TABLE_BYTES_DEFAULT } from "./hpack-table.ts";
 import { decodedBytesMax, decodeHuffman } from "./huffman.ts";
-import { ConnectionFault, ErrorCode } from "./protocol.ts";
+import { Http2ConnectionError, ErrorCode } from "./protocol.ts";
 
 /** Size of the cache of decoded blocks, which is valid until the dynamic table changes. */
 const BLOCKS_KEPT = 64;
@@ -134,7 +134,7 @@ export class HpackDecoder {
     const stop = start + length;
     if (stop > this.end) throw broken("string cut short");
     if (length > this.stringBytesMax)
-      throw new ConnectionFault(ErrorCode.EnhanceYourCalm, `header string of ${length} bytes`);
+      throw new Http2ConnectionError(ErrorCode.EnhanceYourCalm, `header string of ${length} bytes`);
     this.position = stop;
     if (!coded) return this.block.toString("latin1", start, stop);
     const room = decodedBytesMax(length);
@@ -145,6 +145,6 @@ export class HpackDecoder {
   }
 }
 
-function broken(what: string): ConnectionFault {
-  return new ConnectionFault(ErrorCode.CompressionError, `hpack: ${what}`);
+function broken(what: string): Http2ConnectionError {
+  return new Http2ConnectionError(ErrorCode.CompressionError, `hpack: ${what}`);
 }

@@ -4,7 +4,7 @@ import { HpackDecoder } from "./hpack-decoder.ts";
 import { HpackEncoder } from "./hpack-encoder.ts";
 import { STATIC_TABLE } from "./hpack-table.ts";
 import { encodeHuffman, huffmanBytes } from "./huffman.ts";
-import { ConnectionFault } from "./protocol.ts";
+import { Http2ConnectionError } from "./protocol.ts";
 
 type Pair = readonly [name: string, value: string];
 
@@ -202,7 +202,7 @@ describe("the decoder", () => {
             const list = decoder.decode(Buffer.from(bytes), 0, bytes.length);
             expect(list.fields.reduce((sum, field) => sum + field.size, 0)).toBeLessThanOrEqual(500);
           } catch (error) {
-            expect(error).toBeInstanceOf(ConnectionFault);
+            expect(error).toBeInstanceOf(Http2ConnectionError);
             return;
           }
         }
@@ -229,7 +229,7 @@ describe("the decoder", () => {
     ["a string cut short", "400a6375"],
     ["a string that ends before its length", "40"],
   ])("refuses %s", (_what, hex) => {
-    expect(() => decode(new HpackDecoder(4096), hex)).toThrow(ConnectionFault);
+    expect(() => decode(new HpackDecoder(4096), hex)).toThrow(Http2ConnectionError);
   });
 
   it("gives a repeated block the same list while the table stands, and a new one when it moved", () => {

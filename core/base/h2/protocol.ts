@@ -67,7 +67,7 @@ export function errorName(code: number): string {
 }
 
 /** A connection error (RFC 9113 5.4.1): send GOAWAY with `code`, then close. */
-export class ConnectionFault extends Error {
+export class Http2ConnectionError extends Error {
   override readonly name = "Http2ConnectionError";
   constructor(
     readonly code: ErrorCode,
@@ -78,7 +78,7 @@ export class ConnectionFault extends Error {
 }
 
 /** A stream error (5.4.2): send RST_STREAM with `code`. */
-export class StreamFault extends Error {
+export class Http2StreamError extends Error {
   override readonly name = "Http2StreamError";
   constructor(
     readonly code: ErrorCode,

@@ -1,6 +1,6 @@
 /** SETTINGS (RFC 9113 6.5): their identifiers, and validation of the peer's values. */
 import { TABLE_BYTES_DEFAULT } from "./hpack-table.ts";
-import { ConnectionFault, ErrorCode, FRAME_BYTES_MAX, WINDOW_DEFAULT, WINDOW_MAX } from "./protocol.ts";
+import { Http2ConnectionError, ErrorCode, FRAME_BYTES_MAX, WINDOW_DEFAULT, WINDOW_MAX } from "./protocol.ts";
 
 export const Setting = {
   HeaderTableSize: 1,
@@ -27,19 +27,19 @@ export class PeerSettings {
         break;
       case Setting.EnablePush:
         if (value > 1 || (fromServer && value !== 0))
-          throw new ConnectionFault(ErrorCode.ProtocolError, "invalid SETTINGS_ENABLE_PUSH");
+          throw new Http2ConnectionError(ErrorCode.ProtocolError, "invalid SETTINGS_ENABLE_PUSH");
         break;
       case Setting.MaxConcurrentStreams:
         this.maxConcurrentStreams = value;
         break;
       case Setting.InitialWindowSize:
         if (value > WINDOW_MAX)
-          throw new ConnectionFault(ErrorCode.FlowControlError, "invalid SETTINGS_INITIAL_WINDOW_SIZE");
+          throw new Http2ConnectionError(ErrorCode.FlowControlError, "invalid SETTINGS_INITIAL_WINDOW_SIZE");
         this.initialWindowSize = value;
         break;
       case Setting.MaxFrameSize:
         if (value < FRAME_BYTES_MAX || value > 0xffffff)
-          throw new ConnectionFault(ErrorCode.ProtocolError, "invalid SETTINGS_MAX_FRAME_SIZE");
+          throw new Http2ConnectionError(ErrorCode.ProtocolError, "invalid SETTINGS_MAX_FRAME_SIZE");
         this.maxFrameSize = value;
         break;
       case Setting.MaxHeaderListSize:

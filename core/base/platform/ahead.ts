@@ -1,5 +1,5 @@
 /** Yields the same items, but requests the next one before the current one is processed, so that disk reads overlap. */
-export async function* ahead<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
+export async function* readAhead<T>(items: AsyncIterable<T>): AsyncGenerator<T> {
   const source = items[Symbol.asyncIterator]();
   let next = source.next();
   try {

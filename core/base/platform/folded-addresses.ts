@@ -9,7 +9,7 @@ import type { Address } from "./address-book.ts";
  * The ports that are mapped per host: those of etcd and Kubernetes, and those that their documentation uses for
  * additional members and proxies.
  */
-export const FOLDED_PORTS: readonly number[] = [
+export const MAPPED_PORTS: readonly number[] = [
   2379, 2380, 2381, 6443, 10_250, 8080, 12_379, 12_380, 22_379, 22_380, 32_379, 32_380, 23_790, 23_791, 23_792, 10_248,
   10_257, 10_259,
 ];
@@ -20,8 +20,8 @@ const PER_BLOCK = 200;
 const PER_HOST = 20;
 
 /** @param address a host address, 127.0.BLOCK.HOST. Any other port is unchanged and shared by all hosts */
-export function fold({ host, port }: Address): Address {
+export function mapToLoopback({ host, port }: Address): Address {
   const [, , block = 0, number = 0] = host.split(".").map(Number);
-  const slot = FOLDED_PORTS.indexOf(port);
+  const slot = MAPPED_PORTS.indexOf(port);
   return { host: "127.0.0.1", port: slot < 0 ? port : FIRST + block * PER_BLOCK + number * PER_HOST + slot };
 }

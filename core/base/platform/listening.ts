@@ -2,13 +2,13 @@
 import type { Address, HostAddressBook } from "./address-book.ts";
 
 /** Whether this is a wildcard address: "0.0.0.0", "[::]", or an empty host. */
-export function isEverywhere(host: string): boolean {
+export function isWildcardHost(host: string): boolean {
   return host === "" || host === "0.0.0.0" || /^\[?[0:]*:[0:]*\]?$/.test(host);
 }
 
 /** host:port as a Go listener reports it. A wildcard listener accepts both IPv6 and IPv4. */
 export function listenerAddress({ host, port }: Address): string {
-  if (isEverywhere(host)) return `[::]:${port}`;
+  if (isWildcardHost(host)) return `[::]:${port}`;
   return `${host === "localhost" ? "127.0.0.1" : host.includes(":") && !host.startsWith("[") ? `[${host}]` : host}:${port}`;
 }
 
@@ -18,7 +18,7 @@ export function listenerAddress({ host, port }: Address): string {
  */
 export function socketAddress({ host, port }: Address): { readonly host?: string; readonly port: number } {
   // Go uses the IPv4 address of localhost
-  return isEverywhere(host) ? { port } : { host: host === "localhost" ? "127.0.0.1" : host, port };
+  return isWildcardHost(host) ? { port } : { host: host === "localhost" ? "127.0.0.1" : host, port };
 }
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -39,7 +39,7 @@ export function listenFailure(error: NodeJS.ErrnoException, written: string, net
 }
 
 /** @param written host:port for the error message. @throws Error if the host has no such address */
-export function placeFor(address: Address, book: HostAddressBook, written: string): Address {
+export function listenAddressFor(address: Address, book: HostAddressBook, written: string): Address {
   try {
     return book.listenAt(address);
   } catch (error) {
@@ -51,13 +51,13 @@ export function placeFor(address: Address, book: HostAddressBook, written: strin
  * Detects aliases of one listen address, such as 127.0.0.1 and the host's own address in a lab: a program configured
  * with both listens once. The wildcard address is not an alias; on a real host it also conflicts with a specific one.
  */
-export class ListeningPlaces {
+export class ListenAliases {
   private readonly taken = new Set<string>();
 
   /** @returns true if this is an alias of an address that is already in use. @param written the host as configured */
   has(at: Address, written: string): boolean {
     // port 0 picks a new port each time
-    if (at.port === 0 || isEverywhere(written)) return false;
+    if (at.port === 0 || isWildcardHost(written)) return false;
     const place = `${at.host}:${at.port}`;
     if (this.taken.has(place)) return true;
     this.taken.add(place);

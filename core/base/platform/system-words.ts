@@ -30,17 +30,17 @@ export function fileError(error: unknown): string {
 }
 
 /** Go's message, which is the C library's in lower case. @returns undefined if the error code is not in the table */
-export function goWords(error: unknown): string | undefined {
+export function goErrnoText(error: unknown): string | undefined {
   return WORDS[(error as NodeJS.ErrnoException).code ?? ""]?.toLowerCase();
 }
 
 /** Only the error description, without the code, call and path that Node adds. */
 export function goError(error: unknown): string {
   const { message } = error as Error;
-  return goWords(error) ?? /^E[A-Z0-9]+: (.+?), \w+/.exec(message)?.[1] ?? message;
+  return goErrnoText(error) ?? /^E[A-Z0-9]+: (.+?), \w+/.exec(message)?.[1] ?? message;
 }
 
 /** "open NAME: no such file or directory" */
-export function unreadWords(name: string, error: unknown): string {
+export function readErrorText(name: string, error: unknown): string {
   return `${(error as NodeJS.ErrnoException).code === "EISDIR" ? "read" : "open"} ${name}: ${goError(error)}`;
 }

@@ -41,7 +41,7 @@ export function zoneOffset(zone: string, at: number): number {
  * The instants at which the zone's clocks show this time, earliest first: none if they skip it, two if they are set
  * back.
  */
-export function momentsOf(shown: number, zone: string): number[] {
+export function instantsOf(shown: number, zone: string): number[] {
   return [shown - DAY_MS, shown + DAY_MS]
     .map((near) => shown - zoneOffset(zone, near))
     .filter((at) => at + zoneOffset(zone, at) === shown);

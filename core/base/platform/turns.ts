@@ -7,7 +7,7 @@ const TURN_MS = 10;
 let since: number | undefined;
 
 /** @returns a promise to await if the time slice is used up; otherwise undefined */
-export function othersTurn(): Promise<void> | undefined {
+export function yieldIfDue(): Promise<void> | undefined {
   if (since === undefined) {
     // the time slice runs from here until the event loop turns
     since = performance.now();

@@ -5,7 +5,7 @@ import { DiskError } from "./disk.ts";
 /** Each attempt may start a process (platform/node/file-lock.ts). */
 const RETRY_MS = 100;
 
-export interface Waiting {
+export interface LockWaitOptions {
   readonly clock: Clock;
   /** aborts the wait, which then rejects with the signal's reason */
   readonly signal?: AbortSignal | undefined;
@@ -18,7 +18,7 @@ export interface Waiting {
 /** @param attempt fails with EWOULDBLOCK while another process holds the lock; any other error is rethrown */
 export async function untilUnlocked<T>(
   attempt: () => Promise<T>,
-  { clock, signal, late, limitMs = Number.POSITIVE_INFINITY }: Waiting,
+  { clock, signal, late, limitMs = Number.POSITIVE_INFINITY }: LockWaitOptions,
 ): Promise<T> {
   const begun = clock.monotonic();
   for (let told = false; ;) {

@@ -6,7 +6,7 @@
 import { isIP } from "node:net";
 import type { LabNames } from "./address-book.ts";
 
-export interface VisitorRules {
+export interface BrowserAccessRules {
   /** allowed host names; IP addresses are always allowed. If absent, any name is allowed */
   readonly names?: Pick<LabNames, "has">;
   /** allowed cross-site origins; "*" allows all */
@@ -16,7 +16,7 @@ export interface VisitorRules {
 /** @returns why the request is rejected; undefined if it is allowed */
 export function refusalOf(
   headers: { readonly host?: string | undefined; readonly origin?: string | undefined },
-  { names, origins }: VisitorRules,
+  { names, origins }: BrowserAccessRules,
   isSecure = false,
 ): string | undefined {
   const host = (headers.host ?? "").toLowerCase();

@@ -6,10 +6,10 @@
  */
 
 /** Set in the environment of an API server whose host runs the scheduler, controller manager and kubelet separately. */
-export const PARTS_APART = "QUORUM_LAB_PARTS_APART";
+export const SEPARATE_COMPONENTS = "QUORUM_LAB_PARTS_APART";
 
 /** From the API server to the lab. */
-export type ApiserverWord = ApiserverHello | ApiserverBatch;
+export type ApiserverMessage = ApiserverHello | ApiserverBatch;
 
 /** Sent once, when the server starts serving; it is the first message. */
 export interface ApiserverHello {
@@ -32,7 +32,7 @@ export interface ApiserverBatch {
   readonly dropped: number;
 }
 
-export type ApiserverRecord = RequestFact | StreamFact | HeardFact | ToldFact | CachesFact;
+export type ApiserverRecord = RequestFact | StreamFact | EtcdEventFact | SentEventFact | CachesFact;
 
 /**
  * The outcome of one etcd call. "conflict": the key was at another revision, so the transaction's comparison failed.
@@ -149,7 +149,7 @@ export interface StreamFact {
 }
 
 /** An etcd event reached this API server and was applied to its watch cache. */
-export interface HeardFact {
+export interface EtcdEventFact {
   readonly kind: "heard";
   readonly at: number;
   readonly key: string;
@@ -159,7 +159,7 @@ export interface HeardFact {
 }
 
 /** An event was sent to a watching client or to the in-process controllers. */
-export interface ToldFact {
+export interface SentEventFact {
   readonly kind: "told";
   readonly at: number;
   readonly stream: number;
@@ -189,11 +189,11 @@ export interface CachesFact {
   readonly kind: "caches";
   readonly at: number;
   readonly caches: readonly CacheFact[];
-  readonly etcd: EtcdSight;
+  readonly etcd: ObservedEtcd;
 }
 
 /** The state of etcd as observed by an API server's own calls. */
-export interface EtcdSight {
+export interface ObservedEtcd {
   /** from the latest response; 0 if there is none yet */
   readonly revision: number;
   readonly answeredAt: number;

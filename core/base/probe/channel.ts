@@ -6,7 +6,7 @@ import type { MemberFaults } from "./faults.ts";
 import type { ProbeBatch } from "./records.ts";
 
 /** From the lab to the member. */
-export type LabWord =
+export type LabMessage =
   | { readonly type: "faults"; readonly faults: MemberFaults }
   /** step mode: messages are held until released, and the Raft clock is paused */
   | { readonly type: "step"; readonly on: boolean }
@@ -26,27 +26,27 @@ export type LabWord =
   | { readonly type: "watching"; readonly on: boolean };
 
 /** From the lab to any of its programs, on systems where a process cannot catch signals. */
-export interface SignalWord {
+export interface SignalMessage {
   readonly type: "signal";
   readonly signal: "SIGINT" | "SIGTERM";
 }
 
 /** From the lab to any of its programs: the host's clock is now this many ms ahead of the real time. */
-export interface ClockWord {
+export interface ClockMessage {
   readonly type: "clock";
   readonly skewMs: number;
 }
 
 /** From the member to the lab. */
-export type MemberWord =
+export type MemberMessage =
   | ProbeBatch
   | { readonly type: "hello"; readonly pid: number; readonly id: string; readonly clusterId: string };
 
 export interface LabChannel {
-  send(word: MemberWord): void;
+  send(word: MemberMessage): void;
   /** true while earlier messages are still queued; absent if that is unknown */
   busy?(): boolean;
-  onWord(listener: (word: LabWord) => void): void;
+  onWord(listener: (word: LabMessage) => void): void;
 }
 
 /** Environment variable that carries a host's address book to the programs started on it, as JSON (`HostAddresses`). */

@@ -133,15 +133,15 @@ export interface RequestRecord {
   readonly error?: string;
 }
 
-export type LetterFate = "waiting" | "delivered" | "dropped";
+export type HeldMessageFate = "waiting" | "delivered" | "dropped";
 
 /** In step mode, the state of a held outgoing Raft message. Always reported, never sampled. */
-export interface LetterRecord {
+export interface HeldMessageRecord {
   readonly kind: "letter";
   readonly at: number;
   /** increases for the lifetime of the member process */
   readonly letter: number;
-  readonly fate: LetterFate;
+  readonly fate: HeldMessageFate;
   readonly type: string;
   readonly to: string;
   readonly term: number;
@@ -155,7 +155,7 @@ export interface LetterRecord {
 }
 
 /** An infrequent event for the timeline. */
-export interface HappeningRecord {
+export interface TimelineEventRecord {
   readonly kind: "happening";
   readonly at: number;
   readonly what:
@@ -269,8 +269,8 @@ export type ProbeRecord =
   | CommitRecord
   | AppliedRecord
   | RequestRecord
-  | LetterRecord
-  | HappeningRecord;
+  | HeldMessageRecord
+  | TimelineEventRecord;
 
 /** One batch from a member. */
 export interface ProbeBatch {

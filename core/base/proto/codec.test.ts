@@ -10,7 +10,7 @@ import * as mvccpb from "./gen/mvccpb.ts";
 import * as raftpb from "./gen/raftpb.ts";
 import * as v2pb from "./gen/v2pb.ts";
 import * as walpb from "./gen/walpb.ts";
-import { encodeInTurns } from "./in-turns.ts";
+import { encodeIncrementally } from "./in-turns.ts";
 import { jsonPieces, toJson } from "./json.ts";
 import { type Codec, type FieldInfo, Reader, sizeBig, sizeInt, WireError, Writer } from "./wire.ts";
 
@@ -128,7 +128,7 @@ function withoutDefaults(
 test("an answer that is written in parts has the same bytes and the same JSON", async () => {
   for (const codec of codecs(etcdserverpb).filter(({ name }) => name.endsWith("Response"))) {
     const same = fc.asyncProperty(arbitraryMessage(codec, 3), fc.nat({ max: 60 }), async (message, bytesPerTurn) => {
-      expect(await encodeInTurns(codec, message, () => Promise.resolve(), bytesPerTurn)).toEqual(codec.encode(message));
+      expect(await encodeIncrementally(codec, message, () => Promise.resolve(), bytesPerTurn)).toEqual(codec.encode(message));
       expect([...jsonPieces(codec, message)].join("")).toBe(toJson(codec, message));
     });
     await fc.assert(same, { numRuns: 15 });

@@ -204,7 +204,7 @@ const LITERALS: Readonly<Record<string, string>> = { t: "true", f: "false", n: "
  * it is complete. Invalid JSON is rejected at the same character and with the same message as in Go's encoding/json,
  * because grpc-gateway passes its decoder's errors on.
  */
-export class JsonCutter {
+export class JsonSplitter {
   private text = "";
   private at = 0;
   private start = 0;

@@ -8,7 +8,7 @@ const BYTES_PER_TURN = 4 * 1024 * 1024;
 /** wire type of an embedded message */
 const DELIMITED = 2;
 
-export function encodeInTurns<T>(
+export function encodeIncrementally<T>(
   codec: Codec<T>,
   message: T,
   nextTurn: () => Promise<void>,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { JsonCutter, parseJson } from "./exact-json.ts";
+import { JsonSplitter, parseJson } from "./exact-json.ts";
 import * as pb from "./gen/etcdserverpb.ts";
 import { fromJson, toJson } from "./json.ts";
 
@@ -92,7 +92,7 @@ describe("JSON text", () => {
   it("is cut into its values, whatever the chunks", () => {
     const text = '{"a":"}{"} \n{"b":[{"c":"\\"}"}]}{}-1.5e3 true"x" 17';
     for (let size = 1; size <= text.length; size++) {
-      const cutter = new JsonCutter(100);
+      const cutter = new JsonSplitter(100);
       const values: string[] = [];
       for (let at = 0; at < text.length; at += size) values.push(...cutter.push(text.slice(at, at + size)));
       values.push(cutter.end()!);
@@ -110,7 +110,7 @@ describe("JSON text", () => {
   });
 
   it("a value without end is not kept without end", () => {
-    const cutter = new JsonCutter(100);
+    const cutter = new JsonSplitter(100);
     expect(() => [...cutter.push(`{"a":"${"x".repeat(200)}`)]).toThrow(RangeError);
   });
 
@@ -138,7 +138,7 @@ describe("JSON text", () => {
     ["[".repeat(1000), "exceeded max depth"],
   ])("that is none is refused in the words of Go: %j", (text, message) => {
     const read = (): void => {
-      const cutter = new JsonCutter(10_000);
+      const cutter = new JsonSplitter(10_000);
       void [...cutter.push(text)];
       cutter.end();
     };

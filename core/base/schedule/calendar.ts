@@ -2,7 +2,7 @@
  * Calendar events: systemd's OnCalendar= (systemd.time(7)), and the search for the next matching time, which cron also
  * uses. Lab hosts use UTC.
  */
-import { isZone, momentsOf, zoneOffset } from "../platform/time-zones.ts";
+import { isZone, instantsOf, zoneOffset } from "../platform/time-zones.ts";
 
 export interface CalendarTimes {
   readonly years: ReadonlySet<number> | undefined;
@@ -162,7 +162,7 @@ export function nextTime(times: CalendarTimes, after: number): number | undefine
     shown !== undefined;
     shown = nextShown(times, shown)
   ) {
-    const at = momentsOf(shown, zone).find((moment) => moment > after);
+    const at = instantsOf(shown, zone).find((moment) => moment > after);
     if (at !== undefined) return at;
   }
   return undefined;

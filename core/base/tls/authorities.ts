@@ -18,7 +18,7 @@ const systemBundles = [
 
 let systemPool: readonly string[] | undefined;
 
-export function systemAuthorities(): readonly string[] {
+export function systemCas(): readonly string[] {
   const file = process.env.SSL_CERT_FILE ?? systemBundles.find((name) => existsSync(name));
   systemPool ??= file === undefined || !existsSync(file) ? rootCertificates : [readTlsFile(file).toString("latin1")];
   return systemPool;
@@ -29,7 +29,7 @@ export function systemAuthorities(): readonly string[] {
  * to 80 ms), although a context with `ca` never uses them. With --use-openssl-ca, which etcd and etcdctl are started
  * with (tools/launcher.mjs), Node reads OpenSSL's files instead, and this function points those at the null device.
  */
-export function withOwnAuthorities<T>(make: () => T): T {
+export function withoutBundledCas<T>(make: () => T): T {
   const names = ["SSL_CERT_FILE", "SSL_CERT_DIR"] as const;
   const before = names.map((name) => process.env[name]);
   for (const name of names) process.env[name] = devNull;

@@ -76,7 +76,7 @@ const keyId = (key: KeyObject): Buffer =>
     .update(key.export({ type: "spki", format: "der" }))
     .digest();
 
-export class Authority {
+export class CertificateAuthority {
   private constructor(
     /** PEM */
     readonly certificate: string,
@@ -87,7 +87,7 @@ export class Authority {
   ) {}
 
   /** @param names subject alternative names for the CA certificate */
-  static make(name: string, now: Date, days: number, own = newPrivateKey(), names: readonly string[] = []): Authority {
+  static make(name: string, now: Date, days: number, own = newPrivateKey(), names: readonly string[] = []): CertificateAuthority {
     const extensions = [
       basicConstraints(true, true),
       keyUsage(["keyCertSign", "cRLSign"], true),
@@ -95,15 +95,15 @@ export class Authority {
       ...namesOf(names),
     ];
     const subject = subjectName({ name, organizations: [] });
-    return Authority.of(
+    return CertificateAuthority.of(
       signed({ subject, issuer: subject, publicKey: own.publicKey, ...validity(now, days), extensions }, own.key),
       own.pem,
     );
   }
 
   /** Loads an existing CA. @throws if the certificate or key is invalid */
-  static of(certificate: string, keyPem: string): Authority {
-    return new Authority(certificate, keyPem, createPrivateKey(keyPem), new X509Certificate(certificate));
+  static of(certificate: string, keyPem: string): CertificateAuthority {
+    return new CertificateAuthority(certificate, keyPem, createPrivateKey(keyPem), new X509Certificate(certificate));
   }
 
   /** Whether the key matches the certificate. */

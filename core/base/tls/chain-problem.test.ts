@@ -2,13 +2,13 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { connect, createServer } from "node:tls";
 import { expect, it } from "vitest";
-import { Authority, newPrivateKey, validity } from "./authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "./authority.ts";
 import { PURPOSE, chainProblem, type PeerChain, peerChain } from "./chain-problem.ts";
 
 const DAY_MS = 86_400_000;
 const NOW = Date.now();
 const day = (count: number): number => NOW + count * DAY_MS;
-const trusted = Authority.make("ca", new Date(NOW), 1000);
+const trusted = CertificateAuthority.make("ca", new Date(NOW), 1000);
 
 /** The chain that a client trusting one CA gets from a server whose certificate is valid for a year from `from`. */
 async function chainOf(from: number, by = trusted, usage: "server" | "client" = "server"): Promise<PeerChain> {
@@ -48,7 +48,7 @@ it("a certificate expires with its CA", async () => {
 });
 
 it("an error about dates does not hide a foreign CA or the wrong usage", async () => {
-  const foreign = await chainOf(400, Authority.make("ca", new Date(NOW), 1000));
+  const foreign = await chainOf(400, CertificateAuthority.make("ca", new Date(NOW), 1000));
   expect(chainProblem(foreign, day(400))?.text).toBe("x509: certificate signed by unknown authority");
   expect(codesOn(await chainOf(400, trusted, "client"), 400)).toEqual(["INVALID_PURPOSE"]);
 });

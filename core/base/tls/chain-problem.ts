@@ -4,7 +4,7 @@
  */
 import { X509Certificate } from "node:crypto";
 import type { DetailedPeerCertificate, TLSSocket } from "node:tls";
-import { verdictText } from "./tls-words.ts";
+import { verificationErrorText } from "./tls-words.ts";
 
 /** Extended key usages. */
 export const PURPOSE = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2" } as const;
@@ -60,7 +60,7 @@ export function peerChain(socket: TLSSocket, authorities: string | Buffer | unde
 export function chainProblem({ path, code }: PeerChain, now: number): ChainProblem | undefined {
   const problem = (why: string, certificate: X509Certificate): ChainProblem => ({
     code: why,
-    text: verdictText(why, certificate, new Date(now)),
+    text: verificationErrorText(why, certificate, new Date(now)),
   });
   for (const one of path) {
     if (now > Date.parse(one.validTo)) return problem("CERT_HAS_EXPIRED", one);

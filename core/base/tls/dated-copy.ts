@@ -6,7 +6,7 @@ import { X509Certificate, createPrivateKey } from "node:crypto";
 import { DerError, TAG, der, derInteger, derTime, readDer, type DerValue } from "./der.ts";
 import { signerOf } from "./signed.ts";
 
-export interface Days {
+export interface ValidityPeriod {
   readonly notBefore: Date;
   readonly notAfter: Date;
 }
@@ -24,7 +24,7 @@ export function datedCopy(
   certificate: Buffer,
   authority: Buffer,
   authorityKey: Buffer,
-  { notBefore, notAfter }: Days,
+  { notBefore, notAfter }: ValidityPeriod,
   serial?: Buffer,
 ): Buffer {
   const text = certificate.toString("latin1");

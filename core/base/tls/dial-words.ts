@@ -12,7 +12,7 @@ const UNKNOWN_AUTHORITY = new Set([
 ]);
 
 /** @param address host and port as they were written */
-export function dialWords(
+export function dialErrorText(
   error: NodeJS.ErrnoException & { readonly reason?: string; readonly cert?: { readonly subjectaltname?: string } },
   address: string,
 ): string {

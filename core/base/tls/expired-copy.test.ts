@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { expiredCopy } from "./expired-copy.ts";
-import { hasOpenssl, needsOpenssl, TestAuthority } from "./testing/authority.ts";
+import { hasOpenssl, needsOpenssl, TestCa } from "./testing/authority.ts";
 
 describe.skipIf(!hasOpenssl)(`an expired copy of a certificate (${needsOpenssl})`, () => {
   let folder: string;
@@ -14,7 +14,7 @@ describe.skipIf(!hasOpenssl)(`an expired copy of a certificate (${needsOpenssl})
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it("is the same certificate of the same authority, but it ended yesterday", () => {
-    const authority = new TestAuthority(folder);
+    const authority = new TestCa(folder);
     const pair = authority.issue("m1");
     const before = readFileSync(pair.certFile);
     const ca = readFileSync(authority.caFile);
@@ -26,7 +26,7 @@ describe.skipIf(!hasOpenssl)(`an expired copy of a certificate (${needsOpenssl})
     for (const name of ["subject", "issuer", "serialNumber", "subjectAltName"] as const)
       expect(copy[name]).toBe(original[name]);
     expect(copy.publicKey.equals(original.publicKey)).toBe(true);
-    const other = new TestAuthority(folder, "other");
+    const other = new TestCa(folder, "other");
     expect(() => expiredCopy(before, readFileSync(other.caFile), readFileSync(join(folder, "other.key")), now)).toThrow(
       "not signed by this CA",
     );

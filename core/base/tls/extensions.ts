@@ -88,7 +88,7 @@ export function alternativeNames(names: readonly Buffer[], critical = false): Ex
 }
 
 /** The standard key identifier: the SHA-1 of the public key bits, without the algorithm (RFC 5280, 4.2.1.2). */
-export function usualKeyId(publicKey: KeyObject): Buffer {
+export function standardKeyId(publicKey: KeyObject): Buffer {
   const [, bits] = readDer(readDer(publicKey.export({ type: "spki", format: "der" }))[0]!.content);
   return createHash("sha1").update(bits!.content.subarray(1)).digest();
 }

@@ -6,16 +6,16 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { dialWords } from "./dial-words.ts";
+import { dialErrorText } from "./dial-words.ts";
 import { HttpsAgent } from "./https-agent.ts";
-import { type Pair, TestAuthority, hasOpenssl, needsOpenssl } from "./testing/authority.ts";
+import { type Pair, TestCa, hasOpenssl, needsOpenssl } from "./testing/authority.ts";
 
 describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () => {
   let folder: string;
-  let authority: TestAuthority;
+  let authority: TestCa;
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), "https-agent-"));
-    authority = new TestAuthority(folder);
+    authority = new TestCa(folder);
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -38,7 +38,7 @@ describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () =>
     const ask = (): Promise<string> =>
       once(get(how), "response").then(
         ([answer]) => `${(answer as IncomingMessage).resume().statusCode}`,
-        (error: Error) => dialWords(error, "127.0.0.1").replace("tls: failed to verify certificate: x509: ", ""),
+        (error: Error) => dialErrorText(error, "127.0.0.1").replace("tls: failed to verify certificate: x509: ", ""),
       );
     const [first, second] = [await ask(), await ask()];
     await once(server.close(), "close");
@@ -58,7 +58,7 @@ describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () =>
         expect.stringContaining("certificate has expired"),
         0,
       ]);
-      const forged = new TestAuthority(mkdtempSync(join(folder, "other-"))).issue("forged", { subject });
+      const forged = new TestCa(mkdtempSync(join(folder, "other-"))).issue("forged", { subject });
       expect(await asked(forged)).toEqual(["certificate signed by unknown authority", 0]);
       expect(await asked(forged, { rejectUnauthorized: false })).toEqual(["200", 2]);
     },

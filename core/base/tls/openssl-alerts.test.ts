@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { connect } from "node:tls";
 import { expect, it } from "vitest";
 import { plainAlert } from "./alert.ts";
-import { dialWords } from "./dial-words.ts";
+import { dialErrorText } from "./dial-words.ts";
 import { opensslAlert } from "./openssl-alerts.ts";
 
 /** An error as Electron reports it. */
@@ -39,10 +39,10 @@ it("BoringSSL's errors get the names of OpenSSL and of Go", () => {
     name: "certificate required",
     line: "error:0A00045C:SSL routines:ssl3_read_bytes:tlsv13 alert certificate required",
   });
-  expect(dialWords(boringSsl("TLSV1_ALERT_UNKNOWN_CA", "SSL alert number 48"), "m1:2379")).toBe(
+  expect(dialErrorText(boringSsl("TLSV1_ALERT_UNKNOWN_CA", "SSL alert number 48"), "m1:2379")).toBe(
     "remote error: tls: unknown certificate authority",
   );
-  expect(dialWords(boringSsl("WRONG_VERSION_NUMBER"), "m1:2379")).toBe(
+  expect(dialErrorText(boringSsl("WRONG_VERSION_NUMBER"), "m1:2379")).toBe(
     "http: server gave HTTP response to HTTPS client",
   );
   expect(opensslAlert(boringSsl("WRONG_VERSION_NUMBER"))).toBeUndefined();

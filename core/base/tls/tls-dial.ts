@@ -5,7 +5,7 @@
 import { isIP, type Socket } from "node:net";
 import { connect, createSecureContext, type SecureContext, type TLSSocket } from "node:tls";
 import { ALERT, TrafficSecrets } from "./alert.ts";
-import { systemAuthorities, withOwnAuthorities } from "./authorities.ts";
+import { systemCas, withoutBundledCas } from "./authorities.ts";
 import { hostnameProblem, namesOf } from "./certificate-names.ts";
 import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
 import {
@@ -14,7 +14,7 @@ import {
   TlsError,
   contextOptions,
   isEmpty,
-  readAuthorities,
+  readCaFile,
   readPair,
   readTlsFile,
 } from "./tls-info.ts";
@@ -56,7 +56,7 @@ export class TlsDialer {
         );
       }
     }
-    this.authorities = info.trustedCaFile === "" ? undefined : readAuthorities(info.trustedCaFile, read);
+    this.authorities = info.trustedCaFile === "" ? undefined : readCaFile(info.trustedCaFile, read);
     this.reload();
   }
 
@@ -113,8 +113,8 @@ export class TlsDialer {
     this.reload();
     const { pair, last } = this;
     if (last !== undefined && last.pair === pair) return last.context;
-    const ca = [...(this.authorities ?? systemAuthorities())];
-    const context = withOwnAuthorities(() => createSecureContext({ ...contextOptions(this.info), ...pair, ca }));
+    const ca = [...(this.authorities ?? systemCas())];
+    const context = withoutBundledCas(() => createSecureContext({ ...contextOptions(this.info), ...pair, ca }));
     this.last = { pair, context };
     return context;
   }
@@ -130,7 +130,7 @@ export class TlsDialer {
 
   private problem(socket: TLSSocket, name: string): string | undefined {
     if (this.info.insecureSkipVerify || this.info.selfCert) return undefined;
-    const chain = peerChain(socket, (this.authorities ?? systemAuthorities()).join("\n"), PURPOSE.server);
+    const chain = peerChain(socket, (this.authorities ?? systemCas()).join("\n"), PURPOSE.server);
     return chainProblem(chain, this.now())?.text ?? hostnameProblem(namesOf(chain.path[0]!), name);
   }
 }

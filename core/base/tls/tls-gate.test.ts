@@ -5,9 +5,9 @@ import { type AddressInfo, type Server, connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, afterEach, describe, expect, it } from "vitest";
-import { TestAuthority, hasOpenssl, needsOpenssl, replacePair } from "./testing/authority.ts";
+import { TestCa, hasOpenssl, needsOpenssl, replacePair } from "./testing/authority.ts";
 import { TlsDialer } from "./tls-dial.ts";
-import { type Rejection, TlsGate, verifiedCommonName } from "./tls-gate.ts";
+import { type Rejection, TlsAcceptor, verifiedCommonName } from "./tls-gate.ts";
 import { type TlsInfo, noTls } from "./tls-info.ts";
 import { tlsErrorText } from "./tls-words.ts";
 
@@ -15,8 +15,8 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
   const folder = hasOpenssl ? mkdtempSync(join(tmpdir(), "tls-gate-")) : "";
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
   const make = <T>(value: () => T): T => (hasOpenssl ? value() : (undefined as T));
-  const authority = make(() => new TestAuthority(folder));
-  const stranger = make(() => new TestAuthority(folder, "stranger"));
+  const authority = make(() => new TestCa(folder));
+  const stranger = make(() => new TestCa(folder, "stranger"));
   const [one, two, expired, foreign, elsewhere] = make(() => [
     authority.issue("one"),
     authority.issue("two"),
@@ -62,7 +62,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
         }
       },
     };
-    const gate = new TlsGate({
+    const gate = new TlsAcceptor({
       info: { ...noTls, ...one, ...info },
       checkSan,
       protocols: ["h2", "http/1.1"],

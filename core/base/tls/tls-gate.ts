@@ -8,7 +8,7 @@ import type { Socket } from "node:net";
 import { createServer, type SecureContextOptions, type Server, type TLSSocket } from "node:tls";
 import type { HostAddressBook } from "../platform/address-book.ts";
 import { ALERT, TrafficSecrets, plainAlert } from "./alert.ts";
-import { withOwnAuthorities } from "./authorities.ts";
+import { withoutBundledCas } from "./authorities.ts";
 import { type CertificateNames, hostnameProblem, namesOf } from "./certificate-names.ts";
 import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
 import { hostProblem } from "./peer-host-names.ts";
@@ -17,10 +17,10 @@ import {
   type KeyPair,
   TlsError,
   type TlsInfo,
-  asksClients,
+  requiresClientCert,
   contextOptions,
   isEmpty,
-  readAuthorities,
+  readCaFile,
   readPair,
   readTlsFile,
 } from "./tls-info.ts";
@@ -94,7 +94,7 @@ export function passCommonName(from: object, to: object): void {
   if (socket !== undefined) verified.set(to, socket);
 }
 
-export class TlsGate {
+export class TlsAcceptor {
   private readonly server: Server;
   private readonly authorities: readonly string[] | undefined;
   private readonly secrets = new TrafficSecrets("SERVER_TRAFFIC_SECRET_0");
@@ -109,19 +109,19 @@ export class TlsGate {
       throw new TlsError(`KeyFile and CertFile must both be present[key: ${info.keyFile}, cert: ${info.certFile}]`);
     this.pair = readPair(info.certFile, info.keyFile);
     checkInfo(info);
-    this.authorities = info.trustedCaFile === "" ? undefined : readAuthorities(info.trustedCaFile);
+    this.authorities = info.trustedCaFile === "" ? undefined : readCaFile(info.trustedCaFile);
     const { protocols } = options;
-    this.server = withOwnAuthorities(() =>
+    this.server = withoutBundledCas(() =>
       createServer({
         ...this.context(),
         // verified below, because Node would close the connection without an alert
-        requestCert: asksClients(info),
+        requestCert: requiresClientCert(info),
         rejectUnauthorized: false,
         handshakeTimeout: HANDSHAKE_MS,
         ALPNCallback: ({ protocols: offered }) => protocols.find((name) => offered.includes(name)),
       }),
     );
-    if (asksClients(info)) this.server.on("keylog", (line, socket) => this.secrets.note(line, socket));
+    if (requiresClientCert(info)) this.server.on("keylog", (line, socket) => this.secrets.note(line, socket));
     this.server.on("secureConnection", (socket) => void this.verifyClient(socket));
     this.server.on("tlsClientError", (error: NodeJS.ErrnoException, socket) => {
       const { remote, local } = this.settle(socket);
@@ -171,7 +171,7 @@ export class TlsGate {
     const pair = readPair(info.certFile, info.keyFile, readTlsFile, this.pair);
     if (pair === this.pair) return;
     this.pair = pair;
-    withOwnAuthorities(() => this.server.setSecureContext(this.context()));
+    withoutBundledCas(() => this.server.setSecureContext(this.context()));
   }
 
   private context(): SecureContextOptions {
@@ -181,7 +181,7 @@ export class TlsGate {
       ...this.pair,
       ca: [...(this.authorities ?? [])],
       // a resumed session would not present its certificate, and Go clients never resume
-      ...(asksClients(info) ? { secureOptions: constants.SSL_OP_NO_TICKET } : {}),
+      ...(requiresClientCert(info) ? { secureOptions: constants.SSL_OP_NO_TICKET } : {}),
     };
   }
 
@@ -201,7 +201,7 @@ export class TlsGate {
     const ignore = (): void => undefined;
     // ignore errors until the new owner takes over the socket
     socket.on("error", ignore);
-    const chain = asksClients(info) ? peerChain(socket, this.authorities?.join("\n"), PURPOSE.client) : undefined;
+    const chain = requiresClientCert(info) ? peerChain(socket, this.authorities?.join("\n"), PURPOSE.client) : undefined;
     const certificate = chain?.path[0];
     const names = certificate === undefined ? undefined : namesOf(certificate);
     const reject = (error: string, alert?: number): void => {
@@ -215,7 +215,7 @@ export class TlsGate {
       if (bytes !== undefined && raw !== socket) this.closeWithAlert(raw, bytes);
       else socket.destroy();
     };
-    if (asksClients(info)) {
+    if (requiresClientCert(info)) {
       if (chain === undefined || names === undefined) {
         reject(
           "tls: client didn't provide a certificate",

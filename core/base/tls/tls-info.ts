@@ -7,7 +7,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import type { SecureContextOptions, SecureVersion } from "node:tls";
 import { cipherList } from "./cipher-suites.ts";
 import { readFileSync } from "../platform/permissions/fs.ts";
-import { unreadWords } from "../platform/system-words.ts";
+import { readErrorText } from "../platform/system-words.ts";
 
 /** An invalid TLS configuration; the message is Go's or etcd's. */
 export class TlsError extends Error {
@@ -68,7 +68,7 @@ export function describe(info: TlsInfo): string {
 }
 
 /** Whether clients must present a certificate. */
-export function asksClients(info: TlsInfo): boolean {
+export function requiresClientCert(info: TlsInfo): boolean {
   return info.trustedCaFile !== "" || info.clientCertAuth;
 }
 
@@ -77,7 +77,7 @@ export function readTlsFile(name: string): Buffer {
   try {
     return readFileSync(name);
   } catch (error) {
-    throw new TlsError(unreadWords(name, error), { cause: error });
+    throw new TlsError(readErrorText(name, error), { cause: error });
   }
 }
 
@@ -155,7 +155,7 @@ function parseCertificate(pem: Buffer): X509Certificate {
 }
 
 /** The CA certificates in a PEM file, one string each. A file without any is not an error. @throws TlsError */
-export function readAuthorities(file: string, read: (name: string) => Buffer = readTlsFile): string[] {
+export function readCaFile(file: string, read: (name: string) => Buffer = readTlsFile): string[] {
   const text = read(file).toString("latin1");
   const blocks = text.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g) ?? [];
   for (const block of blocks) parseCertificate(Buffer.from(block));

@@ -84,7 +84,7 @@ const verdicts: Readonly<Record<string, string>> = {
 };
 
 /** Go's message for a failed certificate verification. @param code Node's authorizationError */
-export function verdictText(code: string, certificate: X509Certificate, now: Date): string {
+export function verificationErrorText(code: string, certificate: X509Certificate, now: Date): string {
   const at = (time: string): string => `${new Date(time).toISOString().slice(0, 19)}Z`;
   const current = `${now.toISOString().slice(0, 19)}Z`;
   if (code === "CERT_HAS_EXPIRED")

@@ -2,7 +2,7 @@
  * A drill's own clients of the Kubernetes API. They have a certificate of their own from the cluster CA, so what a learner does to
  * admin.conf or to RBAC does not change what the drill measures. They verify the serving certificate, as any client does.
  */
-import { type Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { type CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { KUBE_PKI } from "../../hosts/apiserver/kubernetes-pki.ts";
 import { authorityOn } from "../../hosts/member/lab-pki.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
@@ -56,7 +56,7 @@ export class KubernetesClients {
     for (const client of this.clients.values()) client.close();
   }
 
-  private clusterCa(preferred: Host): Authority {
+  private clusterCa(preferred: Host): CertificateAuthority {
     for (const host of [preferred, ...this.hosts]) {
       const ca = authorityOn(host.files, KUBE_PKI.ca);
       if (ca !== undefined) return ca;

@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import type { ShellHost } from "../../userland/world.ts";
-import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { expiredCopy } from "../../base/tls/expired-copy.ts";
 
 const PKI_DIRECTORY = "/etc/etcd/pki";
@@ -15,7 +15,7 @@ const HOST_DAYS = 365;
  * and address, localhost and 127.0.0.1.
  */
 export function writeAuthority(hosts: readonly ShellHost[], now: Date): void {
-  const issuer = Authority.make("etcd-ca", now, CA_DAYS);
+  const issuer = CertificateAuthority.make("etcd-ca", now, CA_DAYS);
   for (const host of hosts) {
     const own = newPrivateKey();
     const names = [host.name, "localhost", host.address, "127.0.0.1"];

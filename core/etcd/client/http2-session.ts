@@ -5,7 +5,7 @@
 import type { Duplex } from "node:stream";
 import { Connection, type ConnectionEvents } from "../../base/h2/connection.ts";
 import type { Pairs } from "../../base/h2/hpack-encoder.ts";
-import type { ConnectionFault } from "../../base/h2/protocol.ts";
+import type { Http2ConnectionError } from "../../base/h2/protocol.ts";
 import { type LinkEvents, SocketLink } from "../../base/h2/socket-link.ts";
 import type { Stream, StreamHandler } from "../../base/h2/stream.ts";
 
@@ -46,7 +46,7 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
   private overdue: NodeJS.Timeout | undefined;
   private ready = false;
   private ended = false;
-  private fault: ConnectionFault | undefined;
+  private fault: Http2ConnectionError | undefined;
 
   constructor(
     private readonly socket: Duplex,
@@ -182,7 +182,7 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
     this.events.onDraining();
   }
 
-  onFault(fault: ConnectionFault): void {
+  onFault(fault: Http2ConnectionError): void {
     this.fault = fault;
     this.link.wantFlush();
   }

@@ -7,16 +7,16 @@ import { rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { type HostAddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
 import {
-  isEverywhere,
+  isWildcardHost,
   listenerAddress,
   listenFailure,
-  ListeningPlaces,
+  ListenAliases,
   socketAddress,
 } from "../../base/platform/listening.ts";
 import { openFilesMax } from "../../base/platform/node/open-files.ts";
 import { type Log, silentLog } from "../server/log.ts";
 import { rejectionLine } from "../../base/tls/rejection-fields.ts";
-import { TlsGate } from "../../base/tls/tls-gate.ts";
+import { TlsAcceptor } from "../../base/tls/tls-gate.ts";
 import { type TlsInfo, TlsError, isEmpty } from "../../base/tls/tls-info.ts";
 import { ClientPort } from "./client-port.ts";
 import { type ListenTarget, listenTarget } from "./listen-url.ts";
@@ -53,8 +53,8 @@ export class ClientListener {
     this.secure = targets.some(({ secure }) => secure);
     const { tls } = options;
     const log = options.log ?? silentLog;
-    const gate = (accepted: (socket: Socket) => void): TlsGate =>
-      new TlsGate({
+    const gate = (accepted: (socket: Socket) => void): TlsAcceptor =>
+      new TlsAcceptor({
         info: tls!,
         checkSan: traffic === "metrics",
         addressBook: options.addressBook,
@@ -173,7 +173,7 @@ export async function bindClients(options: ClientListenOptions): Promise<ClientL
     const place =
       "path" in target.at
         ? target.at.path
-        : isEverywhere(target.address?.host ?? "")
+        : isWildcardHost(target.address?.host ?? "")
           ? `all, ${target.written}`
           : `${target.at.host}:${target.at.port}`;
     // each port 0 is assigned a different port
@@ -206,7 +206,7 @@ export async function bindClients(options: ClientListenOptions): Promise<ClientL
 /** Binds `--listen-metrics-urls`. @throws Error with etcd's message */
 export async function bindMetrics(urls: readonly string[], options: ClientListenOptions): Promise<ClientListener[]> {
   const bound: ClientListener[] = [];
-  const places = new ListeningPlaces();
+  const places = new ListenAliases();
   try {
     for (const url of urls) {
       const target = listenTarget(url, options.addressBook ?? plainAddressBook);

@@ -6,7 +6,7 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { TLSSocket } from "node:tls";
-import type { TlsGate } from "../../base/tls/tls-gate.ts";
+import type { TlsAcceptor } from "../../base/tls/tls-gate.ts";
 import { PREFACE } from "../../base/h2/protocol.ts";
 
 /** Idle connections never time out, but TCP keepalive probes start after this long, ms (etcd's value). */
@@ -24,7 +24,7 @@ interface PortSecurity {
   /** plaintext is accepted */
   readonly plain: boolean;
   /** creates the TLS gate, which calls `accepted` after each successful handshake; absent: TLS is not accepted */
-  readonly gate?: (accepted: (socket: Socket) => void) => TlsGate;
+  readonly gate?: (accepted: (socket: Socket) => void) => TlsAcceptor;
   /** the port is bound, but connections wait until `release` */
   readonly held?: boolean;
 }
@@ -35,7 +35,7 @@ const HELD_MAX = 512;
 export class ClientPort {
   private readonly server: Server;
   private readonly undecided = new Set<Socket>();
-  private readonly gate: TlsGate | undefined;
+  private readonly gate: TlsAcceptor | undefined;
   /** undefined: connections are served immediately */
   private held: Set<Socket> | undefined;
 

@@ -2,7 +2,7 @@
  * Parses a listen URL: "https://127.0.0.1:2379" or "unix://host:port" (etcd names its Unix sockets by host and port).
  */
 import type { Address, HostAddressBook } from "../../base/platform/address-book.ts";
-import { placeFor } from "../../base/platform/listening.ts";
+import { listenAddressFor } from "../../base/platform/listening.ts";
 
 export interface ListenTarget {
   readonly at: Address | { readonly path: string };
@@ -26,5 +26,5 @@ export function listenTarget(url: string, book: HostAddressBook): ListenTarget {
   if (hostAndPort === null || port > 65535) throw new Error(`URL address does not have the form "host:port": ${url}`);
   const host = hostAndPort[1]!.replace(/^\[|\]$/g, "");
   const address = { host, port };
-  return { at: placeFor(address, book, written), secure, written, address };
+  return { at: listenAddressFor(address, book, written), secure, written, address };
 }

@@ -8,7 +8,7 @@ import { EtcdError } from "../../base/proto/errors.ts";
 import type { EtcdServer } from "../server/api.ts";
 import { passCommonName } from "../../base/tls/tls-gate.ts";
 import { type Log, silentLog } from "../server/log.ts";
-import type { VisitorRules } from "../../base/platform/web-visitors.ts";
+import type { BrowserAccessRules } from "../../base/platform/web-visitors.ts";
 import type { KeepaliveLimits } from "./grpc/ping-guard.ts";
 import { routesOf } from "./grpc/route.ts";
 import {
@@ -82,7 +82,7 @@ export interface ServeOptions extends ClientListenOptions {
   readonly cors?: readonly string[];
   readonly hostWhitelist?: readonly string[];
   /** in a lab; absent: web pages of any site have access, subject to `cors` and `hostWhitelist` */
-  readonly visitors?: VisitorRules;
+  readonly visitors?: BrowserAccessRules;
 }
 
 /** What is served on one address, in plaintext or over TLS. */

@@ -7,7 +7,7 @@ import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { type Codec, type MethodInfo, WireError } from "../../base/proto/wire.ts";
 import type { EtcdServer, RequestContext } from "../server/api.ts";
 import { nextTurn } from "../../base/platform/next-turn.ts";
-import { encodeInTurns } from "../../base/proto/in-turns.ts";
+import { encodeIncrementally } from "../../base/proto/in-turns.ts";
 import type { RequestStats } from "./request-stats.ts";
 import type { BidirectionalCall, Call, Handler, ServiceTable, StreamCall } from "./service.ts";
 
@@ -90,7 +90,7 @@ export class ServiceBuilder {
         this.admit(call, "unary", method, request);
         const encode = (
           response: Response,
-          encoded = encodeInTurns(responses, finish(response), nextTurn),
+          encoded = encodeIncrementally(responses, finish(response), nextTurn),
         ): Buffer | Promise<Buffer> => {
           if (encoded instanceof Promise) return encoded.then((whole) => encode(response, whole));
           stats.ended(begun, call, method, request, bytes.length, response, encoded.length);

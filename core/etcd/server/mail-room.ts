@@ -4,7 +4,7 @@
  */
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 import type { MailRoom } from "../peer/transport.ts";
-import type { LetterFate } from "../../base/probe/records.ts";
+import type { HeldMessageFate } from "../../base/probe/records.ts";
 
 /** Capacity. When it is reached the oldest message is dropped, which Raft sees as packet loss. */
 const HELD_MAX = 512;
@@ -21,7 +21,7 @@ export class SteppedMailRoom implements MailRoom {
   private nextId = 1;
 
   /** @param report called when a message is held, delivered or dropped */
-  constructor(private readonly report: (id: number, fate: LetterFate, message: Message) => void) {}
+  constructor(private readonly report: (id: number, fate: HeldMessageFate, message: Message) => void) {}
 
   /** Turning step mode off delivers all held messages in their original order. */
   setStepping(on: boolean): void {
@@ -40,7 +40,7 @@ export class SteppedMailRoom implements MailRoom {
   }
 
   /** Delivers or drops messages in the given order. Unknown IDs are skipped: they may have been settled already. */
-  settle(ids: readonly number[], fate: Exclude<LetterFate, "waiting">): void {
+  settle(ids: readonly number[], fate: Exclude<HeldMessageFate, "waiting">): void {
     for (const id of ids) {
       const held = this.held.get(id);
       if (held === undefined) continue;

@@ -8,13 +8,13 @@ import { rmSync } from "node:fs";
 import { type ListenOptions, type Server as NetServer, type Socket, createServer as createNetServer } from "node:net";
 import type { TLSSocket } from "node:tls";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
-import { listenFailure, ListeningPlaces, placeFor, socketAddress } from "../../base/platform/listening.ts";
-import { refusalOf, type VisitorRules } from "../../base/platform/web-visitors.ts";
+import { listenFailure, ListenAliases, listenAddressFor, socketAddress } from "../../base/platform/listening.ts";
+import { refusalOf, type BrowserAccessRules } from "../../base/platform/web-visitors.ts";
 import { rejectionLine } from "../../base/tls/rejection-fields.ts";
-import { TlsGate, mustHavePair } from "../../base/tls/tls-gate.ts";
+import { TlsAcceptor, mustHavePair } from "../../base/tls/tls-gate.ts";
 import { type TlsInfo, isEmpty } from "../../base/tls/tls-info.ts";
 import { type Log, silentLog } from "./log.ts";
-import { handedServer } from "../../base/platform/node/handed-server.ts";
+import { handoffServer } from "../../base/platform/node/handed-server.ts";
 
 type PeerHandler = (request: IncomingMessage, response: ServerResponse) => void;
 
@@ -34,14 +34,14 @@ const starting: PeerHandler = (_request, response) => {
 export class PeerPort {
   private handler: PeerHandler = starting;
   /** in a lab: rules that reject requests from web pages */
-  private visitors: VisitorRules | undefined;
+  private visitors: BrowserAccessRules | undefined;
   private readonly http: Server;
   private readonly servers: NetServer[] = [];
-  private readonly gates: TlsGate[] = [];
+  private readonly gates: TlsAcceptor[] = [];
   private readonly sockets = new Set<Socket>();
 
   constructor() {
-    this.http = handedServer({ keepAliveTimeout: 10_000 }, (request, response) => {
+    this.http = handoffServer({ keepAliveTimeout: 10_000 }, (request, response) => {
       const refusal =
         this.visitors === undefined
           ? undefined
@@ -65,7 +65,7 @@ export class PeerPort {
     addressBook: HostAddressBook,
     { tls, log = silentLog, reusePort = false }: PeerPortOptions = {},
   ): Promise<void> {
-    const places = new ListeningPlaces();
+    const places = new ListenAliases();
     if (addressBook.names !== undefined) this.visitors = { names: addressBook.names, origins: [] };
     try {
       for (const url of urls) {
@@ -89,7 +89,7 @@ export class PeerPort {
           continue;
         }
         const name = hostname.replace(/^\[(.*)\]$/, "$1");
-        const at = placeFor({ host: name, port: port === "" ? (secure ? 443 : 80) : Number(port) }, addressBook, host);
+        const at = listenAddressFor({ host: name, port: port === "" ? (secure ? 443 : 80) : Number(port) }, addressBook, host);
         if (places.has(at, name)) continue;
         await this.bind(reusePort ? { ...socketAddress(at), reusePort } : socketAddress(at), gate, host);
       }
@@ -111,8 +111,8 @@ export class PeerPort {
     this.http.close();
   }
 
-  private gate(info: TlsInfo, addressBook: HostAddressBook, log: Log): TlsGate {
-    const gate = new TlsGate({
+  private gate(info: TlsInfo, addressBook: HostAddressBook, log: Log): TlsAcceptor {
+    const gate = new TlsAcceptor({
       info,
       checkSan: true,
       addressBook,
@@ -137,7 +137,7 @@ export class PeerPort {
 
   private bind(
     target: ListenOptions & { readonly reusePort?: boolean },
-    gate: TlsGate | undefined,
+    gate: TlsAcceptor | undefined,
     written: string,
   ): Promise<void> {
     const server = createNetServer({ noDelay: true }, (socket) => {

@@ -20,8 +20,8 @@ import type { LinkEvent } from "../peer/link-events.ts";
 import type { LabChannel } from "../../base/probe/channel.ts";
 import type {
   EntryRecord,
-  HappeningRecord,
-  LetterFate,
+  TimelineEventRecord,
+  HeldMessageFate,
   MessageRecord,
   MetersRecord,
   ProbeRecord,
@@ -168,7 +168,7 @@ export class Telemetry {
   }
 
   /** Emits a timeline event. @param peer the other member involved */
-  timelineEvent(what: HappeningRecord["what"], term: number, text: string, peer: bigint = 0n): void {
+  timelineEvent(what: TimelineEventRecord["what"], term: number, text: string, peer: bigint = 0n): void {
     if (this.channel === undefined) return;
     this.pass({ kind: "happening", at: this.now(), what, term, text, ...(peer === 0n ? {} : { peer: idHex(peer) }) });
   }
@@ -191,7 +191,7 @@ export class Telemetry {
     return true;
   }
 
-  heldMessage(letter: number, fate: LetterFate, message: Message): void {
+  heldMessage(letter: number, fate: HeldMessageFate, message: Message): void {
     const { type, to, term, logTerm, index, commit, reject } = message;
     // the entry of a ReadIndex message holds the request ID and is not a log entry
     const entries = isReadIndex(type) ? [] : message.entries;

@@ -1,5 +1,5 @@
 /** A kube-apiserver process on a host, started by the service manager, the kubelet or a user in a shell. */
-import type { ApiserverWord } from "../../base/probe/apiserver-channel.ts";
+import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
 import { HOST_ADDRESSES, type HostAddresses } from "../../base/probe/channel.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
@@ -25,7 +25,7 @@ export interface ApiserverStart {
   readonly isOurs: boolean;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;
-  readonly onWord: (word: ApiserverWord) => void;
+  readonly onWord: (word: ApiserverMessage) => void;
   readonly onOutput: (data: Buffer, stream: "out" | "err") => void;
 }
 
@@ -38,13 +38,13 @@ export const LISTENS = "Serving securely on";
 export class ApiserverService implements RunningService {
   readonly ready: Promise<void>;
   readonly ended: Promise<ServiceEnd>;
-  private readonly process: MemberProcess<never, ApiserverWord>;
+  private readonly process: MemberProcess<never, ApiserverMessage>;
   private isReady = false;
   private isPaused = false;
   private killTimer: Timer | undefined;
 
   constructor(private readonly start: ApiserverStart) {
-    this.process = start.spawnMember<never, ApiserverWord>({
+    this.process = start.spawnMember<never, ApiserverMessage>({
       program: start.program,
       args: realApiserverArgs(start.args, start.tree, start.cwd, start.book, start.isOurs),
       env: { ...cleanEnvironment(), ...start.environment, [HOST_ADDRESSES]: JSON.stringify(start.addresses) },

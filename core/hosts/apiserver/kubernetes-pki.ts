@@ -9,7 +9,7 @@ import { join, posix } from "node:path";
 import { statAt } from "../../base/platform/node/in-the-way.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import { AUTHORITY_DAYS, authorityOn, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
@@ -57,8 +57,8 @@ export interface KubeIdentity {
 
 /** The CAs and keys that all hosts of a lab share. */
 interface Shared {
-  readonly ca: Authority;
-  readonly frontProxy: Authority;
+  readonly ca: CertificateAuthority;
+  readonly frontProxy: CertificateAuthority;
   readonly serviceAccountKey: string;
 }
 
@@ -138,13 +138,13 @@ export class KubernetesPki {
     return (this.shared ??= openShared(join(this.labFolder, "pki", "kubernetes"), this.now()));
   }
 
-  private write(tree: HostFiles, authority: Authority, certPath: string, keyPath: string, what: Leaf): void {
+  private write(tree: HostFiles, authority: CertificateAuthority, certPath: string, keyPath: string, what: Leaf): void {
     const own = newPrivateKey();
     put(tree, certPath, this.issue(authority, own.publicKey, what));
     put(tree, keyPath, own.pem, 0o600);
   }
 
-  private issue(authority: Authority, publicKey: KeyObject, what: Leaf): string {
+  private issue(authority: CertificateAuthority, publicKey: KeyObject, what: Leaf): string {
     return authority.issue({ ...what, publicKey, ...validity(new Date(this.now()), HOST_DAYS) });
   }
 }
@@ -158,10 +158,10 @@ const clientOf = (identity: KubeIdentity): Leaf => ({ ...identity, hosts: [], us
 
 function openShared(folder: string, now: number): Shared {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const authority = (name: string, file: string): Authority => {
+  const authority = (name: string, file: string): CertificateAuthority => {
     const [cert, key] = [join(folder, `${file}.crt`), join(folder, `${file}.key`)];
-    if (existsSync(cert) && existsSync(key)) return Authority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8"));
-    const made = Authority.make(name, new Date(now), AUTHORITY_DAYS);
+    if (existsSync(cert) && existsSync(key)) return CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8"));
+    const made = CertificateAuthority.make(name, new Date(now), AUTHORITY_DAYS);
     replaceFile(key, made.keyPem, 0o600);
     replaceFile(cert, made.certificate);
     return made;

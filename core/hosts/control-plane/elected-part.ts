@@ -9,14 +9,14 @@ import { createServer, type Server } from "node:https";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
-import { Authority } from "../../base/tls/authority.ts";
+import { CertificateAuthority } from "../../base/tls/authority.ts";
 import { selfSigned } from "../../base/tls/self-signed.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import { KubeconfigError, readAccess } from "../../kubernetes/client/kubeconfig.ts";
-import { Cluster, MIRRORED } from "../../kubernetes/controllers/cluster.ts";
+import { Cluster, CACHED_RESOURCES } from "../../kubernetes/controllers/cluster.ts";
 import { Leader } from "../../kubernetes/controllers/leader.ts";
 import { manage, type ManagerOptions } from "../../kubernetes/controllers/manager.ts";
-import { OuterDoor } from "../../kubernetes/controllers/outer-door.ts";
+import { RemoteApiAccess } from "../../kubernetes/controllers/outer-door.ts";
 import { SCHEDULED, Scheduler } from "../../kubernetes/controllers/scheduling/scheduler.ts";
 import { parseDuration } from "../../programs/go/duration.ts";
 import type { FileTree } from "../files/host-tree.ts";
@@ -107,12 +107,12 @@ export class ElectedPart implements RunningService {
       readAccess(flags.get(other) ?? kubeconfig, read);
     this.client = new KubeClient(readAccess(kubeconfig, read), book, userAgentOf(name, version), this.options.hostTime);
     const settings = name === "kube-scheduler" ? undefined : this.managerOptions(flags);
-    const door = new OuterDoor(this.client, flags.get("use-service-account-credentials") === "true");
+    const door = new RemoteApiAccess(this.client, flags.get("use-service-account-credentials") === "true");
     const work = (): void => {
       const log = (text: string): void => this.log.error("reflector.go:166", "Unhandled Error", text);
       const cluster = (this.cluster = new Cluster({
         door,
-        mirrored: settings === undefined ? SCHEDULED : MIRRORED,
+        mirrored: settings === undefined ? SCHEDULED : CACHED_RESOURCES,
         clock,
         draw: Math.random,
         log,
@@ -184,7 +184,7 @@ export class ElectedPart implements RunningService {
       hostTime: this.options.hostTime,
       ...(cert !== "" && {
         signing: {
-          authority: parsed("cluster-signing-key-file", () => Authority.of(cert, key)),
+          authority: parsed("cluster-signing-key-file", () => CertificateAuthority.of(cert, key)),
           durationMs: ms("cluster-signing-duration", "8760h"),
         },
       }),

@@ -1,7 +1,7 @@
 /** A host's file system: a real directory inside the lab directory. No host path resolves outside it. */
 import { realpathSync } from "node:fs";
 import { posix } from "node:path";
-import { followLinks, type Places, placesBelow } from "../../base/platform/node/follow-links.ts";
+import { followLinks, type PathMapping, pathMappingUnder } from "../../base/platform/node/follow-links.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { withPlaceShown } from "./shown-place.ts";
 
@@ -13,7 +13,7 @@ export interface FileTree extends HostFiles {
 
 export class HostTree implements FileTree {
   readonly root: string;
-  private readonly places: Places;
+  private readonly places: PathMapping;
 
   /**
    * @param root an existing directory
@@ -25,7 +25,7 @@ export class HostTree implements FileTree {
   ) {
     // The native call expands Windows short names, such as RUNNER~1.
     this.root = realpathSync.native(root);
-    this.places = placesBelow(this.root);
+    this.places = pathMappingUnder(this.root);
   }
 
   real(name: string, cwd = "/"): string {

@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Clock } from "../../base/platform/clock.ts";
-import { isInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
 import type { ContainerLogLine } from "../../userland/containers.ts";
 import { LineCutter } from "../units/lines.ts";
 
@@ -102,7 +102,7 @@ function unlessGone<T>(work: () => T): T | undefined {
   try {
     return work();
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "ENOENT" || isInTheWay(error)) return undefined;
+    if ((error as NodeJS.ErrnoException).code === "ENOENT" || isPathConflict(error)) return undefined;
     throw error;
   }
 }

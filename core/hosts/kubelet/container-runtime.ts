@@ -8,7 +8,7 @@ import { join, posix } from "node:path";
 import { storedPath } from "../../base/platform/node/file-names.ts";
 import { lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import { isInTheWay, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { isPathConflict, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { ContainerError } from "../../userland/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
@@ -101,9 +101,9 @@ export class ContainerRuntime {
   constructor(private readonly options: RuntimeOptions) {
     // Clean up after the previous run of the lab, whose containers stopped with it.
     for (const folder of [LAYERS, CONTAINER_LOGS])
-      unlessInTheWay(() => rmSync(options.tree.real(folder), { recursive: true, force: true }));
+      unlessPathConflict(() => rmSync(options.tree.real(folder), { recursive: true, force: true }));
     for (const folder of [LAYERS, CONTAINER_LOGS, POD_LOGS])
-      unlessInTheWay(() => mkdirSync(options.tree.real(folder), { recursive: true }));
+      unlessPathConflict(() => mkdirSync(options.tree.real(folder), { recursive: true }));
   }
 
   /** newest first */
@@ -154,7 +154,7 @@ export class ContainerRuntime {
     try {
       return this.create(sandbox, spec, image, mounts);
     } catch (error) {
-      if (!isInTheWay(error)) throw error;
+      if (!isPathConflict(error)) throw error;
       throw new StartError(
         "CreateContainerError",
         `failed to create containerd container: ${this.options.tree.shownText(error.message)}`,
@@ -273,8 +273,8 @@ export class ContainerRuntime {
   remove(container: Container): void {
     const at = this.all.indexOf(container);
     if (at >= 0) this.all.splice(at, 1);
-    unlessInTheWay(() => rmSync(join(container.tree.root, ".."), { recursive: true, force: true }));
-    unlessInTheWay(() => rmSync(this.linkPath(container), { recursive: true, force: true }));
+    unlessPathConflict(() => rmSync(join(container.tree.root, ".."), { recursive: true, force: true }));
+    unlessPathConflict(() => rmSync(this.linkPath(container), { recursive: true, force: true }));
     container.log.remove();
   }
 
@@ -284,7 +284,7 @@ export class ContainerRuntime {
     if (at >= 0) this.boxes.splice(at, 1);
     const { pod } = sandbox;
     if (this.boxes.some((one) => one.pod.uid === pod.uid)) return;
-    unlessInTheWay(() =>
+    unlessPathConflict(() =>
       rmSync(this.options.tree.real(`${POD_LOGS}/${pod.namespace}_${pod.name}_${pod.uid}`), {
         recursive: true,
         force: true,
@@ -337,7 +337,7 @@ export class ContainerRuntime {
   }
 
   private link(container: Container): void {
-    unlessInTheWay(() => {
+    unlessPathConflict(() => {
       mkdirSync(this.options.tree.real(CONTAINER_LOGS), { recursive: true });
       symlinkSync(`../pods/${container.logPath.slice(POD_LOGS.length + 1)}`, this.linkPath(container));
     });

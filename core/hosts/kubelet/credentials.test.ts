@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { KUBELET_CLIENT } from "../../programs/kubeadm/files/kubelet.ts";
 import { HostTree } from "../files/host-tree.ts";
@@ -17,7 +17,7 @@ import { type Credentials, credentialsOf } from "./credentials.ts";
 import { Klog } from "./klog.ts";
 
 const NOW = new Date("2030-01-01T00:00:00Z");
-const authority = Authority.make("kubernetes", NOW, 3650);
+const authority = CertificateAuthority.make("kubernetes", NOW, 3650);
 
 function pair(days: number): KeyPair {
   const { publicKey, pem } = newPrivateKey();

@@ -7,7 +7,7 @@ import { posix } from "node:path";
 import type { HostFiles } from "../../userland/world.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
 import { KUBERNETES_VERSION, kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
-import { statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { statAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import { KUBECONFIGS, kubeconfigPath } from "../../programs/kubeadm/files/certificates.ts";
@@ -74,7 +74,7 @@ export function furnishPackages(tree: HostFiles): void {
     "/etc/apt/keyrings",
     "/etc/containerd",
   ])
-    unlessInTheWay(() => mkdirSync(tree.real(folder), { recursive: true }));
+    unlessPathConflict(() => mkdirSync(tree.real(folder), { recursive: true }));
 }
 
 /** Writes the files that kubeadm creates for the kubelet of a new host. */
@@ -124,7 +124,7 @@ export function furnishKubeconfigs(
 }
 
 function put(tree: HostFiles, name: string, text: string, mode = 0o644): void {
-  unlessInTheWay(() => {
+  unlessPathConflict(() => {
     const path = tree.real(name);
     if (existsSync(path)) return;
     mkdirSync(tree.real(posix.dirname(name)), { recursive: true });

@@ -8,8 +8,8 @@ import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { Access } from "../../kubernetes/client/kubeconfig.ts";
 import { Cluster } from "../../kubernetes/controllers/cluster.ts";
-import { OuterDoor } from "../../kubernetes/controllers/outer-door.ts";
-import { PretendedPods } from "../../kubernetes/controllers/simulated/pods.ts";
+import { RemoteApiAccess } from "../../kubernetes/controllers/outer-door.ts";
+import { SimulatedPods } from "../../kubernetes/controllers/simulated/pods.ts";
 import { rejectionOf } from "../../kubernetes/controllers/simulated/admission.ts";
 import { StartProblem } from "../control-plane/flags.ts";
 import { type KeyPair, requestCertificate } from "./certificate-request.ts";
@@ -21,7 +21,7 @@ import { podNetwork } from "./pod-network.ts";
 import { type KubeletSettings, kubeletSettings } from "./settings.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
-import { isInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
 import type { ContainerDesk } from "../../userland/containers.ts";
 import type { ShellWorld } from "../../userland/world.ts";
 import type { FileTree } from "../files/host-tree.ts";
@@ -99,7 +99,7 @@ export class Kubelet implements RunningService {
 
   private failWith(error: unknown): void {
     if (error instanceof StartProblem) this.fail(error.message);
-    else if (isInTheWay(error)) this.fail(`failed to run Kubelet: ${this.options.tree.shownText(error.message)}`);
+    else if (isPathConflict(error)) this.fail(`failed to run Kubelet: ${this.options.tree.shownText(error.message)}`);
     else throw error;
   }
 
@@ -206,13 +206,13 @@ export class Kubelet implements RunningService {
     });
     const mirrored = { pods: { "spec.nodeName": node }, nodes: { "metadata.name": node } };
     this.cluster = new Cluster({
-      door: new OuterDoor(client),
+      door: new RemoteApiAccess(client),
       mirrored,
       clock,
       draw: Math.random,
       log: (text) => log.error("reflector.go:166", "Unhandled Error", text),
     });
-    const pods = new PretendedPods(this.cluster, { name: node, address }, network);
+    const pods = new SimulatedPods(this.cluster, { name: node, address }, network);
     this.cluster.start();
     this.cluster.repeat(() => pods.sync());
   }

@@ -3,7 +3,7 @@
  * kubelet writes the file on its behalf.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
-import { namesAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { namesAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import type { PodHost } from "../../kubernetes/controllers/simulated/pods.ts";
 import { listAt, textAt } from "../../kubernetes/server/kube-object.ts";
 import type { HostFiles } from "../../userland/world.ts";
@@ -33,7 +33,7 @@ export function podNetwork(tree: HostFiles, onChange: () => void): PodHost {
         )
       )
         return;
-      unlessInTheWay(() => configureNetwork(tree, pod.metadata.ownerReferences?.[0]?.name ?? pod.metadata.name!));
+      unlessPathConflict(() => configureNetwork(tree, pod.metadata.ownerReferences?.[0]?.name ?? pod.metadata.name!));
       onChange();
     },
   };

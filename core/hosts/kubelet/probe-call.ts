@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import type { ProbeAnswer } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
-import { dialWords } from "../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../base/tls/dial-words.ts";
 
 const BODY_CHARS_MAX = 1024;
 /**
@@ -72,7 +72,7 @@ function httpProbe(
     request.on("error", (error: NodeJS.ErrnoException) => {
       // A reused connection may have closed in the meantime, which does not show whether a server is listening now.
       if (request.reusedSocket && !isLate) resolve(httpProbe(probe, at, timeoutMs));
-      else fail(dialWords(error, `${probe.host}:${probe.port}`));
+      else fail(dialErrorText(error, `${probe.host}:${probe.port}`));
     });
   });
 }
@@ -93,7 +93,7 @@ function tcpProbe(
     );
     socket.on("connect", () => finish({ ok: true, output: "" }));
     socket.on("error", (error: NodeJS.ErrnoException) =>
-      finish({ ok: false, output: dialWords(error, `${probe.host}:${probe.port}`) }),
+      finish({ ok: false, output: dialErrorText(error, `${probe.host}:${probe.port}`) }),
     );
   });
 }

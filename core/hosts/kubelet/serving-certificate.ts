@@ -7,7 +7,7 @@ import { createServer, type Socket } from "node:net";
 import { dirname } from "node:path";
 import type { Address } from "../../base/platform/address-book.ts";
 import { ALERT, plainAlert } from "../../base/tls/alert.ts";
-import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { KeyPair } from "./certificate-request.ts";
 import type { Klog } from "./klog.ts";
@@ -21,7 +21,7 @@ export function selfSignedPair(tree: FileTree, node: string, address: string, no
   const [certFile, keyFile] = [tree.real(`${SELF_SIGNED}.crt`), tree.real(`${SELF_SIGNED}.key`)];
   if (!existsSync(certFile) || !existsSync(keyFile)) {
     const name = `${node}@${Math.floor(now.getTime() / 1000)}`;
-    const authority = Authority.make(name.replace("@", "-ca@"), now, DAYS);
+    const authority = CertificateAuthority.make(name.replace("@", "-ca@"), now, DAYS);
     const own = newPrivateKey();
     mkdirSync(dirname(certFile), { recursive: true });
     writeFileSync(

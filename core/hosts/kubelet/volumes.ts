@@ -5,7 +5,7 @@
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { posix } from "node:path";
-import { isInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Mount } from "./mounted-tree.ts";
 import type { ContainerSpec, StaticPod, VolumeSpec } from "./static-pod.ts";
@@ -32,7 +32,7 @@ export function setUpVolumes(pod: StaticPod, tree: FileTree): ReadonlyMap<string
       try {
         return [volume.name, setUp(volume, pod, tree)];
       } catch (error) {
-        throw isInTheWay(error) ? new VolumeError(volume.name, tree.shownText(error.message)) : error;
+        throw isPathConflict(error) ? new VolumeError(volume.name, tree.shownText(error.message)) : error;
       }
     }),
   );

@@ -1,5 +1,5 @@
 /** An etcd process on a host, started by the service manager, the kubelet or a user in a shell. */
-import { HOST_ADDRESSES, type HostAddresses, type LabWord, type MemberWord } from "../../base/probe/channel.ts";
+import { HOST_ADDRESSES, type HostAddresses, type LabMessage, type MemberMessage } from "../../base/probe/channel.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { realCommand } from "./etcd-launch.ts";
 import type { HostFiles } from "../../userland/world.ts";
@@ -27,7 +27,7 @@ export interface EtcdStart {
   readonly configCopy: string;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;
-  readonly onWord: (word: MemberWord) => void;
+  readonly onWord: (word: MemberMessage) => void;
   readonly onOutput: (data: Buffer, stream: "out" | "err") => void;
 }
 
@@ -98,7 +98,7 @@ export class EtcdService implements RunningService {
     return this.isReady ? "" : "waiting for a quorum of members";
   }
 
-  send(word: LabWord): void {
+  send(word: LabMessage): void {
     this.process.send(word);
   }
 

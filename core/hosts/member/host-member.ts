@@ -3,7 +3,7 @@
  * processes on the host are tracked only as running processes.
  */
 import type { Clock } from "../../base/platform/clock.ts";
-import type { LabWord } from "../../base/probe/channel.ts";
+import type { LabMessage } from "../../base/probe/channel.ts";
 import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../../contract/state.ts";
 import { type CertificateFiles, certificateFiles } from "../files/certificate-files.ts";
 import type { HostTree } from "../files/host-tree.ts";
@@ -170,7 +170,7 @@ export class HostMember {
     this.options.onChange();
   }
 
-  send(word: LabWord): void {
+  send(word: LabMessage): void {
     this.service?.send(word);
   }
 

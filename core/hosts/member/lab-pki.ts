@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { statAt } from "../../base/platform/node/in-the-way.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
-import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import type { Flavour } from "../../contract/labs.ts";
@@ -54,7 +54,7 @@ export const HOST_DAYS = 365;
 
 export class LabPki {
   private constructor(
-    private readonly authority: Authority,
+    private readonly authority: CertificateAuthority,
     readonly paths: EtcdPkiPaths,
     private readonly now: () => number,
   ) {}
@@ -64,8 +64,8 @@ export class LabPki {
     const folder = join(labFolder, "pki");
     const [cert, key] = [join(folder, "ca.crt"), join(folder, "ca.key")];
     if (existsSync(cert) && existsSync(key))
-      return new LabPki(Authority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8")), etcdPkiOf(flavour), now);
-    const authority = Authority.make("etcd-ca", new Date(now()), AUTHORITY_DAYS);
+      return new LabPki(CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8")), etcdPkiOf(flavour), now);
+    const authority = CertificateAuthority.make("etcd-ca", new Date(now()), AUTHORITY_DAYS);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     replaceFile(key, authority.keyPem, 0o600);
     replaceFile(cert, authority.certificate);
@@ -125,7 +125,7 @@ export class LabPki {
  * signed it or it already covers the address.
  * @param path a real path
  */
-export function reissue(authority: Authority, path: string, address: string): void {
+export function reissue(authority: CertificateAuthority, path: string, address: string): void {
   const known = readCertificate(path);
   if (known === undefined || !authority.issued(known) || known.checkIP(address) !== undefined) return;
   const certificate = authority.issue({
@@ -140,9 +140,9 @@ export function reissue(authority: Authority, path: string, address: string): vo
 }
 
 /** A CA that kubeadm created on a host, with its key next to it; undefined if there is none. */
-export function authorityOn(tree: HostFiles, certPath: string): Authority | undefined {
+export function authorityOn(tree: HostFiles, certPath: string): CertificateAuthority | undefined {
   try {
-    return Authority.of(
+    return CertificateAuthority.of(
       readFileSync(tree.real(certPath), "utf8"),
       readFileSync(tree.real(certPath.replace(/crt$/, "key")), "utf8"),
     );

@@ -2,7 +2,7 @@
 import { type ChildProcess, type Serializable, spawn } from "node:child_process";
 import { nodeFlagsOf } from "./node-flags.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { LabWord, MemberWord, SignalWord } from "../../base/probe/channel.ts";
+import type { LabMessage, MemberMessage, SignalMessage } from "../../base/probe/channel.ts";
 
 export interface MemberSpawn {
   /** the etcd program: a Node.js bundle, or any executable */
@@ -16,7 +16,7 @@ export interface MemberSpawn {
  * @typeParam Order messages from the lab to the process; a member's by default
  * @typeParam Word messages from the process to the lab; a member's by default
  */
-export interface MemberProcess<Order = LabWord, Word = MemberWord> {
+export interface MemberProcess<Order = LabMessage, Word = MemberMessage> {
   /** undefined if it could not be started; onExit reports why */
   readonly pid: number | undefined;
   send(order: Order): void;
@@ -27,7 +27,7 @@ export interface MemberProcess<Order = LabWord, Word = MemberWord> {
   kill(signal: NodeJS.Signals): boolean;
 }
 
-export type SpawnMember = <Order = LabWord, Word = MemberWord>(options: MemberSpawn) => MemberProcess<Order, Word>;
+export type SpawnMember = <Order = LabMessage, Word = MemberMessage>(options: MemberSpawn) => MemberProcess<Order, Word>;
 
 /**
  * This process's environment, without the variables that lab programs must not inherit. Like etcd, they read CAs from
@@ -103,7 +103,7 @@ class ChildMember<Order, Word> implements MemberProcess<Order, Word> {
   /** It has sent a message on its control channel, so it also listens there. */
   private hears = false;
   /** The signal that was sent to it as a control message. */
-  private asked: SignalWord["signal"] | undefined;
+  private asked: SignalMessage["signal"] | undefined;
 
   constructor(private readonly child: ChildProcess) {
     // Errors from a member that has just died are ignored here; onExit reports the exit.
@@ -159,7 +159,7 @@ class ChildMember<Order, Word> implements MemberProcess<Order, Word> {
     if (signal !== "SIGTERM" && signal !== "SIGINT") return this.child.kill("SIGKILL");
     if (!this.hears || !this.child.connected) return this.child.kill(signal);
     this.asked ??= signal;
-    this.child.send({ type: "signal", signal } satisfies SignalWord, () => undefined);
+    this.child.send({ type: "signal", signal } satisfies SignalMessage, () => undefined);
     return true;
   }
 }

@@ -9,7 +9,7 @@ import { CrontabError, type CronJob, parseCrontab } from "../../base/schedule/cr
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceEnd } from "./service-runner.ts";
 import type { User } from "../../base/platform/permissions/user.ts";
-import { namesAt, statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { namesAt, statAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { Accounts } from "../../userland/accounts.ts";
 
 export interface CronPlace {
@@ -119,7 +119,7 @@ export class CronDaemon implements RunningService {
     this.running.add(running);
     void running.ended.then(() => {
       this.running.delete(running);
-      if (output.length > 0) unlessInTheWay(() => this.mail(job, output.join("\n")));
+      if (output.length > 0) unlessPathConflict(() => this.mail(job, output.join("\n")));
     });
   }
 

@@ -1,7 +1,7 @@
 /** One timer of a host: waits until it elapses, then starts its unit (systemd.timer(5)). */
 import { mkdirSync, utimesSync, writeFileSync } from "node:fs";
 import type { Timer } from "../../base/platform/clock.ts";
-import { statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { statAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { nextTime } from "../../base/schedule/calendar.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
@@ -229,7 +229,7 @@ export class TimerUnit implements HostUnit {
   }
 
   private markStamp(at: number): void {
-    unlessInTheWay(() => {
+    unlessPathConflict(() => {
       mkdirSync(this.place.tree.real(STAMPS), { recursive: true });
       const path = this.place.tree.real(`${STAMPS}/stamp-${this.name}`);
       writeFileSync(path, "");

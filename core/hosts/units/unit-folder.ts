@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readFileSync, rmSync, type Stats } from "node:fs";
 import { lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
-import { namesAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { namesAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import type { HostTree } from "../files/host-tree.ts";
 
 const OWN = "/etc/systemd/system";
@@ -23,7 +23,7 @@ export interface UnitSource {
 
 export class UnitFolder {
   constructor(private readonly tree: HostTree) {
-    unlessInTheWay(() => mkdirSync(tree.real(OWN), { recursive: true }));
+    unlessPathConflict(() => mkdirSync(tree.real(OWN), { recursive: true }));
   }
 
   /** The units that have a file, sorted by name. */
@@ -54,7 +54,7 @@ export class UnitFolder {
 
   /** Deletes a transient unit's file or, without a name, all those left from the host's last run. */
   forget(name = ""): void {
-    unlessInTheWay(() => rmSync(`${this.tree.real(TRANSIENT)}/${name}`, { recursive: true, force: true }));
+    unlessPathConflict(() => rmSync(`${this.tree.real(TRANSIENT)}/${name}`, { recursive: true, force: true }));
   }
 
   enabled(name: string): boolean {
@@ -126,7 +126,7 @@ export class UnitFolder {
   private masks(file: string): boolean {
     return (
       this.stat(file)?.isSymbolicLink() === true &&
-      unlessInTheWay(() => this.tree.real(file) === this.tree.real("/dev/null")) === true
+      unlessPathConflict(() => this.tree.real(file) === this.tree.real("/dev/null")) === true
     );
   }
 
@@ -135,7 +135,7 @@ export class UnitFolder {
   }
 
   private stat(file: string): Stats | undefined {
-    return unlessInTheWay(() => lstatSync(this.place(file), { throwIfNoEntry: false }));
+    return unlessPathConflict(() => lstatSync(this.place(file), { throwIfNoEntry: false }));
   }
 
   /** The real path of a file, without following a symlink in its last component. */
@@ -145,7 +145,7 @@ export class UnitFolder {
   }
 
   private text(file: string): string | undefined {
-    return unlessInTheWay(() => {
+    return unlessPathConflict(() => {
       const path = this.tree.real(file);
       return lstatSync(path, { throwIfNoEntry: false })?.isFile() === true ? readFileSync(path, "utf8") : undefined;
     });

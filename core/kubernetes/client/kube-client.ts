@@ -9,7 +9,7 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { checkServerIdentity, createSecureContext } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
-import { dialWords } from "../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../base/tls/dial-words.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
@@ -19,10 +19,10 @@ import { jsonText, jsonValue } from "../schema/json-text.ts";
 
 export const MERGE_PATCH = "application/merge-patch+json";
 /** The code of an ApiError where nobody has answered. */
-export const UNANSWERED = 0;
+export const NO_RESPONSE = 0;
 const CALL_MS = 10_000;
 
-export interface Asked {
+export interface KubeRequestOptions {
   readonly body?: unknown;
   /** of the body, where it is not JSON */
   readonly type?: string;
@@ -49,7 +49,7 @@ export class KubeClient {
   }
 
   /** @param path with its query @throws ApiError */
-  async call<T = KubeObject>(method: string, path: string, asked: Asked = {}): Promise<T> {
+  async call<T = KubeObject>(method: string, path: string, asked: KubeRequestOptions = {}): Promise<T> {
     let code: number;
     let answer: string;
     try {
@@ -70,7 +70,7 @@ export class KubeClient {
   }
 
   /** @returns undefined where there is no such object @throws ApiError */
-  find(method: string, path: string, asked: Asked = {}): Promise<KubeObject | undefined> {
+  find(method: string, path: string, asked: KubeRequestOptions = {}): Promise<KubeObject | undefined> {
     return this.call(method, path, asked).catch((error: unknown) => {
       if (error instanceof ApiError && error.code === 404) return undefined;
       throw error;
@@ -108,7 +108,7 @@ export class KubeClient {
   private open(
     method: string,
     path: string,
-    { body, type, as }: Asked,
+    { body, type, as }: KubeRequestOptions,
     timeout: number,
   ): { readonly sent: ClientRequest; readonly answer: Promise<IncomingMessage> } {
     if (this.closed) throw new Error("context canceled");
@@ -157,8 +157,8 @@ export class KubeClient {
 
   private unanswered(method: string, path: string, error: Error): ApiError {
     const { server } = this.access;
-    const why = `${method[0]!}${method.slice(1).toLowerCase()} ${JSON.stringify(server + path)}: ${dialWords(error, new URL(server).host)}`;
-    return new ApiError(UNANSWERED, "", why, undefined, { cause: error });
+    const why = `${method[0]!}${method.slice(1).toLowerCase()} ${JSON.stringify(server + path)}: ${dialErrorText(error, new URL(server).host)}`;
+    return new ApiError(NO_RESPONSE, "", why, undefined, { cause: error });
   }
 }
 

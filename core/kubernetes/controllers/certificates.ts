@@ -2,7 +2,7 @@
  * The CSR controllers (kubernetes pkg/controller/certificates): they approve kubelet requests that RBAC allows, and
  * sign approved requests.
  */
-import type { Authority } from "../../base/tls/authority.ts";
+import type { CertificateAuthority } from "../../base/tls/authority.ts";
 import { subjectOf } from "../../base/tls/requests.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { requestIn } from "../server/signing-requests.ts";
@@ -12,7 +12,7 @@ import type { Cluster } from "./cluster.ts";
 
 /** --cluster-signing-* */
 export interface Signing {
-  readonly authority: Authority;
+  readonly authority: CertificateAuthority;
   readonly durationMs: number;
 }
 

@@ -8,12 +8,12 @@ import { ApiError } from "../server/api-error.ts";
 import { type DeleteOptions, PLAIN_DELETE } from "../server/delete-options.ts";
 import { type JsonMap, textAt, timeText } from "../server/kube-object.ts";
 import type { Modify } from "../server/resource-store.ts";
-import type { Door, Fields } from "./door.ts";
-import { type Labels, Mirror } from "./mirror.ts";
-import { Rounds } from "./rounds.ts";
+import type { ApiAccess, Fields } from "./door.ts";
+import { type Labels, ObjectCache } from "./mirror.ts";
+import { SyncLoop } from "./rounds.ts";
 
 /** Those that some controller looks at; of some only the objects with certain fields. */
-export const MIRRORED = {
+export const CACHED_RESOURCES = {
   namespaces: {},
   nodes: {},
   pods: {},
@@ -41,11 +41,11 @@ export const MIRRORED = {
   certificatesigningrequests: {},
 } satisfies Readonly<Record<string, Fields>>;
 
-export type Mirrored = keyof typeof MIRRORED;
+export type CachedResource = keyof typeof CACHED_RESOURCES;
 
 export interface ClusterOptions {
-  readonly door: Door;
-  readonly mirrored: Partial<Readonly<Record<Mirrored, Fields>>>;
+  readonly door: ApiAccess;
+  readonly mirrored: Partial<Readonly<Record<CachedResource, Fields>>>;
   readonly clock: Clock;
   /** from 0 up to 1 */
   readonly draw: () => number;
@@ -58,7 +58,7 @@ const SETTLE_MS = 3000;
 /** A refusal that lasts is told so often. */
 const REFUSAL_MS = 60_000;
 
-class WatchedMirror extends Mirror {
+class WatchedMirror extends ObjectCache {
   /** it has been filled, and its watch goes on */
   live = false;
   revision = 0;
@@ -76,14 +76,14 @@ class WatchedMirror extends Mirror {
 }
 
 export class Cluster {
-  readonly door: Door;
+  readonly door: ApiAccess;
   readonly clock: Clock;
   /** counts objects that went, or began to go */
   deletions = 0;
   private readonly mirrors: ReadonlyMap<string, WatchedMirror>;
   private readonly waiting = new Set<() => void>();
   private readonly timers = new Set<Timer>();
-  private readonly rounds: Rounds[] = [];
+  private readonly rounds: SyncLoop[] = [];
   /** when an owner was last told that what it wants is refused, by its uid */
   private readonly refused = new Map<string, number>();
   private closed = false;
@@ -113,7 +113,7 @@ export class Cluster {
   /** Syncs after each change while the caches are current. @param look returns the ms until the next timed sync */
   repeat(look: () => Promise<number>): void {
     let told = "";
-    const rounds = new Rounds(this.clock, async () => {
+    const rounds = new SyncLoop(this.clock, async () => {
       if (!this.filled) return AGAIN_MS;
       try {
         const next = await look();
@@ -139,20 +139,20 @@ export class Cluster {
     return timeText(this.clock.now());
   }
 
-  all(plural: Mirrored): KubeObject[] {
+  all(plural: CachedResource): KubeObject[] {
     return this.mirrors.get(plural)!.all();
   }
 
-  get(plural: Mirrored, namespace: string, name: string): KubeObject | undefined {
+  get(plural: CachedResource, namespace: string, name: string): KubeObject | undefined {
     return this.mirrors.get(plural)!.get(namespace, name);
   }
 
   /** Those that it controls. */
-  ownedBy(plural: Mirrored, owner: KubeObject): KubeObject[] {
+  ownedBy(plural: CachedResource, owner: KubeObject): KubeObject[] {
     return this.mirrors.get(plural)!.ownedBy(owner);
   }
 
-  labelled(plural: Mirrored, namespace: string, labels: Labels): KubeObject[] {
+  labelled(plural: CachedResource, namespace: string, labels: Labels): KubeObject[] {
     return this.mirrors.get(plural)!.labelled(namespace, labels);
   }
 

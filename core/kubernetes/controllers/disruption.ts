@@ -6,7 +6,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { isReady, withStatusCondition } from "../server/conditions.ts";
 import { covers, withBudgetStatus } from "../server/eviction.ts";
 import { at, type JsonMap, numberAt, sameJson } from "../server/kube-object.ts";
-import type { Cluster, Mirrored } from "./cluster.ts";
+import type { Cluster, CachedResource } from "./cluster.ts";
 import type { Labels } from "./mirror.ts";
 import { controllerOf } from "./pods.ts";
 import { share } from "./workloads/counts.ts";
@@ -14,7 +14,7 @@ import { share } from "./workloads/counts.ts";
 const NAME = "disruption-controller";
 /** A pod whose eviction was granted and that is still there after so long was not evicted. */
 const DELETION_MS = 120_000;
-const SCALED: Readonly<Record<string, Mirrored>> = {
+const SCALED: Readonly<Record<string, CachedResource>> = {
   Deployment: "deployments",
   ReplicaSet: "replicasets",
   ReplicationController: "replicationcontrollers",

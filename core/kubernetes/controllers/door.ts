@@ -14,7 +14,7 @@ export type Kind = Pick<ResourceType, "group" | "version" | "plural" | "kind" | 
 /** Only objects that have these values in these fields. */
 export type Fields = Readonly<Record<string, string>>;
 
-export interface DoorSink {
+export interface ApiWatchSink {
   /** What is there comes as ADDED, and then a BOOKMARK. */
   event(type: string, object: KubeObject): void;
   /** Nothing more comes. @param why "" where it has just ended */
@@ -22,7 +22,7 @@ export interface DoorSink {
 }
 
 /** `as` is the controller that acts. All throw ApiError. */
-export interface Door {
+export interface ApiAccess {
   /** One for each place in the store. */
   stored(): Promise<readonly Kind[]>;
   /** Group versions, such as "metrics.k8s.io/v1beta1", whose APIService is unavailable: `stored` lacks their resources. */
@@ -31,7 +31,7 @@ export interface Door {
   get(group: string, plural: string, namespace: string, name: string, as: string): Promise<KubeObject>;
   list(group: string, plural: string, namespace: string, fields?: Fields): Promise<readonly KubeObject[]>;
   /** @returns the way to end it */
-  watch(group: string, plural: string, fields: Fields, sink: DoorSink): () => void;
+  watch(group: string, plural: string, fields: Fields, sink: ApiWatchSink): () => void;
   create(group: string, plural: string, object: JsonMap, as: string): Promise<KubeObject>;
   /** @param object as it was last seen @param make is asked again where it has changed since */
   change(

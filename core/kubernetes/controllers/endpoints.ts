@@ -4,7 +4,7 @@ import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../se
 import type { Cluster } from "./cluster.ts";
 import { isReady } from "../server/conditions.ts";
 import type { Labels } from "./mirror.ts";
-import { hasEnded, ownerOf } from "./pods.ts";
+import { isPodTerminal, ownerOf } from "./pods.ts";
 
 const NAME = "endpoint-controller";
 const SLICES = "endpointslice-controller";
@@ -29,7 +29,7 @@ interface Behind {
 
 function behind(service: KubeObject, selected: readonly KubeObject[]): Behind {
   const chosen = selected
-    .filter((pod) => !hasEnded(pod) && textAt(pod, "status.podIP") !== "")
+    .filter((pod) => !isPodTerminal(pod) && textAt(pod, "status.podIP") !== "")
     .sort((a, b) => (a.metadata.name! < b.metadata.name! ? -1 : 1));
   const ports = listAt(service, "spec.ports")
     .filter(isPlainObject)

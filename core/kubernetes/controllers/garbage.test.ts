@@ -4,9 +4,9 @@ import type { Api, Resource } from "../server/api.ts";
 import { PLAIN_DELETE } from "../server/delete-options.ts";
 import { EVERYTHING } from "../server/list-options.ts";
 import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
-import { Cluster, MIRRORED } from "./cluster.ts";
-import { InnerDoor } from "./inner-door.ts";
-import { collect } from "./garbage.ts";
+import { Cluster, CACHED_RESOURCES } from "./cluster.ts";
+import { InProcessApiAccess } from "./inner-door.ts";
+import { collectGarbage } from "./garbage.ts";
 
 let api: Api;
 let cluster: Cluster;
@@ -15,8 +15,8 @@ let maps: Resource;
 beforeEach(async () => {
   api = memoryApi(nodeClock);
   cluster = new Cluster({
-    door: new InnerDoor(api),
-    mirrored: MIRRORED,
+    door: new InProcessApiAccess(api),
+    mirrored: CACHED_RESOURCES,
     clock: nodeClock,
     draw: () => 0.5,
     log: () => undefined,
@@ -33,7 +33,7 @@ async function left(
   propagation: "Background" | "Foreground" | "Orphan",
 ): Promise<readonly (readonly [string | undefined, number])[]> {
   await maps.writes.delete("default", "a-owner", { ...PLAIN_DELETE, propagation });
-  for (let round = 0; round < 3; round++) await collect(cluster);
+  for (let round = 0; round < 3; round++) await collectGarbage(cluster);
   return (await maps.reads.list("default", EVERYTHING)).items.map(({ metadata }) => [
     metadata.name,
     metadata.ownerReferences?.length ?? 0,
@@ -59,7 +59,7 @@ it("what mirrors show is not listed again, and an owner of another namespace is 
   cluster.start();
   await expect.poll(() => cluster.filled).toBe(true);
   const list = vi.spyOn(cluster.door, "list");
-  await collect(cluster);
+  await collectGarbage(cluster);
   expect(list.mock.calls.map(([, plural]) => plural)).toContain("configmaps");
   expect(list.mock.calls.map(([, plural]) => plural)).not.toContain("secrets");
   expect(

@@ -29,7 +29,7 @@ const waitsForDependents = (object: KubeObject | undefined): boolean =>
   object?.metadata.deletionTimestamp !== undefined && object.metadata.finalizers?.includes(FOREGROUND) === true;
 
 /** Looks at everything once. */
-export async function collect(cluster: Cluster): Promise<void> {
+export async function collectGarbage(cluster: Cluster): Promise<void> {
   const everything = new Map<string, Found>();
   for (const type of await cluster.door.stored()) {
     if (SKIPPED.has(typeName(type))) continue;

@@ -6,12 +6,12 @@
 import type { Clock } from "../../base/platform/clock.ts";
 import type { Api } from "../server/api.ts";
 import { type ApiAddress, bootstrap, ensureKubernetesService } from "./bootstrap.ts";
-import { Cluster, MIRRORED } from "./cluster.ts";
-import { InnerDoor } from "./inner-door.ts";
+import { Cluster, CACHED_RESOURCES } from "./cluster.ts";
+import { InProcessApiAccess } from "./inner-door.ts";
 import { Leader } from "./leader.ts";
 import { IDLE_MS, manage } from "./manager.ts";
-import { PretendedNode } from "./simulated/node.ts";
-import { PretendedPods } from "./simulated/pods.ts";
+import { SimulatedNode } from "./simulated/node.ts";
+import { SimulatedPods } from "./simulated/pods.ts";
 import { Scheduler } from "./scheduling/scheduler.ts";
 import type { KeyObject } from "node:crypto";
 
@@ -47,9 +47,9 @@ export class Controllers {
 
   constructor(private readonly options: ControllersOptions) {
     const { api, clock, draw, log } = options;
-    const shared = { door: new InnerDoor(api), clock, draw, log: (text: string) => log(`controllers: ${text}`) };
+    const shared = { door: new InProcessApiAccess(api), clock, draw, log: (text: string) => log(`controllers: ${text}`) };
     this.own = new Cluster({ ...shared, mirrored: {} });
-    this.cluster = new Cluster({ ...shared, mirrored: MIRRORED });
+    this.cluster = new Cluster({ ...shared, mirrored: CACHED_RESOURCES });
   }
 
   start(): void {
@@ -77,8 +77,8 @@ export class Controllers {
     cluster.start();
     const machine = { name: options.node, address: options.address };
     const [node, pods, scheduler] = [
-      new PretendedNode(cluster, machine),
-      new PretendedPods(cluster, machine),
+      new SimulatedNode(cluster, machine),
+      new SimulatedPods(cluster, machine),
       new Scheduler(cluster),
     ];
     const [manages, schedules] = [this.elect("kube-controller-manager"), this.elect("kube-scheduler")];

@@ -7,9 +7,9 @@ import { type JsonMap, textAt } from "../server/kube-object.ts";
 import { EVERYTHING, type ListOptions } from "../server/list-options.ts";
 import type { Modify } from "../server/resource-store.ts";
 import { groupVersion, type ServedType } from "../server/served-type.ts";
-import { controllerAct } from "../server/trace-act.ts";
+import { controllerTraceStart } from "../server/trace-act.ts";
 import type { WriteContext } from "../server/writes.ts";
-import type { Door, DoorSink, Fields, Kind } from "./door.ts";
+import type { ApiAccess, ApiWatchSink, Fields, Kind } from "./door.ts";
 import { jsonText, jsonValue } from "../schema/json-text.ts";
 
 const kindOf = (type: ServedType): Kind => ({
@@ -27,7 +27,7 @@ const having = (fields: Fields): ListOptions => ({
   fields: Object.entries(fields).map(([path, value]) => ({ path, equal: true, value })),
 });
 
-export class InnerDoor implements Door {
+export class InProcessApiAccess implements ApiAccess {
   constructor(private readonly api: Api) {}
 
   stored(): Promise<readonly Kind[]> {
@@ -51,7 +51,7 @@ export class InnerDoor implements Door {
     return (await this.resource(group, plural).reads.list(namespace, having(fields))).items;
   }
 
-  watch(group: string, plural: string, fields: Fields, sink: DoorSink): () => void {
+  watch(group: string, plural: string, fields: Fields, sink: ApiWatchSink): () => void {
     const stream = this.api.trace.stream({
       from: "controller",
       group,
@@ -125,7 +125,7 @@ export class InnerDoor implements Door {
   ): Promise<KubeObject> {
     const [namespace, name] = [textAt(object, "metadata.namespace"), textAt(object, "metadata.name")];
     const start = {
-      ...controllerAct(as, verb),
+      ...controllerTraceStart(as, verb),
       group,
       resource,
       subresource,

@@ -6,10 +6,10 @@ import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { type JsonMap, microTimeText, numberAt, textAt } from "../server/kube-object.ts";
-import type { Door } from "./door.ts";
+import type { ApiAccess } from "./door.ts";
 
 export interface LeaderOptions {
-  readonly door: Door;
+  readonly door: ApiAccess;
   readonly clock: Clock;
   /** of the lease in kube-system, and of the program */
   readonly name: string;

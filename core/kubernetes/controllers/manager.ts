@@ -1,5 +1,5 @@
 /** The controller manager. Its controllers are level-triggered: every change makes them reconcile all objects. */
-import { UNANSWERED } from "../client/kube-client.ts";
+import { NO_RESPONSE } from "../client/kube-client.ts";
 import { ApiError } from "../server/api-error.ts";
 import { syncAutoscalers } from "./autoscaler.ts";
 import { approveRequests, type Signing, signRequests } from "./certificates.ts";
@@ -10,11 +10,11 @@ import { syncDeployments } from "./workloads/deployment.ts";
 import { syncBudgets } from "./disruption.ts";
 import { mirrorEndpoints } from "./endpoint-mirrors.ts";
 import { syncEndpoints } from "./endpoints.ts";
-import { collect } from "./garbage.ts";
+import { collectGarbage } from "./garbage.ts";
 import { syncJobs } from "./workloads/jobs.ts";
 import { emptyNamespaces } from "./namespace-deletion.ts";
-import { furnishNamespaces } from "./namespaces.ts";
-import { giveRanges } from "./node-ranges.ts";
+import { ensureNamespaceDefaults } from "./namespaces.ts";
+import { allocateNodeCidrs } from "./node-ranges.ts";
 import { NodeLifecycle } from "./nodes.ts";
 import { syncQuotas } from "./quota.ts";
 import { syncReplicaSets } from "./workloads/replicaset.ts";
@@ -61,7 +61,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
     "serviceaccount-token": () => accountKey && fillAccountSecrets(cluster, accountKey, rootCa),
     csrapproving: () => signing && approveRequests(cluster),
     csrsigning: () => signing && signRequests(cluster, signing, hostTime()),
-    nodeipam: () => (podRange === undefined ? undefined : giveRanges(cluster, podRange)),
+    nodeipam: () => (podRange === undefined ? undefined : allocateNodeCidrs(cluster, podRange)),
     horizontalpodautoscaling: syncAutoscalers,
     deployment: syncDeployments,
     replicaset: syncReplicaSets,
@@ -80,7 +80,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
       const now = cluster.clock.monotonic();
       if (cluster.deletions === garbage.deletions && now - garbage.at < GARBAGE_MS) return undefined;
       garbage = { at: now, deletions: cluster.deletions };
-      return collect(cluster);
+      return collectGarbage(cluster);
     },
   };
   cluster.repeat(async () => {
@@ -93,7 +93,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
         if (typeof ms === "number") next = Math.min(next, ms);
       } catch (error) {
         // one that is refused something does not hold up the others
-        if (!(error instanceof ApiError) || error.code === UNANSWERED || error.code > 500) throw error;
+        if (!(error instanceof ApiError) || error.code === NO_RESPONSE || error.code > 500) throw error;
         failure ??= error;
       }
       await cluster.settle();
@@ -103,7 +103,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
   });
   // beside the others: a pod that they make waits for its new namespace's service account
   cluster.repeat(async () => {
-    if (leads() && isOn("serviceaccount")) await furnishNamespaces(cluster, rootCa);
+    if (leads() && isOn("serviceaccount")) await ensureNamespaceDefaults(cluster, rootCa);
     return IDLE_MS;
   });
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { KubeObject } from "../schema/index.ts";
-import { type Labels, Mirror } from "./mirror.ts";
+import { type Labels, ObjectCache } from "./mirror.ts";
 
 const owner: KubeObject = { apiVersion: "apps/v1", kind: "ReplicaSet", metadata: { name: "web", uid: "u" } };
 const pod = (name: string, labels: Labels, { namespace = "shop", controller = true } = {}): KubeObject => ({
@@ -15,8 +15,8 @@ const pod = (name: string, labels: Labels, { namespace = "shop", controller = tr
 });
 const names = (objects: readonly KubeObject[]): string => objects.map(({ metadata }) => metadata.name).join(" ");
 
-function mirrorOf(...objects: KubeObject[]): Mirror {
-  const mirror = new Mirror();
+function mirrorOf(...objects: KubeObject[]): ObjectCache {
+  const mirror = new ObjectCache();
   for (const object of objects) mirror.set(object);
   return mirror;
 }

@@ -16,7 +16,7 @@ function termsOf({ metadata: { namespace = "", labels = {}, ownerReferences = []
   ];
 }
 
-export class Mirror {
+export class ObjectCache {
   private readonly objects = new Map<string, KubeObject>();
   private readonly byTerm = new Map<string, Map<string, KubeObject>>();
 

@@ -2,7 +2,7 @@
  * Deletes the contents of a terminating namespace, and reports what remains in its conditions (kubernetes
  * pkg/controller/namespace/deletion).
  */
-import { UNANSWERED } from "../client/kube-client.ts";
+import { NO_RESPONSE } from "../client/kube-client.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import { conditionOf, withStatusCondition } from "../server/conditions.ts";
@@ -59,7 +59,7 @@ async function empty(cluster: Cluster, namespace: string): Promise<Obstacles> {
         finalizers.set(one, (finalizers.get(one) ?? 0) + 1);
     } catch (error) {
       // without an API server nothing can be reported
-      if (!(error instanceof ApiError) || error.code === UNANSWERED || error.code > 500) throw error;
+      if (!(error instanceof ApiError) || error.code === NO_RESPONSE || error.code > 500) throw error;
       errors.push(error.message);
     }
   }

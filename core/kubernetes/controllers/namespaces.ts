@@ -9,7 +9,7 @@ const ROOT_CA_ANNOTATIONS = {
 };
 
 /** @param rootCa what pods verify the API server by; "": not known */
-export async function furnishNamespaces(cluster: Cluster, rootCa: string): Promise<void> {
+export async function ensureNamespaceDefaults(cluster: Cluster, rootCa: string): Promise<void> {
   for (const { metadata } of cluster.all("namespaces")) {
     if (metadata.deletionTimestamp !== undefined) continue;
     const name = metadata.name!;

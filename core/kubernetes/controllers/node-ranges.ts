@@ -3,7 +3,7 @@ import { type JsonMap, textAt } from "../server/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 
 /** @param range such as 10.244.0.0/16 */
-export async function giveRanges(cluster: Cluster, range: string): Promise<void> {
+export async function allocateNodeCidrs(cluster: Cluster, range: string): Promise<void> {
   const [a = 0, b = 0, c = 0, , bits = 24] = range.split(/[./]/).map(Number);
   const first = (a << 16) + (b << 8) + c;
   const taken = new Set(cluster.all("nodes").map((node) => textAt(node, "spec.podCIDR")));

@@ -5,10 +5,10 @@ import type { KubeObject } from "../schema/index.ts";
 import type { Api } from "../server/api.ts";
 import { conditionOf, isReady } from "../server/conditions.ts";
 import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
-import { Cluster, MIRRORED } from "./cluster.ts";
-import { InnerDoor } from "./inner-door.ts";
-import { PretendedNode } from "./simulated/node.ts";
-import { PretendedPods } from "./simulated/pods.ts";
+import { Cluster, CACHED_RESOURCES } from "./cluster.ts";
+import { InProcessApiAccess } from "./inner-door.ts";
+import { SimulatedNode } from "./simulated/node.ts";
+import { SimulatedPods } from "./simulated/pods.ts";
 import { NodeLifecycle } from "./nodes.ts";
 import { taintsOf } from "./taints.ts";
 
@@ -56,12 +56,12 @@ async function pass(seconds: number, ...alive: string[]): Promise<void> {
 beforeEach(async () => {
   ahead = 0;
   api = memoryApi(clock);
-  cluster = new Cluster({ door: new InnerDoor(api), mirrored: MIRRORED, clock, draw: () => 0.5, log: () => undefined });
+  cluster = new Cluster({ door: new InProcessApiAccess(api), mirrored: CACHED_RESOURCES, clock, draw: () => 0.5, log: () => undefined });
   lifecycle = new NodeLifecycle(cluster);
   kubelets = Object.fromEntries(
     ["m1", "m2"].map((name) => [
       name,
-      [PretendedNode, PretendedPods].map((Part) => new Part(cluster, { name, address: "127.0.0.1" })),
+      [SimulatedNode, SimulatedPods].map((Part) => new Part(cluster, { name, address: "127.0.0.1" })),
     ]),
   );
   for (const name of ["default", "kube-node-lease"]) await make("namespaces", "", { metadata: { name } });

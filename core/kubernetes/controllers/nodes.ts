@@ -9,7 +9,7 @@ import { at, type JsonMap, sameJson, textAt } from "../server/kube-object.ts";
 import { isMirror, NOT_READY } from "../server/strategies.ts";
 import type { Cluster } from "./cluster.ts";
 import { isActive } from "./pods.ts";
-import { patienceMs, taintsOf } from "./taints.ts";
+import { toleratedMs, taintsOf } from "./taints.ts";
 
 export const NODE_LEASES = "kube-node-lease";
 /** kubelet's own default. */
@@ -29,7 +29,7 @@ const KUBELET_CONDITIONS = ["Ready", "MemoryPressure", "DiskPressure", "PIDPress
 const UNREACHABLE: JsonMap = { key: "node.kubernetes.io/unreachable", effect: "NoSchedule" };
 const UNSCHEDULABLE: JsonMap = { key: "node.kubernetes.io/unschedulable", effect: "NoSchedule" };
 
-export const isSilent = (node: KubeObject): boolean => conditionOf(node, "Ready")?.["status"] === "Unknown";
+export const isNodeUnreachable = (node: KubeObject): boolean => conditionOf(node, "Ready")?.["status"] === "Unknown";
 
 /** The taints that follow from a node's state, behind those that somebody else has set. @param evicts pods are to leave a node that is not ready */
 function wantedTaints(node: KubeObject, evicts: boolean, now: string): JsonMap[] {
@@ -40,7 +40,7 @@ function wantedTaints(node: KubeObject, evicts: boolean, now: string): JsonMap[]
       : (key === NOT_READY["key"] || key === UNREACHABLE["key"]) && effect !== "PreferNoSchedule";
   const wanted = taints.filter((one) => !isOurs(one));
   if (!isReady(node)) {
-    const taint = isSilent(node) ? UNREACHABLE : NOT_READY;
+    const taint = isNodeUnreachable(node) ? UNREACHABLE : NOT_READY;
     const since = taints.find(({ key, effect }) => key === taint["key"] && effect === "NoExecute")?.["timeAdded"];
     wanted.push(taint);
     if (evicts && conditionOf(node, "Ready") !== undefined)
@@ -89,7 +89,7 @@ export class NodeLifecycle {
     const now = cluster.clock.monotonic();
     const known = this.heard.get(name);
     if (known?.renewed !== renewed) this.heard.set(name, { renewed, at: now });
-    else if (now - known.at > this.graceMs && !isSilent(node)) {
+    else if (now - known.at > this.graceMs && !isNodeUnreachable(node)) {
       const unknown = (found: KubeObject, type: string): KubeObject =>
         withStatusCondition(
           found,
@@ -105,14 +105,14 @@ export class NodeLifecycle {
   private async lookAt(pod: KubeObject, since = this.cluster.clock.monotonic()): Promise<number> {
     const { cluster } = this;
     const node = cluster.get("nodes", "", textAt(pod, "spec.nodeName"));
-    if (node !== undefined && isSilent(node) && isReady(pod) && !isMirror(pod)) {
+    if (node !== undefined && isNodeUnreachable(node) && isReady(pod) && !isMirror(pod)) {
       await cluster.change("", "pods", pod, "status", NAME, (found) =>
         withStatusCondition(found, { type: "Ready", status: "False" }, cluster.now()),
       );
       await cluster.tell(pod, "Warning", "NodeNotReady", "Node is not ready", NAME);
     }
     const patience =
-      node === undefined ? ORPHANED_MS : isActive(pod) && !isMirror(pod) ? patienceMs(pod, node) : Infinity;
+      node === undefined ? ORPHANED_MS : isActive(pod) && !isMirror(pod) ? toleratedMs(pod, node) : Infinity;
     if (patience === Infinity) return Infinity;
     const left = since + patience - cluster.clock.monotonic();
     this.doomed.set(pod.metadata.uid!, since);

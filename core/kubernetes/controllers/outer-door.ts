@@ -3,13 +3,13 @@
  * the verbs that the default Kubernetes roles allow. In a controller manager, each controller writes as its own service
  * account.
  */
-import { type Asked, type KubeClient, MERGE_PATCH, pathOf } from "../client/kube-client.ts";
+import { type KubeRequestOptions, type KubeClient, MERGE_PATCH, pathOf } from "../client/kube-client.ts";
 import { type KubeObject, RESOURCES } from "../schema/index.ts";
 import { ApiError, noSuchResource } from "../server/api-error.ts";
 import type { DeleteOptions } from "../server/delete-options.ts";
 import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
 import type { Modify } from "../server/resource-store.ts";
-import type { Door, DoorSink, Fields, Kind } from "./door.ts";
+import type { ApiAccess, ApiWatchSink, Fields, Kind } from "./door.ts";
 
 interface List {
   readonly apiVersion: string;
@@ -30,7 +30,7 @@ const ACCOUNTS: Readonly<Record<string, string>> = {
 const SERVICE_ACCOUNTS = "/api/v1/namespaces/kube-system/serviceaccounts";
 const CHANGE_TRIES = 5;
 
-export class OuterDoor implements Door {
+export class RemoteApiAccess implements ApiAccess {
   private readonly tokens = new Map<string, string>();
   private kinds: readonly Kind[] = [];
 
@@ -90,7 +90,7 @@ export class OuterDoor implements Door {
     return (await this.listed(`${this.path(group, plural, namespace)}?${selecting(fields)}`)).items;
   }
 
-  watch(group: string, plural: string, fields: Fields, sink: DoorSink): () => void {
+  watch(group: string, plural: string, fields: Fields, sink: ApiWatchSink): () => void {
     const path = `${this.path(group, plural, "")}?${selecting(fields)}`;
     let end: (() => void) | undefined;
     let over = false;
@@ -195,7 +195,7 @@ export class OuterDoor implements Door {
     return pathOf(type, namespace, ...below);
   }
 
-  private async call(controller: string, method: string, path: string, asked: Asked = {}): Promise<KubeObject> {
+  private async call(controller: string, method: string, path: string, asked: KubeRequestOptions = {}): Promise<KubeObject> {
     const account = this.ownAccounts ? (ACCOUNTS[controller] ?? controller) : "";
     if (account === "") return this.client.call(method, path, asked);
     const agent = `${this.client.userAgent}/system:serviceaccount:kube-system:${account}`;
@@ -243,7 +243,7 @@ function requestFor(
   before: KubeObject,
   after: KubeObject,
   subresource: string,
-): [method: string, path: string, asked: Asked] {
+): [method: string, path: string, asked: KubeRequestOptions] {
   const { name, namespace, resourceVersion, uid } = before.metadata;
   if (subresource === "binding")
     return [

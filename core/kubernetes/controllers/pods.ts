@@ -19,13 +19,13 @@ export const controllerOf = (object: KubeObject): OwnerReference | undefined =>
   object.metadata.ownerReferences?.find(({ controller }) => controller === true);
 
 /** Its containers have ended, and will not be started again. */
-export function hasEnded(pod: KubeObject): boolean {
+export function isPodTerminal(pod: KubeObject): boolean {
   return ["Succeeded", "Failed"].includes(textAt(pod, "status.phase"));
 }
 
 /** Neither ended nor on its way out. */
 export function isActive(pod: KubeObject): boolean {
-  return pod.metadata.deletionTimestamp === undefined && !hasEnded(pod);
+  return pod.metadata.deletionTimestamp === undefined && !isPodTerminal(pod);
 }
 
 export function podFrom(
@@ -50,7 +50,7 @@ export function podFrom(
 }
 
 /** Which pods go first when there are too many: those that serve least. */
-export function dispensable(pods: readonly KubeObject[], count: number): KubeObject[] {
+export function podsToDelete(pods: readonly KubeObject[], count: number): KubeObject[] {
   const rank = (pod: KubeObject): number =>
     textAt(pod, "spec.nodeName") === "" ? 0 : textAt(pod, "status.phase") !== "Running" ? 1 : isReady(pod) ? 3 : 2;
   const born = (pod: KubeObject): number => Date.parse(pod.metadata.creationTimestamp ?? "");

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { ManualClock } from "../../etcd/mvcc/testing/manual-clock.ts";
-import { Rounds } from "./rounds.ts";
+import { SyncLoop } from "./rounds.ts";
 
 it("a steady stream of changes does not put the look off", async () => {
   const clock = new ManualClock();
   const looks: number[] = [];
-  const rounds = new Rounds(clock, async () => {
+  const rounds = new SyncLoop(clock, async () => {
     looks.push(clock.monotonic());
     return 5000;
   });
@@ -25,7 +25,7 @@ it("a steady stream of changes does not put the look off", async () => {
 it("looks once more after a change that came during a look", async () => {
   const clock = new ManualClock();
   let looks = 0;
-  const rounds = new Rounds(clock, async () => {
+  const rounds = new SyncLoop(clock, async () => {
     looks++;
     await new Promise<void>((resolve) => void clock.after(100, resolve));
     return 5000;

@@ -7,7 +7,7 @@ import type { Clock, Timer } from "../../base/platform/clock.ts";
 /** Changes that come within this time are looked at together. The first of them counts: a steady stream must not put the look off. */
 const GATHER_MS = 40;
 
-export class Rounds {
+export class SyncLoop {
   private timer: Timer | undefined;
   private due = 0;
   private running: Promise<void> | undefined;

@@ -18,7 +18,7 @@ export function tolerationOf(pod: KubeObject, taint: JsonMap): JsonMap | undefin
 }
 
 /** How long a pod may stay on a node with its taints of the effect NoExecute, ms; Infinity: for ever. */
-export function patienceMs(pod: KubeObject, node: KubeObject): number {
+export function toleratedMs(pod: KubeObject, node: KubeObject): number {
   const limits = taintsOf(node)
     .filter(({ effect }) => effect === "NoExecute")
     .map((taint) => tolerationOf(pod, taint))

@@ -7,7 +7,7 @@ import { type KubeObject, parseQuantity } from "../schema/index.ts";
 import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
 import { matchesLabels, selectorOf } from "../server/selectors.ts";
 import type { Cluster } from "./cluster.ts";
-import { hasEnded } from "./pods.ts";
+import { isPodTerminal } from "./pods.ts";
 
 const NAME = "persistentvolume-controller";
 const BY_CONTROLLER = "pv.kubernetes.io/bound-by-controller";
@@ -70,7 +70,7 @@ export async function syncVolumes(cluster: Cluster, told: Map<string, string>): 
   const used = new Set(
     cluster
       .all("pods")
-      .filter((pod) => !hasEnded(pod))
+      .filter((pod) => !isPodTerminal(pod))
       .flatMap((pod) => claimsOf(pod).map((name) => `${pod.metadata.namespace!}/${name}`)),
   );
   for (const volume of cluster.all("persistentvolumes")) await syncVolume(cluster, volume);

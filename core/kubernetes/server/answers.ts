@@ -26,7 +26,7 @@ export interface WatchForm {
 const JSON_FORM: Accepts = { form: "object", apiVersion: "", encoding: "json", content: "application/json" };
 const TYPES = "application/json, application/yaml, application/vnd.kubernetes.protobuf";
 
-export class Answers {
+export class Responder {
   constructor(
     private readonly kinds: Pick<Kinds, "encodeProtobuf" | "encodeWatchEvent">,
     private readonly clock: Pick<Clock, "now">,

@@ -11,7 +11,7 @@ import type { GroupVersion } from "./discovery.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "./kube-object.ts";
 import { EVERYTHING } from "./list-options.ts";
 import type { WatchSink } from "./reads.ts";
-import { controllerAct } from "./trace-act.ts";
+import { controllerTraceStart } from "./trace-act.ts";
 
 const GROUP = "apiregistration.k8s.io";
 const CONTEXT = { manager: "kube-apiserver", dryRun: false, fieldValidation: "Ignore", warn: () => undefined } as const;
@@ -97,7 +97,7 @@ export class ApiServices {
     if (Object.entries(wanted).every(([field, value]) => known?.[field] === value)) return;
     const name = apiService.metadata.name!;
     const act = {
-      ...controllerAct(CONTEXT.manager, "update"),
+      ...controllerTraceStart(CONTEXT.manager, "update"),
       group: GROUP,
       resource: "apiservices",
       subresource: "status",

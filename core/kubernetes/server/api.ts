@@ -4,7 +4,7 @@
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
-import { type AdmissionWays, StandardAdmission, USUAL_PLUGINS } from "./admission/index.ts";
+import { type AdmissionDependencies, StandardAdmission, DEFAULT_PLUGINS } from "./admission/index.ts";
 import type { ClusterIps } from "./cluster-ips.ts";
 import { NodePorts } from "./node-ports.ts";
 import type { TransformerFor } from "./encryption-config.ts";
@@ -20,8 +20,8 @@ import { ApiServices } from "./api-services.ts";
 import { StorageMeters } from "./storage-meters.ts";
 import { WatchCache } from "./watch-cache.ts";
 import { Trace } from "./trace.ts";
-import { controllerAct } from "./trace-act.ts";
-import { type Surroundings, Writes } from "./writes.ts";
+import { controllerTraceStart } from "./trace-act.ts";
+import { type WriteDependencies, Writes } from "./writes.ts";
 import type { CacheFact, ObjectName } from "../../base/probe/apiserver-channel.ts";
 import type { StoredAddresses } from "../../base/platform/stored-addresses.ts";
 import { registerExisting, registerWritten } from "./object-addresses.ts";
@@ -49,7 +49,7 @@ export interface ApiOptions {
   /** admission plugins that are on; absent: the usual ones */
   readonly plugins?: ReadonlySet<string>;
   /** absent: no webhook can be reached */
-  readonly post?: AdmissionWays["post"];
+  readonly post?: AdmissionDependencies["post"];
   /** absent outside a lab */
   readonly stored?: StoredAddresses | undefined;
 }
@@ -75,7 +75,7 @@ export class Api {
   private readonly caches = new Map<string, WatchCache>();
   private readonly crds = new Map<string, KubeObject>();
   private custom: readonly ServedType[] = [];
-  private readonly around: Surroundings;
+  private readonly around: WriteDependencies;
   private endWatch: (() => void) | undefined;
   private closed = false;
 
@@ -90,7 +90,7 @@ export class Api {
     const newSuffix = (): string =>
       Array.from({ length: 5 }, () => ALPHABET[Math.floor(draw() * ALPHABET.length)]).join("");
     const admission = new StandardAdmission({
-      plugins: options.plugins ?? new Set(USUAL_PLUGINS),
+      plugins: options.plugins ?? new Set(DEFAULT_PLUGINS),
       changed: (plugin) => this.trace.current?.admitted.push(plugin),
       find: (group, plural, namespace, name) =>
         this.named(group, plural)!.reads.get(namespace, name, "").catch(orUndefined),
@@ -289,7 +289,7 @@ export class Api {
     } as const;
     try {
       const start = {
-        ...controllerAct(context.manager, "update"),
+        ...controllerTraceStart(context.manager, "update"),
         group: "apiextensions.k8s.io",
         resource: "customresourcedefinitions",
         subresource: "status",

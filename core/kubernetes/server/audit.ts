@@ -82,7 +82,7 @@ export interface AuditedRequest {
   readonly received: number;
 }
 
-export interface AuditedAnswer {
+export interface AuditedResponse {
   readonly code: number;
   /** of a failure */
   readonly message?: string;
@@ -97,7 +97,7 @@ export class Audit {
   ) {}
 
   /** @param now ms */
-  tell(stage: Stage, request: AuditedRequest, answer: AuditedAnswer | undefined, decision: string, now: number): void {
+  tell(stage: Stage, request: AuditedRequest, answer: AuditedResponse | undefined, decision: string, now: number): void {
     const { policy } = this;
     if (policy === undefined) return;
     const rule = policy.rules.find((one) => fits(one, request));

@@ -1,14 +1,14 @@
 import { X509Certificate } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import { describe, expect, it } from "vitest";
-import { Authority } from "../../base/tls/authority.ts";
+import { CertificateAuthority } from "../../base/tls/authority.ts";
 import { actingAs, Authentication, type AuthenticationOptions } from "./authentication.ts";
 import { type Authorize, refuse } from "./identity.ts";
 import { nodeAuthorizer } from "./node-authorizer.ts";
 import { accepted, PROTOBUF } from "./request.ts";
 
 const NOW = new Date(Date.UTC(2024, 0, 1));
-const certificateOf = (name: string): X509Certificate => new X509Certificate(Authority.make(name, NOW, 1).certificate);
+const certificateOf = (name: string): X509Certificate => new X509Certificate(CertificateAuthority.make(name, NOW, 1).certificate);
 const [CLIENT_CA, PROXY_CA, LEAF] = [certificateOf("client-ca"), certificateOf("proxy-ca"), certificateOf("leaf")];
 const plain: AuthenticationOptions = {
   authorities: new Set([CLIENT_CA.fingerprint256]),

@@ -12,7 +12,7 @@ import { type ApiError, internalError, unauthorized } from "./api-error.ts";
 import { certificateFailure, tokenFailures } from "./authentication-failure.ts";
 import { ANONYMOUS, type Authorize, certificateUser, type User } from "./identity.ts";
 import { textAt } from "./kube-object.ts";
-import type { Find, Judgement, ServiceAccountTokens } from "./service-account-tokens.ts";
+import type { Find, TokenValidation, ServiceAccountTokens } from "./service-account-tokens.ts";
 
 /** --requestheader-* */
 export interface FrontProxy {
@@ -100,7 +100,7 @@ export class Authentication {
   }
 
   /** Whose token it is. @param audiences who asks; empty: this server */
-  async judge(token: string, audiences: readonly string[] = []): Promise<Judgement> {
+  async judge(token: string, audiences: readonly string[] = []): Promise<TokenValidation> {
     const { tokens, accounts, bootstrap } = this.options;
     const own = accounts?.audiences ?? [];
     const fromFile = tokens.get(token);

@@ -4,12 +4,12 @@
  */
 
 /** How many at the low end are kept: one in `share`, at least 16, at most `most`; none of a range no larger than 16. */
-export function keptOf(size: number, share: number, most: number): number {
+export function staticBandSize(size: number, share: number, most: number): number {
   return size <= 16 ? 0 : Math.min(Math.max(16, Math.floor(size / share)), most);
 }
 
 /** @param draw from 0 up to 1. @returns a free place from 0 up to `count`; undefined where all are taken */
-export function freePlace(
+export function freeOffset(
   count: number,
   kept: number,
   isFree: (place: number) => boolean,

@@ -4,7 +4,7 @@
  * transformDecodeError and patch.go).
  */
 import type { IncomingMessage } from "node:http";
-import { JsonCutter, JsonSyntaxError } from "../../base/proto/exact-json.ts";
+import { JsonSplitter, JsonSyntaxError } from "../../base/proto/exact-json.ts";
 import { ApiError, badRequest, internal, tooLarge, unsupportedMediaType } from "./api-error.ts";
 import type { Kinds } from "./kinds.ts";
 import { isPlainObject, type JsonMap } from "./kube-object.ts";
@@ -45,7 +45,7 @@ export function mediaType(header: string | undefined): string {
 
 /** What is wrong with a text that is no JSON, as Go says it. */
 function faultOf(text: string): string {
-  const cutter = new JsonCutter(Infinity);
+  const cutter = new JsonSplitter(Infinity);
   try {
     for (const value of cutter.push(text)) {
       const rest = text.slice(text.indexOf(value) + value.length).trimStart();

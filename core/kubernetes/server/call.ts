@@ -8,7 +8,7 @@ import type { Kinds } from "./kinds.ts";
 import type { JsonMap } from "./kube-object.ts";
 import type { RequestInfo } from "./request.ts";
 import type { ServedType } from "./served-type.ts";
-import type { Act } from "./trace-act.ts";
+import type { RequestTrace } from "./trace-act.ts";
 import type { WriteContext } from "./writes.ts";
 
 export interface Call {
@@ -19,7 +19,7 @@ export interface Call {
   readonly user: User;
   readonly warnings: string[];
   /** undefined: nobody looks */
-  readonly act: Act | undefined;
+  readonly act: RequestTrace | undefined;
 }
 
 const MANAGER_MAX = 128;

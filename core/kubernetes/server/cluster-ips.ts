@@ -1,5 +1,5 @@
 /** Allocates Service cluster IPs from --service-cluster-ip-range (kubernetes pkg/registry/core/service). IPv4 only. */
-import { freePlace, keptOf } from "./bands.ts";
+import { freeOffset, staticBandSize } from "./bands.ts";
 
 export class ClusterIps {
   private readonly base: number;
@@ -32,9 +32,9 @@ export class ClusterIps {
   /** @param draw from 0 up to 1. @returns undefined where all are taken */
   free(taken: ReadonlySet<string>, draw: () => number): string | undefined {
     // neither the network's own address nor its broadcast is a place
-    const place = freePlace(
+    const place = freeOffset(
       this.size - 2,
-      keptOf(this.size, 16, 256),
+      staticBandSize(this.size, 16, 256),
       (at) => at > 0 && !taken.has(this.text(at + 1)),
       draw,
     );

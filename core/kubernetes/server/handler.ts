@@ -9,7 +9,7 @@ import type { KubeObject } from "../schema/index.ts";
 import { ApiError, forbidden, internal, methodNotAllowed, noSuchResource, type Status } from "./api-error.ts";
 import type { Api, Resource } from "./api.ts";
 import { IMMORTAL } from "./admission/index.ts";
-import { Answers, sendText } from "./answers.ts";
+import { Responder, sendText } from "./answers.ts";
 import type { Audit, AuditedRequest } from "./audit.ts";
 import { actingAs, type Authentication } from "./authentication.ts";
 import { allComponents, component, type Components, DEPRECATED } from "./component-statuses.ts";
@@ -18,11 +18,11 @@ import { type Call, objectOf, writeContext } from "./call.ts";
 import { type DeleteOptions, deleteOptions } from "./delete-options.ts";
 import type { HealthChecks } from "./health.ts";
 import { ANONYMOUS, type Authorize, refuse } from "./identity.ts";
-import type { KubeletDoor } from "./kubelet-door.ts";
+import type { KubeletClient } from "./kubelet-door.ts";
 import type { Kinds } from "./kinds.ts";
 import { timeText } from "./kube-object.ts";
 import { listOptions, type ListOptions, revisionText } from "./list-options.ts";
-import { Pages } from "./pages.ts";
+import { NonResourceEndpoints } from "./pages.ts";
 import { ReadTimeout, withTimeout } from "./request-timeout.ts";
 import { requestInfo } from "./request.ts";
 import type { RequestMeters } from "./request-meters.ts";
@@ -30,8 +30,8 @@ import { isReview, Reviews, type ReviewsOptions } from "./reviews.ts";
 import { BUILT_IN, fieldsOf, typeName } from "./served-type.ts";
 import type { ServiceAccountTokens } from "./service-account-tokens.ts";
 import { Subresources } from "./subresources.ts";
-import { answerWatch } from "./watch-response.ts";
-import { type ActStart, controllerBehind } from "./trace-act.ts";
+import { serveWatch } from "./watch-response.ts";
+import { type RequestTraceStart, controllerBehind } from "./trace-act.ts";
 
 export interface HandlerOptions {
   readonly api: Api;
@@ -40,7 +40,7 @@ export interface HandlerOptions {
   readonly authorize: Authorize;
   readonly rules: ReviewsOptions["rules"];
   readonly accounts: ServiceAccountTokens | undefined;
-  readonly kubelets: KubeletDoor;
+  readonly kubelets: KubeletClient;
   readonly audit: Audit;
   readonly meters: RequestMeters;
   readonly metrics: () => Promise<string>;
@@ -65,14 +65,14 @@ export interface HandlerOptions {
 const COMPONENTS = BUILT_IN.find(({ plural }) => plural === "componentstatuses")!;
 
 export class Handler {
-  private readonly answers: Answers;
-  private readonly pages: Pages;
+  private readonly answers: Responder;
+  private readonly pages: NonResourceEndpoints;
   private readonly reviews: Reviews;
   private readonly subresources: Subresources;
 
   constructor(private readonly options: HandlerOptions) {
-    this.answers = new Answers(options.kinds, options.clock);
-    this.pages = new Pages(options);
+    this.answers = new Responder(options.kinds, options.clock);
+    this.pages = new NonResourceEndpoints(options);
     this.reviews = new Reviews(options);
     this.subresources = new Subresources({
       ...options,
@@ -375,7 +375,7 @@ export class Handler {
       ...clientOf(call.request),
       asked: options.resourceVersion,
     });
-    await answerWatch(response, { resource, namespace: info.namespace, options, form, clock, draw, stream });
+    await serveWatch(response, { resource, namespace: info.namespace, options, form, clock, draw, stream });
   }
 
   private async patch(call: Call, resource: Resource): Promise<void> {
@@ -437,7 +437,7 @@ export class Handler {
 }
 
 /** Who asks, as it says itself; kubectl names its command, and gives all requests of one command the same session. */
-function clientOf({ headers }: IncomingMessage): Pick<ActStart, "from" | "agent" | "command" | "session"> {
+function clientOf({ headers }: IncomingMessage): Pick<RequestTraceStart, "from" | "agent" | "command" | "session"> {
   const text = (value: string | string[] | undefined): string => (typeof value === "string" ? value : "");
   const agent = text(headers["user-agent"]);
   const controller = controllerBehind(agent);

@@ -9,7 +9,7 @@ import type { Address, AddressBook } from "../../base/platform/address-book.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, internal, internalError } from "./api-error.ts";
 import { isPlainObject, listAt, numberAt, textAt } from "./kube-object.ts";
-import { dialWords } from "../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../base/tls/dial-words.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
 
 export interface KubeletCredentials {
@@ -27,20 +27,20 @@ const DIAL_MS = 10_000;
 const STEPS: Readonly<Record<string, string>> = { log: "containerLogs", portforward: "portForward" };
 
 /** Where a pod's kubelet listens, and what it calls the pod's streams there. */
-export interface KubeletPlace {
+export interface KubeletLocation {
   readonly host: string;
   readonly port: number;
   readonly path: string;
 }
 
-export class KubeletDoor {
+export class KubeletClient {
   constructor(
     private readonly credentials: KubeletCredentials,
     private readonly book: AddressBook,
   ) {}
 
   /** @param node undefined: it is gone. @throws ApiError 400, 500 */
-  place(pod: KubeObject, node: KubeObject | undefined, subresource: string, query: URLSearchParams): KubeletPlace {
+  place(pod: KubeObject, node: KubeObject | undefined, subresource: string, query: URLSearchParams): KubeletLocation {
     const { name = "", namespace = "" } = pod.metadata;
     const on = textAt(pod, "spec.nodeName");
     if (on === "") throw badRequest(`pod ${name} does not have a host assigned`);
@@ -53,7 +53,7 @@ export class KubeletDoor {
   }
 
   /** @param path without its first slash @throws ApiError 500 */
-  placeOn(node: KubeObject, path: string, query: URLSearchParams): KubeletPlace {
+  placeOn(node: KubeObject, path: string, query: URLSearchParams): KubeletLocation {
     const addresses = listAt(node, "status.addresses").filter(isPlainObject);
     const host = this.credentials.addressTypes
       .map((type) => addresses.find((one) => one["type"] === type))
@@ -70,7 +70,7 @@ export class KubeletDoor {
   }
 
   /** Passes a request that is not upgraded, such as for a log, and its answer. @throws ApiError 500 */
-  async pass(place: KubeletPlace, response: ServerResponse): Promise<void> {
+  async pass(place: KubeletLocation, response: ServerResponse): Promise<void> {
     const url = `https://${at(place)}${place.path}`;
     const { request } = await import("node:https");
     const { host: hostname, port } = this.book.resolve(place);
@@ -95,14 +95,14 @@ export class KubeletDoor {
       asked.once("error", (error) =>
         response.headersSent
           ? resolve()
-          : reject(internal(`Get "${url}": ${dialWords(error, at(place))}`, { cause: error })),
+          : reject(internal(`Get "${url}": ${dialErrorText(error, at(place))}`, { cause: error })),
       );
       asked.end();
     });
   }
 
   /** Joins a client that wants to speak another protocol with the kubelet: from here on bytes only pass. @throws ApiError 500 */
-  async join(place: KubeletPlace, request: IncomingMessage, head: Buffer): Promise<void> {
+  async join(place: KubeletLocation, request: IncomingMessage, head: Buffer): Promise<void> {
     const kubelet = await new Promise<TLSSocket>((resolve, reject) => {
       const made = new HttpsAgent(this.credentials.ca).createConnection({
         ...this.book.resolve({ host: place.host, port: place.port }),
@@ -111,7 +111,7 @@ export class KubeletDoor {
       made.once("secureConnect", () => void (made.destroyed || resolve(made)));
       made.setTimeout(DIAL_MS, () => made.destroy(new Error("i/o timeout")));
       made.once("error", (error) =>
-        reject(internal(`error dialing backend: ${dialWords(error, at(place))}`, { cause: error })),
+        reject(internal(`error dialing backend: ${dialErrorText(error, at(place))}`, { cause: error })),
       );
     });
     kubelet.setTimeout(0);
@@ -132,7 +132,7 @@ export class KubeletDoor {
     client.pipe(kubelet);
   }
 
-  private tls({ host }: KubeletPlace): ConnectionOptions {
+  private tls({ host }: KubeletLocation): ConnectionOptions {
     const { cert, key, ca } = this.credentials;
     return {
       ...(cert === undefined ? {} : { cert }),

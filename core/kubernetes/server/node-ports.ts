@@ -1,15 +1,15 @@
 /** Allocates Service node ports from --service-node-port-range (kubernetes pkg/registry/core/service/portallocator). */
-import { freePlace, keptOf } from "./bands.ts";
+import { freeOffset, staticBandSize } from "./bands.ts";
 
-export const USUAL_NODE_PORTS = "30000-32767";
+export const DEFAULT_NODE_PORTS = "30000-32767";
 
 export class NodePorts {
   private readonly first: number;
   private readonly count: number;
 
   /** @param range "30000-32767", "30000+2767" or one port; the usual one where it is empty. @throws Error where it is no such range */
-  constructor(range = USUAL_NODE_PORTS) {
-    const [, first, sign, other] = /^(\d+)(?:([-+])(\d+))?$/.exec(range.trim() || USUAL_NODE_PORTS) ?? [];
+  constructor(range = DEFAULT_NODE_PORTS) {
+    const [, first, sign, other] = /^(\d+)(?:([-+])(\d+))?$/.exec(range.trim() || DEFAULT_NODE_PORTS) ?? [];
     if (first === undefined) throw new Error(`unable to parse port range: ${range}`);
     this.first = Number(first);
     const last = sign === "-" ? Number(other) : this.first + Number(other ?? 0);
@@ -29,7 +29,7 @@ export class NodePorts {
   /** @param draw from 0 up to 1. @returns undefined where all are taken */
   free(taken: ReadonlySet<number>, draw: () => number): number | undefined {
     const { first, count } = this;
-    const place = freePlace(count, keptOf(count, 32, 128), (at) => first + at !== 0 && !taken.has(first + at), draw);
+    const place = freeOffset(count, staticBandSize(count, 32, 128), (at) => first + at !== 0 && !taken.has(first + at), draw);
     return place === undefined ? undefined : first + place;
   }
 }

@@ -16,7 +16,7 @@ import { accepted } from "./request.ts";
 import type { ServiceAccountTokens } from "./service-account-tokens.ts";
 import { jsonText } from "../schema/json-text.ts";
 
-export interface PagesOptions {
+export interface NonResourceOptions {
   readonly api: Api;
   readonly kinds: Kinds;
   readonly health: HealthChecks;
@@ -38,13 +38,13 @@ function noPage(response: ServerResponse): void {
   sendText(response, 404, "404 page not found\n");
 }
 
-export class Pages {
+export class NonResourceEndpoints {
   /** Of the documents, which are large and asked for seldom, only the tags are kept; the second form as long as memory is plenty. */
   private readonly tags = new Map<string, { readonly revision: number; readonly tag: string }>();
   private second: { readonly revision: number; readonly bytes: WeakRef<Buffer> } | undefined;
   private index: { readonly revision: number; readonly answer: JsonMap } | undefined;
 
-  constructor(private readonly options: PagesOptions) {}
+  constructor(private readonly options: NonResourceOptions) {}
 
   /** @throws ApiError 404, 405 */
   async answer(call: Call): Promise<void> {

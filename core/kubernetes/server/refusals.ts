@@ -16,7 +16,7 @@ function longName(apiVersion: string, kind: string): string {
   return `${apiVersion.includes("/") ? "" : "/"}${apiVersion}, Kind=${kind}`;
 }
 
-export function otherType(type: ServedType, { apiVersion = "", kind = "", metadata }: Partial<KubeObject>): ApiError {
+export function wrongTypeError(type: ServedType, { apiVersion = "", kind = "", metadata }: Partial<KubeObject>): ApiError {
   if (type.custom && apiVersion === groupVersion(type))
     return invalid({ ...type, kind }, metadata?.name ?? "", [
       {
@@ -39,7 +39,7 @@ export function otherType(type: ServedType, { apiVersion = "", kind = "", metada
 }
 
 /** A patch whose outcome is no object of the type. */
-export function badOutcome(outcome: JsonMap, why: string): ApiError {
+export function invalidPatchResult(outcome: JsonMap, why: string): ApiError {
   const sorted = Object.fromEntries(Object.entries(outcome).sort(([a], [b]) => (a < b ? -1 : 1)));
   const message = `Invalid value: ${JSON.stringify(jsonText(sorted))}: ${why}`;
   return invalid({ group: "", plural: "", kind: "" }, "", [{ reason: "FieldValueInvalid", message, field: "patch" }]);
@@ -52,7 +52,7 @@ function foundText(expected: string, value: unknown): string {
 }
 
 /** An applied configuration that is not as the type's schema says. @param found what reading it found: an error, or the first unknown field */
-export function untyped({ apiVersion, kind, metadata }: KubeObject, found: ShapeError | string): ApiError {
+export function applySchemaError({ apiVersion, kind, metadata }: KubeObject, found: ShapeError | string): ApiError {
   const said =
     typeof found === "string"
       ? found.replace(/^unknown field "(.*)"$/, ".$1: field not declared in schema")
@@ -66,7 +66,7 @@ export function untyped({ apiVersion, kind, metadata }: KubeObject, found: Shape
   );
 }
 
-export function otherTypeApplied({ apiVersion, kind }: Partial<KubeObject>): ApiError {
+export function wrongApplyTypeError({ apiVersion, kind }: Partial<KubeObject>): ApiError {
   return badRequest(`invalid object type: ${longName(apiVersion ?? "", kind ?? "")}`);
 }
 

@@ -23,7 +23,7 @@ export interface ServiceAccountKeys {
 }
 
 /** Whose token it is, or why it is nobody's; undefined: it is not of this kind. */
-export type Judgement =
+export type TokenValidation =
   | { readonly user: User; readonly audiences: readonly string[] }
   | { readonly failure: string }
   | undefined;
@@ -133,7 +133,7 @@ export class ServiceAccountTokens {
   }
 
   /** @param audiences who asks; empty: this server */
-  async judge(token: string, audiences: readonly string[] = []): Promise<Judgement> {
+  async judge(token: string, audiences: readonly string[] = []): Promise<TokenValidation> {
     const claims = this.read(token);
     if (claims === undefined) return undefined;
     if ("failure" in claims) return { failure: String(claims["failure"]) };
@@ -172,7 +172,7 @@ export class ServiceAccountTokens {
     return { user: serviceAccountUser(namespace, name, uid, extra), audiences: fitting };
   }
 
-  private async judgeLegacy(token: string, claim: (name: string) => string): Promise<Judgement> {
+  private async judgeLegacy(token: string, claim: (name: string) => string): Promise<TokenValidation> {
     const [namespace, name, uid] = [claim("namespace"), claim("service-account.name"), claim("service-account.uid")];
     const secret = await this.find("", "secrets", namespace, claim("secret.name"));
     const account = await this.find("", "serviceaccounts", namespace, name);

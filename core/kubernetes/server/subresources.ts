@@ -1,7 +1,7 @@
 /** Subresources such as status, scale, log, exec and token (kubernetes pkg/registry, each kind's rest.go). */
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError, badRequest, methodNotAllowed, noSuchResource, notFound } from "./api-error.ts";
-import { type Answers, sendText } from "./answers.ts";
+import { type Responder, sendText } from "./answers.ts";
 import type { Api, Resource } from "./api.ts";
 import { bind } from "./binding.ts";
 import { parsePatch, patchTypeOf, readBody } from "./body.ts";
@@ -10,7 +10,7 @@ import { deleteOptions } from "./delete-options.ts";
 import { evict } from "./eviction.ts";
 import type { Kinds } from "./kinds.ts";
 import { isPlainObject, type JsonMap, textAt } from "./kube-object.ts";
-import type { KubeletDoor, KubeletPlace } from "./kubelet-door.ts";
+import type { KubeletClient, KubeletLocation } from "./kubelet-door.ts";
 import { isSimulated, podLog } from "./pod-log.ts";
 import { scaled, scaleOf } from "./scale.ts";
 import { type ServiceAccountTokens, tokensOrNone } from "./service-account-tokens.ts";
@@ -19,9 +19,9 @@ import { jsonText, jsonValue } from "../schema/json-text.ts";
 export interface SubresourcesOptions {
   readonly api: Api;
   readonly kinds: Kinds;
-  readonly answers: Answers;
+  readonly answers: Responder;
   readonly accounts: ServiceAccountTokens | undefined;
-  readonly kubelets: KubeletDoor;
+  readonly kubelets: KubeletClient;
   /** RFC 3339 */
   readonly now: () => string;
   /** a patch of the object itself, which its status is patched by too */
@@ -147,7 +147,7 @@ export class Subresources {
     else await this.options.kubelets.pass(await this.place(call, pod), call.response);
   }
 
-  private async place({ info, query }: Call, pod: KubeObject): Promise<KubeletPlace> {
+  private async place({ info, query }: Call, pod: KubeObject): Promise<KubeletLocation> {
     const name = textAt(pod, "spec.nodeName");
     if (isSimulated(pod))
       throw badRequest(

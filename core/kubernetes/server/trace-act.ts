@@ -7,7 +7,7 @@ import { ApiError } from "./api-error.ts";
 const OPERATIONS_MAX = 64;
 const TEXT_MAX = 500;
 
-export interface ActStart {
+export interface RequestTraceStart {
   readonly from: RequestFact["from"];
   readonly verb: string;
   readonly group: string;
@@ -23,10 +23,10 @@ export interface ActStart {
 }
 
 /** What all requests of a controller have in common. */
-export function controllerAct(
+export function controllerTraceStart(
   agent: string,
   verb: string,
-): Pick<ActStart, "from" | "verb" | "subresource" | "uri" | "agent" | "command" | "session"> {
+): Pick<RequestTraceStart, "from" | "verb" | "subresource" | "uri" | "agent" | "command" | "session"> {
   return { from: "controller", verb, subresource: "", uri: "", agent, command: "", session: "" };
 }
 
@@ -38,7 +38,7 @@ export function controllerBehind(agent: string): string | undefined {
     : program && (/:kube-system:([\w-]+)$/.exec(agent)?.[1] ?? program);
 }
 
-export class Act {
+export class RequestTrace {
   user = "";
   /** how the server knows who asks, and which rule lets him */
   knownBy = "";
@@ -61,7 +61,7 @@ export class Act {
   constructor(
     private readonly id: number,
     private readonly clock: Clock,
-    private readonly start: ActStart,
+    private readonly start: RequestTraceStart,
     private readonly tell: (fact: RequestFact) => void,
   ) {
     this.at = clock.now();

@@ -10,7 +10,7 @@ type Found = Pick<EtcdOperation, "revision" | "found" | "keys"> & { readonly con
 export type StoreTrace = Pick<Trace, "sight" | "on" | "current" | "now" | "add">;
 
 /** For another etcd than the main one: its calls are noted, but its revisions are a count of their own and tell nothing of the main one. */
-export function aside(trace: Trace): StoreTrace {
+export function secondaryStoreTrace(trace: Trace): StoreTrace {
   return {
     sight: { ...trace.sight },
     on: false,

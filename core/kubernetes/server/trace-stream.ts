@@ -1,6 +1,6 @@
 /** The trace of one watch: how many events it sent, up to which revision, and why it closed. */
 import type { Clock } from "../../base/platform/clock.ts";
-import type { StreamFact, ToldFact } from "../../base/probe/apiserver-channel.ts";
+import type { StreamFact, SentEventFact } from "../../base/probe/apiserver-channel.ts";
 
 export interface StreamStart {
   readonly from: StreamFact["from"];
@@ -29,7 +29,7 @@ export class Stream {
     private readonly id: number,
     private readonly clock: Clock,
     private readonly start: StreamStart,
-    private readonly tell: (fact: StreamFact | ToldFact) => void,
+    private readonly tell: (fact: StreamFact | SentEventFact) => void,
     private readonly onEnd: () => void,
   ) {
     this.openedAt = clock.now();

@@ -10,13 +10,13 @@ import { EVERYTHING } from "./list-options.ts";
 import { MemoryStore } from "./testing/memory-store.ts";
 import { plainKinds } from "./testing/plain-kinds.ts";
 import { Trace } from "./trace.ts";
-import { controllerAct } from "./trace-act.ts";
+import { controllerTraceStart } from "./trace-act.ts";
 import { TraceStore } from "./trace-store.ts";
 import type { WriteContext } from "./writes.ts";
 
 const context: WriteContext = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined };
 const about = {
-  ...controllerAct("deployment-controller", "update"),
+  ...controllerTraceStart("deployment-controller", "update"),
   group: "",
   resource: "configmaps",
   namespace: "default",

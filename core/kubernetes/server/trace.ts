@@ -4,8 +4,8 @@
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { ApiserverBatch, ApiserverRecord, CacheFact, EtcdSight } from "../../base/probe/apiserver-channel.ts";
-import { Act, type ActStart } from "./trace-act.ts";
+import type { ApiserverBatch, ApiserverRecord, CacheFact, ObservedEtcd } from "../../base/probe/apiserver-channel.ts";
+import { RequestTrace, type RequestTraceStart } from "./trace-act.ts";
 import { Stream, type StreamStart } from "./trace-stream.ts";
 
 /** Records that wait for the next batch; more are dropped and counted. */
@@ -32,10 +32,10 @@ export class Trace {
     failure: "",
     failedAt: 0,
     refused: "",
-  } satisfies EtcdSight;
+  } satisfies ObservedEtcd;
   /** of all caches there are now */
   caches: () => readonly CacheFact[] = () => [];
-  private readonly context = new AsyncLocalStorage<Act>();
+  private readonly context = new AsyncLocalStorage<RequestTrace>();
   private readonly streams = new Set<Stream>();
   private waiting: ApiserverRecord[] = [];
   private dropped = 0;
@@ -76,17 +76,17 @@ export class Trace {
   }
 
   /** The request that the running code works for; undefined for what the server does by itself, and without a lab. */
-  get current(): Act | undefined {
+  get current(): RequestTrace | undefined {
     return this.telling ? this.context.getStore() : undefined;
   }
 
   /** undefined without a lab */
-  begin(start: ActStart): Act | undefined {
+  begin(start: RequestTraceStart): RequestTrace | undefined {
     if (!this.telling) return undefined;
-    return new Act(++this.acts, this.clock, start, (fact) => this.add(fact));
+    return new RequestTrace(++this.acts, this.clock, start, (fact) => this.add(fact));
   }
 
-  within<T>(act: Act | undefined, work: () => Promise<T>): Promise<T> {
+  within<T>(act: RequestTrace | undefined, work: () => Promise<T>): Promise<T> {
     return act === undefined ? work() : this.context.run(act, work);
   }
 
@@ -96,7 +96,7 @@ export class Trace {
   }
 
   /** A whole request that comes over no wire. */
-  async during<T extends { readonly metadata?: object }>(start: ActStart, work: () => Promise<T>): Promise<T> {
+  async during<T extends { readonly metadata?: object }>(start: RequestTraceStart, work: () => Promise<T>): Promise<T> {
     const act = this.begin(start);
     if (act === undefined) return work();
     try {

@@ -6,7 +6,7 @@ import { nodeClock } from "../../base/platform/node/clock.ts";
 import { EVERYTHING } from "./list-options.ts";
 import { memoryApi, TESTER } from "./testing/memory-api.ts";
 import { Stream } from "./trace-stream.ts";
-import { answerWatch } from "./watch-response.ts";
+import { serveWatch } from "./watch-response.ts";
 
 const MEGABYTE = "x".repeat(1_000_000);
 
@@ -40,7 +40,7 @@ async function watching(
     asked: "",
   } as const;
   const unheard = (): void => undefined;
-  void answerWatch(served, {
+  void serveWatch(served, {
     resource,
     namespace: "default",
     options: EVERYTHING,

@@ -17,7 +17,7 @@ const LIFE_S = 1800;
 /** A client that does not read is let go: bytes of news that wait for it. What was there before its watch began may be any amount. */
 const WAITING_MAX = 8 * 1024 * 1024;
 
-export interface WatchAnswer {
+export interface WatchResponseOptions {
   readonly resource: Resource;
   readonly namespace: string;
   readonly options: ListOptions;
@@ -30,9 +30,9 @@ export interface WatchAnswer {
 }
 
 /** Resolves when the watch is over. @throws ApiError before anything was sent */
-export async function answerWatch(
+export async function serveWatch(
   response: ServerResponse,
-  { resource, namespace, options, form, clock, draw, stream }: WatchAnswer,
+  { resource, namespace, options, form, clock, draw, stream }: WatchResponseOptions,
 ): Promise<void> {
   let over = false;
   let newsBytes = 0;

@@ -11,7 +11,7 @@ import type { Kinds } from "./kinds.ts";
 import { isPlainObject, type JsonMap, listAt, numberAt, sameJson, textAt } from "./kube-object.ts";
 import type { Modify, ResourceStore } from "./resource-store.ts";
 import { groupVersion, type ServedType, typeName } from "./served-type.ts";
-import { badOutcome, conflicts, otherType, otherTypeApplied, untyped } from "./refusals.ts";
+import { invalidPatchResult, conflicts, wrongTypeError, wrongApplyTypeError, applySchemaError } from "./refusals.ts";
 import { afterRead, beforeCreate, beforeUpdate, keepOtherParts, withoutStatus } from "./strategies.ts";
 import type { Write } from "./admission/write.ts";
 import type { User } from "./identity.ts";
@@ -42,7 +42,7 @@ export interface Admission {
   ended(write: Write): void;
 }
 
-export interface Surroundings {
+export interface WriteDependencies {
   readonly kinds: Kinds;
   readonly admission: Admission;
   /** RFC 3339 */
@@ -63,7 +63,7 @@ export class Writes {
 
   constructor(
     private readonly store: ResourceStore,
-    private readonly around: Surroundings,
+    private readonly around: WriteDependencies,
   ) {
     this.type = store.type;
   }
@@ -155,7 +155,7 @@ export class Writes {
     const object = await this.change(namespace, name, subresource, context, (current) => {
       const outcome = this.patched(current, kind, patch);
       // what a patch leaves is read from text with sorted keys
-      const changed = this.read(outcome, context, (why) => badOutcome(outcome, why));
+      const changed = this.read(outcome, context, (why) => invalidPatchResult(outcome, why));
       checkName(changed, name);
       const { uid } = changed.metadata;
       if (uid !== undefined && uid !== current.metadata.uid)
@@ -351,13 +351,13 @@ export class Writes {
     const { metadata } = patch;
     const applied = { ...patch, metadata: isPlainObject(metadata) ? { ...metadata } : {} } as unknown as KubeObject;
     if (applied.kind !== this.type.kind || applied.apiVersion !== groupVersion(this.type))
-      throw otherTypeApplied(applied);
+      throw wrongApplyTypeError(applied);
     if (applied.metadata.managedFields !== undefined) throw badRequest("metadata.managedFields must be nil");
     try {
       const [unknown] = [...this.around.kinds.readObject(structuredClone(patch), this.type.schema).unknown].sort();
-      if (unknown !== undefined) throw untyped(applied, unknown);
+      if (unknown !== undefined) throw applySchemaError(applied, unknown);
     } catch (error) {
-      throw error instanceof ShapeError ? untyped(applied, error) : error;
+      throw error instanceof ShapeError ? applySchemaError(applied, error) : error;
     }
     return applied;
   }
@@ -520,7 +520,7 @@ export class Writes {
       json["apiVersion"] ??= groupVersion(this.type);
       json["kind"] ??= kind;
     }
-    if (json["kind"] !== kind || json["apiVersion"] !== groupVersion(this.type)) throw otherType(this.type, json);
+    if (json["kind"] !== kind || json["apiVersion"] !== groupVersion(this.type)) throw wrongTypeError(this.type, json);
     const unfit = (why: string, cause?: unknown): ApiError =>
       refuse?.(why) ??
       new ApiError(

@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { renameSync } from "../../base/platform/node/rename.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { LabHostMachine } from "../../hosts/lab-host.ts";
@@ -179,7 +179,7 @@ export class FileFaults {
   private placesOf(undo: Undo): ReplacedFile | undefined {
     if (undo.how !== "moved") return undefined;
     const [real, original] = [
-      unlessInTheWay(() => placeOnHost(this.folder, undo.from)),
+      unlessPathConflict(() => placeOnHost(this.folder, undo.from)),
       placeOfOriginal(this.folder, undo.to),
     ];
     return real === undefined || original === undefined ? undefined : { real, original };

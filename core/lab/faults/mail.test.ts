@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import type { LabWord } from "../../base/probe/channel.ts";
-import type { LetterRecord } from "../../base/probe/records.ts";
+import type { LabMessage } from "../../base/probe/channel.ts";
+import type { HeldMessageRecord } from "../../base/probe/records.ts";
 import { Mail } from "./mail.ts";
 
-const letter = (number: number, more: Partial<LetterRecord> = {}): LetterRecord => ({
+const letter = (number: number, more: Partial<HeldMessageRecord> = {}): HeldMessageRecord => ({
   kind: "letter",
   at: number,
   letter: number,
@@ -20,8 +20,8 @@ const letter = (number: number, more: Partial<LetterRecord> = {}): LetterRecord 
   ...more,
 });
 
-function make(): { mail: Mail; sent: [string, LabWord][]; ids: () => string[] } {
-  const sent: [string, LabWord][] = [];
+function make(): { mail: Mail; sent: [string, LabMessage][]; ids: () => string[] } {
+  const sent: [string, LabMessage][] = [];
   const mail = new Mail({
     hosts: ["m1", "m2"],
     send: (host, word) => sent.push([host, word]),

@@ -2,8 +2,8 @@
  * The lab's side of step mode: tracks the held Raft messages in the order sent, until the user delivers or drops them.
  * The members hold the messages; this class has only their descriptions.
  */
-import type { LabWord } from "../../base/probe/channel.ts";
-import type { LetterRecord } from "../../base/probe/records.ts";
+import type { LabMessage } from "../../base/probe/channel.ts";
+import type { HeldMessageRecord } from "../../base/probe/records.ts";
 import { CommandError } from "../../contract/host.ts";
 import type { MailView, WaitingLetter } from "../../contract/state.ts";
 
@@ -15,7 +15,7 @@ function idOf(host: string, letter: number): string {
 export interface MailOptions {
   readonly hosts: readonly string[];
   /** sends to the host's member, if it is listening */
-  readonly send: (host: string, word: LabWord) => void;
+  readonly send: (host: string, word: LabMessage) => void;
   readonly onChange: (mail: MailView) => void;
 }
 
@@ -42,7 +42,7 @@ export class Mail {
   }
 
   /** Handles a member's report of a held message. */
-  accept(host: string, record: LetterRecord): void {
+  accept(host: string, record: HeldMessageRecord): void {
     const { letter, fate, at, type, to, term, logTerm, index, entries, entryCount, commit, reject } = record;
     const id = idOf(host, letter);
     if (fate === "waiting")

@@ -12,7 +12,7 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { isInTheWay } from "../../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { renameSync } from "../../base/platform/node/rename.ts";
 import { readAt } from "../disk/weak-spots.ts";
 import {
@@ -40,7 +40,7 @@ export function undoStep(folder: string, undo: Undo): string {
     const original = placeOfOriginal(folder, undo.to);
     return original === undefined ? OUTSIDE : restoreOriginal(real, original, undo);
   } catch (error) {
-    if (!isInTheWay(error)) throw error;
+    if (!isPathConflict(error)) throw error;
     return `another file or directory is in the way of ${shownPathOf(undo)}`;
   }
 }

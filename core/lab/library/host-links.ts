@@ -5,7 +5,7 @@
  */
 import { existsSync, readdirSync, realpathSync, renameSync, rmSync } from "node:fs";
 import { join, posix } from "node:path";
-import { placesBelow } from "../../base/platform/node/follow-links.ts";
+import { pathMappingUnder } from "../../base/platform/node/follow-links.ts";
 import { linksAreFiles, lstatSync, readlinkSync, symlinkSync } from "../../base/platform/node/links.ts";
 import { ORIGINALS, readUndoRecords } from "../faults/undo-records.ts";
 
@@ -79,7 +79,7 @@ function shownTarget(folder: string, host: string, stored: string, earlier?: str
   if (linksAreFiles || !stored.startsWith("/")) return stored;
   const root = rootOf(folder, host);
   for (const known of [root, ...(earlier === undefined ? [] : [join(earlier, "hosts", host)])]) {
-    const shown = placesBelow(known).shown(stored);
+    const shown = pathMappingUnder(known).shown(stored);
     if (shown !== stored) return shown;
   }
   // a stored lab may have links that were copied from another host, with that host's root

@@ -1,6 +1,6 @@
 /** Merges the members' telemetry into the lab's changes. Only reported data appears; nothing is inferred. */
 import type { Clock } from "../../base/platform/clock.ts";
-import type { MemberWord } from "../../base/probe/channel.ts";
+import type { MemberMessage } from "../../base/probe/channel.ts";
 import type {
   AppliedRecord,
   CommitRecord,
@@ -43,7 +43,7 @@ export class Telemetry {
     private readonly events: TelemetryEvents,
   ) {}
 
-  accept(host: string, word: MemberWord): void {
+  accept(host: string, word: MemberMessage): void {
     if (word.type === "hello") {
       this.ids.set(host, word.id);
       this.events.onHello(host, word.id, word.clusterId);

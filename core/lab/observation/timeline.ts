@@ -1,10 +1,10 @@
 /** Builds timeline events from the members' reports and the lab's own actions. */
-import type { HappeningRecord } from "../../base/probe/records.ts";
+import type { TimelineEventRecord } from "../../base/probe/records.ts";
 import type { TimelineEvent } from "../../contract/state.ts";
 
 type Look = readonly [kind: TimelineEvent["kind"], tone: TimelineEvent["tone"]];
 
-const LOOKS: Readonly<Record<HappeningRecord["what"], Look>> = {
+const LOOKS: Readonly<Record<TimelineEventRecord["what"], Look>> = {
   started: ["process", "plain"],
   ready: ["process", "good"],
   campaign: ["election", "plain"],
@@ -53,7 +53,7 @@ export class Timeline {
     this.nextId = firstId;
   }
 
-  happened(host: string, record: HappeningRecord): void {
+  happened(host: string, record: TimelineEventRecord): void {
     const [kind, tone] = LOOKS[record.what];
     // resolve member IDs now, because they change with a restore
     const text = this.names.shownOn(host, record.text).replace(MEMBER_ID, (id) => this.names.hostOf(id) ?? id);

@@ -5,11 +5,11 @@
 import type {
   ApiserverHello,
   ApiserverRecord,
-  ApiserverWord,
+  ApiserverMessage,
   CachesFact,
-  HeardFact,
+  EtcdEventFact,
   StreamFact,
-  ToldFact,
+  SentEventFact,
 } from "../../base/probe/apiserver-channel.ts";
 import { keptRequests } from "../../contract/kube-commands.ts";
 import type { ApiserverView, KubeRequest } from "../../contract/kubernetes.ts";
@@ -20,8 +20,8 @@ const TOLD_MAX = 6000;
 const ENDED_MAX = 40;
 const STREAMS_MAX = 600;
 
-export type Heard = Pick<HeardFact, "at" | "key" | "revision"> & { readonly host: string };
-export type Told = Pick<ToldFact, "at" | "stream" | "revision"> & { readonly host: string } & Pick<
+export type Heard = Pick<EtcdEventFact, "at" | "key" | "revision"> & { readonly host: string };
+export type Told = Pick<SentEventFact, "at" | "stream" | "revision"> & { readonly host: string } & Pick<
     StreamFact,
     "from" | "agent" | "command"
   >;
@@ -49,7 +49,7 @@ export class Apiservers {
   constructor(private readonly now: () => number) {}
 
   /** @returns the requests reported in this message */
-  accept(host: string, word: ApiserverWord): readonly KubeRequest[] {
+  accept(host: string, word: ApiserverMessage): readonly KubeRequest[] {
     if (word.type === "hello") {
       const { type: _, ...hello } = word;
       this.servers.set(host, {

@@ -1,7 +1,7 @@
 /** The backend of the Kubernetes view: stored objects, the API servers' reports, and commands traced through both. */
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { ApiserverWord } from "../../base/probe/apiserver-channel.ts";
+import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
 import type { ApiserverView, KubernetesCommands, KubeRequest, WrittenRevision } from "../../contract/kubernetes.ts";
 import type { RequestWay } from "../../contract/state.ts";
 import { Apiservers } from "./apiservers.ts";
@@ -37,7 +37,7 @@ export class Registry {
     this.objects = new Objects(options.client, options.answer, () => this.servers.root);
   }
 
-  accept(host: string, word: ApiserverWord): void {
+  accept(host: string, word: ApiserverMessage): void {
     const requests = this.servers.accept(host, word);
     for (const note of requests.flatMap((request) => this.nodeNotes.of(request) ?? [])) this.options.onNote(note);
     if (!this.looking) return;

@@ -15,9 +15,9 @@ import type { SpawnMember } from "../../hosts/member/member-process.ts";
 import type { HostFiles, ShellWorld } from "../../userland/world.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { AddressRegister, REGISTER_FILE } from "../../base/platform/node/address-register.ts";
-import { statAt, unlessInTheWay } from "../../base/platform/node/in-the-way.ts";
-import type { ApiserverWord } from "../../base/probe/apiserver-channel.ts";
-import type { MemberWord } from "../../base/probe/channel.ts";
+import { statAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
+import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
+import type { MemberMessage } from "../../base/probe/channel.ts";
 import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
 import { CommandError } from "../../contract/host.ts";
 import type { LabShape } from "../../contract/labs.ts";
@@ -52,8 +52,8 @@ export interface HostsOptions {
 
 /** Receives the hosts' events. */
 export interface HostListener {
-  word(host: string, word: MemberWord): void;
-  apiserverWord(host: string, word: ApiserverWord): void;
+  word(host: string, word: MemberMessage): void;
+  apiserverWord(host: string, word: ApiserverMessage): void;
   changed(host: LabHostMachine): void;
   processTurned(host: string, state: ProcessState, failure: string): void;
 }
@@ -160,7 +160,7 @@ function withOriginal(tree: HostTree, { real, original }: ReplacedFile): HostFil
 
 /** Adds the pod network and the scheduler and controller manager manifests to a lab whose lab.json has no `parts`. */
 function addParts(tree: HostTree, { member }: HostPlan): void {
-  unlessInTheWay(() => configureNetwork(tree, "lab"));
+  unlessPathConflict(() => configureNetwork(tree, "lab"));
   const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some(
     (folder) => statAt(tree, `${folder}/kube-apiserver.yaml`) !== undefined,
   );

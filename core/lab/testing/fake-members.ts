@@ -1,13 +1,13 @@
 /** Fake member processes that a test controls: they send hello, become ready, receive lab messages and exit. */
-import type { LabWord, MemberWord } from "../../base/probe/channel.ts";
+import type { LabMessage, MemberMessage } from "../../base/probe/channel.ts";
 import type { ProbeRecord } from "../../base/probe/records.ts";
 import type { MemberProcess, MemberSpawn, SpawnMember } from "../../hosts/member/member-process.ts";
 
 /** Typed with a member's messages. A test that fakes another program uses that program's messages instead. */
 export class FakeMember implements MemberProcess {
-  readonly heard: LabWord[] = [];
+  readonly heard: LabMessage[] = [];
   readonly signals: string[] = [];
-  private wordListener: (word: MemberWord) => void = () => undefined;
+  private wordListener: (word: MemberMessage) => void = () => undefined;
   private outputListener: (data: Buffer, stream: "out" | "err") => void = () => undefined;
   private exitListener: (code: number | null, signal: string | null, failure?: string) => void = () => undefined;
   private over = false;
@@ -17,10 +17,10 @@ export class FakeMember implements MemberProcess {
     readonly pid: number,
   ) {}
 
-  send(word: LabWord): void {
+  send(word: LabMessage): void {
     this.heard.push(word);
   }
-  onWord(listener: (word: MemberWord) => void): void {
+  onWord(listener: (word: MemberMessage) => void): void {
     this.wordListener = listener;
   }
   onOutput(listener: (data: Buffer, stream: "out" | "err") => void): void {

@@ -2,7 +2,7 @@
  * auger: decodes and encodes Kubernetes objects in their etcd storage format. Commands and flags follow etcd-io/auger.
  */
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
-import { unreadWords } from "../../base/platform/system-words.ts";
+import { readErrorText } from "../../base/platform/system-words.ts";
 import { encodeStored, readObject } from "../../kubernetes/schema/index.ts";
 import { type Command, Exit, ExitError, runCommand } from "../cobra/command.ts";
 import type { FlagDefinition, FlagKind, FlagSet } from "../cobra/flags.ts";
@@ -32,7 +32,7 @@ function contentOf(io: ProgramIo, file: string): Buffer {
   try {
     return readFileSync(io.path(file));
   } catch (error) {
-    throw failure(unreadWords(file, error));
+    throw failure(readErrorText(file, error));
   }
 }
 

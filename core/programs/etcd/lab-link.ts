@@ -1,9 +1,9 @@
 /** The IPC channel between a member and the lab that started it (its parent process). */
-import type { LabChannel, LabWord, MemberWord } from "../../base/probe/channel.ts";
+import type { LabChannel, LabMessage, MemberMessage } from "../../base/probe/channel.ts";
 import { parentChannel } from "../parent-channel.ts";
 
 /** every kind of word there is: the compiler asks for a new one here too */
-const labWords: Readonly<Record<LabWord["type"], true>> = {
+const labWords: Readonly<Record<LabMessage["type"], true>> = {
   faults: true,
   watch: true,
   watching: true,
@@ -13,7 +13,7 @@ const labWords: Readonly<Record<LabWord["type"], true>> = {
   hurry: true,
 };
 
-function isLabWord(word: unknown): word is LabWord {
+function isLabWord(word: unknown): word is LabMessage {
   if (typeof word !== "object" || word === null) return false;
   const { type } = word as { readonly type?: unknown };
   return typeof type === "string" && Object.hasOwn(labWords, type);
@@ -21,7 +21,7 @@ function isLabWord(word: unknown): word is LabWord {
 
 /** @param onGone called when the parent is no more: a member of a lab does not outlive it */
 export function labChannel(onGone: () => void): LabChannel | undefined {
-  const parent = parentChannel<MemberWord>(onGone);
+  const parent = parentChannel<MemberMessage>(onGone);
   return (
     parent && { ...parent, onWord: (listener) => parent.listen((word) => void (isLabWord(word) && listener(word))) }
   );

@@ -8,7 +8,7 @@ import { type FlagSpec, flagTable } from "./flag-table.ts";
 import { SettingsError } from "./settings.ts";
 import { ValueError } from "./values.ts";
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
-import { unreadWords } from "../../base/platform/system-words.ts";
+import { readErrorText } from "../../base/platform/system-words.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** Something to tell once a logger stands. */
@@ -211,7 +211,7 @@ export async function readConfigFile(path: string): Promise<Source> {
   try {
     text = decodeYaml(readFileSync(path));
   } catch (error) {
-    throw new SettingsError(unreadWords(path, error), { cause: error });
+    throw new SettingsError(readErrorText(path, error), { cause: error });
   }
   const document = await readYaml(text);
   if (document !== null && document !== undefined && (typeof document !== "object" || Array.isArray(document))) {

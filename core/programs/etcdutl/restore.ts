@@ -10,7 +10,7 @@ import type { Member } from "../../etcd/membership/member.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { accessSync, constants, type Stats, statSync } from "../../base/platform/permissions/fs.ts";
-import { unreadWords } from "../../base/platform/system-words.ts";
+import { readErrorText } from "../../base/platform/system-words.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
@@ -107,7 +107,7 @@ function mustBeFile(path: string, shown: string): void {
     accessSync(path, constants.R_OK);
     stats = statSync(path);
   } catch (error) {
-    throw new ExitError(Exit.Error, unreadWords(shown, error), { cause: error });
+    throw new ExitError(Exit.Error, readErrorText(shown, error), { cause: error });
   }
   if (stats.isDirectory()) throw new ExitError(Exit.Error, `read ${shown}: is a directory`);
   // etcd seeks to where the digest would begin

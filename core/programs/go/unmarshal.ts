@@ -2,7 +2,7 @@
  * Decodes JSON as Go's `json.Unmarshal` does for a struct: field names are case-insensitive, unknown fields are
  * ignored, null counts as absent, and type errors use Go's messages.
  */
-import { JsonCutter } from "../../base/proto/exact-json.ts";
+import { JsonSplitter } from "../../base/proto/exact-json.ts";
 import { goQuote } from "./quote.ts";
 
 /** A text that Go does not read, with Go's reason. */
@@ -113,7 +113,7 @@ export function struct<F extends Record<string, GoType<unknown>>>(name: string, 
 /** Why a text is no JSON. */
 function syntaxProblem(text: string): string {
   try {
-    for (const value of new JsonCutter(text.length).push(text)) {
+    for (const value of new JsonSplitter(text.length).push(text)) {
       const [next] = text.trimStart().slice(value.length).trimStart();
       if (next !== undefined) return `invalid character '${next}' after top-level value`;
     }

@@ -6,9 +6,9 @@ import { isIP } from "node:net";
 import { json } from "node:stream/consumers";
 import { checkServerIdentity } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
-import { dialWords } from "../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../base/tls/dial-words.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
-import { type AdmissionWays, FURTHER_PLUGINS, USUAL_PLUGINS } from "../../kubernetes/server/admission/index.ts";
+import { type AdmissionDependencies, OPTIONAL_PLUGINS, DEFAULT_PLUGINS } from "../../kubernetes/server/admission/index.ts";
 import { FlagError, type FlagValues } from "./flags.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
 
@@ -29,7 +29,7 @@ export function pluginsOf(flags: FlagValues): {
   readonly on: ReadonlySet<string>;
   readonly unheeded: readonly string[];
 } {
-  const on = new Set(USUAL_PLUGINS);
+  const on = new Set(DEFAULT_PLUGINS);
   const unheeded: string[] = [];
   for (const flag of ["enable-admission-plugins", "disable-admission-plugins"] as const) {
     const enables = flag.startsWith("enable");
@@ -37,7 +37,7 @@ export function pluginsOf(flags: FlagValues): {
       .split(",")
       .map((one) => one.trim())
       .filter(Boolean)) {
-      if (![...USUAL_PLUGINS, ...FURTHER_PLUGINS, ...FIXED, ...IDLE].includes(name))
+      if (![...DEFAULT_PLUGINS, ...OPTIONAL_PLUGINS, ...FIXED, ...IDLE].includes(name))
         throw new FlagError(`${flag} plugin ${JSON.stringify(name)} is unknown`);
       if ((enables ? IDLE : FIXED).includes(name))
         unheeded.push(`--${flag}=${name} is accepted but has no effect in the lab`);
@@ -48,7 +48,7 @@ export function pluginsOf(flags: FlagValues): {
   return { on, unheeded };
 }
 
-export function webhookCaller(book: AddressBook): AdmissionWays["post"] {
+export function webhookCaller(book: AddressBook): AdmissionDependencies["post"] {
   return async (url, ca, body, timeoutMs) => {
     const { hostname, host, port, pathname, search } = new URL(url);
     const signal = AbortSignal.timeout(timeoutMs);
@@ -67,7 +67,7 @@ export function webhookCaller(book: AddressBook): AdmissionWays["post"] {
       const [response] = (await once(sent.end(jsonText(body)), "response")) as [IncomingMessage];
       return await json(response);
     } catch (error) {
-      throw new Error(signal.aborted ? "context deadline exceeded" : dialWords(error as Error, host), { cause: error });
+      throw new Error(signal.aborted ? "context deadline exceeded" : dialErrorText(error as Error, host), { cause: error });
     }
   };
 }

@@ -3,7 +3,7 @@
  * kubeadm's manifest are implemented. Other upstream flags are accepted and logged as having no effect; unknown flags
  * are rejected. Our own flags begin with `quorum-lab-`.
  */
-import { USUAL_NODE_PORTS } from "../../kubernetes/server/node-ports.ts";
+import { DEFAULT_NODE_PORTS } from "../../kubernetes/server/node-ports.ts";
 
 /** The command line is no good; the message is pflag's where pflag has one. */
 export class FlagError extends Error {
@@ -107,7 +107,7 @@ const FLAGS = {
   ),
   "service-node-port-range": flag(
     "text",
-    USUAL_NODE_PORTS,
+    DEFAULT_NODE_PORTS,
     "A port range to reserve for services with NodePort visibility.",
   ),
   v: flag("number", "0", "number for the log level verbosity; 3 and more logs each request"),

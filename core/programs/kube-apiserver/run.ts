@@ -8,7 +8,7 @@ import { FlagError, parseFlags, usage } from "./flags.ts";
 import { logTo } from "./log.ts";
 import { serve } from "./serve.ts";
 import { settingsOf } from "./settings.ts";
-import { PARTS_APART } from "../../base/probe/apiserver-channel.ts";
+import { SEPARATE_COMPONENTS } from "../../base/probe/apiserver-channel.ts";
 
 export const kubeApiserver: Program = async (io) => {
   if (io.argv.includes("--help") || io.argv.includes("-h")) {
@@ -21,7 +21,7 @@ export const kubeApiserver: Program = async (io) => {
   }
   try {
     const settings = await settingsOf(
-      parseFlags(io.env[PARTS_APART] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv]),
+      parseFlags(io.env[SEPARATE_COMPONENTS] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv]),
       (name) => io.path(name),
     );
     // it reads files too, before it listens

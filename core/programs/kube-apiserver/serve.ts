@@ -16,16 +16,16 @@ import { EtcdHealth } from "../../kubernetes/server/health.ts";
 import { alwaysAllow, type Authorize, rbac, type RoleSource, rulesFor } from "../../kubernetes/server/identity.ts";
 import { informerSyncFailure } from "../../kubernetes/server/informer-sync.ts";
 import type { KeyValueStore } from "../../kubernetes/server/key-value-store.ts";
-import { KubeletDoor } from "../../kubernetes/server/kubelet-door.ts";
+import { KubeletClient } from "../../kubernetes/server/kubelet-door.ts";
 import { EVERYTHING } from "../../kubernetes/server/list-options.ts";
 import { MasterLeases } from "../../kubernetes/server/master-leases.ts";
 import { nodeAuthorizer } from "../../kubernetes/server/node-authorizer.ts";
 import { RequestMeters } from "../../kubernetes/server/request-meters.ts";
 import { type Find, ServiceAccountTokens } from "../../kubernetes/server/service-account-tokens.ts";
 import { Trace } from "../../kubernetes/server/trace.ts";
-import { aside } from "../../kubernetes/server/trace-store.ts";
+import { secondaryStoreTrace } from "../../kubernetes/server/trace-store.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import { type ApiserverWord, PARTS_APART } from "../../base/probe/apiserver-channel.ts";
+import { type ApiserverMessage, SEPARATE_COMPONENTS } from "../../base/probe/apiserver-channel.ts";
 import { parentChannel } from "../parent-channel.ts";
 import type { ProgramIo } from "../program.ts";
 import { auditWriter } from "./audit-writer.ts";
@@ -52,14 +52,14 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   const draw = Math.random;
   const startedAt = clock.now();
   const gone = new AbortController();
-  const link = parentChannel<ApiserverWord>(() => gone.abort());
+  const link = parentChannel<ApiserverMessage>(() => gone.abort());
   link?.listen();
   const trace = new Trace(clock, link);
   const main = linkEtcd(settings.etcd.servers, settings.etcd, io.addressBook, trace, log);
   const others = new Map(
     [...settings.etcd.overrides.values()].map((servers) => [
       servers,
-      linkEtcd(servers, settings.etcd, io.addressBook, aside(trace), log),
+      linkEtcd(servers, settings.etcd, io.addressBook, secondaryStoreTrace(trace), log),
     ]),
   );
   const etcds = [main, ...others.values()];
@@ -117,7 +117,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     authorize: authorizer(settings.modes, api, roles),
     rules: settings.modes.includes("AlwaysAllow") ? undefined : (user, namespace) => rulesFor(roles, user, namespace),
     accounts,
-    kubelets: new KubeletDoor(settings.kubelet, io.addressBook),
+    kubelets: new KubeletClient(settings.kubelet, io.addressBook),
     audit: new Audit(settings.audit.policy, audit.write),
     meters,
     metrics: async () =>
@@ -224,7 +224,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     accountKey: settings.accounts?.signing,
     work: settings.controllers,
     // without controllers, in this process or beside it, a restored cluster is left as it is
-    updatesRoles: settings.controllers || io.env[PARTS_APART] !== undefined,
+    updatesRoles: settings.controllers || io.env[SEPARATE_COMPONENTS] !== undefined,
     onBootstrapped,
     log,
   });

@@ -11,7 +11,7 @@ import type { FrontProxy } from "../../kubernetes/server/authentication.ts";
 import { parseTokens, type User } from "../../kubernetes/server/identity.ts";
 import type { KubeletCredentials } from "../../kubernetes/server/kubelet-door.ts";
 import type { ServiceAccountKeys } from "../../kubernetes/server/service-account-tokens.ts";
-import { Authority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { noTls, readPair, readTlsFile, type TlsInfo } from "../../base/tls/tls-info.ts";
 import { parseDuration } from "../go/duration.ts";
 import { type EtcdOverrides, parseOverrides } from "./etcd-overrides.ts";
@@ -292,7 +292,7 @@ function serving(
     return readPair(real("tls-cert-file"), real("tls-private-key-file"));
   if (!existsSync(certFile) || !existsSync(keyFile)) {
     const now = new Date();
-    const authority = Authority.make(`${hosts[0]!}-ca@${randomBytes(4).readUInt32BE()}`, now, 365);
+    const authority = CertificateAuthority.make(`${hosts[0]!}-ca@${randomBytes(4).readUInt32BE()}`, now, 365);
     const own = newPrivateKey();
     const names = hosts.filter((host) => host !== "0.0.0.0" && host !== "::");
     const cert = authority.issue({

@@ -2,7 +2,7 @@
 import { beforeEach, expect, it } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { Cluster } from "../../kubernetes/controllers/cluster.ts";
-import { InnerDoor } from "../../kubernetes/controllers/inner-door.ts";
+import { InProcessApiAccess } from "../../kubernetes/controllers/inner-door.ts";
 import type { Api } from "../../kubernetes/server/api.ts";
 import { EVERYTHING } from "../../kubernetes/server/list-options.ts";
 import { memoryApi, TESTER } from "../../kubernetes/server/testing/memory-api.ts";
@@ -86,7 +86,7 @@ it("a service that is no balancer any more loses the port of its health check", 
 it("an event about what is in no namespace is recorded in default", async () => {
   const node = await api.named("", "nodes")!.writes.create("", { metadata: { name: "m1" } }, TESTER);
   const cluster = new Cluster({
-    door: new InnerDoor(api),
+    door: new InProcessApiAccess(api),
     mirrored: {},
     clock: nodeClock,
     draw: () => 0.5,

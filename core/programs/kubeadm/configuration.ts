@@ -4,10 +4,10 @@ import type { JsonMap } from "../../kubernetes/server/kube-object.ts";
 import { parseDuration } from "../go/duration.ts";
 
 export const API_VERSION = "kubeadm.k8s.io/v1beta4";
-export const KUBERNETES_FOLDER = "/etc/kubernetes";
-export const MANIFESTS = `${KUBERNETES_FOLDER}/manifests`;
+export const KUBERNETES_DIRECTORY = "/etc/kubernetes";
+export const MANIFESTS = `${KUBERNETES_DIRECTORY}/manifests`;
 /** The configuration with which the hosts of the template `kubeadm` were set up. */
-export const TEMPLATE_CONFIG = `${KUBERNETES_FOLDER}/kubeadm-config.yaml`;
+export const TEMPLATE_CONFIG = `${KUBERNETES_DIRECTORY}/kubeadm-config.yaml`;
 export const CRI_SOCKET = "unix:///var/run/containerd/containerd.sock";
 export const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 /** The group of admin.conf, and the name of the ClusterRoleBinding that gives it its permissions. */
@@ -113,7 +113,7 @@ export const DEFAULT_CLUSTER: ClusterConfiguration = {
   apiServer: {},
   caCertificateValidityPeriod: "87600h0m0s",
   certificateValidityPeriod: "8760h0m0s",
-  certificatesDir: `${KUBERNETES_FOLDER}/pki`,
+  certificatesDir: `${KUBERNETES_DIRECTORY}/pki`,
   clusterName: "kubernetes",
   controllerManager: {},
   dns: {},

@@ -1,45 +1,45 @@
 /** Starts a node's kubelet, and waits for it and its static Pods to become healthy. */
 import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
-import { dialWords } from "../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../base/tls/dial-words.ts";
 import { formatDuration } from "../go/duration.ts";
 import { durationMs, type NodeConfiguration, type Plan } from "./configuration.ts";
 import { KUBELET_CONFIG, KUBELET_FLAGS, kubeletFlags } from "./files/kubelet.ts";
 import { manifestOf, manifestPath, type StaticPodName } from "./files/manifests.ts";
-import { isFailure, KubeadmError, type Machine } from "./machine.ts";
+import { isFailure, KubeadmError, type KubeadmHost } from "./machine.ts";
 import { patched } from "./files/patches.ts";
 
 const HEALTH = "http://127.0.0.1:10248/healthz";
 
 /** In a dry run it is shown, too. */
-function writeShown(machine: Machine, path: string, text: string, mode?: number): void {
+function writeShown(machine: KubeadmHost, path: string, text: string, mode?: number): void {
   machine.write(path, text, mode);
   if (machine.isDry) machine.say(`[dryrun] Would write file "${path}" with content:\n${text.trimEnd()}`);
 }
 
-export function writeManifest(machine: Machine, plan: Plan, name: StaticPodName): void {
+export function writeManifest(machine: KubeadmHost, plan: Plan, name: StaticPodName): void {
   writeShown(machine, manifestPath(name), patched(machine, plan.node.patches, name, manifestOf(name, plan)), 0o600);
 }
 
-export function writeKubeletConfig(machine: Machine, { patches }: NodeConfiguration, config: string): void {
+export function writeKubeletConfig(machine: KubeadmHost, { patches }: NodeConfiguration, config: string): void {
   const text = patched(machine, patches, "kubeletconfiguration", config);
   machine.say(`[kubelet-start] Writing kubelet configuration to file "${machine.placed(KUBELET_CONFIG)}"`);
   writeShown(machine, KUBELET_CONFIG, text);
 }
 
-export function writeKubeletFlags(machine: Machine, plan: Plan): void {
+export function writeKubeletFlags(machine: KubeadmHost, plan: Plan): void {
   machine.say(`[kubelet-start] Writing kubelet environment file with flags to file "${machine.placed(KUBELET_FLAGS)}"`);
   writeShown(machine, KUBELET_FLAGS, kubeletFlags(plan, machine.hostname));
 }
 
-export async function restartKubelet(machine: Machine): Promise<void> {
+export async function restartKubelet(machine: KubeadmHost): Promise<void> {
   if (!machine.isDry)
     for (const words of [["daemon-reload"], ["restart", "kubelet"]]) await machine.run("systemctl", ...words);
 }
 
 /** Waits for something, and says how long that took. @param who "kubelet-check" @param advice is printed where it does not come */
 export async function awaitHealth(
-  machine: Machine,
+  machine: KubeadmHost,
   who: string,
   what: string,
   limit: string,
@@ -74,7 +74,7 @@ To troubleshoot, list all containers using your preferred container runtimes CLI
 \t- 'crictl ps -a | grep kube | grep -v pause'
 \t- 'crictl logs CONTAINERID'`;
 
-export function awaitKubelet(machine: Machine, { timeouts }: NodeConfiguration): Promise<void> {
+export function awaitKubelet(machine: KubeadmHost, { timeouts }: NodeConfiguration): Promise<void> {
   machine.say(
     `[kubelet-check] Waiting for a healthy kubelet at ${HEALTH}. This can take up to ${timeouts.kubeletHealthCheck}`,
   );
@@ -88,7 +88,7 @@ export function awaitKubelet(machine: Machine, { timeouts }: NodeConfiguration):
       )[0].resume();
     } catch (error) {
       throw new KubeadmError(
-        `The HTTP call equal to 'curl -sSL ${HEALTH}' returned error: Get "${HEALTH}": ${dialWords(error as Error, "127.0.0.1:10248")}`,
+        `The HTTP call equal to 'curl -sSL ${HEALTH}' returned error: Get "${HEALTH}": ${dialErrorText(error as Error, "127.0.0.1:10248")}`,
         {
           cause: error,
         },

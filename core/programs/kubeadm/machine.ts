@@ -1,5 +1,5 @@
 /** kubeadm's interface to its host: files, commands, name, address and timers. */
-import { goWords } from "../../base/platform/system-words.ts";
+import { goErrnoText } from "../../base/platform/system-words.ts";
 import { posix } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
@@ -26,7 +26,7 @@ const POLL_MS = 250;
 /** kubeadm waits for minutes without a word. The lab says once what for. */
 const HINT_MS = 15_000;
 
-export class Machine {
+export class KubeadmHost {
   /** of this kubeadm */
   readonly version: string;
   /** the release of etcd that the lab's hosts have */
@@ -164,6 +164,6 @@ export const isFailure = (error: unknown): error is Error =>
   error instanceof Error && "code" in error && error.name !== "AbortError";
 
 export function failureText(error: NodeJS.ErrnoException): string {
-  const words = error.path === undefined ? undefined : goWords(error);
+  const words = error.path === undefined ? undefined : goErrnoText(error);
   return words === undefined ? error.message : `open ${error.path}: ${words}`;
 }

@@ -5,14 +5,14 @@ import { currentUser } from "../../base/platform/permissions/user.ts";
 import { reach } from "./cluster/etcd.ts";
 import { CRI_SOCKET, type NodeConfiguration, type Plan } from "./configuration.ts";
 import { COMPONENTS, manifestPath } from "./files/manifests.ts";
-import { failureText, isFailure, KubeadmError, type Machine } from "./machine.ts";
+import { failureText, isFailure, KubeadmError, type KubeadmHost } from "./machine.ts";
 
 export interface Check {
   readonly name: string;
   /** it never stops anything */
   readonly warns?: true;
   /** @returns what is wrong; false: nothing */
-  look(machine: Machine): string | false | Promise<string | false>;
+  look(machine: KubeadmHost): string | false | Promise<string | false>;
 }
 
 const FORWARDING = "/proc/sys/net/ipv4/ip_forward";
@@ -41,7 +41,7 @@ const portFree = (port: number): Check => ({
 });
 
 /** @returns why the container runtime cannot be reached at that socket; false: it can */
-export async function runtimeProblem(machine: Machine, criSocket: string): Promise<string | false> {
+export async function runtimeProblem(machine: KubeadmHost, criSocket: string): Promise<string | false> {
   const unreachable = `container runtime is not running: failed to create new CRI runtime service: validate service connection: validate CRI v1 runtime API for endpoint "${criSocket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${criSocket.replace("unix://", "")}: connect: no such file or directory"`;
   const isContainerd = CRI_SOCKET.endsWith(criSocket.replace(/^(unix:\/\/)?(\/var)?/, ""));
   return (!isContainerd || (await machine.run("systemctl", "is-active", "containerd")) === undefined) && unreachable;
@@ -112,7 +112,7 @@ export function etcdChecks({ cluster }: Plan, hasFiles: boolean): Check[] {
 }
 
 /** @throws KubeadmError with all that is wrong */
-export async function runChecks(machine: Machine, checks: readonly Check[], ignored: readonly string[]): Promise<void> {
+export async function runChecks(machine: KubeadmHost, checks: readonly Check[], ignored: readonly string[]): Promise<void> {
   const isIgnored = ({ name }: Check): boolean =>
     ignored.some((one) => ["all", name.toLowerCase()].includes(one.toLowerCase()));
   let errors = "";
@@ -131,7 +131,7 @@ export async function runChecks(machine: Machine, checks: readonly Check[], igno
 }
 
 /** The hosts have all images that there are. */
-export function sayPulling(machine: Machine, who = "preflight"): void {
+export function printImagePull(machine: KubeadmHost, who = "preflight"): void {
   if (machine.isDry) return machine.say(`[${who}] Would pull the required images (like 'kubeadm config images pull')`);
   machine.say(`[${who}] Pulling images required for setting up a Kubernetes cluster`);
   machine.say(`[${who}] This might take a minute or two, depending on the speed of your internet connection`);

@@ -18,7 +18,7 @@ import {
   type NodeConfiguration,
   type Plan,
 } from "./configuration.ts";
-import { KubeadmError, type Machine } from "./machine.ts";
+import { KubeadmError, type KubeadmHost } from "./machine.ts";
 
 /** The documents of a file by their kinds. */
 export type Documents = Readonly<Partial<Record<string, JsonMap>>>;
@@ -104,7 +104,7 @@ function withArgumentLists(value: unknown, isOld: boolean, field: string): unkno
 }
 
 /** @throws KubeadmError */
-export function documentsOf(machine: Machine, flags: FlagSet, strict = false): Documents {
+export function documentsOf(machine: KubeadmHost, flags: FlagSet, strict = false): Documents {
   const file = flags.has("config") ? flags.string("config") : "";
   if (file === "") return {};
   const mixed = [...flags.names()].filter((name) => flags.changed(name) && !BESIDE_CONFIG.test(name));
@@ -159,7 +159,7 @@ export function clusterOf(document: JsonMap | undefined, own: string): ClusterCo
 }
 
 /** @param document an InitConfiguration, or a JoinConfiguration */
-export function nodeOf(machine: Machine, flags: FlagSet, document: JsonMap | undefined): NodeConfiguration {
+export function nodeOf(machine: KubeadmHost, flags: FlagSet, document: JsonMap | undefined): NodeConfiguration {
   const usual = defaultNode(machine.hostname, machine.address);
   const [registration, own] = [at(document, "nodeRegistration"), at(document, "controlPlane") ?? document];
   const address = given(flags, "apiserver-advertise-address") ?? textAt(own, "localAPIEndpoint.advertiseAddress");
@@ -194,7 +194,7 @@ export function nodeOf(machine: Machine, flags: FlagSet, document: JsonMap | und
 }
 
 /** Of `kubeadm init` and its phases. @throws KubeadmError */
-export function planOf(machine: Machine, flags: FlagSet, documents: Documents): Plan {
+export function planOf(machine: KubeadmHost, flags: FlagSet, documents: Documents): Plan {
   const read = clusterOf(documents["ClusterConfiguration"], machine.version);
   const defined = (values: Readonly<Record<string, string | undefined>>): Record<string, string> =>
     Object.fromEntries(

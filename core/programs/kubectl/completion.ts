@@ -28,7 +28,7 @@ const OF_NODES = new Set(["cordon", "uncordon", "drain"]);
  * @param positional words without flags. @param ask runs kubectl and gives what it prints, "" where it fails
  * @returns undefined: files
  */
-export async function kubectlWords(
+export async function kubectlCompletions(
   positional: readonly string[],
   args: readonly string[],
   typed: string,

@@ -2,7 +2,7 @@
  * One kubectl invocation: its flags and streams, and its lazily loaded configuration, connection and discovery data.
  */
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
-import { unreadWords } from "../../base/platform/system-words.ts";
+import { readErrorText } from "../../base/platform/system-words.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
 import { ApiClient, CLIENT_VERSION } from "./connection/api-client.ts";
@@ -96,7 +96,7 @@ export class Session {
     try {
       return readFileSync(this.io.path(path));
     } catch (error) {
-      throw new KubectlError(before + unreadWords(path, error));
+      throw new KubectlError(before + readErrorText(path, error));
     }
   }
 

@@ -4,7 +4,7 @@
  */
 import { pause } from "../../base/platform/pause.ts";
 import { asUser, currentUser, ROOT } from "../../base/platform/permissions/user.ts";
-import { othersTurn } from "../../base/platform/turns.ts";
+import { yieldIfDue } from "../../base/platform/turns.ts";
 import type { ShellHost } from "../world.ts";
 import { Appetite } from "./memory-usage.ts";
 import { ShellError } from "./control-flow.ts";
@@ -89,7 +89,7 @@ export class Process {
       head.isOutOfMemory = true;
       head.kill("SIGKILL");
     }
-    return this.continued() ?? othersTurn();
+    return this.continued() ?? yieldIfDue();
   }
 
   /** The same for who does not look at the signal itself. */

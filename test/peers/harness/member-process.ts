@@ -3,7 +3,7 @@ import { type ChildProcess, type StdioOptions, spawn } from "node:child_process"
 import { once } from "node:events";
 import { join } from "node:path";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
-import type { LabWord, MemberWord } from "../../../core/base/probe/channel.ts";
+import type { LabMessage, MemberMessage } from "../../../core/base/probe/channel.ts";
 import type { ProbeRecord } from "../../../core/base/probe/records.ts";
 import { nodeFlagsOf } from "../../../core/hosts/member/node-flags.ts";
 import { etcdctlWith, ourEtcd, realEtcd } from "./programs.ts";
@@ -31,7 +31,7 @@ export class MemberProcess {
   /** where its present life begins in `output` */
   private born = 0;
   /** what it told over its channel */
-  readonly words: MemberWord[] = [];
+  readonly words: MemberMessage[] = [];
 
   constructor(readonly plan: MemberPlan) {}
 
@@ -80,7 +80,7 @@ export class MemberProcess {
     const child = spawn(command, args, { stdio, cwd: this.plan.folder });
     this.child = child;
     this.born = this.output.length;
-    child.on("message", (word) => this.words.push(word as MemberWord));
+    child.on("message", (word) => this.words.push(word as MemberMessage));
     const take = (chunk: Buffer): void => {
       this.output += chunk.toString();
     };
@@ -89,7 +89,7 @@ export class MemberProcess {
   }
 
   /** Says something over the channel. */
-  tell(word: LabWord): void {
+  tell(word: LabMessage): void {
     this.child!.send(word);
   }
 

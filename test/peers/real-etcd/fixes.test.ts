@@ -10,7 +10,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import * as pb from "../../../core/base/proto/gen/etcdserverpb.ts";
-import { hasOpenssl, needsOpenssl, TestAuthority } from "../../../core/base/tls/testing/authority.ts";
+import { hasOpenssl, needsOpenssl, TestCa } from "../../../core/base/tls/testing/authority.ts";
 import { etcdctl } from "../../../core/programs/etcdctl/index.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import type { MemberProcess } from "../harness/member-process.ts";
@@ -164,7 +164,7 @@ function fixes(real: string | false): void {
   it.skipIf(!hasOpenssl)(
     `a revoked client stays out where HTTP has a port of its own (GHSA-3wh4-j44w-pg92), and a handshake has its limit (GHSA-6vch-q96h-7gc3) (${needsOpenssl})`,
     async () => {
-      const authority = new TestAuthority(cluster.folder);
+      const authority = new TestCa(cluster.folder);
       const [server, revoked] = [authority.issue("server"), authority.issue("revoked")];
       const url = member.clientUrl.replace("http", "https");
       await start(

@@ -6,7 +6,7 @@ import { type IncomingMessage, type Server, type ServerResponse, createServer } 
 import { plainAddressBook } from "../../../core/base/platform/address-book.ts";
 import type { Clock } from "../../../core/base/platform/clock.ts";
 import { SimulatedDisk } from "../../../core/base/platform/simulated-disk.ts";
-import type { LabChannel, LabWord, MemberWord } from "../../../core/base/probe/channel.ts";
+import type { LabChannel, LabMessage, MemberMessage } from "../../../core/base/probe/channel.ts";
 import { type MemberFaults, noMemberFaults } from "../../../core/base/probe/faults.ts";
 import type { MemberServer } from "../../../core/etcd/server/etcd-server.ts";
 import type { Log } from "../../../core/etcd/server/log.ts";
@@ -63,7 +63,7 @@ export class Host {
   readonly disk: SimulatedDisk;
   private running: RunningMember | undefined;
   private deathPoint: DeathPoint | undefined;
-  private tell: ((word: LabWord) => void) | undefined;
+  private tell: ((word: LabMessage) => void) | undefined;
 
   constructor(
     readonly name: string,
@@ -234,7 +234,7 @@ export class Host {
 
   private channelOf(alive: () => boolean): LabChannel {
     return {
-      send: (word: MemberWord) => {
+      send: (word: MemberMessage) => {
         if (alive()) this.world.told(this, word);
       },
       onWord: (listener) => {

@@ -4,7 +4,7 @@
  */
 import type { Event } from "../../../core/base/proto/gen/mvccpb.ts";
 import { type Random, seededRandom } from "../../../core/base/platform/random.ts";
-import type { MemberWord } from "../../../core/base/probe/channel.ts";
+import type { MemberMessage } from "../../../core/base/probe/channel.ts";
 import type { MemberState } from "../../../core/etcd/server/state.ts";
 import { Digest } from "./digest.ts";
 import { settle, takeOver } from "./event-loop.ts";
@@ -26,7 +26,7 @@ export interface Observer {
 /** Receives all events, as a lab's UI would. */
 export interface Onlooker {
   /** a message from a member to its lab */
-  told(host: Host, word: MemberWord): void;
+  told(host: Host, word: MemberMessage): void;
   /** an event that no member reports: a process starts or dies, a link is cut, or a check fails */
   noted(host: Host | undefined, text: string): void;
 }
@@ -150,7 +150,7 @@ export class World {
     this.observer?.ended(host, why);
   }
 
-  told(host: Host, word: MemberWord): void {
+  told(host: Host, word: MemberMessage): void {
     this.options.listener?.told(host, word);
   }
 

@@ -1,6 +1,6 @@
 /** Test helpers that build and parse raw frames, and record a connection's callbacks. */
 import { Connection, type ConnectionEvents, type ConnectionLimits } from "../connection.ts";
-import { type ConnectionFault, Flag, Frame, PREFACE } from "../protocol.ts";
+import { type Http2ConnectionError, Flag, Frame, PREFACE } from "../protocol.ts";
 import type { RequestHead } from "../request-head.ts";
 import type { Stream, StreamHandler } from "../stream.ts";
 
@@ -83,7 +83,7 @@ export const LIMITS: ConnectionLimits = {
 export class Recorded implements ConnectionEvents {
   readonly machine: Connection;
   readonly streams = new Map<number, SeenStream>();
-  faults: ConnectionFault[] = [];
+  faults: Http2ConnectionError[] = [];
   pings = 0;
   goaways: number[] = [];
   now = 1000;
@@ -133,7 +133,7 @@ export class Recorded implements ConnectionEvents {
   onGoaway(lastId: number): void {
     this.goaways.push(lastId);
   }
-  onFault(fault: ConnectionFault): void {
+  onFault(fault: Http2ConnectionError): void {
     this.faults.push(fault);
   }
 }

@@ -8,7 +8,7 @@ import type { FileHandle } from "node:fs/promises";
 import { type Disk, DiskError, type DiskFile, type HeldLock, type LockKind } from "../disk.ts";
 import { lockFile } from "./file-lock.ts";
 import { lockByName } from "./name-lock.ts";
-import { SyncPace } from "./sync-pace.ts";
+import { FsyncPolicy } from "./sync-pace.ts";
 import { mkdir, open, readdir, rename, renameSync, rm, stat } from "../permissions/fs.ts";
 import { nameWithinHost, withinHost } from "../permissions/within-host.ts";
 import { goError } from "../system-words.ts";
@@ -34,7 +34,7 @@ async function guarded<T>(operation: string, path: string, action: () => Promise
 
 class NodeDiskFile implements DiskFile {
   private length: number;
-  private readonly pace = new SyncPace();
+  private readonly pace = new FsyncPolicy();
 
   constructor(
     readonly path: string,
@@ -114,7 +114,7 @@ class NodeDiskFile implements DiskFile {
   datasync(idle = false): Promise<void> {
     return guarded("fdatasync", this.path, async () => {
       const begun = performance.now();
-      const byThread = !idle || !this.pace.onTheSpot;
+      const byThread = !idle || !this.pace.runsInline;
       if (byThread) await this.handle.datasync();
       else fdatasyncSync(this.handle.fd);
       if (idle) this.pace.took(performance.now() - begun, byThread);

@@ -13,7 +13,7 @@ class TreePathError extends Error {
   readonly code = "ELOOP";
 }
 
-export interface Places {
+export interface PathMapping {
   /** The real path of these components under the tree's root. */
   placeOf(parts: readonly string[]): string;
   /** A link's target as a path in the tree. */
@@ -21,7 +21,7 @@ export interface Places {
 }
 
 /** The mapping of a tree that is stored in one real directory. */
-export function placesBelow(root: string): Places {
+export function pathMappingUnder(root: string): PathMapping {
   return {
     placeOf: (parts) => [root, ...parts.map(storedName)].join(sep),
     shown: (real) =>
@@ -34,7 +34,7 @@ export function placesBelow(root: string): Places {
 }
 
 /** @returns the real path that `name` resolves to, whether or not it exists */
-export function followLinks(name: string, cwd: string, places: Places): string {
+export function followLinks(name: string, cwd: string, places: PathMapping): string {
   let pending = posix.resolve("/", cwd, name).split("/").filter(Boolean);
   let done: string[] = [];
   let links = 0;

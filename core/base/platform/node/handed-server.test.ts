@@ -2,11 +2,11 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
-import { handedServer } from "./handed-server.ts";
+import { handoffServer } from "./handed-server.ts";
 
 it("ends a connection whose headers never do, and none whose answer takes long (etcd 3.7.1: ReadHeaderTimeout)", async () => {
   let answer = (): void => undefined;
-  const http = handedServer(
+  const http = handoffServer(
     { headersTimeout: 200, connectionsCheckingInterval: 20 },
     (_request, response) => (answer = () => response.end("at last")),
   );

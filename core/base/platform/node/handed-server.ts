@@ -7,7 +7,7 @@ import { createServer, type RequestListener, type Server, type ServerOptions } f
 /** Longest wait for a request's headers, ms; etcd's ReadHeaderTimeout. */
 const HEADERS_TIMEOUT_MS = 300_000;
 
-export function handedServer(options: ServerOptions, serve: RequestListener): Server {
+export function handoffServer(options: ServerOptions, serve: RequestListener): Server {
   const server = createServer({ headersTimeout: HEADERS_TIMEOUT_MS, requestTimeout: 0, ...options }, serve);
   // Node enforces connection timeouts only after this event. Its timer does not keep the process alive, but runs until
   // the server is closed

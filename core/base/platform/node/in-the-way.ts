@@ -12,22 +12,22 @@ interface Tree {
 /** A file instead of a directory, a directory instead of a file, or a symbolic link loop. */
 const CODES = new Set(["ENOTDIR", "EEXIST", "EISDIR", "ELOOP"]);
 
-export const isInTheWay = (error: unknown): error is Error =>
+export const isPathConflict = (error: unknown): error is Error =>
   CODES.has((error as NodeJS.ErrnoException | undefined)?.code ?? "");
 
 /** @returns undefined on a path conflict */
-export function unlessInTheWay<T>(work: () => T): T | undefined {
+export function unlessPathConflict<T>(work: () => T): T | undefined {
   try {
     return work();
   } catch (error) {
-    if (isInTheWay(error)) return undefined;
+    if (isPathConflict(error)) return undefined;
     throw error;
   }
 }
 
 /** @returns undefined if the path is missing or has a conflict */
 export const statAt = (tree: Tree, name: string): Stats | undefined =>
-  unlessInTheWay(() => statSync(tree.real(name), { throwIfNoEntry: false }));
+  unlessPathConflict(() => statSync(tree.real(name), { throwIfNoEntry: false }));
 
 /** @returns an empty list if the path is not a directory */
 export const namesAt = (tree: Tree, directory: string): string[] =>

@@ -9,7 +9,7 @@ import { describeUnexpected } from "./source-stack.ts";
 const TOLD_MAX = 10;
 
 /** Makes the process continue after uncaught errors. @param tell receives the stack, once per distinct error */
-export function outliveOwnFaults(tell: (stack: string) => void): void {
+export function surviveUncaughtErrors(tell: (stack: string) => void): void {
   const told = new Set<string>();
   // both events, because Electron only warns about an unhandled rejection
   for (const event of ["uncaughtException", "unhandledRejection"])

@@ -17,12 +17,12 @@ const WEIGHT = 1 / 8;
 /** Allowance for the two context switches under CPU contention, which are not disk time, ms. */
 const HAND_OVER_MS = 0.5;
 
-export class SyncPace {
+export class FsyncPolicy {
   private average = 0;
   private left = PROBATION;
 
   /** Whether the next sync should run inline. */
-  get onTheSpot(): boolean {
+  get runsInline(): boolean {
     return this.left === 0 && this.average < QUICK_MS;
   }
 

@@ -7,7 +7,7 @@ import fs from "node:fs";
 import * as linux from "../node/as-linux.ts";
 import * as links from "../node/links.ts";
 import { renameSync as renameOpen } from "../node/rename.ts";
-import { type Afterwards, HostFile } from "./host-file.ts";
+import { type AfterCall, HostFile } from "./host-file.ts";
 import { currentUser } from "./user.ts";
 
 export {
@@ -28,7 +28,7 @@ const { R_OK, W_OK, O_WRONLY, O_RDWR, O_CREAT } = fs.constants;
  * Checks a call before it is made; `rest` is the arguments after the path. @throws the error that the kernel would
  * return
  */
-type Rule = (file: HostFile, ...rest: never[]) => Afterwards;
+type Rule = (file: HostFile, ...rest: never[]) => AfterCall;
 type Options = { readonly mode?: number; readonly recursive?: boolean } | undefined;
 type Call = (...args: unknown[]) => unknown;
 
@@ -58,7 +58,7 @@ function promised<Name extends keyof typeof fs.promises>(name: Name, rule: Rule)
   }) as (typeof fs.promises)[Name];
 }
 
-function opening(file: HostFile, flags: string | number = "r", mode = 0o666): Afterwards {
+function opening(file: HostFile, flags: string | number = "r", mode = 0o666): AfterCall {
   const bits =
     typeof flags === "number"
       ? flags
@@ -137,7 +137,7 @@ export function symlinkSync(target: string, path: string): void {
 }
 
 export function cpSync(from: string, to: string, options: fs.CopySyncOptions): void {
-  const steps: Afterwards[] = [];
+  const steps: AfterCall[] = [];
   const filter = (source: string, target: string): boolean => {
     const file = HostFile.at(source, "open");
     steps.push(file && copying(file, target as never));

@@ -11,7 +11,7 @@ const UMASK = 0o022;
 const WINDOWS = process.platform === "win32";
 
 /** Bookkeeping to run after the call has succeeded. */
-export type Afterwards = (() => void) | undefined;
+export type AfterCall = (() => void) | undefined;
 
 /** A missing file is never rejected here; the real call reports it. */
 export class HostFile {
@@ -68,7 +68,7 @@ export class HostFile {
   }
 
   /** @param mode undefined for a symbolic link, which has no mode */
-  create(mode: number | undefined, withParents = false): Afterwards {
+  create(mode: number | undefined, withParents = false): AfterCall {
     if (this.stats() !== undefined) return undefined;
     const made = [this.path];
     while (withParents && made[0] !== this.owners.root && this.stats(dirname(made[0]!)) === undefined)
@@ -82,13 +82,13 @@ export class HostFile {
     return mode === undefined ? undefined : () => made.forEach((path) => this.keepMode(mode & ~UMASK, path));
   }
 
-  remove(withContents = false): Afterwards {
+  remove(withContents = false): AfterCall {
     if (this.user.uid !== 0) this.needRemovable(this.path, withContents);
     return () => this.owners.forget(this.path);
   }
 
   /** Adds a second name, as link(2) does, and as rename(2) does before it removes the first. */
-  name(to: HostFile | undefined): Afterwards {
+  name(to: HostFile | undefined): AfterCall {
     if (to?.owners !== this.owners) return to?.create(undefined);
     to.need(W_OK, dirname(to.path));
     to.remove();

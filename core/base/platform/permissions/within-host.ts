@@ -4,7 +4,7 @@
  * are unchanged.
  */
 import { basename, dirname, join, resolve } from "node:path";
-import { followLinks, placesBelow } from "../node/follow-links.ts";
+import { followLinks, pathMappingUnder } from "../node/follow-links.ts";
 import { Owners } from "./owners.ts";
 
 /** @returns the real path that `path` resolves to */
@@ -12,7 +12,7 @@ export function withinHost(path: string): string {
   const whole = resolve(path);
   const root = Owners.around(whole)?.root;
   if (root === undefined) return path;
-  const places = placesBelow(root);
+  const places = pathMappingUnder(root);
   return followLinks(places.shown(whole), "/", places);
 }
 

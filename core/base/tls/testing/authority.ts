@@ -13,7 +13,7 @@ export interface Pair {
 
 const NAMES = "IP:127.0.0.1,DNS:localhost";
 
-export class TestAuthority {
+export class TestCa {
   readonly caFile: string;
   private readonly caKeyFile: string;
 

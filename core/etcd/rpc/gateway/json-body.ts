@@ -1,6 +1,6 @@
 /** Reads messages from a JSON body like grpc-gateway's decoder: one value at a time, each as soon as it is complete. */
 import { Code, StatusError } from "../../../base/proto/errors.ts";
-import { JsonCutter, JsonError, JsonSyntaxError } from "../../../base/proto/exact-json.ts";
+import { JsonSplitter, JsonError, JsonSyntaxError } from "../../../base/proto/exact-json.ts";
 import { fromJson, ProtoJsonError } from "../../../base/proto/json.ts";
 import type { MethodInfo } from "../../../base/proto/wire.ts";
 import type { CarrierLimits } from "../service.ts";
@@ -17,7 +17,7 @@ export async function* messagesOf(
   method: MethodInfo,
   limits: CarrierLimits,
 ): AsyncGenerator<Buffer> {
-  const cutter = new JsonCutter(limits.receiveBytesMax * BODY_FACTOR);
+  const cutter = new JsonSplitter(limits.receiveBytesMax * BODY_FACTOR);
   try {
     for await (const text of body) for (const value of cutter.push(text)) yield encode(method, value);
     const last = cutter.end();

@@ -4,7 +4,7 @@
 import type { Duplex } from "node:stream";
 import { Connection, type ConnectionEvents } from "../../../base/h2/connection.ts";
 import type { HeaderList } from "../../../base/h2/header-field.ts";
-import { ConnectionFault, ErrorCode } from "../../../base/h2/protocol.ts";
+import { Http2ConnectionError, ErrorCode } from "../../../base/h2/protocol.ts";
 import type { RequestHead } from "../../../base/h2/request-head.ts";
 import { type LinkEvents, SocketLink } from "../../../base/h2/socket-link.ts";
 import type { Stream } from "../../../base/h2/stream.ts";
@@ -181,7 +181,7 @@ export class ServerConnection implements ConnectionEvents, LinkEvents, Pinged {
     // the client closes the connection itself when its calls have finished
   }
 
-  onFault(fault: ConnectionFault): void {
+  onFault(fault: Http2ConnectionError): void {
     this.owner.options.onConnectionError?.(fault, this.peer);
     this.ending = true;
     this.wantFlush();
@@ -203,7 +203,7 @@ export class ServerConnection implements ConnectionEvents, LinkEvents, Pinged {
   }
 
   refuse(): void {
-    this.machine.fail(new ConnectionFault(ErrorCode.EnhanceYourCalm, "too_many_pings"));
+    this.machine.fail(new Http2ConnectionError(ErrorCode.EnhanceYourCalm, "too_many_pings"));
   }
 
   abandon(): void {

@@ -6,9 +6,9 @@ import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { verifiedCommonName } from "../../../base/tls/tls-gate.ts";
-import { refusalOf, type VisitorRules } from "../../../base/platform/web-visitors.ts";
+import { refusalOf, type BrowserAccessRules } from "../../../base/platform/web-visitors.ts";
 import { errorText, type HttpHandler, type Upgrade } from "./reply.ts";
-import { handedServer } from "../../../base/platform/node/handed-server.ts";
+import { handoffServer } from "../../../base/platform/node/handed-server.ts";
 
 export interface Http1Options {
   /** allowed origins; "*" or empty: any; absent: no CORS headers, and OPTIONS gets no special handling */
@@ -20,7 +20,7 @@ export interface Http1Options {
   /** a plaintext request used a host that is not on the list */
   readonly onRebinding?: (host: string) => void;
   /** in a lab: rejects cross-site requests and unknown host names before routing; absent: etcd's behavior */
-  readonly visitors?: VisitorRules | undefined;
+  readonly visitors?: BrowserAccessRules | undefined;
   /** whether to reject gateway clients with a certificate, because auth is on and the gateway cannot pass on its CN */
   readonly refusesCommonNames?: () => boolean;
 }
@@ -49,7 +49,7 @@ export class Http1Server {
   }
 
   private newServer(): Server {
-    const server = handedServer({ maxHeaderSize: HEADER_BYTES_MAX, keepAliveTimeout: 0 }, (request, response) => {
+    const server = handoffServer({ maxHeaderSize: HEADER_BYTES_MAX, keepAliveTimeout: 0 }, (request, response) => {
       this.begun(response);
       if (this.draining) response.setHeader("Connection", "close");
       this.serve(request, response).catch((error: unknown) => {

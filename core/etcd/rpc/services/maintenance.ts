@@ -1,6 +1,6 @@
 /** etcdserverpb.Maintenance (etcd server/etcdserver/api/v3rpc/maintenance.go). */
 import { createHash } from "node:crypto";
-import { ahead } from "../../../base/platform/ahead.ts";
+import { readAhead } from "../../../base/platform/ahead.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import {
   AlarmRequest_AlarmAction,
@@ -78,7 +78,7 @@ export function addMaintenance(builder: ServiceBuilder, defrag: DefragListener):
     try {
       let left = database.size;
       let scraps = NOTHING;
-      for await (const read of ahead(database.read(scratch))) {
+      for await (const read of readAhead(database.read(scratch))) {
         hash.update(read);
         const chunk = scraps.length === 0 ? read : Buffer.concat([scraps, read]);
         // all blobs but the last have the same size

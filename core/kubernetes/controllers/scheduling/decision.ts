@@ -5,7 +5,7 @@
 import type { KubeObject } from "../../schema/index.ts";
 import { numberAt, textAt } from "../../server/kube-object.ts";
 import { isMirror } from "../../server/strategies.ts";
-import { misfit, type Place, score, type Volumes } from "./fit.ts";
+import { filterFailure, type NodeInfo, score, type Volumes } from "./fit.ts";
 
 export type Decision = { readonly node: string } | { readonly why: string; readonly victims?: readonly KubeObject[] };
 
@@ -20,7 +20,7 @@ function tally(nodes: number, reasons: readonly string[]): string {
 const NO_HELP = "Preemption is not helpful for scheduling";
 
 /** @param volumes those behind its claims, or what is wrong with a claim */
-export function decide(pod: KubeObject, all: readonly Place[], volumes: Volumes | string): Decision {
+export function decide(pod: KubeObject, all: readonly NodeInfo[], volumes: Volumes | string): Decision {
   if (all.length === 0) return { why: "no nodes available to schedule pods" };
   if (typeof volumes === "string")
     return {
@@ -29,7 +29,7 @@ export function decide(pod: KubeObject, all: readonly Place[], volumes: Volumes 
         all.map(() => NO_HELP),
       )}`,
     };
-  const misfits = all.map((place) => misfit(pod, place, all, volumes));
+  const misfits = all.map((place) => filterFailure(pod, place, all, volumes));
   const [best] = all
     .filter((_, index) => misfits[index] === undefined)
     .sort((a, b) => score(pod, b, all) - score(pod, a, all));
@@ -58,13 +58,13 @@ export function decide(pod: KubeObject, all: readonly Place[], volumes: Volumes 
 /** The fewest and least important pods without which it would fit there. */
 function roomOn(
   pod: KubeObject,
-  place: Place,
-  all: readonly Place[],
+  place: NodeInfo,
+  all: readonly NodeInfo[],
   volumes: Volumes,
 ): { readonly victims: readonly KubeObject[] } | { readonly reasons: readonly string[] } {
   const without = (gone: readonly KubeObject[]): readonly string[] | undefined => {
     const emptier = { ...place, pods: place.pods.filter((one) => !gone.includes(one)) };
-    return misfit(
+    return filterFailure(
       pod,
       emptier,
       all.map((one) => (one === place ? emptier : one)),

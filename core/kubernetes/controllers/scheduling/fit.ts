@@ -9,12 +9,12 @@ import { matchesLabels, selectorOf } from "../../server/selectors.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
 
 /** A node with the pods that are on it, or on their way there. */
-export interface Place {
+export interface NodeInfo {
   readonly node: KubeObject;
   readonly pods: readonly KubeObject[];
 }
 
-export interface Misfit {
+export interface FilterFailure {
   readonly reasons: readonly string[];
   /** it is because of other pods there, which could be sent away */
   readonly crowded: boolean;
@@ -23,8 +23,8 @@ export interface Misfit {
 const REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
 const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-const never = (reason: string): Misfit => ({ reasons: [reason], crowded: false });
-const crowded = (...reasons: string[]): Misfit => ({ reasons, crowded: true });
+const never = (reason: string): FilterFailure => ({ reasons: [reason], crowded: false });
+const crowded = (...reasons: string[]): FilterFailure => ({ reasons, crowded: true });
 
 /** A term of a NodeSelector. */
 function holdsOn(term: unknown, { metadata }: KubeObject): boolean {
@@ -45,7 +45,7 @@ function selectsNode(selector: unknown, node: KubeObject): boolean {
 }
 
 /** By its node selector and its affinity to nodes. */
-export function isWanted(pod: KubeObject, node: KubeObject): boolean {
+export function matchesNodeAffinity(pod: KubeObject, node: KubeObject): boolean {
   const selector = selectorOf({ matchLabels: at(pod, "spec.nodeSelector") })!;
   return (
     matchesLabels(selector, node.metadata.labels) &&
@@ -59,8 +59,8 @@ const untolerated = (pod: KubeObject, node: KubeObject, soft: boolean): JsonMap[
   );
 
 /** As far as the node itself goes, whatever else runs there. */
-export function suits(pod: KubeObject, node: KubeObject): boolean {
-  return isWanted(pod, node) && untolerated(pod, node, false).length === 0;
+export function isNodeEligible(pod: KubeObject, node: KubeObject): boolean {
+  return matchesNodeAffinity(pod, node) && untolerated(pod, node, false).length === 0;
 }
 
 /** Whether a term of a pod's affinity, or of its spread, is about that other pod. */
@@ -77,7 +77,7 @@ const domainOf = (term: unknown, node: KubeObject): string | undefined =>
   node.metadata.labels?.[textAt(term, "topologyKey")];
 
 /** How many pods a term is about in the node's domain. */
-function neighbours(term: unknown, pod: KubeObject, node: KubeObject, all: readonly Place[]): number {
+function neighbours(term: unknown, pod: KubeObject, node: KubeObject, all: readonly NodeInfo[]): number {
   const domain = domainOf(term, node);
   if (domain === undefined) return 0;
   return all
@@ -91,7 +91,7 @@ const hostPorts = (pod: KubeObject): string[] =>
     .filter((port) => numberAt(port, "hostPort", 0) > 0)
     .map((port) => `${textAt(port, "protocol")}/${textAt(port, "hostPort")}`);
 
-function lacks(pod: KubeObject, { node, pods }: Place): string[] {
+function lacks(pod: KubeObject, { node, pods }: NodeInfo): string[] {
   const has = at(node, "status.allocatable");
   const asked = containersOf(pod).flatMap((one) => Object.keys((at(one, "resources.requests") ?? {}) as JsonMap));
   const short = [...new Set(asked)].filter((name) => {
@@ -107,7 +107,7 @@ function lacks(pod: KubeObject, { node, pods }: Place): string[] {
   ];
 }
 
-function unevenness(pod: KubeObject, node: KubeObject, all: readonly Place[]): Misfit | undefined {
+function unevenness(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[]): FilterFailure | undefined {
   const why = "node(s) didn't match pod topology spread constraints";
   for (const rule of listAt(pod, "spec.topologySpreadConstraints").filter(
     (one) => textAt(one, "whenUnsatisfiable") === "DoNotSchedule",
@@ -115,7 +115,7 @@ function unevenness(pod: KubeObject, node: KubeObject, all: readonly Place[]): M
     if (domainOf(rule, node) === undefined) return never(`${why} (missing required label)`);
     const honoursTaints = textAt(rule, "nodeTaintsPolicy") === "Honor";
     const eligible = all.filter(
-      (one) => domainOf(rule, one.node) !== undefined && (honoursTaints ? suits : isWanted)(pod, one.node),
+      (one) => domainOf(rule, one.node) !== undefined && (honoursTaints ? isNodeEligible : matchesNodeAffinity)(pod, one.node),
     );
     const least = Math.min(...eligible.map((one) => neighbours(rule, pod, one.node, eligible)));
     if (neighbours(rule, pod, node, eligible) + Number(isAbout(rule, pod, pod)) - least > numberAt(rule, "maxSkew", 1))
@@ -124,7 +124,7 @@ function unevenness(pod: KubeObject, node: KubeObject, all: readonly Place[]): M
   return undefined;
 }
 
-function badCompany(pod: KubeObject, node: KubeObject, all: readonly Place[]): Misfit | undefined {
+function badCompany(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[]): FilterFailure | undefined {
   const termsOf = (one: KubeObject, which: string): readonly unknown[] =>
     listAt(one, `spec.affinity.${which}.${REQUIRED}`);
   // the first of pods that want to be together may go anywhere
@@ -136,7 +136,7 @@ function badCompany(pod: KubeObject, node: KubeObject, all: readonly Place[]): M
     return never("node(s) didn't match pod affinity rules");
   if (termsOf(pod, "podAntiAffinity").some((term) => neighbours(term, pod, node, all) > 0))
     return crowded("node(s) didn't match pod anti-affinity rules");
-  const repels = (place: Place, other: KubeObject): boolean =>
+  const repels = (place: NodeInfo, other: KubeObject): boolean =>
     termsOf(other, "podAntiAffinity").some(
       (term) =>
         domainOf(term, node) !== undefined &&
@@ -152,7 +152,7 @@ function badCompany(pod: KubeObject, node: KubeObject, all: readonly Place[]): M
 export type Volumes = readonly (KubeObject | undefined)[];
 
 /** @returns undefined where it fits */
-export function misfit(pod: KubeObject, place: Place, all: readonly Place[], volumes: Volumes): Misfit | undefined {
+export function filterFailure(pod: KubeObject, place: NodeInfo, all: readonly NodeInfo[], volumes: Volumes): FilterFailure | undefined {
   const { node, pods } = place;
   if (
     at(node, "spec.unschedulable") === true &&
@@ -162,7 +162,7 @@ export function misfit(pod: KubeObject, place: Place, all: readonly Place[], vol
   const [taint] = untolerated(pod, node, false);
   if (taint !== undefined)
     return never(`node(s) had untolerated taint {${textAt(taint, "key")}: ${textAt(taint, "value")}}`);
-  if (!isWanted(pod, node)) return never("node(s) didn't match Pod's node affinity/selector");
+  if (!matchesNodeAffinity(pod, node)) return never("node(s) didn't match Pod's node affinity/selector");
   if (hostPorts(pod).some((port) => pods.flatMap(hostPorts).includes(port)))
     return crowded("node(s) didn't have free ports for the requested pod ports");
   const lacking = lacks(pod, place);
@@ -174,7 +174,7 @@ export function misfit(pod: KubeObject, place: Place, all: readonly Place[], vol
 }
 
 /** Higher is better: what the pod prefers counts most, then to be apart from its like, then an empty node. */
-export function score(pod: KubeObject, { node, pods }: Place, all: readonly Place[]): number {
+export function score(pod: KubeObject, { node, pods }: NodeInfo, all: readonly NodeInfo[]): number {
   const weigh = (which: string, holds: (one: JsonMap) => boolean): number =>
     listAt(pod, `spec.affinity.${which}.${PREFERRED}`)
       .filter(isPlainObject)

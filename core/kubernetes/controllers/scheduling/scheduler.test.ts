@@ -6,7 +6,7 @@ import { PLAIN_DELETE } from "../../server/delete-options.ts";
 import { textAt } from "../../server/kube-object.ts";
 import { memoryApi, TESTER } from "../../server/testing/memory-api.ts";
 import { Cluster } from "../cluster.ts";
-import { InnerDoor } from "../inner-door.ts";
+import { InProcessApiAccess } from "../inner-door.ts";
 import { SCHEDULED, Scheduler } from "./scheduler.ts";
 
 let api: Api;
@@ -31,7 +31,7 @@ async function fateOf(name: string): Promise<unknown> {
 beforeEach(async () => {
   api = memoryApi(clock);
   cluster = new Cluster({
-    door: new InnerDoor(api),
+    door: new InProcessApiAccess(api),
     mirrored: SCHEDULED,
     clock,
     draw: () => 0.5,

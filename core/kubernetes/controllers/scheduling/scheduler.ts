@@ -4,10 +4,10 @@ import { bound } from "../../server/binding.ts";
 import { conditionOf, withStatusCondition } from "../../server/conditions.ts";
 import { listAt, textAt } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
-import { hasEnded, isActive } from "../pods.ts";
+import { isPodTerminal, isActive } from "../pods.ts";
 import { claimsOf, NO_PROVISIONER, volumeFor } from "../volumes.ts";
 import { decide, priorityOf } from "./decision.ts";
-import type { Place, Volumes } from "./fit.ts";
+import type { NodeInfo, Volumes } from "./fit.ts";
 
 const NAME = "default-scheduler";
 const IDLE_MS = 30_000;
@@ -22,7 +22,7 @@ export const SCHEDULED = {
 
 /** All that decides about a pod that waits. */
 interface Situation {
-  readonly places: readonly Place[];
+  readonly places: readonly NodeInfo[];
   /** as the caches hold them: a change creates a new object */
   readonly objects: readonly KubeObject[];
 }
@@ -77,7 +77,7 @@ export class Scheduler {
       textAt(pod, "spec.nodeName") || assumed.get(pod.metadata.uid!);
     const [nodes, pods] = [
       cluster.all("nodes"),
-      cluster.all("pods").filter((pod) => nodeOf(pod) !== undefined && !hasEnded(pod)),
+      cluster.all("pods").filter((pod) => nodeOf(pod) !== undefined && !isPodTerminal(pod)),
     ];
     const objects = [
       ...nodes,

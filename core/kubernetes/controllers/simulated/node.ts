@@ -12,17 +12,17 @@ import { NODE_LEASE_S, NODE_LEASES } from "../nodes.ts";
 const NAME = "kubelet";
 const HEARTBEAT_MS = 10_000;
 
-export interface Machine {
+export interface NodeHost {
   readonly name: string;
   readonly address: string;
 }
 
-export class PretendedNode {
+export class SimulatedNode {
   private beatenAt = -Infinity;
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly machine: Machine,
+    private readonly machine: NodeHost,
   ) {}
 
   /** @returns ms until it has something to do again */

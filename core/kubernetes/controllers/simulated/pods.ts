@@ -8,11 +8,11 @@ import { conditionOf } from "../../server/conditions.ts";
 import { at, type JsonMap, listAt, sameJson, textAt } from "../../server/kube-object.ts";
 import { isMirror } from "../../server/strategies.ts";
 import type { Cluster } from "../cluster.ts";
-import { isSilent } from "../nodes.ts";
-import { hasEnded, isActive } from "../pods.ts";
-import type { Machine } from "./node.ts";
-import { lacksOf } from "./references.ts";
-import { stepOf, type Surroundings } from "./status.ts";
+import { isNodeUnreachable } from "../nodes.ts";
+import { isPodTerminal, isActive } from "../pods.ts";
+import type { NodeHost } from "./node.ts";
+import { missingReferences } from "./references.ts";
+import { stepOf, type PodEnvironment } from "./status.ts";
 import { rejectionOf } from "./admission.ts";
 
 const NAME = "kubelet";
@@ -28,14 +28,14 @@ export interface PodHost {
   started(pod: KubeObject): void;
 }
 
-export class PretendedPods {
+export class SimulatedPods {
   private addresses = 0;
   /** uids of the pods that were admitted in this round: the cache does not show their status yet */
   private readonly justAdmitted = new Set<string>();
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly machine: Machine,
+    private readonly machine: NodeHost,
     private readonly host?: PodHost,
   ) {}
 
@@ -44,7 +44,7 @@ export class PretendedPods {
     const node = this.cluster.get("nodes", "", this.machine.name);
     let next = IDLE_MS;
     // it would say that pods are ready of which the node's controller says otherwise
-    if (node === undefined || isSilent(node)) return next;
+    if (node === undefined || isNodeUnreachable(node)) return next;
     this.justAdmitted.clear();
     // the pod that a mirror pod shows is a real one
     for (const pod of this.cluster.all("pods"))
@@ -66,7 +66,7 @@ export class PretendedPods {
       await cluster.remove("", "pods", pod, NAME, { grace: 0, propagation: "" });
       return IDLE_MS;
     }
-    if (hasEnded(pod)) return IDLE_MS;
+    if (isPodTerminal(pod)) return IDLE_MS;
     const isNew = textAt(pod, "status.podIP") === "";
     const left =
       Date.parse(String(conditionOf(pod, "PodScheduled")?.["lastTransitionTime"] ?? creationTimestamp)) +
@@ -127,7 +127,7 @@ export class PretendedPods {
     return false;
   }
 
-  private async lacks(pod: KubeObject): Promise<Pick<Surroundings, "hindrance" | "unconfigured">> {
+  private async lacks(pod: KubeObject): Promise<Pick<PodEnvironment, "hindrance" | "unconfigured">> {
     const none = { hindrance: undefined, unconfigured: new Map() };
     const network =
       textAt(pod, "status.podIP") === "" && (pod["spec"] as JsonMap)["hostNetwork"] !== true
@@ -136,7 +136,7 @@ export class PretendedPods {
     if (network !== "") return { ...none, hindrance: ["NetworkNotReady", `network is not ready: ${network}`] };
     const statuses = listAt(pod, "status.containerStatuses");
     if (statuses.length > 0 && statuses.every((one) => textAt(one, "containerID") !== "")) return none;
-    return lacksOf(pod, (plural, name) =>
+    return missingReferences(pod, (plural, name) =>
       this.cluster.read("", plural, pod.metadata.namespace!, name, NAME).catch((error: unknown) => {
         // the node authorizer has not heard of this pod yet
         if (error instanceof ApiError && error.code === 403) return undefined;

@@ -2,7 +2,7 @@
 import type { KubeObject } from "../../schema/index.ts";
 import { containersOf } from "../../server/amounts.ts";
 import { at, type JsonMap, listAt, textAt } from "../../server/kube-object.ts";
-import type { Surroundings } from "./status.ts";
+import type { PodEnvironment } from "./status.ts";
 
 /** @returns undefined where there is none in the pod's namespace */
 export type Find = (plural: "configmaps" | "secrets", name: string) => Promise<KubeObject | undefined>;
@@ -12,7 +12,7 @@ const KINDS = [
   ["secret", "secrets", "Secret"],
 ] as const;
 
-export async function lacksOf(pod: KubeObject, find: Find): Promise<Pick<Surroundings, "hindrance" | "unconfigured">> {
+export async function missingReferences(pod: KubeObject, find: Find): Promise<Pick<PodEnvironment, "hindrance" | "unconfigured">> {
   const lack = async (holder: unknown, ending: "" | "Ref" | "KeyRef"): Promise<string | undefined> => {
     for (const [field, plural, kind] of KINDS) {
       const reference = at(holder, field + ending);

@@ -3,7 +3,7 @@ import type { KubeObject } from "../../schema/index.ts";
 import { type JsonMap, listAt, textAt } from "../../server/kube-object.ts";
 import { PRINTERS } from "../../server/printers.ts";
 import { pullProblem } from "./images.ts";
-import { lacksOf } from "./references.ts";
+import { missingReferences } from "./references.ts";
 import { runOf } from "./run.ts";
 import { stepOf } from "./status.ts";
 
@@ -57,7 +57,7 @@ async function life(spec: JsonMap): Promise<{ readonly shown: string[]; readonly
   };
   const [shown, warnings] = [[] as string[], new Set<string>()];
   for (let now = 0; now <= 60_000; now += 1000) {
-    const lacks = await lacksOf(pod, (_, name) =>
+    const lacks = await missingReferences(pod, (_, name) =>
       Promise.resolve(
         name === "there" || (name === "late" && now >= 30_000) ? ({ data: {} } as unknown as KubeObject) : undefined,
       ),

@@ -9,7 +9,7 @@ import { SIMULATED_RUNTIME } from "../../server/pod-log.ts";
 import { pullProblem } from "./images.ts";
 import { failureOf, runOf } from "./run.ts";
 
-export interface Surroundings {
+export interface PodEnvironment {
   /** wall ms */
   readonly now: number;
   readonly hostIp: string;
@@ -43,7 +43,7 @@ const backOff = (restarts: number): number =>
 const timeAt = (value: unknown, path: string): number => Date.parse(textAt(value, path));
 const exitOf = (status: JsonMap): unknown => at(status, "state.terminated.exitCode");
 
-export function stepOf(pod: KubeObject, around: Surroundings): Step {
+export function stepOf(pod: KubeObject, around: PodEnvironment): Step {
   return new Stepper(pod, around).step();
 }
 
@@ -54,7 +54,7 @@ class Stepper {
 
   constructor(
     private readonly pod: KubeObject,
-    private readonly around: Surroundings,
+    private readonly around: PodEnvironment,
   ) {
     this.ip = at(pod, "spec.hostNetwork") === true ? around.hostIp : textAt(pod, "status.podIP") || around.podIp;
   }

@@ -2,8 +2,8 @@
 import type { KubeObject } from "../../schema/index.ts";
 import { isReady } from "../../server/conditions.ts";
 import { at, type JsonMap, listAt, sameJson, textAt } from "../../server/kube-object.ts";
-import { hasEnded, podFrom } from "../pods.ts";
-import { isWanted, suits } from "../scheduling/fit.ts";
+import { isPodTerminal, podFrom } from "../pods.ts";
+import { matchesNodeAffinity, isNodeEligible } from "../scheduling/fit.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
 import { isAvailable } from "./availability.ts";
 import { positive, share } from "./counts.ts";
@@ -66,12 +66,12 @@ export function planDaemons(
     spec: { ...(at(set, "spec.template.spec") as object), tolerations: tolerationsOf(set) },
   } as KubeObject;
   const named = (node: KubeObject): boolean => ["", node.metadata.name].includes(textAt(model, "spec.nodeName"));
-  const wanted = nodes.filter((node) => named(node) && suits(model, node)).map(({ metadata }) => metadata.name!);
+  const wanted = nodes.filter((node) => named(node) && isNodeEligible(model, node)).map(({ metadata }) => metadata.name!);
   // a taint of the effect NoSchedule keeps new pods away, and sends none off
   const bearable = (node: KubeObject): boolean =>
     taintsOf(node).every((taint) => taint["effect"] !== "NoExecute" || tolerationOf(model, taint) !== undefined);
   const allowed = nodes
-    .filter((node) => named(node) && isWanted(model, node) && bearable(node))
+    .filter((node) => named(node) && matchesNodeAffinity(model, node) && bearable(node))
     .map(({ metadata }) => metadata.name!);
   const isCurrent = (pod: KubeObject): boolean => pod.metadata.labels?.[HASH] === hash;
   const isGoing = (pod: KubeObject): boolean => pod.metadata.deletionTimestamp !== undefined;
@@ -87,7 +87,7 @@ export function planDaemons(
   const surge = rolls ? limit("maxSurge", 0) : 0;
 
   const create = wanted.filter((node) => on(node).length === 0);
-  const remove = pods.filter((pod) => !isGoing(pod) && (hasEnded(pod) || !allowed.includes(nodeOf(pod))));
+  const remove = pods.filter((pod) => !isGoing(pod) && (isPodTerminal(pod) || !allowed.includes(nodeOf(pod))));
   const staying = (node: string): KubeObject[] => on(node).filter((pod) => !isGoing(pod) && !remove.includes(pod));
   // one on each node; while an update surges, an old and a new one
   for (const node of allowed)

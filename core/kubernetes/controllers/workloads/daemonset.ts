@@ -5,7 +5,7 @@ import type { Cluster } from "../cluster.ts";
 import { msUntilNext } from "./availability.ts";
 import { HASH, planDaemons, podFor } from "./daemon-plan.ts";
 import { claim } from "./ownership.ts";
-import { keepRevisions, mentioned } from "./revisions.ts";
+import { keepRevisions, referencedRevisions } from "./revisions.ts";
 
 const NAME = "daemonset-controller";
 
@@ -19,7 +19,7 @@ export async function syncDaemonSets(cluster: Cluster): Promise<number> {
 
 async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
   const pods = await claim(cluster, "pods", set, NAME);
-  const inUse = mentioned(set, pods, (label) => `${set.metadata.name!}-${label}`);
+  const inUse = referencedRevisions(set, pods, (label) => `${set.metadata.name!}-${label}`);
   const { hash } = await keepRevisions(cluster, set, HASH, inUse, NAME);
   const now = cluster.clock.now();
   const { create, remove, status } = planDaemons(set, hash, cluster.all("nodes"), pods, now);

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { KubeObject } from "../../schema/index.ts";
 import { share } from "./counts.ts";
 import { nextScales, proportionalScales } from "./deployment-scales.ts";
-import { dispensable } from "../pods.ts";
+import { podsToDelete } from "../pods.ts";
 
 const set = (uid: string, replicas: number, available: number): KubeObject => ({
   apiVersion: "apps/v1",
@@ -78,6 +78,6 @@ it("no pod goes when there are too few", () => {
     status: { phase: "Running" },
   });
   const pods = [pod("a", "m1"), pod("b", ""), pod("c", "m1")];
-  expect(dispensable(pods, -2)).toEqual([]);
-  expect(dispensable(pods, 1).map(({ metadata }) => metadata.name)).toEqual(["b"]);
+  expect(podsToDelete(pods, -2)).toEqual([]);
+  expect(podsToDelete(pods, 1).map(({ metadata }) => metadata.name)).toEqual(["b"]);
 });

@@ -11,7 +11,7 @@ const MOST = "deployment.kubernetes.io/max-replicas";
 /** By uid, of the sets that change. */
 export type Scales = Map<string, number>;
 
-export const wantedBy = (deployment: KubeObject): number => numberAt(deployment, "spec.replicas", 1);
+export const desiredReplicasOf = (deployment: KubeObject): number => numberAt(deployment, "spec.replicas", 1);
 export const recreates = (deployment: KubeObject): boolean => textAt(deployment, "spec.strategy.type") === "Recreate";
 export const replicasOf = (set: KubeObject): number => numberAt(set, "spec.replicas", 0);
 export const availableOf = (set: KubeObject): number => numberAt(set, "status.availableReplicas", 0);
@@ -20,8 +20,8 @@ export const sum = (sets: readonly KubeObject[], of: (set: KubeObject) => number
   sets.reduce((all, set) => all + of(set), 0);
 
 /** How many pods may be too many, and how many may be missing. */
-export function leewayOf(deployment: KubeObject): { readonly surge: number; readonly missing: number } {
-  const wanted = wantedBy(deployment);
+export function rolloutLimitsOf(deployment: KubeObject): { readonly surge: number; readonly missing: number } {
+  const wanted = desiredReplicasOf(deployment);
   if (recreates(deployment)) return { surge: 0, missing: 0 };
   const surge = share(at(deployment, "spec.strategy.rollingUpdate.maxSurge") ?? "25%", wanted, true);
   const missing = share(at(deployment, "spec.strategy.rollingUpdate.maxUnavailable") ?? "25%", wanted, false);
@@ -29,13 +29,13 @@ export function leewayOf(deployment: KubeObject): { readonly surge: number; read
 }
 
 /** The annotations of a set that is scaled now. */
-export function sizeMarks(deployment: KubeObject): Record<string, string> {
-  return { [DESIRED]: String(wantedBy(deployment)), [MOST]: String(wantedBy(deployment) + leewayOf(deployment).surge) };
+export function replicaAnnotations(deployment: KubeObject): Record<string, string> {
+  return { [DESIRED]: String(desiredReplicasOf(deployment)), [MOST]: String(desiredReplicasOf(deployment) + rolloutLimitsOf(deployment).surge) };
 }
 
 /** Whether the deployment has another size than its sets know of. */
 export function isResized(deployment: KubeObject, sets: readonly KubeObject[]): boolean {
-  const wanted = wantedBy(deployment);
+  const wanted = desiredReplicasOf(deployment);
   return sets.some((set) => replicasOf(set) > 0 && Number(set.metadata.annotations?.[DESIRED] ?? wanted) !== wanted);
 }
 
@@ -45,14 +45,14 @@ export function isResized(deployment: KubeObject, sets: readonly KubeObject[]): 
  * @returns all that have pods, also where their number stays
  */
 export function proportionalScales(deployment: KubeObject, sets: readonly KubeObject[]): Scales {
-  const wanted = wantedBy(deployment);
+  const wanted = desiredReplicasOf(deployment);
   const newestFirst = [...sets].sort((a, b) => revisionOf(b) - revisionOf(a));
   const active = newestFirst.filter((set) => replicasOf(set) > 0);
   const each = (of: readonly KubeObject[], count: (set: KubeObject) => number): Scales =>
     new Map(of.map((set) => [set.metadata.uid!, count(set)]));
   if (active.length <= 1) return each([...active, ...newestFirst].slice(0, 1), () => wanted);
   if (recreates(deployment)) return each(active, replicasOf);
-  const [before, after] = [sum(active, replicasOf), wanted === 0 ? 0 : wanted + leewayOf(deployment).surge];
+  const [before, after] = [sum(active, replicasOf), wanted === 0 ? 0 : wanted + rolloutLimitsOf(deployment).surge];
   let left = after - before;
   const limit = left > 0 ? Math.min : Math.max;
   // among sets of one size the newer grows first, and the older shrinks first
@@ -69,13 +69,13 @@ export function proportionalScales(deployment: KubeObject, sets: readonly KubeOb
 
 /** The next step from the old sets to the current one. With Recreate it is asked when the old ones have no pods any more. */
 export function nextScales(deployment: KubeObject, current: KubeObject, old: readonly KubeObject[]): Scales {
-  const wanted = wantedBy(deployment);
+  const wanted = desiredReplicasOf(deployment);
   const scales = new Map<string, number>();
   const all = [current, ...old];
   const set = (which: KubeObject, count: number): void => {
     if (count !== replicasOf(which)) scales.set(which.metadata.uid!, count);
   };
-  const { surge, missing } = leewayOf(deployment);
+  const { surge, missing } = rolloutLimitsOf(deployment);
   const total = sum(all, replicasOf);
   if (replicasOf(current) > wanted) set(current, wanted);
   else if (replicasOf(current) < wanted)

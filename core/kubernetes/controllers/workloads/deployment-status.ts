@@ -3,7 +3,7 @@ import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf } from "../../server/conditions.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/kube-object.ts";
 import { positive } from "./counts.ts";
-import { availableOf, leewayOf, replicasOf, sum, wantedBy } from "./deployment-scales.ts";
+import { availableOf, rolloutLimitsOf, replicasOf, sum, desiredReplicasOf } from "./deployment-scales.ts";
 
 /** progressDeadlineSeconds that means none */
 const NO_DEADLINE = 2 ** 31 - 1;
@@ -52,7 +52,7 @@ function progressOf(
   const { replicas = 0, updatedReplicas: updated = 0, availableReplicas: available } = counts;
   if (isNew)
     return { status: "True", reason: "NewReplicaSetCreated", message: `Created new replica set ${name}`, again: true };
-  if ([replicas, updated, available].every((count) => count === wantedBy(deployment)))
+  if ([replicas, updated, available].every((count) => count === desiredReplicasOf(deployment)))
     return { status: "True", reason: DONE, message: `ReplicaSet ${name} has successfully progressed.` };
   // pods that fail after a rollout do not restart it
   if (before === DONE && replicas === updated) return undefined;
@@ -104,7 +104,7 @@ export function statusOf(deployment: KubeObject, sets: Sets, now: number): JsonM
     void (conditions = withSaying(conditions, type, saying, now));
   say(
     "Available",
-    available >= wantedBy(deployment) - leewayOf(deployment).missing
+    available >= desiredReplicasOf(deployment) - rolloutLimitsOf(deployment).missing
       ? { status: "True", reason: "MinimumReplicasAvailable", message: "Deployment has minimum availability." }
       : {
           status: "False",

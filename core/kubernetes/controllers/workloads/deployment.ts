@@ -5,7 +5,7 @@
 import type { KubeObject } from "../../schema/index.ts";
 import { at, isPlainObject, type JsonMap, numberAt, sameJson } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
-import { hasEnded, ownerOf, templateHash } from "../pods.ts";
+import { isPodTerminal, ownerOf, templateHash } from "../pods.ts";
 import {
   isResized,
   nextScales,
@@ -15,7 +15,7 @@ import {
   REVISION,
   revisionOf,
   type Scales,
-  sizeMarks,
+  replicaAnnotations,
 } from "./deployment-scales.ts";
 import { deadlineOf, statusOf } from "./deployment-status.ts";
 import { claim } from "./ownership.ts";
@@ -70,7 +70,7 @@ async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> 
   const onlyScales = at(deployment, "spec.paused") === true || isResized(deployment, sets);
   // with Recreate, also those that are being deleted have to be gone
   const waits =
-    recreates(deployment) && old.some((set) => replicasOf(set) > 0 || !cluster.ownedBy("pods", set).every(hasEnded));
+    recreates(deployment) && old.some((set) => replicasOf(set) > 0 || !cluster.ownedBy("pods", set).every(isPodTerminal));
   let current = known && (await keepUp(cluster, deployment, known, revision));
   if (known === undefined && !onlyScales && !waits)
     current = await cluster.create("apps", "replicasets", setFor(deployment, revision), NAME);
@@ -110,7 +110,7 @@ function setFor(deployment: KubeObject, revision: number): KubeObject {
       name: `${deployment.metadata.name!}-${hash}`,
       namespace: deployment.metadata.namespace!,
       labels: metadata.labels,
-      annotations: { ...handedDown(deployment, revision), ...sizeMarks(deployment) },
+      annotations: { ...handedDown(deployment, revision), ...replicaAnnotations(deployment) },
       ownerReferences: [ownerOf(deployment)],
     },
     spec: { replicas: 0, minReadySeconds: numberAt(deployment, "spec.minReadySeconds", 0), selector, template },
@@ -130,7 +130,7 @@ function keepUp(cluster: Cluster, deployment: KubeObject, set: KubeObject, least
 
 async function scale(cluster: Cluster, deployment: KubeObject, set: KubeObject, replicas: number): Promise<void> {
   const before = replicasOf(set);
-  await revise(cluster, "replicasets", set, sizeMarks(deployment), { replicas });
+  await revise(cluster, "replicasets", set, replicaAnnotations(deployment), { replicas });
   if (replicas === before) return;
   const message = `Scaled ${replicas > before ? "up" : "down"} replica set ${set.metadata.name!} from ${before} to ${replicas}`;
   await cluster.tell(deployment, "Normal", "ScalingReplicaSet", message, NAME);

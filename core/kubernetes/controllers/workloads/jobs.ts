@@ -16,7 +16,7 @@ import {
 } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isReady } from "../../server/conditions.ts";
-import { hasEnded, podFrom } from "../pods.ts";
+import { isPodTerminal, podFrom } from "../pods.ts";
 import { type Verdict, verdictOn } from "./failure-policy.ts";
 
 const NAME = "job-controller";
@@ -128,7 +128,7 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
   const succeeded = indexed ? done.size : counts.succeeded + uncounted.succeeded.length;
   const failures = counts.failed + uncounted.failed.length;
 
-  const alive = pods.filter((pod) => !hasEnded(pod));
+  const alive = pods.filter((pod) => !isPodTerminal(pod));
   const active = alive.filter((pod) => pod.metadata.deletionTimestamp === undefined);
   const suspended = at(job, "spec.suspend") === true;
   const started = Date.parse(textAt(before, "startTime"));

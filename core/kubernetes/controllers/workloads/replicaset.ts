@@ -7,7 +7,7 @@ import { conditionOf, isReady } from "../../server/conditions.ts";
 import { at, numberAt, sameJson } from "../../server/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Labels } from "../mirror.ts";
-import { dispensable, isActive, podFrom } from "../pods.ts";
+import { podsToDelete, isActive, podFrom } from "../pods.ts";
 import { isAvailable, msUntilNext } from "./availability.ts";
 import { positive } from "./counts.ts";
 import { claim } from "./ownership.ts";
@@ -39,7 +39,7 @@ async function syncOne(
     if (pod === undefined) break;
     await cluster.tell(set, "Normal", "SuccessfulCreate", `Created pod: ${pod.metadata.name!}`, name);
   }
-  for (const pod of dispensable(pods, pods.length - wanted)) {
+  for (const pod of podsToDelete(pods, pods.length - wanted)) {
     await cluster.remove("", "pods", pod, name);
     await cluster.tell(set, "Normal", "SuccessfulDelete", `Deleted pod: ${pod.metadata.name!}`, name);
   }

@@ -108,7 +108,7 @@ export function setAt(cluster: Cluster, set: KubeObject, name: string): KubeObje
 }
 
 /** Names that a set's status and pods mention. */
-export function mentioned(
+export function referencedRevisions(
   set: KubeObject,
   pods: readonly KubeObject[],
   nameOf: (label: string) => string,

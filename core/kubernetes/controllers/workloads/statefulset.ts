@@ -9,7 +9,7 @@ import { isReady } from "../../server/conditions.ts";
 import { isActive, ownerOf, podFrom } from "../pods.ts";
 import { isAvailable, msUntilNext } from "./availability.ts";
 import { claim, withOwners } from "./ownership.ts";
-import { keepRevisions, mentioned, setAt } from "./revisions.ts";
+import { keepRevisions, referencedRevisions, setAt } from "./revisions.ts";
 
 const NAME = "statefulset-controller";
 const HASH = "controller-revision-hash";
@@ -69,7 +69,7 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
     cluster,
     set,
     "controller.kubernetes.io/hash",
-    mentioned(set, pods, (label) => label),
+    referencedRevisions(set, pods, (label) => label),
     NAME,
   );
   const told = (verb: string, name: string): Promise<void> =>

@@ -1,12 +1,12 @@
 /**
  * Allows a claim to be expanded only if its storage class permits it (admission plugin PersistentVolumeClaimResize).
  */
-import { amountIn, NOTHING } from "../amounts.ts";
+import { amountIn, ZERO_QUANTITY } from "../amounts.ts";
 import { forbidden } from "../api-error.ts";
 import { at, textAt } from "../kube-object.ts";
 import type { Lookups, Write } from "./write.ts";
 
-const sizeOf = (claim: unknown): bigint => (amountIn(at(claim, "spec.resources.requests"), "storage") ?? NOTHING).nanos;
+const sizeOf = (claim: unknown): bigint => (amountIn(at(claim, "spec.resources.requests"), "storage") ?? ZERO_QUANTITY).nanos;
 
 /** @throws ApiError 403 */
 export async function checkResize({ type, object, old }: Write, lookups: Lookups): Promise<void> {

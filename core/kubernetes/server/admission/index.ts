@@ -14,17 +14,17 @@ import { isMirror, part, qosClass } from "../strategies.ts";
 import type { Admission } from "../writes.ts";
 import { brokenRules } from "./cel.ts";
 import { checkResize } from "./claim-resize.ts";
-import { checkLimits, giveLimits } from "./limit-range.ts";
-import { type AccountWays, giveAccount } from "./pod-account.ts";
-import { givePriority } from "./pod-priority.ts";
+import { checkLimits, applyDefaultLimits } from "./limit-range.ts";
+import { type AccountDependencies, applyServiceAccount } from "./pod-account.ts";
+import { applyPriority } from "./pod-priority.ts";
 import { checkSecurity } from "./pod-security.ts";
 import { chargeQuotas } from "./quota.ts";
-import { type AddressWays, ServiceAddresses } from "./service-addresses.ts";
-import { askWebhooks, type WebhookWays } from "./webhooks.ts";
+import { type AddressDependencies, ServiceAddresses } from "./service-addresses.ts";
+import { callWebhooks, type WebhookDependencies } from "./webhooks.ts";
 import type { Write } from "./write.ts";
 import { jsonText } from "../../schema/json-text.ts";
 
-export interface AdmissionWays extends AccountWays, AddressWays, WebhookWays {
+export interface AdmissionDependencies extends AccountDependencies, AddressDependencies, WebhookDependencies {
   /** --enable-admission-plugins and --disable-admission-plugins */
   readonly plugins: ReadonlySet<string>;
   /** A plugin has changed the object, for whoever follows the request. */
@@ -39,7 +39,7 @@ const NAMESPACES = { group: "", plural: "namespaces", kind: "Namespace" };
 /** Those that cannot be deleted (NamespaceLifecycle). */
 export const IMMORTAL: readonly string[] = ["default", "kube-system", "kube-public"];
 /** The plugins that can be switched here: those that are on unless somebody says otherwise, and the others. */
-export const USUAL_PLUGINS: readonly string[] = [
+export const DEFAULT_PLUGINS: readonly string[] = [
   "LimitRanger",
   "ServiceAccount",
   "Priority",
@@ -51,12 +51,12 @@ export const USUAL_PLUGINS: readonly string[] = [
   "ValidatingAdmissionWebhook",
   "ResourceQuota",
 ];
-export const FURTHER_PLUGINS: readonly string[] = ["AlwaysPullImages", "AlwaysDeny"];
+export const OPTIONAL_PLUGINS: readonly string[] = ["AlwaysPullImages", "AlwaysDeny"];
 
 export class StandardAdmission implements Admission {
   private readonly addresses: ServiceAddresses;
 
-  constructor(private readonly ways: AdmissionWays) {
+  constructor(private readonly ways: AdmissionDependencies) {
     this.addresses = new ServiceAddresses(ways);
   }
 
@@ -78,7 +78,7 @@ export class StandardAdmission implements Admission {
       };
     }
     if (ways.plugins.has("MutatingAdmissionWebhook"))
-      for (const name of await askWebhooks("mutating", write, ways)) ways.changed(`webhook ${name}`);
+      for (const name of await callWebhooks("mutating", write, ways)) ways.changed(`webhook ${name}`);
     if (operation !== "DELETE" && typeName(type) === "services") await this.addresses.give(write);
   }
 
@@ -109,7 +109,7 @@ export class StandardAdmission implements Admission {
           isPlainObject(at(object, "spec.template") ?? at(object, "spec.jobTemplate"));
     if (makesPods && type.namespaced && ways.plugins.has("PodSecurity"))
       checkSecurity(write, await ways.find("", "namespaces", "", namespace));
-    if (ways.plugins.has("ValidatingAdmissionWebhook")) await askWebhooks("validating", write, ways);
+    if (ways.plugins.has("ValidatingAdmissionWebhook")) await callWebhooks("validating", write, ways);
     if (isNew && type.namespaced && !isEvent(type) && ways.plugins.has("ResourceQuota"))
       await chargeQuotas(write, ways);
     ways.admitted(write);
@@ -123,11 +123,11 @@ export class StandardAdmission implements Admission {
     const { ways } = this;
     const plugins: Readonly<Record<string, () => unknown>> = {
       LimitRanger: async () =>
-        isMirror(pod) || giveLimits(pod, await ways.list("", "limitranges", pod.metadata.namespace!)),
+        isMirror(pod) || applyDefaultLimits(pod, await ways.list("", "limitranges", pod.metadata.namespace!)),
       AlwaysPullImages: () => containersOf(pod).map((container) => (container["imagePullPolicy"] = "Always")),
       Priority: () =>
-        givePriority(type, pod, { priorityClasses: () => ways.cached("scheduling.k8s.io", "priorityclasses") }),
-      ServiceAccount: () => giveAccount(type, pod, ways),
+        applyPriority(type, pod, { priorityClasses: () => ways.cached("scheduling.k8s.io", "priorityclasses") }),
+      ServiceAccount: () => applyServiceAccount(type, pod, ways),
       RuntimeClass: async () => {
         const name = textAt(pod, "spec.runtimeClassName");
         if (name === "") return;

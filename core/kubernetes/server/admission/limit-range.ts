@@ -15,7 +15,7 @@ const itemsOf = (ranges: readonly KubeObject[]): JsonMap[] =>
   ranges.flatMap((range) => listAt(range, "spec.limits")).filter(isPlainObject);
 const namesIn = (item: JsonMap, field: string): string[] => Object.keys((item[field] ?? {}) as JsonMap).sort();
 
-export function giveLimits(pod: KubeObject, ranges: readonly KubeObject[]): void {
+export function applyDefaultLimits(pod: KubeObject, ranges: readonly KubeObject[]): void {
   const told: string[] = [];
   for (const item of itemsOf(ranges).filter(({ type }) => type === "Container")) {
     for (const [list, title] of [

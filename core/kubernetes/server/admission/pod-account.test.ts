@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { KubeObject } from "../../schema/index.ts";
-import { giveAccount } from "./pod-account.ts";
+import { applyServiceAccount } from "./pod-account.ts";
 import { BUILT_IN, typeName } from "../served-type.ts";
 
 const pods = BUILT_IN.find((type) => typeName(type) === "pods")!;
@@ -16,7 +16,7 @@ const pod = (serviceAccountName: string, more: object = {}): KubeObject => ({
 /** @param after how often one looks in vain */
 function give(object: KubeObject, account: object | undefined, after = 0): Promise<void> {
   let looks = 0;
-  return giveAccount(pods, object, {
+  return applyServiceAccount(pods, object, {
     serviceAccount: () => Promise.resolve(looks++ < after ? undefined : (account as KubeObject | undefined)),
     pause: () => Promise.resolve(),
     newSuffix: () => "x7k2q",

@@ -8,7 +8,7 @@ import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.
 import type { ServedType } from "../served-type.ts";
 import { isMirror, part } from "../strategies.ts";
 
-export interface AccountWays {
+export interface AccountDependencies {
   serviceAccount(namespace: string, name: string): Promise<KubeObject | undefined>;
   pause(ms: number): Promise<void>;
   /** five characters of a generated name */
@@ -29,7 +29,7 @@ const SOURCES = [
   { downwardAPI: { items: [{ path: "namespace", fieldRef: { apiVersion: "v1", fieldPath: "metadata.namespace" } }] } },
 ];
 
-async function accountOf(namespace: string, name: string, ways: AccountWays): Promise<KubeObject | undefined> {
+async function accountOf(namespace: string, name: string, ways: AccountDependencies): Promise<KubeObject | undefined> {
   for (let look = 1; ; look++) {
     const found = await ways.serviceAccount(namespace, name);
     if (found !== undefined || name !== "default" || look === LOOKS) return found;
@@ -38,7 +38,7 @@ async function accountOf(namespace: string, name: string, ways: AccountWays): Pr
 }
 
 /** @throws ApiError 403 where there is no such account */
-export async function giveAccount(type: ServedType, pod: KubeObject, ways: AccountWays): Promise<void> {
+export async function applyServiceAccount(type: ServedType, pod: KubeObject, ways: AccountDependencies): Promise<void> {
   if (isMirror(pod)) return;
   const { namespace = "", name = "" } = pod.metadata;
   const spec = part(pod, "spec");
@@ -57,7 +57,7 @@ export async function giveAccount(type: ServedType, pod: KubeObject, ways: Accou
     mountToken(spec, ways);
 }
 
-function mountToken(spec: JsonMap, ways: AccountWays): void {
+function mountToken(spec: JsonMap, ways: AccountDependencies): void {
   const containers = [...listAt(spec, "initContainers"), ...listAt(spec, "containers")].filter(isPlainObject);
   const without = containers.filter(
     (container) => !listAt(container, "volumeMounts").some((mount) => at(mount, "mountPath") === PLACE),

@@ -5,7 +5,7 @@ import { type JsonMap, numberAt, textAt } from "../kube-object.ts";
 import type { ServedType } from "../served-type.ts";
 import { part } from "../strategies.ts";
 
-export interface PriorityWays {
+export interface PriorityDependencies {
   priorityClasses(): Promise<readonly KubeObject[]>;
 }
 
@@ -23,7 +23,7 @@ export const SYSTEM_CLASSES: Readonly<Record<string, { readonly value: number; r
 };
 
 /** @throws ApiError 403 where there is no such class */
-export async function givePriority(type: ServedType, pod: KubeObject, ways: PriorityWays): Promise<void> {
+export async function applyPriority(type: ServedType, pod: KubeObject, ways: PriorityDependencies): Promise<void> {
   const spec = part(pod, "spec");
   const wanted = textAt(spec, "priorityClassName");
   const system = SYSTEM_CLASSES[wanted];

@@ -3,7 +3,7 @@
  * pkg/quota/v1/evaluator). Pure.
  */
 import type { KubeObject, Quantity } from "../../schema/index.ts";
-import { amountIn, amountText, counted, NOTHING, podAmount, sum } from "../amounts.ts";
+import { amountIn, amountText, counted, ZERO_QUANTITY, podAmount, sum } from "../amounts.ts";
 import { at, listAt, textAt } from "../kube-object.ts";
 
 const COUNTS = [
@@ -55,12 +55,12 @@ export function isInScope(quota: KubeObject, object: KubeObject): boolean {
 
 export function usageOf(name: string, object: KubeObject): Quantity {
   if (name.startsWith("count/")) return counted(1);
-  if (object.kind === "Pod" && ["Succeeded", "Failed"].includes(textAt(object, "status.phase"))) return NOTHING;
+  if (object.kind === "Pod" && ["Succeeded", "Failed"].includes(textAt(object, "status.phase"))) return ZERO_QUANTITY;
   const compute = computeOf(name);
   if (compute !== undefined) return podAmount(object, ...compute);
   const [, storageClass, rest = name] = OF_CLASS.exec(name) ?? [];
-  if (storageClass !== undefined && textAt(object, "spec.storageClassName") !== storageClass) return NOTHING;
-  if (rest === "requests.storage") return amountIn(at(object, "spec.resources.requests"), "storage") ?? NOTHING;
+  if (storageClass !== undefined && textAt(object, "spec.storageClassName") !== storageClass) return ZERO_QUANTITY;
+  if (rest === "requests.storage") return amountIn(at(object, "spec.resources.requests"), "storage") ?? ZERO_QUANTITY;
   const type = textAt(object, "spec.type");
   if (name === "services.nodeports")
     return counted(type === "NodePort" || type === "LoadBalancer" ? listAt(object, "spec.ports").length : 0);

@@ -8,7 +8,7 @@ import type { NodePorts } from "../node-ports.ts";
 import { part } from "../strategies.ts";
 import type { Lookups, Write } from "./write.ts";
 
-export interface AddressWays extends Lookups {
+export interface AddressDependencies extends Lookups {
   readonly ips: ClusterIps;
   readonly nodePorts: NodePorts;
   readonly draw: () => number;
@@ -49,7 +49,7 @@ export class ServiceAddresses {
   /** have got theirs and are not stored yet */
   private readonly underWay = new Set<Write>();
 
-  constructor(private readonly ways: AddressWays) {}
+  constructor(private readonly ways: AddressDependencies) {}
 
   /** @throws ApiError */
   async give(write: Write): Promise<void> {

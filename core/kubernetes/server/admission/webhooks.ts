@@ -11,7 +11,7 @@ import { evaluator, typed } from "./cel.ts";
 import type { Lookups, Write } from "./write.ts";
 import { jsonValue } from "../../schema/json-text.ts";
 
-export interface WebhookWays extends Lookups {
+export interface WebhookDependencies extends Lookups {
   newUid(): string;
   /** @param owner the UID of the webhook configuration @returns why the lab does not call this URL; undefined: it does */
   refusal(url: string, owner: string): Promise<string | undefined>;
@@ -22,10 +22,10 @@ export interface WebhookWays extends Lookups {
 const GROUP = "admissionregistration.k8s.io";
 
 /** @returns the names of those that changed the object @throws ApiError */
-export async function askWebhooks(
+export async function callWebhooks(
   stage: "mutating" | "validating",
   write: Write,
-  ways: WebhookWays,
+  ways: WebhookDependencies,
 ): Promise<string[]> {
   // or a broken one could never be taken away
   if (write.type.group === GROUP) return [];
@@ -72,7 +72,7 @@ export async function askWebhooks(
 }
 
 /** A refused URL counts as a failed call, so the failurePolicy decides. Where that ignores it, the client gets a warning. @throws Error */
-async function checkUrl(hook: JsonMap, { kind, metadata }: KubeObject, write: Write, ways: WebhookWays): Promise<void> {
+async function checkUrl(hook: JsonMap, { kind, metadata }: KubeObject, write: Write, ways: WebhookDependencies): Promise<void> {
   const url = textAt(hook, "clientConfig.url");
   const refusal = url === "" ? undefined : await ways.refusal(url, metadata.uid ?? "");
   if (refusal === undefined) return;
@@ -153,7 +153,7 @@ function requestOf({ operation, type, subresource, object, old, context }: Write
 }
 
 /** @throws Error */
-async function call(hook: JsonMap, request: JsonMap, ways: WebhookWays): Promise<unknown> {
+async function call(hook: JsonMap, request: JsonMap, ways: WebhookDependencies): Promise<unknown> {
   const seconds = numberAt(hook, "timeoutSeconds", 10);
   const service = at(hook, "clientConfig.service");
   const [name, namespace, port] = [textAt(service, "name"), textAt(service, "namespace"), textAt(service, "port")];

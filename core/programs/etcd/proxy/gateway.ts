@@ -5,7 +5,7 @@
 import { lookup } from "node:dns/promises";
 import { connect, createServer, isIP, type Socket } from "node:net";
 import type { AddressBook, HostAddressBook } from "../../../base/platform/address-book.ts";
-import { listenFailure, placeFor, socketAddress } from "../../../base/platform/listening.ts";
+import { listenFailure, listenAddressFor, socketAddress } from "../../../base/platform/listening.ts";
 import { formatDuration } from "../../go/duration.ts";
 import type { FlagDefinition } from "../../cobra/flags.ts";
 import type { ZapLog } from "../log.ts";
@@ -234,7 +234,7 @@ export function gatewayCommand(
       const gateway = new Gateway(endpoints, given.durationMs("retry-delay"), book, log);
       const written = joined(listen.host, listen.port);
       try {
-        await gateway.listen(placeFor(listen, book, written));
+        await gateway.listen(listenAddressFor(listen, book, written));
       } catch (error) {
         throw new ProxyFailure(listenFailure(error as NodeJS.ErrnoException, written).message, { cause: error });
       }

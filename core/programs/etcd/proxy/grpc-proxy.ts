@@ -8,7 +8,7 @@ import type { SecureVersion } from "node:tls";
 import type { ChannelOptions } from "../../../etcd/client/index.ts";
 import { type MemberOptions, startProxy } from "../../../etcd/grpc-proxy/serve-proxy.ts";
 import type { AddressBook, HostAddressBook } from "../../../base/platform/address-book.ts";
-import { systemAuthorities } from "../../../base/tls/authorities.ts";
+import { systemCas } from "../../../base/tls/authorities.ts";
 import { cipherSuiteProblem } from "../../../base/tls/cipher-suites.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { describe, isEmpty, noTls, readPair, readTlsFile, TlsError, type TlsInfo } from "../../../base/tls/tls-info.ts";
@@ -300,7 +300,7 @@ function mustBeNameless({ certFile, keyFile }: TlsInfo): void {
 function memberHttps(given: FlagSet): AgentOptions {
   const [cert, key, ca] = [given.string("cert"), given.string("key"), given.string("cacert")];
   if (cert === "" || key === "" || ca === "")
-    return given.bool("insecure-skip-tls-verify") ? { rejectUnauthorized: false } : { ca: [...systemAuthorities()] };
+    return given.bool("insecure-skip-tls-verify") ? { rejectUnauthorized: false } : { ca: [...systemCas()] };
   return { cert: readTlsFile(cert), key: readTlsFile(key), ca: readTlsFile(ca) };
 }
 

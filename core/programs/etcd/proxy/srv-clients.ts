@@ -5,7 +5,7 @@
 import { connect } from "node:net";
 import { getServers } from "node:dns";
 import type { AddressBook } from "../../../base/platform/address-book.ts";
-import { readAuthorities, TlsError } from "../../../base/tls/tls-info.ts";
+import { readCaFile, TlsError } from "../../../base/tls/tls-info.ts";
 import type { ZapLog } from "../log.ts";
 import type { SrvRecord, SrvResolver } from "../srv-discovery.ts";
 import { ProxyFailure } from "./proxy-command.ts";
@@ -91,7 +91,7 @@ async function lookup({ domain, serviceName }: SrvQuestion, resolver: Pick<SrvRe
 function problemOf(caFile: string): string | undefined {
   if (caFile === "") return undefined;
   try {
-    readAuthorities(caFile);
+    readCaFile(caFile);
     return undefined;
   } catch (error) {
     if (error instanceof TlsError) return error.message;

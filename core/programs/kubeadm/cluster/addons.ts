@@ -12,7 +12,7 @@ import {
   serviceAddress,
 } from "../configuration.ts";
 import { patched } from "../files/patches.ts";
-import type { Machine } from "../machine.ts";
+import type { KubeadmHost } from "../machine.ts";
 import { type Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";
 
 const LINUX = { "kubernetes.io/os": "linux" };
@@ -43,7 +43,7 @@ const corefile = (domain: string): string => `.:53 {
 }
 `;
 
-export async function applyDns(machine: Machine, api: Api, plan: Plan): Promise<void> {
+export async function applyDns(machine: KubeadmHost, api: Api, plan: Plan): Promise<void> {
   const { cluster } = plan;
   if (cluster.dns.disabled === true) return;
   const labels = { "k8s-app": "kube-dns" };
@@ -136,7 +136,7 @@ export async function applyDns(machine: Machine, api: Api, plan: Plan): Promise<
   machine.say("[addons] Applied essential addon: CoreDNS");
 }
 
-export async function applyProxy(machine: Machine, api: Api, plan: Plan): Promise<void> {
+export async function applyProxy(machine: KubeadmHost, api: Api, plan: Plan): Promise<void> {
   if (plan.cluster.proxy.disabled === true) return;
   const [labels, folder, secrets] = [
     { "k8s-app": "kube-proxy" },

@@ -5,11 +5,11 @@
 import { ApiError } from "../../../kubernetes/server/api-error.ts";
 import { CLUSTER_ADMINS } from "../configuration.ts";
 import { ADMIN_CONFIG, kubeconfigPath } from "../files/certificates.ts";
-import { KubeadmError, type Machine } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../machine.ts";
 import { Api, clusterBinding, groups } from "./api.ts";
 
 /** @throws KubeadmError */
-export async function ensureAdminBinding(machine: Machine, patienceMs: number): Promise<void> {
+export async function ensureAdminBinding(machine: KubeadmHost, patienceMs: number): Promise<void> {
   const isBoundBy = async (kubeconfig: string): Promise<boolean> => {
     try {
       await Api.with(machine, kubeconfig, patienceMs, (api) =>

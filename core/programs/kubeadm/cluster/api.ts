@@ -1,12 +1,12 @@
 /** kubeadm's API client. In a dry run, it prints what it would write. */
 import { userAgentOf } from "../../../base/platform/kubernetes-versions.ts";
-import { KubeClient, MERGE_PATCH, pathOf, UNANSWERED } from "../../../kubernetes/client/kube-client.ts";
+import { KubeClient, MERGE_PATCH, pathOf, NO_RESPONSE } from "../../../kubernetes/client/kube-client.ts";
 import { type Access, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import { type KubeObject, RESOURCES } from "../../../kubernetes/schema/index.ts";
 import { ApiError } from "../../../kubernetes/server/api-error.ts";
 import { type JsonMap, listAt } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { type Machine, wrapped } from "../machine.ts";
+import { type KubeadmHost, wrapped } from "../machine.ts";
 
 export const SYSTEM = "kube-system";
 const RBAC = "rbac.authorization.k8s.io";
@@ -47,7 +47,7 @@ export class Api {
 
   /** @param patienceMs how long a server that does not answer is asked again */
   constructor(
-    private readonly machine: Machine,
+    private readonly machine: KubeadmHost,
     access: Access,
     private readonly patienceMs: number,
   ) {
@@ -56,7 +56,7 @@ export class Api {
 
   /** Does something as whoever a kubeconfig says. @throws KubeadmError */
   static async with<T>(
-    machine: Machine,
+    machine: KubeadmHost,
     from: string | Access,
     patienceMs: number,
     work: (api: Api) => Promise<T>,
@@ -129,7 +129,7 @@ export class Api {
       call().then(
         (value) => ({ value }),
         (error: unknown) => {
-          if (error instanceof ApiError && (error.code === UNANSWERED || error.code >= 500)) throw error;
+          if (error instanceof ApiError && (error.code === NO_RESPONSE || error.code >= 500)) throw error;
           return { error };
         },
       ),

@@ -12,7 +12,7 @@ import {
   NODE_TOKEN_GROUP,
   type NodeConfiguration,
 } from "../configuration.ts";
-import { KubeadmError, type Machine } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../machine.ts";
 import { clusterOf, readDocuments } from "../read-configuration.ts";
 import { type Api, groups, objectOf, readers, SYSTEM } from "./api.ts";
 import { checkStored, endpointsIn } from "./stored-endpoints.ts";
@@ -22,7 +22,7 @@ const NODES = "system:nodes";
 export const clusterText = (cluster: ClusterConfiguration): string =>
   yamlText({ ...cluster, apiVersion: API_VERSION, kind: "ClusterConfiguration" });
 
-export async function uploadCluster(machine: Machine, api: Api, cluster: ClusterConfiguration): Promise<void> {
+export async function uploadCluster(machine: KubeadmHost, api: Api, cluster: ClusterConfiguration): Promise<void> {
   machine.say(
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
   );
@@ -31,7 +31,7 @@ export async function uploadCluster(machine: Machine, api: Api, cluster: Cluster
   await api.put(map, ...readers("kubeadm:nodes-kubeadm-config", map, groups(NODE_TOKEN_GROUP, NODES)));
 }
 
-export async function uploadKubelet(machine: Machine, api: Api, kubelet: string): Promise<void> {
+export async function uploadKubelet(machine: KubeadmHost, api: Api, kubelet: string): Promise<void> {
   machine.say(
     '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster',
   );
@@ -46,7 +46,7 @@ async function mapValue(api: Api, name: string, key: string): Promise<string> {
 }
 
 /** @param who stands before what is said, such as "preflight" */
-export async function downloadCluster(machine: Machine, api: Api, who: string): Promise<ClusterConfiguration> {
+export async function downloadCluster(machine: KubeadmHost, api: Api, who: string): Promise<ClusterConfiguration> {
   machine.say(`[${who}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
   machine.say(`[${who}] Use 'kubeadm init phase upload-config --config your-config.yaml' to re-upload it.`);
   const cluster = clusterOf(
@@ -63,7 +63,7 @@ export const downloadKubelet = (api: Api): Promise<string> => mapValue(api, "kub
 
 /** Waits until its kubelet has registered it. */
 async function patchNode(
-  machine: Machine,
+  machine: KubeadmHost,
   api: Api,
   node: NodeConfiguration,
   make: (found: unknown) => JsonMap,
@@ -81,13 +81,13 @@ async function patchNode(
   });
 }
 
-export function noteSocket(machine: Machine, api: Api, node: NodeConfiguration): Promise<void> {
+export function annotateCriSocket(machine: KubeadmHost, api: Api, node: NodeConfiguration): Promise<void> {
   return patchNode(machine, api, node, () => ({
     metadata: { annotations: { "kubeadm.alpha.kubernetes.io/cri-socket": node.criSocket } },
   }));
 }
 
-export function markControlPlane(machine: Machine, api: Api, node: NodeConfiguration): Promise<void> {
+export function markControlPlane(machine: KubeadmHost, api: Api, node: NodeConfiguration): Promise<void> {
   const labels = { [CONTROL_PLANE]: "", "node.kubernetes.io/exclude-from-external-load-balancers": "" };
   const taints = node.taints ?? [{ key: CONTROL_PLANE, effect: "NoSchedule" }];
   const words = (taint: unknown): string =>

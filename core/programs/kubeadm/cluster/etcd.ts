@@ -7,7 +7,7 @@ import { noTls } from "../../../base/tls/tls-info.ts";
 import { type ClusterConfiguration, durationMs, type Plan } from "../configuration.ts";
 import { manifestOf, manifestPath } from "../files/manifests.ts";
 import { patched } from "../files/patches.ts";
-import { KubeadmError, type Machine, wrapped } from "../machine.ts";
+import { KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
 import { type Api, SYSTEM } from "./api.ts";
 import { hostTime } from "../../host-time.ts";
 import { checkStored } from "./stored-endpoints.ts";
@@ -17,7 +17,7 @@ const CALL_MS = 5000;
 const DEADLINE_EXCEEDED = 4;
 
 async function ask<T>(
-  machine: Machine,
+  machine: KubeadmHost,
   { certificatesDir, etcd }: ClusterConfiguration,
   urls: readonly string[],
   work: (client: Client) => Promise<T>,
@@ -53,26 +53,26 @@ async function ask<T>(
   }
 }
 
-const within = ({ io }: Machine): { timeoutMs: number; signal: AbortSignal } => ({
+const within = ({ io }: KubeadmHost): { timeoutMs: number; signal: AbortSignal } => ({
   timeoutMs: CALL_MS,
   signal: io.signal,
 });
 
 /** @throws where the member at that URL does not answer */
-export async function reach(machine: Machine, cluster: ClusterConfiguration, url: string): Promise<void> {
+export async function reach(machine: KubeadmHost, cluster: ClusterConfiguration, url: string): Promise<void> {
   await ask(machine, cluster, [url], (client) => client.call(MaintenanceService.Status, {}, within(machine)));
 }
 
 /** The members on the control planes. */
 export class StackedEtcd {
   private constructor(
-    private readonly machine: Machine,
+    private readonly machine: KubeadmHost,
     private readonly plan: Plan,
     private readonly urls: readonly string[],
   ) {}
 
   /** By what their pods say of themselves. */
-  static async find(machine: Machine, api: Api, plan: Plan): Promise<StackedEtcd> {
+  static async find(machine: KubeadmHost, api: Api, plan: Plan): Promise<StackedEtcd> {
     const urls = await machine.until(durationMs(plan.node.timeouts.kubernetesAPICall), async () => {
       const pods = await api.list("Pod", SYSTEM, "labelSelector=component%3Detcd,tier%3Dcontrol-plane");
       if (pods.length === 0) throw new KubeadmError("could not retrieve the list of etcd endpoints");

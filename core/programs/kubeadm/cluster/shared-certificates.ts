@@ -5,7 +5,7 @@
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
 import { type JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { type ClusterConfiguration, NODE_TOKEN_GROUP } from "../configuration.ts";
-import { KubeadmError, type Machine } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../machine.ts";
 import { type Api, groups, objectOf, readers, SYSTEM } from "./api.ts";
 import { newToken, tokenSecret } from "./tokens.ts";
 
@@ -40,7 +40,7 @@ export function sharedFiles({
 }
 
 export async function uploadCertificates(
-  machine: Machine,
+  machine: KubeadmHost,
   api: Api,
   cluster: ClusterConfiguration,
   key: string,
@@ -80,7 +80,7 @@ export async function uploadCertificates(
 
 /** @throws KubeadmError */
 export async function downloadCertificates(
-  machine: Machine,
+  machine: KubeadmHost,
   api: Api,
   cluster: ClusterConfiguration,
   key: string,

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { hostAddressBook } from "../../host-address-book.ts";
-import type { Machine } from "../machine.ts";
+import type { KubeadmHost } from "../machine.ts";
 import type { Api } from "./api.ts";
 import { downloadCluster } from "./configuration.ts";
 
@@ -21,7 +21,7 @@ const machine = {
   version: "v1.32.4",
   say: () => undefined,
   warn: () => undefined,
-} as unknown as Machine;
+} as unknown as KubeadmHost;
 
 /** Nothing connects here: the ConfigMap is given. */
 function download(fields: string): Promise<unknown> {

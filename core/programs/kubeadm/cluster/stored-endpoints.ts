@@ -1,6 +1,6 @@
 /** Endpoints that kubeadm reads from the cluster, which may have been restored from a production snapshot. */
 import type { ClusterConfiguration } from "../configuration.ts";
-import { KubeadmError, type Machine } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../machine.ts";
 
 export function endpointsIn({ controlPlaneEndpoint = "", etcd }: ClusterConfiguration): string[] {
   const withPort = /:\d+$/.test(controlPlaneEndpoint) ? controlPlaneEndpoint : `${controlPlaneEndpoint}:6443`;
@@ -8,7 +8,7 @@ export function endpointsIn({ controlPlaneEndpoint = "", etcd }: ClusterConfigur
 }
 
 /** Any port of a lab's host is accepted, because a load balancer listens wherever its user chose. @throws KubeadmError */
-export function checkStored({ io }: Machine, urls: readonly string[]): void {
+export function checkStored({ io }: KubeadmHost, urls: readonly string[]): void {
   const { stored } = io.addressBook;
   for (const url of urls) {
     const isNamedHost =

@@ -10,7 +10,7 @@ import { type JsonMap, listAt, textAt, timeText } from "../../../kubernetes/serv
 import { parse } from "yaml";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { type BootstrapToken, durationMs, NODE_TOKEN_GROUP } from "../configuration.ts";
-import { KubeadmError, type Machine } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../machine.ts";
 import { Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";
 import { checkStored } from "./stored-endpoints.ts";
 
@@ -55,7 +55,7 @@ export function tokenSecret(
   return objectOf("Secret", SYSTEM, `bootstrap-token-${id}`, { type: TOKEN_TYPE, data });
 }
 
-export async function allowJoining(machine: Machine, api: Api): Promise<void> {
+export async function allowJoining(machine: KubeadmHost, api: Api): Promise<void> {
   const joiners = groups(NODE_TOKEN_GROUP);
   const steps: readonly (readonly [string, ...KubeObject[]])[] = [
     [
@@ -88,7 +88,7 @@ export async function allowJoining(machine: Machine, api: Api): Promise<void> {
   }
 }
 
-export async function publishCluster(machine: Machine, api: Api): Promise<void> {
+export async function publishCluster(machine: KubeadmHost, api: Api): Promise<void> {
   const { server, ca = "" } = api.client.access;
   const cluster = { "certificate-authority-data": Buffer.from(ca).toString("base64"), server };
   const kubeconfig = yamlText({
@@ -116,7 +116,7 @@ function pinOf(ca: string): string {
 }
 
 /** The parts of the command with which a node joins. */
-export function joinWords({ server, ca = "" }: Access, token: string): readonly [string, string] {
+export function joinCommandParts({ server, ca = "" }: Access, token: string): readonly [string, string] {
   return [`kubeadm join ${new URL(server).host} --token ${token}`, `--discovery-token-ca-cert-hash ${pinOf(ca)}`];
 }
 
@@ -135,7 +135,7 @@ export function clusterIn(kubeconfig: string): Access {
  * @param pins none: any authority will do @throws KubeadmError
  */
 export async function discover(
-  machine: Machine,
+  machine: KubeadmHost,
   endpoint: string,
   token: string,
   pins: readonly string[],

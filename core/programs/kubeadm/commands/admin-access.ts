@@ -3,7 +3,7 @@ import { type Access, readAccess } from "../../../kubernetes/client/kubeconfig.t
 import { textAt } from "../../../kubernetes/server/kube-object.ts";
 import { localServer, type NodeConfiguration, TEMPLATE_CONFIG } from "../configuration.ts";
 import { ADMIN_CONFIG } from "../files/certificates.ts";
-import { KubeadmError, type Machine } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../machine.ts";
 import { readDocuments } from "../read-configuration.ts";
 
 /**
@@ -11,7 +11,7 @@ import { readDocuments } from "../read-configuration.ts";
  * which cannot answer while the host has no etcd member. To add that member, kubeadm uses the endpoint, as it would on a real cluster.
  * @throws KubeadmError
  */
-export function adminAccess(machine: Machine, node: NodeConfiguration, addsMember: boolean): Access {
+export function adminAccess(machine: KubeadmHost, node: NodeConfiguration, addsMember: boolean): Access {
   if (!machine.has(ADMIN_CONFIG))
     throw new KubeadmError(
       `File ${ADMIN_CONFIG} does not exists. Please use 'kubeadm join phase control-plane-prepare' subcommands to generate it.`,

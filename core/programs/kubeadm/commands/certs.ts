@@ -10,8 +10,8 @@ import { downloadCluster } from "../cluster/configuration.ts";
 import { newCertificateKey } from "../cluster/shared-certificates.ts";
 import { type ClusterConfiguration, clusterServer, DEFAULT_CLUSTER } from "../configuration.ts";
 import { CERTIFICATES, kubeconfigFor } from "../files/certificates.ts";
-import { certificateOf, type Held, heldBy, renew } from "../files/renewal.ts";
-import { isFailure, KubeadmError, type Machine, wrapped } from "../machine.ts";
+import { certificateOf, type RenewableCertificate, renewalTargets, renew } from "../files/renewal.ts";
+import { isFailure, KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
 import { documentsOf, given, nodeOf, planOf } from "../read-configuration.ts";
 import { unsupported } from "../unsupported.ts";
 import { columns, dateText, residual } from "./columns.ts";
@@ -25,14 +25,14 @@ const FLAGS = [
 
 /** Certificates that have ended are what this is for: the cluster may well not answer. */
 async function clusterFor(
-  machine: Machine,
+  machine: KubeadmHost,
   flags: FlagSet,
   who: string,
   quietly = false,
 ): Promise<ClusterConfiguration> {
   const said = planOf(machine, flags, documentsOf(machine, flags)).cluster;
   if (flags.changed("config")) return said;
-  const speaker = quietly ? (Object.create(machine, { say: { value: () => undefined } }) as Machine) : machine;
+  const speaker = quietly ? (Object.create(machine, { say: { value: () => undefined } }) as KubeadmHost) : machine;
   const found = await Api.with(machine, flags.string("kubeconfig"), 0, (api) =>
     downloadCluster(speaker, api, who),
   ).catch((error: unknown) => {
@@ -44,12 +44,12 @@ async function clusterFor(
   return { ...found, certificatesDir: given(flags, "cert-dir") ?? found.certificatesDir };
 }
 
-async function checkExpiration(machine: Machine, flags: FlagSet): Promise<void> {
+async function checkExpiration(machine: KubeadmHost, flags: FlagSet): Promise<void> {
   const format = flags.string("output");
   if (!["text", "json", "yaml"].includes(format)) throw unsupported(`--output ${format}`);
   const cluster = await clusterFor(machine, flags, "check-expiration", format !== "text");
   const now = machine.now();
-  const rows = heldBy(cluster).map((held) => {
+  const rows = renewalTargets(cluster).map((held) => {
     const validTo = certificateOf(machine, held)?.validTo;
     const signer = CERTIFICATES.find(({ name }) => name === (held.authority || held.name))!;
     return {
@@ -96,8 +96,8 @@ async function checkExpiration(machine: Machine, flags: FlagSet): Promise<void> 
   );
 }
 
-const renewable = (cluster: ClusterConfiguration): Held[] =>
-  heldBy(cluster).filter(({ authority }) => authority !== "");
+const renewable = (cluster: ClusterConfiguration): RenewableCertificate[] =>
+  renewalTargets(cluster).filter(({ authority }) => authority !== "");
 
 function renewal(name: string, short: string): Command {
   return plain(name, short, FLAGS, async (machine, flags) => {

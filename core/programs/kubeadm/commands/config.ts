@@ -5,7 +5,7 @@ import type { FlagSet } from "../../cobra/flags.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { clusterText } from "../cluster/configuration.ts";
 import { API_VERSION, CRI_SOCKET, DEFAULT_CLUSTER, imagesOf, NODE_TOKEN_GROUP, TIMEOUTS } from "../configuration.ts";
-import { KubeadmError, type Machine } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../machine.ts";
 import { runtimeProblem } from "../preflight.ts";
 import { documentsOf, planOf, readDocuments } from "../read-configuration.ts";
 import { CONFIG, flag, plain } from "./phases.ts";
@@ -23,7 +23,7 @@ function nodeDefaults(kind: string, name: string, more: JsonMap): string {
   return yamlText({ apiVersion: API_VERSION, kind, nodeRegistration, timeouts: TIMEOUTS, ...more });
 }
 
-function initDefaults({ io, version }: Machine): void {
+function initDefaults({ io, version }: KubeadmHost): void {
   const bootstrapTokens = [
     { groups: [NODE_TOKEN_GROUP], token: TOKEN, ttl: "24h0m0s", usages: ["signing", "authentication"] },
   ];
@@ -36,7 +36,7 @@ function initDefaults({ io, version }: Machine): void {
   );
 }
 
-function joinDefaults({ io, hostname }: Machine): void {
+function joinDefaults({ io, hostname }: KubeadmHost): void {
   const discovery = {
     bootstrapToken: { apiServerEndpoint: "kube-apiserver:6443", token: TOKEN, unsafeSkipCAVerification: true },
     tlsBootstrapToken: TOKEN,
@@ -44,13 +44,13 @@ function joinDefaults({ io, hostname }: Machine): void {
   io.stdout.write(nodeDefaults("JoinConfiguration", hostname, { caCertPath: "/etc/kubernetes/pki/ca.crt", discovery }));
 }
 
-function validate(machine: Machine, flags: FlagSet): void {
+function validate(machine: KubeadmHost, flags: FlagSet): void {
   if (!flags.changed("config")) throw new KubeadmError("the --config flag is mandatory");
   planOf(machine, flags, documentsOf(machine, flags, true));
   machine.say("ok");
 }
 
-function migrate(machine: Machine, flags: FlagSet): void {
+function migrate(machine: KubeadmHost, flags: FlagSet): void {
   if (!flags.changed("old-config")) throw new KubeadmError("the --old-config flag is mandatory");
   const documents = Object.values(readDocuments(machine.read(flags.string("old-config")), () => undefined));
   const text = documents
@@ -68,11 +68,11 @@ const IMAGE_FLAGS = [
   flag.string("image-repository", "the registry to pull images from"),
 ];
 
-function listImages(machine: Machine, flags: FlagSet): void {
+function listImages(machine: KubeadmHost, flags: FlagSet): void {
   for (const image of Object.values(imagesOf(planOf(machine, flags, documentsOf(machine, flags))))) machine.say(image);
 }
 
-async function pullImages(machine: Machine, flags: FlagSet): Promise<void> {
+async function pullImages(machine: KubeadmHost, flags: FlagSet): Promise<void> {
   const plan = planOf(machine, flags, documentsOf(machine, flags));
   const problem = await runtimeProblem(machine, plan.node.criSocket);
   if (problem !== false) throw new KubeadmError(problem);

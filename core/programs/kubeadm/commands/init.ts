@@ -5,10 +5,10 @@ import type { FlagSet } from "../../cobra/flags.ts";
 import { applyDns, applyProxy } from "../cluster/addons.ts";
 import { ensureAdminBinding } from "../cluster/admin-binding.ts";
 import { Api } from "../cluster/api.ts";
-import { markControlPlane, noteSocket, uploadCluster, uploadKubelet } from "../cluster/configuration.ts";
+import { markControlPlane, annotateCriSocket, uploadCluster, uploadKubelet } from "../cluster/configuration.ts";
 import { newCertificateKey, uploadCertificates } from "../cluster/shared-certificates.ts";
-import { allowJoining, joinWords, newToken, partsOfToken, publishCluster, tokenSecret } from "../cluster/tokens.ts";
-import { type BootstrapToken, durationMs, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
+import { allowJoining, joinCommandParts, newToken, partsOfToken, publishCluster, tokenSecret } from "../cluster/tokens.ts";
+import { type BootstrapToken, durationMs, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
 import {
   ADMIN_CONFIG,
   CERTIFICATES,
@@ -28,14 +28,14 @@ import {
   writeKubeletFlags,
   writeManifest,
 } from "../kubelet.ts";
-import { type Machine, wrapped } from "../machine.ts";
-import { controlPlaneChecks, etcdChecks, nodeChecks, ROOT, runChecks, sayPulling } from "../preflight.ts";
+import { type KubeadmHost, wrapped } from "../machine.ts";
+import { controlPlaneChecks, etcdChecks, nodeChecks, ROOT, runChecks, printImagePull } from "../preflight.ts";
 import { documentsOf, given, planOf } from "../read-configuration.ts";
 import { INIT_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, flag, KUBECONFIG, NODE_FLAGS, type Phase } from "./phases.ts";
 
 interface Run {
-  readonly machine: Machine;
+  readonly machine: KubeadmHost;
   readonly flags: FlagSet;
   readonly plan: Plan;
   readonly kubelet: string;
@@ -85,7 +85,7 @@ async function finalizeKubelet({ machine, plan }: Run): Promise<void> {
 
 function showJoinCommand({ machine, flags, plan, tokens, certificateKey }: Run): void {
   const withheld = (name: string, value: string): string => (flags.bool(name) ? "<value withheld>" : value);
-  const [first, second] = joinWords(
+  const [first, second] = joinCommandParts(
     readAccess(ADMIN_CONFIG, (path) => machine.read(path)),
     withheld("skip-token-print", tokens[0]!.token),
   );
@@ -142,7 +142,7 @@ const PHASES: readonly Phase<Run>[] = [
         [ROOT, ...controlPlaneChecks(plan), ...nodeChecks(plan.node), ...etcdChecks(plan, true)],
         plan.node.ignoredChecks,
       );
-      sayPulling(machine);
+      printImagePull(machine);
     },
   },
   {
@@ -166,7 +166,7 @@ const PHASES: readonly Phase<Run>[] = [
   {
     name: "kubeconfig",
     short: "Generate the kubeconfig files",
-    run: ({ machine }) => machine.say(`[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_FOLDER)}"`),
+    run: ({ machine }) => machine.say(`[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_DIRECTORY)}"`),
     phases: KUBECONFIGS.map((one) => ({
       name: one.name,
       short: `${one.name}.conf`,
@@ -237,7 +237,7 @@ const PHASES: readonly Phase<Run>[] = [
             await uploadKubelet(run.machine, api, run.kubelet);
             await wrapped(
               "Error writing Crisocket information for the control-plane node",
-              noteSocket(run.machine, api, run.plan.node),
+              annotateCriSocket(run.machine, api, run.plan.node),
             );
           }),
       },

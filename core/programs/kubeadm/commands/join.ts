@@ -4,11 +4,11 @@ import { isReady } from "../../../kubernetes/server/conditions.ts";
 import { at, type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { Api } from "../cluster/api.ts";
-import { downloadCluster, downloadKubelet, markControlPlane, noteSocket } from "../cluster/configuration.ts";
+import { downloadCluster, downloadKubelet, markControlPlane, annotateCriSocket } from "../cluster/configuration.ts";
 import { StackedEtcd } from "../cluster/etcd.ts";
 import { downloadCertificates, sharedFiles } from "../cluster/shared-certificates.ts";
 import { clusterIn, discover, partsOfToken } from "../cluster/tokens.ts";
-import { durationMs, KUBERNETES_FOLDER, MANIFESTS, type NodeConfiguration, type Plan } from "../configuration.ts";
+import { durationMs, KUBERNETES_DIRECTORY, MANIFESTS, type NodeConfiguration, type Plan } from "../configuration.ts";
 import {
   ADMIN_CONFIG,
   CERTIFICATES,
@@ -20,14 +20,14 @@ import {
 import { BOOTSTRAP_KUBECONFIG, KUBELET_KUBECONFIG } from "../files/kubelet.ts";
 import { COMPONENTS } from "../files/manifests.ts";
 import { awaitKubelet, restartKubelet, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
-import { KubeadmError, type Machine, wrapped } from "../machine.ts";
-import { controlPlaneChecks, etcdChecks, fileAbsent, nodeChecks, ROOT, runChecks, sayPulling } from "../preflight.ts";
+import { KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
+import { controlPlaneChecks, etcdChecks, fileAbsent, nodeChecks, ROOT, runChecks, printImagePull } from "../preflight.ts";
 import { documentsOf, given, nodeOf } from "../read-configuration.ts";
 import { adminAccess } from "./admin-access.ts";
 import { JOIN_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, flag, NODE_FLAGS, type Phase } from "./phases.ts";
 
-const CA = `${KUBERNETES_FOLDER}/pki/ca.crt`;
+const CA = `${KUBERNETES_DIRECTORY}/pki/ca.crt`;
 /** Phases that run after admin.conf has been written, and need no token. */
 const WITHOUT_DISCOVERY = /^control-plane-(join|prepare\/control-plane)/;
 const ADDS_MEMBER = /^control-plane-join(\/etcd)?$/;
@@ -44,7 +44,7 @@ class Joining {
   private planned: Promise<Plan> | undefined;
 
   constructor(
-    readonly machine: Machine,
+    readonly machine: KubeadmHost,
     flags: FlagSet,
     phase = "",
   ) {
@@ -98,7 +98,7 @@ class Joining {
 
 /** @throws KubeadmError where too little is said */
 function discoveryOf(
-  machine: Machine,
+  machine: KubeadmHost,
   flags: FlagSet,
   document: JsonMap | undefined,
   timeoutMs: number,
@@ -167,7 +167,7 @@ Please ensure that:
     [...controlPlaneChecks(plan), ...etcdChecks(plan, node.certificateKey === "")],
     node.ignoredChecks,
   );
-  sayPulling(machine);
+  printImagePull(machine);
 }
 
 async function startKubelet(run: Joining): Promise<void> {
@@ -213,7 +213,7 @@ async function startKubelet(run: Joining): Promise<void> {
     });
     await wrapped(
       "error uploading crisocket",
-      run.ask(KUBELET_KUBECONFIG, (api) => noteSocket(machine, api, node)),
+      run.ask(KUBELET_KUBECONFIG, (api) => annotateCriSocket(machine, api, node)),
     );
   } finally {
     machine.remove(BOOTSTRAP_KUBECONFIG);
@@ -258,7 +258,7 @@ const PHASES: readonly Phase<Joining>[] = [
       }),
       ofControlPlane("kubeconfig", "Generate this node's kubeconfig files", async ({ machine }, plan) => {
         machine.say(
-          `[kubeconfig] Generating kubeconfig files\n[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_FOLDER)}"`,
+          `[kubeconfig] Generating kubeconfig files\n[kubeconfig] Using kubeconfig folder "${machine.placed(KUBERNETES_DIRECTORY)}"`,
         );
         for (const one of KUBECONFIGS)
           if (one.name !== "super-admin" && one.name !== "kubelet") await ensureKubeconfig(machine, plan, one);

@@ -7,11 +7,11 @@ import { downloadCluster } from "../cluster/configuration.ts";
 import type { Plan } from "../configuration.ts";
 import { KUBELET_FLAGS } from "../files/kubelet.ts";
 import { manifestPath } from "../files/manifests.ts";
-import type { Machine } from "../machine.ts";
+import type { KubeadmHost } from "../machine.ts";
 import { nodeOf } from "../read-configuration.ts";
 
 /** The manifest of a static pod on this host; undefined where there is none that can be read. */
-export function ownManifest(machine: Machine, name: Parameters<typeof manifestPath>[0]): unknown {
+export function ownManifest(machine: KubeadmHost, name: Parameters<typeof manifestPath>[0]): unknown {
   try {
     return parse(machine.read(manifestPath(name)));
   } catch {
@@ -23,7 +23,7 @@ export function ownManifest(machine: Machine, name: Parameters<typeof manifestPa
 export const imageIn = (pod: unknown): string => textAt(listAt(pod, "spec.containers")[0], "image");
 
 /** @param who stands before what is said */
-export async function knownPlan(machine: Machine, api: Api, flags: FlagSet, who: string): Promise<Plan> {
+export async function knownPlan(machine: KubeadmHost, api: Api, flags: FlagSet, who: string): Promise<Plan> {
   const cluster = await downloadCluster(machine, api, who);
   const usual = nodeOf(machine, flags, undefined);
   const name =

@@ -1,7 +1,7 @@
 /** Commands that consist of phases, which run in order, can be skipped, or can be run individually. */
 import type { Command } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
-import { KubeadmError, Machine, wrapped } from "../machine.ts";
+import { KubeadmError, KubeadmHost, wrapped } from "../machine.ts";
 import { flagsOfPhase, isBelow, type PhaseFlags } from "./phase-flags.ts";
 
 export interface Phase<Run> {
@@ -20,7 +20,7 @@ export interface Workflow<Run> {
   readonly phases: readonly Phase<Run>[];
   readonly phaseFlags: PhaseFlags;
   /** What all phases work on. `skipPhases` are those that its configuration leaves out, and `dryRun` comes from there too. @param phase the one that is run by itself */
-  begin(machine: Machine, flags: FlagSet, phase?: string): Promise<Run> | Run;
+  begin(machine: KubeadmHost, flags: FlagSet, phase?: string): Promise<Run> | Run;
   /** after all phases, but not after a single one */
   end?(run: Run): void;
 }
@@ -79,14 +79,14 @@ export function plain(
   use: string,
   short: string,
   flags: readonly FlagDefinition[],
-  run: (machine: Machine, flags: FlagSet) => Promise<void> | void,
+  run: (machine: KubeadmHost, flags: FlagSet) => Promise<void> | void,
 ): Command {
   return {
     use,
     short,
     flags,
     run: async (given, io) => {
-      await run(new Machine(io), given);
+      await run(new KubeadmHost(io), given);
       return 0;
     },
   };
@@ -112,7 +112,7 @@ export function commandOf<Run extends { readonly skipPhases?: readonly string[];
       await walk(run, phase.phases ?? [], `${path}/`, isOn);
     }
   };
-  const begin = async (machine: Machine, given: FlagSet, phase?: string): Promise<Run> => {
+  const begin = async (machine: KubeadmHost, given: FlagSet, phase?: string): Promise<Run> => {
     const run = await workflow.begin(machine, given, phase);
     if (given.changed("dry-run") ? given.bool("dry-run") : run.dryRun === true) machine.beginDryRun(use.split(" ")[0]!);
     return run;

@@ -3,17 +3,17 @@ import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { Api } from "../cluster/api.ts";
 import { StackedEtcd } from "../cluster/etcd.ts";
-import { CRI_SOCKET, DEFAULT_CLUSTER, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
+import { CRI_SOCKET, DEFAULT_CLUSTER, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
 import { kubeconfigPath } from "../files/certificates.ts";
 import { manifestPath } from "../files/manifests.ts";
-import { isFailure, type Machine } from "../machine.ts";
+import { isFailure, type KubeadmHost } from "../machine.ts";
 import { ROOT, runChecks, runtimeProblem } from "../preflight.ts";
 import { knownPlan, ownManifest } from "./known-cluster.ts";
 import { RESET_PHASE_FLAGS } from "./phase-flags.ts";
 import { commandOf, DRY_RUN, flag, IGNORE, KUBECONFIG } from "./phases.ts";
 
 interface Run {
-  readonly machine: Machine;
+  readonly machine: KubeadmHost;
   readonly flags: FlagSet;
   readonly skipPhases?: never;
   /** undefined: the cluster cannot be asked */
@@ -22,7 +22,7 @@ interface Run {
   emptied?: string;
 }
 
-function warning(machine: Machine, words: string): (error: unknown) => undefined {
+function warning(machine: KubeadmHost, words: string): (error: unknown) => undefined {
   return (error) => {
     if (!isFailure(error)) throw error;
     machine.warn(`[reset] ${words}: ${error.message}`);
@@ -30,7 +30,7 @@ function warning(machine: Machine, words: string): (error: unknown) => undefined
   };
 }
 
-function empty(machine: Machine, folder: string): void {
+function empty(machine: KubeadmHost, folder: string): void {
   for (const name of machine.entries(folder)) machine.remove(`${folder}/${name}`);
 }
 
@@ -90,7 +90,7 @@ async function cleanNode({ machine, flags, emptied }: Run): Promise<void> {
     MANIFESTS,
     "/var/lib/kubelet",
     flags.string("cert-dir"),
-    ...(flags.bool("cleanup-tmp-dir") ? [`${KUBERNETES_FOLDER}/tmp`] : []),
+    ...(flags.bool("cleanup-tmp-dir") ? [`${KUBERNETES_DIRECTORY}/tmp`] : []),
   ];
   machine.say(`${would("Deleting", "delete")} contents of directories: [${folders.join(" ")}]`);
   for (const folder of folders) empty(machine, folder);

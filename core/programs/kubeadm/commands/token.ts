@@ -3,13 +3,13 @@ import { secretText, TOKEN_TYPE } from "../../../kubernetes/client/bootstrap-tok
 import type { Command } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { Api, SYSTEM } from "../cluster/api.ts";
-import { joinWords, newToken, tokenSecret } from "../cluster/tokens.ts";
+import { joinCommandParts, newToken, tokenSecret } from "../cluster/tokens.ts";
 import { NODE_TOKEN_GROUP } from "../configuration.ts";
-import { KubeadmError, type Machine, wrapped } from "../machine.ts";
+import { KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
 import { columns, residual } from "./columns.ts";
 import { flag, KUBECONFIG, plain } from "./phases.ts";
 
-const ask = <T>(machine: Machine, flags: FlagSet, work: (api: Api) => Promise<T>): Promise<T> =>
+const ask = <T>(machine: KubeadmHost, flags: FlagSet, work: (api: Api) => Promise<T>): Promise<T> =>
   Api.with(machine, flags.string("kubeconfig"), 0, work);
 
 const CREATE_FLAGS = [
@@ -22,7 +22,7 @@ const CREATE_FLAGS = [
   flag.strings("usages", "the ways in which the token can be used", "signing,authentication"),
 ];
 
-async function create(machine: Machine, flags: FlagSet): Promise<void> {
+async function create(machine: KubeadmHost, flags: FlagSet): Promise<void> {
   const [made = newToken()] = flags.args;
   const usages = flags.strings("usages").filter((one) => one !== "signing" && one !== "authentication");
   if (usages.length > 0)
@@ -51,11 +51,11 @@ async function create(machine: Machine, flags: FlagSet): Promise<void> {
     const plane = flags.changed("certificate-key")
       ? `--control-plane --certificate-key ${flags.string("certificate-key")}`
       : "";
-    machine.say(flags.bool("print-join-command") ? `${joinWords(api.client.access, made).join(" ")} ${plane}` : made);
+    machine.say(flags.bool("print-join-command") ? `${joinCommandParts(api.client.access, made).join(" ")} ${plane}` : made);
   });
 }
 
-async function remove(machine: Machine, flags: FlagSet): Promise<void> {
+async function remove(machine: KubeadmHost, flags: FlagSet): Promise<void> {
   if (flags.args.length === 0)
     throw new KubeadmError(`missing argument; 'token delete' is missing token of form "\\\\A([a-z0-9]{6})\\\\z"`);
   for (const name of flags.args) {
@@ -70,7 +70,7 @@ async function remove(machine: Machine, flags: FlagSet): Promise<void> {
   }
 }
 
-async function list(machine: Machine, flags: FlagSet): Promise<void> {
+async function list(machine: KubeadmHost, flags: FlagSet): Promise<void> {
   const secrets = await wrapped(
     "failed to list bootstrap tokens",
     ask(machine, flags, (api) => api.list("Secret", SYSTEM, `fieldSelector=type%3D${TOKEN_TYPE}`)),

@@ -1,11 +1,11 @@
 /** Upgrades the static Pods of one control-plane node one at a time. If one fails to restart, all are rolled back. */
 import { isReady } from "../../../kubernetes/server/conditions.ts";
 import { type Api, SYSTEM } from "../cluster/api.ts";
-import { durationMs, KUBERNETES_FOLDER, type Plan } from "../configuration.ts";
+import { durationMs, KUBERNETES_DIRECTORY, type Plan } from "../configuration.ts";
 import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../files/manifests.ts";
-import { certificateOf, heldBy, renew } from "../files/renewal.ts";
+import { certificateOf, renewalTargets, renew } from "../files/renewal.ts";
 import { writeManifest } from "../kubelet.ts";
-import { isFailure, KubeadmError, type Machine } from "../machine.ts";
+import { isFailure, KubeadmError, type KubeadmHost } from "../machine.ts";
 import { patched } from "../files/patches.ts";
 
 const CERTIFICATES: Readonly<Record<StaticPodName, readonly string[]>> = {
@@ -17,18 +17,18 @@ const CERTIFICATES: Readonly<Record<StaticPodName, readonly string[]>> = {
 const HASH = "kubernetes.io/config.hash";
 
 export async function upgradePods(
-  machine: Machine,
+  machine: KubeadmHost,
   api: Api,
   plan: Plan,
   wishes: { readonly etcd: boolean; readonly renewal: boolean },
 ): Promise<void> {
   const { cluster, node } = plan;
   const stamp = new Date().toISOString().slice(0, 19).replace(/[T:]/g, "-");
-  const backups = `${KUBERNETES_FOLDER}/tmp/kubeadm-backup-manifests-${stamp}`;
+  const backups = `${KUBERNETES_DIRECTORY}/tmp/kubeadm-backup-manifests-${stamp}`;
   const names = [...(wishes.etcd && cluster.etcd.local !== undefined ? ["etcd" as const] : []), ...COMPONENTS];
   const say = (line: string): void => machine.say(`[upgrade/staticpods] ${line}`);
   const renewAll = async (wanted: readonly string[]): Promise<void> => {
-    for (const held of heldBy(cluster).filter(({ name }) => wishes.renewal && wanted.includes(name))) {
+    for (const held of renewalTargets(cluster).filter(({ name }) => wishes.renewal && wanted.includes(name))) {
       const old = certificateOf(machine, held);
       if (old === undefined) continue;
       say(`Renewing ${held.name} certificate`);
@@ -50,7 +50,7 @@ export async function upgradePods(
       const pod = `${name}-${node.name}`;
       const before = (await api.get("Pod", SYSTEM, pod))?.metadata.annotations?.[HASH];
       if (name === "etcd") {
-        const copy = `${KUBERNETES_FOLDER}/tmp/kubeadm-backup-etcd-${stamp}`;
+        const copy = `${KUBERNETES_DIRECTORY}/tmp/kubeadm-backup-etcd-${stamp}`;
         machine.makeFolder(copy, 0o700);
         await machine.run("cp", "-r", cluster.etcd.local!.dataDir, copy);
       }

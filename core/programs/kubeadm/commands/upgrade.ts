@@ -15,8 +15,8 @@ import { CONTROL_PLANE, durationMs, imagesOf, type Plan, TIMEOUTS } from "../con
 import { KUBELET_KUBECONFIG } from "../files/kubelet.ts";
 import { manifestPath } from "../files/manifests.ts";
 import { writeKubeletConfig } from "../kubelet.ts";
-import { KubeadmError, type Machine, wrapped } from "../machine.ts";
-import { ROOT, runChecks, sayPulling } from "../preflight.ts";
+import { KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
+import { ROOT, runChecks, printImagePull } from "../preflight.ts";
 import { columns } from "./columns.ts";
 import { imageIn, knownPlan } from "./known-cluster.ts";
 import { UPGRADE_PHASE_FLAGS } from "./phase-flags.ts";
@@ -25,7 +25,7 @@ import { diff } from "./upgrade-diff.ts";
 import { upgradePods } from "./upgrade-pods.ts";
 
 interface Run {
-  readonly machine: Machine;
+  readonly machine: KubeadmHost;
   readonly flags: FlagSet;
   readonly skipPhases?: never;
   /** with the version that is wanted */
@@ -38,7 +38,7 @@ interface Run {
 
 const tagOf = (image: string): string => image.split(":").at(-1)!;
 
-async function begin(machine: Machine, flags: FlagSet, who: string, version?: string): Promise<Run> {
+async function begin(machine: KubeadmHost, flags: FlagSet, who: string, version?: string): Promise<Run> {
   await runChecks(machine, [ROOT], flags.strings("ignore-preflight-errors"));
   const isControlPlane = machine.has(manifestPath("kube-apiserver"));
   const kubeconfig = isControlPlane || flags.changed("kubeconfig") ? flags.string("kubeconfig") : KUBELET_KUBECONFIG;
@@ -127,7 +127,7 @@ async function preflight(run: Run): Promise<void> {
       "[upgrade] Are you sure you want to proceed?",
       "won't proceed; the user didn't answer (Y|y) in order to continue",
     );
-  sayPulling(machine, "upgrade/preflight");
+  printImagePull(machine, "upgrade/preflight");
 }
 
 const CONTROL_PLANE_PHASE: Phase<Run> = {

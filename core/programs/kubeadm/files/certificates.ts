@@ -2,7 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
 import {
-  Authority,
+  CertificateAuthority,
   type CertificateRequest,
   newPrivateKey,
   newRsaKey,
@@ -15,12 +15,12 @@ import {
   type ClusterConfiguration,
   clusterServer,
   durationMs,
-  KUBERNETES_FOLDER,
+  KUBERNETES_DIRECTORY,
   localServer,
   type Plan,
   serviceAddress,
 } from "../configuration.ts";
-import { KubeadmError, type Machine } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../machine.ts";
 
 export interface Certificate {
   /** as phases and `certs renew` name it */
@@ -159,9 +159,9 @@ export const KUBECONFIGS: readonly Kubeconfig[] = [
   },
 ];
 
-export const kubeconfigPath = (name: string): string => `${KUBERNETES_FOLDER}/${name}.conf`;
+export const kubeconfigPath = (name: string): string => `${KUBERNETES_DIRECTORY}/${name}.conf`;
 export const ADMIN_CONFIG = kubeconfigPath("admin");
-export const isEtcds = ({ name, by }: Certificate): boolean => (by ?? name) === "etcd-ca";
+export const isEtcdCertificate = ({ name, by }: Certificate): boolean => (by ?? name) === "etcd-ca";
 
 function newKey({ encryptionAlgorithm }: ClusterConfiguration): Promise<PrivateKey> {
   return encryptionAlgorithm.startsWith("RSA")
@@ -170,21 +170,21 @@ function newKey({ encryptionAlgorithm }: ClusterConfiguration): Promise<PrivateK
 }
 
 /** @throws KubeadmError */
-export function authorityOf(machine: Machine, { certificatesDir }: ClusterConfiguration, name: string): Authority {
+export function loadCa(machine: KubeadmHost, { certificatesDir }: ClusterConfiguration, name: string): CertificateAuthority {
   const path = `${certificatesDir}/${CERTIFICATES.find((one) => one.name === name)!.file}`;
   const refuse = (why: string): KubeadmError =>
     new KubeadmError(`couldn't load ${name} certificate authority from ${certificatesDir}: ${why}`);
   const missing = [`${path}.crt`, `${path}.key`].find((file) => !machine.has(file));
   if (missing !== undefined) throw refuse(`open ${missing}: no such file or directory`);
-  const authority = Authority.of(machine.read(`${path}.crt`), machine.read(`${path}.key`));
+  const authority = CertificateAuthority.of(machine.read(`${path}.crt`), machine.read(`${path}.key`));
   if (!authority.isWhole) throw refuse(`${path}.key is not the key of ${path}.crt`);
   return authority;
 }
 
 /** A new key, and a certificate for it. */
 export async function issue(
-  machine: Machine,
-  authority: Authority,
+  machine: KubeadmHost,
+  authority: CertificateAuthority,
   cluster: ClusterConfiguration,
   what: Subject & Pick<CertificateRequest, "hosts" | "usages">,
   validMs = durationMs(cluster.certificateValidityPeriod),
@@ -202,7 +202,7 @@ function hostsOf(certificate: Certificate, plan: Plan): readonly [names: string[
 
 /** @param quietly nothing is said of an authority that is there @throws KubeadmError */
 export async function ensureCertificate(
-  machine: Machine,
+  machine: KubeadmHost,
   plan: Plan,
   certificate: Certificate,
   quietly = false,
@@ -211,7 +211,7 @@ export async function ensureCertificate(
   const { file, by, subject, usages = [] } = certificate;
   const path = `${cluster.certificatesDir}/${file}`;
   const [names, addresses] = hostsOf(certificate, plan);
-  if (cluster.etcd.external !== undefined && isEtcds(certificate)) {
+  if (cluster.etcd.external !== undefined && isEtcdCertificate(certificate)) {
     if (!quietly)
       machine.say(
         `[certs] External etcd mode: Skipping ${file} certificate ${by === undefined ? "authority " : ""}generation`,
@@ -242,7 +242,7 @@ export async function ensureCertificate(
     if (by === undefined) {
       const own = await newKey(cluster);
       made = {
-        cert: Authority.make(
+        cert: CertificateAuthority.make(
           name,
           new Date(machine.now()),
           durationMs(cluster.caCertificateValidityPeriod) / DAY_MS,
@@ -252,7 +252,7 @@ export async function ensureCertificate(
         key: own.pem,
       };
     } else
-      made = await issue(machine, authorityOf(machine, cluster, by), cluster, {
+      made = await issue(machine, loadCa(machine, cluster, by), cluster, {
         ...subject(plan),
         usages,
         hosts: [...names, ...addresses],
@@ -267,7 +267,7 @@ export async function ensureCertificate(
   }
 }
 
-export async function ensureAccountKey(machine: Machine, { cluster }: Plan): Promise<void> {
+export async function ensureAccountKey(machine: KubeadmHost, { cluster }: Plan): Promise<void> {
   const path = `${cluster.certificatesDir}/sa`;
   if (machine.has(`${path}.key`)) return machine.say('[certs] Using the existing "sa" key');
   const { pem, publicKey } = await newKey(cluster);
@@ -277,20 +277,20 @@ export async function ensureAccountKey(machine: Machine, { cluster }: Plan): Pro
 }
 
 export async function kubeconfigFor(
-  machine: Machine,
+  machine: KubeadmHost,
   { cluster }: Plan,
   server: string,
   subject: Subject,
   validMs?: number,
 ): Promise<string> {
-  const authority = authorityOf(machine, cluster, "ca");
+  const authority = loadCa(machine, cluster, "ca");
   const own = await issue(machine, authority, cluster, { ...subject, hosts: [], usages: ["client"] }, validMs);
   return kubeconfigText(cluster.clusterName, subject.name, { server, ca: authority.certificate, ...own });
 }
 
 /** @throws KubeadmError */
 export async function ensureKubeconfig(
-  machine: Machine,
+  machine: KubeadmHost,
   plan: Plan,
   { name, subject, server }: Kubeconfig,
 ): Promise<void> {

@@ -5,7 +5,7 @@ import {
   type ClusterConfiguration,
   flagsOf,
   imagesOf,
-  KUBERNETES_FOLDER,
+  KUBERNETES_DIRECTORY,
   MANIFESTS,
   type Plan,
   serviceAddress,
@@ -13,8 +13,8 @@ import {
 
 export const KUBELET_CONFIG = "/var/lib/kubelet/config.yaml";
 export const KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
-export const KUBELET_KUBECONFIG = `${KUBERNETES_FOLDER}/kubelet.conf`;
-export const BOOTSTRAP_KUBECONFIG = `${KUBERNETES_FOLDER}/bootstrap-kubelet.conf`;
+export const KUBELET_KUBECONFIG = `${KUBERNETES_DIRECTORY}/kubelet.conf`;
+export const BOOTSTRAP_KUBECONFIG = `${KUBERNETES_DIRECTORY}/bootstrap-kubelet.conf`;
 /** Certificate and key in one file, which the kubelet keeps itself. */
 export const KUBELET_CLIENT = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 

@@ -4,7 +4,7 @@
  */
 import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { type Component, flagsOf, imagesOf, KUBERNETES_FOLDER, MANIFESTS, type Plan } from "../configuration.ts";
+import { type Component, flagsOf, imagesOf, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
 
 export const COMPONENTS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
 export type StaticPodName = (typeof COMPONENTS)[number] | "etcd";
@@ -163,7 +163,7 @@ function elected(
 
 function controllerManager({ cluster }: Plan): Parts {
   const { certificatesDir: pki, networking, controllerManager: extra } = cluster;
-  const config = `${KUBERNETES_FOLDER}/controller-manager.conf`;
+  const config = `${KUBERNETES_DIRECTORY}/controller-manager.conf`;
   const own = {
     ...(networking.podSubnet !== undefined && {
       "allocate-node-cidrs": "true",
@@ -191,7 +191,7 @@ function controllerManager({ cluster }: Plan): Parts {
 }
 
 function scheduler({ cluster: { scheduler: extra } }: Plan): Parts {
-  const config = `${KUBERNETES_FOLDER}/scheduler.conf`;
+  const config = `${KUBERNETES_DIRECTORY}/scheduler.conf`;
   const { flags, url } = elected(config, {}, extra, 10_259);
   return {
     flags,

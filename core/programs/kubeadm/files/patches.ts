@@ -4,15 +4,15 @@ import { yamlValue } from "../../../base/platform/yaml-value.ts";
 import { jsonMerge, jsonPatch, strategicMerge } from "../../../kubernetes/schema/index.ts";
 import { type JsonMap, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { KubeadmError, type Machine } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../machine.ts";
 
 const TYPES = { strategic: "strategic-merge-patch", merge: "merge-patch", json: "json-patch" } as const;
 
 /** Runs that have said what there is. */
-const told = new WeakSet<Machine>();
+const told = new WeakSet<KubeadmHost>();
 
 /** @param folder "": there are no patches @throws KubeadmError */
-export function patched(machine: Machine, folder: string, target: string, text: string): string {
+export function patched(machine: KubeadmHost, folder: string, target: string, text: string): string {
   if (folder === "") return text;
   if (!machine.has(folder))
     throw new KubeadmError(

@@ -7,10 +7,10 @@ import { partsOf } from "../../../base/tls/certificate-parts.ts";
 import { PURPOSE } from "../../../base/tls/extensions.ts";
 import { subjectOf } from "../../../base/tls/requests.ts";
 import type { ClusterConfiguration } from "../configuration.ts";
-import type { Machine } from "../machine.ts";
-import { authorityOf, CERTIFICATES, isEtcds, issue, KUBECONFIGS, kubeconfigPath } from "./certificates.ts";
+import type { KubeadmHost } from "../machine.ts";
+import { loadCa, CERTIFICATES, isEtcdCertificate, issue, KUBECONFIGS, kubeconfigPath } from "./certificates.ts";
 
-export interface Held {
+export interface RenewableCertificate {
   /** apiserver, etcd-server, admin.conf */
   readonly name: string;
   readonly title: string;
@@ -24,8 +24,8 @@ const CERT_DATA = /(?<=^\s*client-certificate-data:\s*)\S+/m;
 const KEY_DATA = /(?<=^\s*client-key-data:\s*)\S+/m;
 
 /** By name. The kubelet renews its own. */
-export function heldBy({ certificatesDir, etcd }: ClusterConfiguration): Held[] {
-  const files = CERTIFICATES.filter((one) => etcd.external === undefined || !isEtcds(one));
+export function renewalTargets({ certificatesDir, etcd }: ClusterConfiguration): RenewableCertificate[] {
+  const files = CERTIFICATES.filter((one) => etcd.external === undefined || !isEtcdCertificate(one));
   return [
     ...files.map(({ name, title, by = "", file }) => ({
       name,
@@ -43,7 +43,7 @@ export function heldBy({ certificatesDir, etcd }: ClusterConfiguration): Held[] 
 }
 
 /** @returns undefined where there is none, or what is there is none */
-export function certificateOf(machine: Machine, { path }: Held): X509Certificate | undefined {
+export function certificateOf(machine: KubeadmHost, { path }: RenewableCertificate): X509Certificate | undefined {
   if (!machine.has(path)) return undefined;
   const text = machine.read(path);
   try {
@@ -56,12 +56,12 @@ export function certificateOf(machine: Machine, { path }: Held): X509Certificate
 
 /** @throws KubeadmError */
 export async function renew(
-  machine: Machine,
+  machine: KubeadmHost,
   cluster: ClusterConfiguration,
-  { path, authority }: Held,
+  { path, authority }: RenewableCertificate,
   old: X509Certificate,
 ): Promise<void> {
-  const { cert, key } = await issue(machine, authorityOf(machine, cluster, authority), cluster, {
+  const { cert, key } = await issue(machine, loadCa(machine, cluster, authority), cluster, {
     ...subjectOf(partsOf(old).subject),
     hosts: (old.subjectAltName ?? "").split(", ").flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []),
     // node calls extended uses keyUsage

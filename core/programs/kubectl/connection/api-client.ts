@@ -13,12 +13,12 @@ import { ConnectionError, KubectlError, type Status, statusOf, StatusError } fro
 import { isPlainObject, type Json } from "../objects/json.ts";
 import { klogLine } from "./klog.ts";
 import type { Target } from "./target.ts";
-import { dialWords } from "../../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../../base/tls/dial-words.ts";
 import { HttpsAgent } from "../../../base/tls/https-agent.ts";
 import { hostTime } from "../../host-time.ts";
 import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
 
-export interface Asked {
+export interface ApiRequestOptions {
   readonly body?: unknown;
   readonly query?: Readonly<Record<string, string | undefined>>;
   readonly accept?: string;
@@ -74,12 +74,12 @@ export class ApiClient {
     this.agent.destroy();
   }
 
-  get<T = Json>(path: string, asked: Asked = {}): Promise<T> {
+  get<T = Json>(path: string, asked: ApiRequestOptions = {}): Promise<T> {
     return this.send<T>("GET", path, asked);
   }
 
   /** @throws StatusError, ConnectionError */
-  async send<T = Json>(method: string, path: string, asked: Asked = {}): Promise<T> {
+  async send<T = Json>(method: string, path: string, asked: ApiRequestOptions = {}): Promise<T> {
     const text = await this.text(method, path, asked);
     try {
       return jsonValue(text) as T;
@@ -88,7 +88,7 @@ export class ApiClient {
     }
   }
 
-  async text(method: string, path: string, asked: Asked = {}): Promise<string> {
+  async text(method: string, path: string, asked: ApiRequestOptions = {}): Promise<string> {
     const answer = await this.open(method, path, asked);
     const parts: Buffer[] = [];
     let size = 0;
@@ -116,7 +116,7 @@ export class ApiClient {
     return body;
   }
 
-  async stream(path: string, asked: Asked = {}): Promise<Streamed> {
+  async stream(path: string, asked: ApiRequestOptions = {}): Promise<Streamed> {
     const answer = await this.open("GET", path, asked);
     const code = answer.statusCode ?? 0;
     if (code < 200 || code > 299) {
@@ -131,7 +131,7 @@ export class ApiClient {
   }
 
   /** The events of a watch: one JSON a line. */
-  async *watch(path: string, asked: Asked = {}): AsyncGenerator<{ type: string; object: Json }> {
+  async *watch(path: string, asked: ApiRequestOptions = {}): AsyncGenerator<{ type: string; object: Json }> {
     const stream = await this.stream(path, asked);
     try {
       let rest = "";
@@ -149,7 +149,7 @@ export class ApiClient {
     }
   }
 
-  private urlOf(path: string, asked: Asked): string {
+  private urlOf(path: string, asked: ApiRequestOptions): string {
     const query = new URLSearchParams();
     for (const [name, value] of Object.entries(asked.query ?? {}).sort(([a], [b]) => (a < b ? -1 : 1)))
       if (value !== undefined) query.set(name, value);
@@ -157,7 +157,7 @@ export class ApiClient {
     return `${this.url.origin}${this.url.pathname.replace(/\/$/, "")}${path}${text === "" ? "" : `${path.includes("?") ? "&" : "?"}${text}`}`;
   }
 
-  private open(method: string, path: string, asked: Asked): Promise<IncomingMessage> {
+  private open(method: string, path: string, asked: ApiRequestOptions): Promise<IncomingMessage> {
     const { target, io } = this;
     const shown = this.urlOf(path, asked);
     const asURL = new URL(shown);
@@ -258,14 +258,14 @@ export class ApiClient {
     }
   }
 
-  private lost(method: string, path: string, asked: Asked, error: Error): ConnectionError {
+  private lost(method: string, path: string, asked: ApiRequestOptions, error: Error): ConnectionError {
     const url = this.urlOf(path, asked);
     const { host, port, protocol } = new URL(url);
     const address = port === "" ? `${host}:${protocol === "https:" ? 443 : 80}` : host;
     return new ConnectionError(
       method,
       url,
-      dialWords(error as NodeJS.ErrnoException, address),
+      dialErrorText(error as NodeJS.ErrnoException, address),
       (error as NodeJS.ErrnoException).code === "ECONNREFUSED",
     );
   }

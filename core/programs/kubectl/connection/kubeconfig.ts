@@ -9,7 +9,7 @@ import { KubectlError } from "../failures.ts";
 import { byText, isPlainObject, type Json, textAt } from "../objects/json.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
-import { goWords, unreadWords } from "../../../base/platform/system-words.ts";
+import { goErrnoText, readErrorText } from "../../../base/platform/system-words.ts";
 import { whyAbsent } from "../../why-absent.ts";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 
@@ -58,9 +58,9 @@ export class Kubeconfig {
       document = parse(decodeYaml(readFileSync(file)));
     } catch (error) {
       const reason =
-        goWords(error) === undefined
+        goErrnoText(error) === undefined
           ? (error as Error).message.split("\n")[0]!
-          : unreadWords(this.shownPath(file), error);
+          : readErrorText(this.shownPath(file), error);
       throw new KubectlError(`error loading config file "${this.shownPath(file)}": ${reason}`);
     }
     if (document === null || document === undefined) document = {};

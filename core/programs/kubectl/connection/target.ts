@@ -9,7 +9,7 @@ import { KubectlError } from "../failures.ts";
 import { type Json, textOf } from "../objects/json.ts";
 import type { Kubeconfig, Named } from "./kubeconfig.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
-import { unreadWords } from "../../../base/platform/system-words.ts";
+import { readErrorText } from "../../../base/platform/system-words.ts";
 
 export interface Target {
   /** without a slash at the end */
@@ -105,7 +105,7 @@ function readCredential(real: string, shown: string, what: string): Buffer {
   try {
     return readFileSync(real);
   } catch (error) {
-    throw invalid(`unable to read ${what} ${shown} due to ${unreadWords(shown, error)}`);
+    throw invalid(`unable to read ${what} ${shown} due to ${readErrorText(shown, error)}`);
   }
 }
 

@@ -1,6 +1,6 @@
 /** Describes ResourceQuotas, LimitRanges, and the namespaces that contain them. */
 import { printQuantity } from "../../../kubernetes/schema/quantity.ts";
-import { amountIn, NOTHING } from "../../../kubernetes/server/amounts.ts";
+import { amountIn, ZERO_QUANTITY } from "../../../kubernetes/server/amounts.ts";
 import { type Json, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
 import type { Describer, Page } from "./page.ts";
@@ -28,7 +28,7 @@ function usage(quota: Json, alike: boolean): string[][] {
   const rows = Object.keys(hard)
     .sort()
     .map((name) => {
-      const [most = NOTHING, now = NOTHING] = [amountIn(hard, name), amountIn(used, name)];
+      const [most = ZERO_QUANTITY, now = ZERO_QUANTITY] = [amountIn(hard, name), amountIn(used, name)];
       return [name, printQuantity(alike ? { ...now, format: most.format } : now), printQuantity(most)];
     });
   return [["Resource", "Used", "Hard"], ...rows];

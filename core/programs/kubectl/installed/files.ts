@@ -16,13 +16,13 @@ import type { ProgramIo } from "../../program.ts";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 
 /** The line is for our kubectl. */
-export class NotHandedOver extends Error {
+export class CannotDelegateError extends Error {
   override readonly name = "NotHandedOver";
 }
 
 const KUSTOMIZATIONS = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
-export class HandedFiles {
+export class DelegatedFiles {
   /** as they were typed, by their real paths */
   readonly typed = new Map<string, string>();
   private readonly kustomizations = new Set<string>();
@@ -32,7 +32,7 @@ export class HandedFiles {
   /** A file, or a folder without links. @returns its real path @throws NotHandedOver */
   real(name: string): string {
     // the lab answers some URLs itself, /dev is the shell's, and kubectl would expand a pattern across links
-    if (/^https?:|^\/dev\/|[*?[]/.test(name)) throw new NotHandedOver(name);
+    if (/^https?:|^\/dev\/|[*?[]/.test(name)) throw new CannotDelegateError(name);
     try {
       const real = this.io.path(name);
       if (existsSync(real)) mustBePlain(real);
@@ -40,7 +40,7 @@ export class HandedFiles {
       this.typed.set(real, name);
       return real;
     } catch (error) {
-      throw new NotHandedOver(name, { cause: error });
+      throw new CannotDelegateError(name, { cause: error });
     }
   }
 
@@ -53,7 +53,7 @@ export class HandedFiles {
       for (const other of textsOf(decodeYaml(readFileSync(file)))) {
         const place = resolve(real, other);
         if (posix.isAbsolute(other) || !isFolder(place)) continue;
-        if (this.kustomization(posix.join(name, other)) !== place) throw new NotHandedOver(other);
+        if (this.kustomization(posix.join(name, other)) !== place) throw new CannotDelegateError(other);
       }
     }
     return real;
@@ -73,7 +73,7 @@ function mustBePlain(path: string): void {
   accessSync(path, constants.R_OK);
   if (!isFolder(path)) return;
   for (const entry of readdirSync(path, { withFileTypes: true })) {
-    if (entry.isSymbolicLink()) throw new NotHandedOver(entry.name);
+    if (entry.isSymbolicLink()) throw new CannotDelegateError(entry.name);
     mustBePlain(join(path, entry.name));
   }
 }
@@ -91,6 +91,6 @@ function textsOf(yaml: string): string[] {
   try {
     return within(parse(yaml));
   } catch (error) {
-    throw new NotHandedOver("a kustomization that cannot be read", { cause: error });
+    throw new CannotDelegateError("a kustomization that cannot be read", { cause: error });
   }
 }

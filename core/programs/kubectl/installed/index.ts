@@ -8,8 +8,8 @@ import type { Program, ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
 import { kubectl as ours } from "../index.ts";
 import { findKubectl, type Search, VARIABLE } from "./find.ts";
-import { NotHandedOver } from "./files.ts";
-import { type HandedLine, handOver } from "./line.ts";
+import { CannotDelegateError } from "./files.ts";
+import { type DelegatedCommand, delegateCommand } from "./line.ts";
 import { runInstalled } from "./run.ts";
 
 /** The oldest that Kubernetes supports with an API server of 1.32. */
@@ -18,7 +18,7 @@ const OLDEST_MINOR = 31;
 export function installedKubectl(search: Search): Program {
   let chosen: Promise<string | undefined> | undefined;
   let unsaid = "";
-  const choose = async (io: ProgramIo, line: HandedLine): Promise<string | undefined> => {
+  const choose = async (io: ProgramIo, line: DelegatedCommand): Promise<string | undefined> => {
     const { program, isNamed } = findKubectl(search);
     if (isNamed) return program;
     const minor = program === undefined ? undefined : await minorOf(program, io, line);
@@ -44,17 +44,17 @@ export function installedKubectl(search: Search): Program {
   };
 }
 
-function handed(io: ProgramIo): HandedLine | undefined {
+function handed(io: ProgramIo): DelegatedCommand | undefined {
   try {
-    return handOver(io);
+    return delegateCommand(io);
   } catch (error) {
     // of what is wrong with a kubeconfig ours says the same
-    if (error instanceof NotHandedOver || error instanceof KubectlError) return undefined;
+    if (error instanceof CannotDelegateError || error instanceof KubectlError) return undefined;
     throw error;
   }
 }
 
-async function minorOf(program: string, io: ProgramIo, line: HandedLine): Promise<number | undefined> {
+async function minorOf(program: string, io: ProgramIo, line: DelegatedCommand): Promise<number | undefined> {
   let said = "";
   const output = { isTerminal: false, write: (data: Buffer | string) => void (said += data.toString()) };
   const asking = { ...io, stdout: output, stderr: output, signal: AbortSignal.timeout(30_000) };

@@ -5,10 +5,10 @@ import type { ProgramIo } from "../../program.ts";
 import { GLOBAL } from "../global-flags.ts";
 import { readKubeconfig } from "../connection/kubeconfig.ts";
 import { type Target, targetOf } from "../connection/target.ts";
-import { HandedFiles, NotHandedOver } from "./files.ts";
+import { DelegatedFiles, CannotDelegateError } from "./files.ts";
 import { listeningOnHost } from "./listening.ts";
 
-export interface HandedLine {
+export interface DelegatedCommand {
   readonly words: readonly string[];
   readonly target: Target;
   /** files as they were typed, by their real paths */
@@ -36,20 +36,20 @@ const SWITCH =
   /^(?:-[itq]+|--(?:command|rm|stdin|tty|quiet|attach|expose|dry-run|privileged|share-processes|replace|same-node))$/;
 
 /** @throws NotHandedOver; KubectlError for what is wrong with the kubeconfig */
-export function handOver(io: ProgramIo): HandedLine {
+export function delegateCommand(io: ProgramIo): DelegatedCommand {
   const at = firstWord(io.argv, GLOBAL);
   const verb = io.argv[at] ?? "";
-  if (!VERBS.has(verb) || io.argv.includes("edit-last-applied")) throw new NotHandedOver(verb);
-  const files = new HandedFiles(io);
+  if (!VERBS.has(verb) || io.argv.includes("edit-last-applied")) throw new CannotDelegateError(verb);
+  const files = new DelegatedFiles(io);
   const { passed, connecting, rest } = sorted(verb, io.argv.toSpliced(at, 1), files);
   const flags = new FlagSet(GLOBAL);
   try {
     flags.parse(connecting);
   } catch (error) {
-    throw error instanceof FlagError ? new NotHandedOver(error.message) : error;
+    throw error instanceof FlagError ? new CannotDelegateError(error.message) : error;
   }
   const target = targetOf(io, readKubeconfig(io, flags.string("kubeconfig")), flags);
-  if (!URL.canParse(target.server)) throw new NotHandedOver(target.server);
+  if (!URL.canParse(target.server)) throw new CannotDelegateError(target.server);
   const own =
     verb === "kustomize"
       ? kustomizing(passed, files)
@@ -65,7 +65,7 @@ export function handOver(io: ProgramIo): HandedLine {
 function sorted(
   verb: string,
   words: string[],
-  files: HandedFiles,
+  files: DelegatedFiles,
 ): { passed: string[]; connecting: string[]; rest: string[] } {
   const passed: string[] = [];
   const connecting: string[] = [];
@@ -73,7 +73,7 @@ function sorted(
     words.some((word) => /^(?:(?:cluster)?rolebinding|subject)$/.test(word)) && (verb === "create" || verb === "set");
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (word === "--") {
-      if (/^-[^=]*$/.test(passed.at(-1) ?? "") && !SWITCH.test(passed.at(-1)!)) throw new NotHandedOver("--");
+      if (/^-[^=]*$/.test(passed.at(-1) ?? "") && !SWITCH.test(passed.at(-1)!)) throw new CannotDelegateError("--");
       return { passed, connecting, rest: [word, ...words] };
     }
     const { switches, name, inline } = flagOf(word, verb);
@@ -87,7 +87,7 @@ function sorted(
     else if (name === "kustomize") pass(files.kustomization(value()));
     else if (NAMING_FILES.has(name)) pass(files.real(value()));
     else if (name === "output") pass(withoutFile(value()));
-    else if (SUSPECT.test(name) && name !== "delete-emptydir-data") throw new NotHandedOver(word);
+    else if (SUSPECT.test(name) && name !== "delete-emptydir-data") throw new CannotDelegateError(word);
     else passed.push(word);
   }
   return { passed, connecting, rest: [] };
@@ -103,7 +103,7 @@ function flagOf(
   if (long !== null) return { switches: [], name: long[1]!.replaceAll("_", "-"), inline: long[2] };
   const [, before = "", letter = "", behind = ""] =
     (verb === "logs" ? /^-([fpAh]*)(.?)(.*)$/s : /^-([ARiqtwh]*)(.?)(.*)$/s).exec(word) ?? [];
-  if (letter !== "" && !/[fksonlLcpve=\d]/.test(letter)) throw new NotHandedOver(word);
+  if (letter !== "" && !/[fksonlLcpve=\d]/.test(letter)) throw new CannotDelegateError(word);
   return {
     switches: before === "" ? [] : [`-${before}`],
     name: LETTERS[letter] ?? "",
@@ -115,12 +115,12 @@ function flagOf(
 const listed = (path: string): string => (/[",]/.test(path) ? `"${path.replaceAll('"', '""')}"` : path);
 
 function withoutFile(format: string): string {
-  if (/^[^=]*file/i.test(format)) throw new NotHandedOver(format);
+  if (/^[^=]*file/i.test(format)) throw new CannotDelegateError(format);
   return format;
 }
 
 /** It prints what one folder makes: its flags are for plugins, and for writing. */
-function kustomizing(words: readonly string[], files: HandedFiles): readonly string[] {
-  if (words.length > 1 || words[0]?.startsWith("-") === true) throw new NotHandedOver("kustomize");
+function kustomizing(words: readonly string[], files: DelegatedFiles): readonly string[] {
+  if (words.length > 1 || words[0]?.startsWith("-") === true) throw new CannotDelegateError("kustomize");
   return [files.kustomization(words[0] ?? ".")];
 }

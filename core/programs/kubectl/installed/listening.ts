@@ -1,7 +1,7 @@
 /** Makes `port-forward` and `proxy` listen on their lab host's address, never on an external interface. */
 import type { Address } from "../../../base/platform/address-book.ts";
 import type { ProgramIo } from "../../program.ts";
-import { NotHandedOver } from "./files.ts";
+import { CannotDelegateError } from "./files.ts";
 
 const PROXY_PORT = "8001";
 
@@ -17,7 +17,7 @@ export function listeningOnHost(
     try {
       return addressBook.listenAt({ host, port: Number(port) });
     } catch (error) {
-      throw new NotHandedOver(host, { cause: error });
+      throw new CannotDelegateError(host, { cause: error });
     }
   };
   // before all others, where no flag can take it for its value
@@ -25,7 +25,7 @@ export function listeningOnHost(
   if (verb === "proxy") {
     const { port } = place(taken(words, /^(?:--port|-p)(?:=?(\d+))?$/) ?? PROXY_PORT);
     // -w serves a folder
-    if (words.some((word) => /^-[^-]*w/.test(word))) throw new NotHandedOver("-w");
+    if (words.some((word) => /^-[^-]*w/.test(word))) throw new CannotDelegateError("-w");
     return [address, `--port=${port}`, ...words];
   }
   const forwarded = (word: string, at: number): string => {

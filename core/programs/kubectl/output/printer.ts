@@ -148,7 +148,7 @@ export function dryRunOf(session: Session): DryRun {
   throw new KubectlError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`);
 }
 
-export const dryWords = (session: Session): string =>
+export const dryRunSuffix = (session: Session): string =>
   ({ none: "", client: " (dry run)", server: " (server dry run)" })[dryRunOf(session)];
 
 /**
@@ -161,7 +161,7 @@ export function resultPrinter(
   tellDry = true,
 ): (mapping: Mapping, object: Json, done: string) => void {
   const printer = session.flags.has("output") ? printerOf(session, more) : undefined;
-  const suffix = tellDry ? dryWords(session) : "";
+  const suffix = tellDry ? dryRunSuffix(session) : "";
   // a binding is not stored: the server answers it with a Status
   const named = (mapping: Mapping, object: Json): string =>
     object["kind"] === "Status" ? "status/<unknown>" : objectName(mapping, nameOf(object));

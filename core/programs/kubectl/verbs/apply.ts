@@ -5,7 +5,7 @@ import { pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll, withSource } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { type Json, type KubeObject } from "../objects/json.ts";
-import { eachOfFiles, meant } from "../objects/targets.ts";
+import { eachOfFiles, selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import type { Session } from "../session.ts";
@@ -92,7 +92,7 @@ const viewLastApplied: KubectlCommand = {
     flag.string("output", "yaml or json", { shorthand: "o", default: "yaml" }),
   ],
   run: async (session) => {
-    const { infos, errors } = await meant(session);
+    const { infos, errors } = await selectedObjects(session);
     throwAll(errors);
     for (const { name, object } of infos) {
       const last = object.metadata.annotations?.[LAST_APPLIED];

@@ -6,7 +6,7 @@ import { flag, type KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, KubectlError, StatusError, throwAll, withSource } from "../failures.ts";
 import { isPlainObject, type Json, numberAt, textAt, withAt } from "../objects/json.ts";
-import { eachOfFiles, meant } from "../objects/targets.ts";
+import { eachOfFiles, selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import { deletedText, untilGone } from "./delete.ts";
 import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG, VALIDATE_FLAG } from "./flags.ts";
@@ -37,7 +37,7 @@ const scale: KubectlCommand = {
     const replicas = flags.int("replicas");
     if (replicas < 0)
       throw new KubectlError(`The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0`);
-    const { infos, errors } = await meant(session);
+    const { infos, errors } = await selectedObjects(session);
     const print = resultPrinter(session);
     if (infos.length === 0 && errors.length === 0) throw new KubectlError("no objects passed to scale");
     for (const info of infos) {
@@ -83,7 +83,7 @@ const autoscale: KubectlCommand = {
     if (max < 1) throw new KubectlError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
     if (max < min)
       throw new KubectlError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-    const { infos, errors } = await meant(session);
+    const { infos, errors } = await selectedObjects(session);
     const print = resultPrinter(session);
     const mapping = await session.discovery.kind("autoscaling/v1", "HorizontalPodAutoscaler", "");
     for (const { mapping: scaled, namespace, name, object } of infos) {
@@ -166,7 +166,7 @@ const patchVerb: KubectlCommand = {
         `unable to parse ${JSON.stringify(text)}: yaml: ${(error as Error).message.split("\n")[0]!}`,
       );
     }
-    const { infos, errors } = await meant(session);
+    const { infos, errors } = await selectedObjects(session);
     // this verb says nothing of a dry run
     const print = resultPrinter(session, [], false);
     for (const info of infos) {

@@ -5,8 +5,8 @@ import { pathOf, qualified } from "../connection/discovery.ts";
 import { isReason, KubectlError, throwAll, withSource } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { textAt } from "../objects/json.ts";
-import { meant } from "../objects/targets.ts";
-import { DRY_RUN_FLAG, dryRunOf, dryWords } from "../output/printer.ts";
+import { selectedObjects } from "../objects/targets.ts";
+import { DRY_RUN_FLAG, dryRunOf, dryRunSuffix } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
 import { writeQuery } from "./write.ts";
@@ -37,7 +37,7 @@ export function deletedText(session: Session, { mapping, name }: Info, how = "")
   const kind = qualified(mapping, mapping.kind.toLowerCase());
   return session.flags.string("output") === "name"
     ? `${kind}/${name}\n`
-    : `${kind} "${name}" ${how}deleted${dryWords(session)}\n`;
+    : `${kind} "${name}" ${how}deleted${dryRunSuffix(session)}\n`;
 }
 
 async function run(session: Session): Promise<undefined> {
@@ -59,7 +59,7 @@ async function run(session: Session): Promise<undefined> {
     throw new KubectlError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
   const dry = dryRunOf(session);
   const ignore = flags.bool("ignore-not-found") || flags.bool("all");
-  const { infos, errors } = await meant(session, session.args, { live: false, ignoreNotFound: ignore });
+  const { infos, errors } = await selectedObjects(session, session.args, { live: false, ignoreNotFound: ignore });
   if (force && grace === 0)
     session.warn(
       "Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n",

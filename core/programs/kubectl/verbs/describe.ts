@@ -32,7 +32,7 @@ import {
 import { isReason, KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { isPlainObject, type Json, textOf } from "../objects/json.ts";
-import { infosOf, meant } from "../objects/targets.ts";
+import { infosOf, selectedObjects } from "../objects/targets.ts";
 import { tabbed } from "../output/tabwriter.ts";
 import type { Session } from "../session.ts";
 import { ALL_NAMESPACES_FLAG, FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
@@ -153,7 +153,7 @@ export const describe: KubectlCommand = {
   ],
   run: async (session) => {
     const { flags, args } = session;
-    const { infos, errors } = await meant(session, args, {
+    const { infos, errors } = await selectedObjects(session, args, {
       namesNeeded: false,
       nothing:
         'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',

@@ -8,7 +8,7 @@ import { Exit, isReason, KubectlError, StatusError } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { filled, type KubeObject, mapsAt, nameOf, namespaceOf, textAt } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
-import { DRY_RUN_FLAG, dryRunOf, dryWords } from "../output/printer.ts";
+import { DRY_RUN_FLAG, dryRunOf, dryRunSuffix } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import { untilGone } from "./delete.ts";
 import { SELECTOR_FLAG } from "./flags.ts";
@@ -78,7 +78,7 @@ async function sendAway(session: Session, pod: Info, deadline: number): Promise<
   const eviction = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name, namespace }, deleteOptions: options };
   const failure = `error when evicting pods/"${name}" -n "${namespace}"`;
   for (;;) {
-    if (evicts || dry === "client") session.print(`evicting pod ${namespace}/${name}${dryWords(session)}\n`);
+    if (evicts || dry === "client") session.print(`evicting pod ${namespace}/${name}${dryRunSuffix(session)}\n`);
     if (dry === "client") return;
     if (Date.now() > deadline)
       throw new KubectlError(
@@ -155,7 +155,7 @@ export const drain: KubectlCommand = {
     const pending = new Map<string, readonly string[]>();
     for (const { name } of await cordon(session, true)) {
       const problems = await drainNode(session, name);
-      if (problems.length === 0) session.print(`node/${name} drained${dryWords(session)}\n`);
+      if (problems.length === 0) session.print(`node/${name} drained${dryRunSuffix(session)}\n`);
       else {
         pending.set(name, problems);
         session.warn(

@@ -5,7 +5,7 @@ import { flag, type KubectlCommand } from "../command.ts";
 import { objectName } from "../connection/discovery.ts";
 import { KubectlError, StatusError, throwAll } from "../failures.ts";
 import { isPlainObject, sorted, withAt } from "../objects/json.ts";
-import { meant } from "../objects/targets.ts";
+import { selectedObjects } from "../objects/targets.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { FILE_FLAGS, manager, RECORD_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { recorded } from "./last-applied.ts";
@@ -31,7 +31,7 @@ export const edit: KubectlCommand = {
     const { io } = session;
     const form = session.flags.string("output");
     if (form !== "yaml" && form !== "json") throw new KubectlError("the flag 'output' must be one of yaml|json");
-    const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
+    const { infos, errors } = await selectedObjects(session, session.args, { namesNeeded: false });
     throwAll(errors);
     if (infos.length === 0) throw new KubectlError("edit cancelled, no objects found");
     if (io.spawn === undefined) throw new KubectlError("cannot start an editor without a shell");

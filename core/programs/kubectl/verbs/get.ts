@@ -15,7 +15,7 @@ import {
   textAt,
   textOf,
 } from "../objects/json.ts";
-import { listAll, meant, type Wanted, wantedOf } from "../objects/targets.ts";
+import { listAll, selectedObjects, type Wanted, wantedOf } from "../objects/targets.ts";
 import { type CustomColumn, columnCells, readColumnFile, readColumns } from "../output/custom-columns.ts";
 import { JsonPath, relaxed } from "../output/jsonpath.ts";
 import { formatOf, GET_FORMATS, OUTPUT_FLAGS, printerOf } from "../output/printer.ts";
@@ -399,7 +399,7 @@ async function run(session: Session): Promise<undefined> {
   const getter = new Getter(session);
   let asked: { wanted: Wanted[]; several: boolean; single: boolean };
   if (filenames.length > 0) {
-    const { infos } = await meant(session, args, { live: false });
+    const { infos } = await selectedObjects(session, args, { live: false });
     const wanted = infos.map(({ mapping, namespace, name }) => ({ mapping, namespace, name }));
     asked = { wanted, several: new Set(wanted.map(({ mapping }) => mapping)).size > 1, single: wanted.length === 1 };
   } else

@@ -3,7 +3,7 @@ import { jsonMerge } from "../../../kubernetes/schema/json-patches.ts";
 import { flag, type KubectlCommand } from "../command.ts";
 import { KubectlError, throwAll } from "../failures.ts";
 import { filled, withAt } from "../objects/json.ts";
-import { meant } from "../objects/targets.ts";
+import { selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import {
@@ -45,7 +45,7 @@ function verb(name: "label" | "annotate", field: "labels" | "annotations", done:
     if (list && flags.changed("output")) throw new KubectlError("--list and --output may not be specified together");
     if (changes.size === 0 && !list)
       throw new KubectlError(`at least one ${name === "label" ? "label" : "annotation"} update is required`);
-    const { infos, errors } = await meant(session, words);
+    const { infos, errors } = await selectedObjects(session, words);
     const print = resultPrinter(session);
     const dry = dryRunOf(session);
     for (const info of infos) {

@@ -3,7 +3,7 @@ import { flag, type KubectlCommand } from "../command.ts";
 import { KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { at, filled, type Json, mapsAt, withAt } from "../objects/json.ts";
-import { meant } from "../objects/targets.ts";
+import { selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import { ALL_FLAG, manager, SELECTOR_FLAG } from "./flags.ts";
@@ -16,7 +16,7 @@ export async function cordon(session: Session, wanted: boolean): Promise<readonl
     throw session.usage(`USAGE: ${command.split(" ")[1]!} NODE [flags]`);
   if (args.length > 0 && flags.changed("selector"))
     throw session.usage("cannot specify both a node name and a --selector option");
-  const { infos, errors } = await meant(session, ["nodes", ...args.map((arg) => arg.replace(/^nodes?\//, ""))]);
+  const { infos, errors } = await selectedObjects(session, ["nodes", ...args.map((arg) => arg.replace(/^nodes?\//, ""))]);
   throwAll(errors);
   const print = resultPrinter(session);
   for (const info of infos) {
@@ -81,7 +81,7 @@ const taint: KubectlCommand = {
         : added.length > 0
           ? "tainted"
           : "untainted";
-    const { infos, errors } = await meant(session, words);
+    const { infos, errors } = await selectedObjects(session, words);
     const print = resultPrinter(session);
     for (const info of infos) {
       let kept = mapsAt(info.object, "spec.taints");

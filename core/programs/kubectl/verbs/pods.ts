@@ -5,7 +5,7 @@ import { pathOf } from "../connection/discovery.ts";
 import { KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { filled, type Json, type KubeObject, mapAt, mapsAt, textAt } from "../objects/json.ts";
-import { meant } from "../objects/targets.ts";
+import { selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import {
@@ -202,7 +202,7 @@ const expose: KubectlCommand = {
   ],
   run: async (session) => {
     const { flags } = session;
-    const { infos, errors } = await meant(session, session.args, { selector: "" });
+    const { infos, errors } = await selectedObjects(session, session.args, { selector: "" });
     throwAll(errors);
     const make = maker(session, "exposed");
     const pairs = (name: string): Json | undefined =>

@@ -9,7 +9,7 @@ import { describeTemplate } from "../describers/pod.ts";
 import { KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { isPlainObject, type Json, type KubeObject, mapAt, mapsAt, numberAt, textAt, withAt } from "../objects/json.ts";
-import { listAll, meant } from "../objects/targets.ts";
+import { listAll, selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, dryRunOf, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import { FILE_FLAGS, SELECTOR_FLAG } from "./flags.ts";
@@ -58,7 +58,7 @@ async function revisionsOf(session: Session, { object, namespace, mapping }: Inf
 async function rolling(session: Session): Promise<readonly Info[]> {
   if (session.args.length === 0 && session.flags.strings("filename").length === 0)
     throw new KubectlError("required resource not specified");
-  const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
+  const { infos, errors } = await selectedObjects(session, session.args, { namesNeeded: false });
   throwAll(errors);
   return infos;
 }

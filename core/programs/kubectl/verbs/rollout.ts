@@ -5,7 +5,7 @@ import { pathOf, qualified } from "../connection/discovery.ts";
 import { isReason, KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { at, type Json, mapAt, mapsAt, numberAt, textAt } from "../objects/json.ts";
-import { meant } from "../objects/targets.ts";
+import { selectedObjects } from "../objects/targets.ts";
 import { JsonPath, relaxed } from "../output/jsonpath.ts";
 import { OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
@@ -157,7 +157,7 @@ export const rollout: KubectlCommand = {
       run: async (session) => {
         if (session.args.length === 0 && session.flags.strings("filename").length === 0)
           throw new KubectlError("required resource not specified");
-        const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
+        const { infos, errors } = await selectedObjects(session, session.args, { namesNeeded: false });
         throwAll(errors);
         if (infos.length === 0) session.warn(`No resources found in ${session.namespace} namespace.\n`);
         for (const info of infos) {
@@ -182,7 +182,7 @@ export const rollout: KubectlCommand = {
       run: async (session) => {
         if (session.args.length === 0 && session.flags.strings("filename").length === 0)
           throw new KubectlError("required resource not specified");
-        const { infos, errors } = await meant(session, session.args, { namesNeeded: false });
+        const { infos, errors } = await selectedObjects(session, session.args, { namesNeeded: false });
         const print = resultPrinter(session);
         const now = new Date().toISOString().replace(/\.\d+Z$/, "Z");
         for (const info of infos) {
@@ -233,7 +233,7 @@ export const wait: KubectlCommand = {
       throw new KubectlError(`unrecognized condition: ${JSON.stringify(wanted)}`);
     const timeoutMs = session.flags.durationMs("timeout");
     const deadline = Date.now() + timeoutMs;
-    const look = (): ReturnType<typeof meant> => meant(session, session.args, { ignoreNotFound: isAboutBeing });
+    const look = (): ReturnType<typeof selectedObjects> => selectedObjects(session, session.args, { ignoreNotFound: isAboutBeing });
     let { infos, errors } = await look();
     while (wanted === "create" && infos.length === 0 && errors.length === 0) {
       if (Date.now() >= deadline) throw new KubectlError("timed out waiting for the condition");

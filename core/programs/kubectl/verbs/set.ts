@@ -5,7 +5,7 @@ import { pathOf } from "../connection/discovery.ts";
 import { KubectlError, throwAll } from "../failures.ts";
 import type { Info } from "../objects/infos.ts";
 import { at, filled, type Json, type KubeObject, mapAt, mapsAt, textAt } from "../objects/json.ts";
-import { meant } from "../objects/targets.ts";
+import { selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
 import { SUBJECT_FLAGS, subjectsOf } from "./create/rights.ts";
@@ -33,7 +33,7 @@ async function setEach(
   done: string,
   edit: (info: Info) => void,
 ): Promise<undefined> {
-  const { infos, errors } = await meant(session, words);
+  const { infos, errors } = await selectedObjects(session, words);
   const print = resultPrinter(session);
   for (const info of infos) {
     const object: KubeObject = structuredClone(info.object);

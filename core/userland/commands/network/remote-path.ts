@@ -7,7 +7,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../../world.ts";
 import type { ShellControl } from "../command.ts";
 import { shownName } from "../../../base/platform/node/file-names.ts";
-import { unlessInTheWay } from "../../../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../../../base/platform/node/in-the-way.ts";
 import { existsSync, readdirSync, statSync } from "../../../base/platform/permissions/fs.ts";
 
 export interface Place {
@@ -61,7 +61,7 @@ export function filledIn(source: Place): Place[] {
   if (!remote || !isPattern(path) || existsSync(source.real)) return [source];
   const realOf = (name: string): string => host.files.real(name || ".", "/root");
   const fitting = (folder: string, pattern: string): string[] =>
-    (unlessInTheWay(() => (isFolder(realOf(folder)) ? readdirSync(realOf(folder)) : [])) ?? [])
+    (unlessPathConflict(() => (isFolder(realOf(folder)) ? readdirSync(realOf(folder)) : [])) ?? [])
       .map(shownName)
       .filter((name) => namePattern(pattern).test(name) && (pattern.startsWith(".") || !name.startsWith(".")))
       .sort();
@@ -73,7 +73,7 @@ export function filledIn(source: Place): Place[] {
       [""],
     );
   const places = paths.flatMap(
-    (one) => unlessInTheWay(() => (existsSync(realOf(one)) ? [{ ...source, path: one, real: realOf(one) }] : [])) ?? [],
+    (one) => unlessPathConflict(() => (existsSync(realOf(one)) ? [{ ...source, path: one, real: realOf(one) }] : [])) ?? [],
   );
   return places.length === 0 ? [source] : places;
 }

@@ -2,7 +2,7 @@
  * Regular expressions with POSIX leftmost-longest matching. JavaScript's engine finds where a match starts, but takes
  * the first alternative that matches; where that could be a shorter match, the end is searched for separately.
  */
-import { AllWays, partsOf } from "../../../base/expressions/all-ways.ts";
+import { NfaMatcher, partsOf } from "../../../base/expressions/all-ways.ts";
 import { isAmbiguous } from "../../../base/expressions/ambiguity.ts";
 import type { Node } from "../../../base/expressions/tree.ts";
 import { readExpression } from "./expression-syntax.ts";
@@ -18,7 +18,7 @@ export class Pattern {
   private readonly exact: boolean;
   /** the engine could take for ever */
   private readonly ambiguous: boolean;
-  private allWays: AllWays | undefined;
+  private allWays: NfaMatcher | undefined;
 
   constructor(source: string) {
     this.node = readExpression(source);
@@ -27,8 +27,8 @@ export class Pattern {
     this.ambiguous = isAmbiguous(this.node);
   }
 
-  private get ways(): AllWays {
-    return (this.allWays ??= new AllWays(this.node, "u"));
+  private get ways(): NfaMatcher {
+    return (this.allWays ??= new NfaMatcher(this.node, "u"));
   }
 
   test(text: string): boolean {

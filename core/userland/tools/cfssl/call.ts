@@ -1,6 +1,6 @@
 /** The context of a cfssl command: its arguments, input, logging and output. */
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
-import { unreadWords } from "../../../base/platform/system-words.ts";
+import { readErrorText } from "../../../base/platform/system-words.ts";
 import { UnmarshalError } from "../../../programs/go/unmarshal.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { CfsslError } from "./errors.ts";
@@ -38,7 +38,7 @@ export function readFile(io: ProgramIo, name: string): string {
   try {
     return readFileSync(io.path(name), "utf8");
   } catch (error) {
-    throw new CfsslError(unreadWords(name, error));
+    throw new CfsslError(readErrorText(name, error));
   }
 }
 

@@ -11,7 +11,7 @@ import {
   extendedKeyUsage,
   keyUsage,
   subjectKeyId,
-  usualKeyId,
+  standardKeyId,
 } from "../../../base/tls/extensions.ts";
 import { pem } from "../../../base/tls/self-signed.ts";
 import { signCertificate } from "../../../base/tls/signed.ts";
@@ -86,7 +86,7 @@ function extensionsOf({ profile, more, ...draft }: Draft, issuerId: Buffer | und
     ...(usages.length === 0 ? [] : [keyUsage(usages, true)]),
     ...(purposes.length === 0 ? [] : [extendedKeyUsage(purposes)]),
     basicConstraints(draft.isAuthority, true, draft.pathLength),
-    subjectKeyId(usualKeyId(draft.publicKey)),
+    subjectKeyId(standardKeyId(draft.publicKey)),
     ...(issuerId === undefined ? [] : [authorityKeyId(issuerId)]),
     ...listed(
       AUTHORITY_INFORMATION,

@@ -4,7 +4,7 @@ import { isIP } from "node:net";
 import { connect } from "node:tls";
 import { partsOf, subjectKeyIdOf } from "../../../base/tls/certificate-parts.ts";
 import { readDer } from "../../../base/tls/der.ts";
-import { dialWords } from "../../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../../base/tls/dial-words.ts";
 import { type NamePart, readName } from "../../../base/tls/distinguished-name.ts";
 import { EXTENSION, type Extension } from "../../../base/tls/extensions.ts";
 import type { ReadRequest } from "../../../base/tls/signed.ts";
@@ -134,7 +134,7 @@ async function shownBy(io: ProgramIo, domain: string): Promise<X509Certificate> 
       socket.destroy();
     });
   } catch (error) {
-    throw new CfsslError(dialWords(error as Error, `${host}:${port}`));
+    throw new CfsslError(dialErrorText(error as Error, `${host}:${port}`));
   }
 }
 

@@ -1,7 +1,7 @@
 /** Issues a certificate, self-signed or signed by a CA, for `req -x509` and `x509 -req`. */
 import { type KeyObject, X509Certificate, createPublicKey, randomBytes } from "node:crypto";
 import { partsOf, subjectKeyIdOf } from "../../../base/tls/certificate-parts.ts";
-import { type Extension, usualKeyId } from "../../../base/tls/extensions.ts";
+import { type Extension, standardKeyId } from "../../../base/tls/extensions.ts";
 import { type Digest, signCertificate, signerOf } from "../../../base/tls/signed.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Config } from "./config.ts";
@@ -36,10 +36,10 @@ export function issue(wanted: Wanted, by: Authority | KeyObject): X509Certificat
   const authority = "certificate" in by ? by : undefined;
   const key = "certificate" in by ? by.key : by;
   const parent = authority === undefined ? undefined : partsOf(authority.certificate);
-  const own = usualKeyId(publicKey);
+  const own = standardKeyId(publicKey);
   const issuer =
     parent === undefined
-      ? { keyId: usualKeyId(createPublicKey(key)), issuer: subject, serial }
+      ? { keyId: standardKeyId(createPublicKey(key)), issuer: subject, serial }
       : { keyId: subjectKeyIdOf(parent.extensions), issuer: parent.issuer, serial: parent.serial };
   const source = { config, subjectKeyId: own, issuer };
   const body = {

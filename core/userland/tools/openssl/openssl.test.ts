@@ -5,14 +5,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { plainAddressBook } from "../../../base/platform/address-book.ts";
-import { Authority, newPrivateKey, validity } from "../../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../../base/tls/authority.ts";
 import { hasOpenssl, needsOpenssl } from "../../../base/tls/testing/authority.ts";
 import { openssl } from "./index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-openssl-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const authority = Authority.make("etcd-ca", new Date(), 3650);
+const authority = CertificateAuthority.make("etcd-ca", new Date(), 3650);
 const { publicKey } = newPrivateKey();
 writeFileSync(join(folder, "ca.crt"), authority.certificate);
 writeFileSync(

@@ -1,7 +1,7 @@
 /** openssl req: creates CSRs and self-signed certificates. */
 import { type KeyObject, createPublicKey, type X509Certificate } from "node:crypto";
 import { derName } from "../../../base/tls/distinguished-name.ts";
-import { type Extension, usualKeyId } from "../../../base/tls/extensions.ts";
+import { type Extension, standardKeyId } from "../../../base/tls/extensions.ts";
 import { pem } from "../../../base/tls/self-signed.ts";
 import { type Attribute, type ReadRequest, readRequest, signRequest, signerOf } from "../../../base/tls/signed.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
@@ -112,7 +112,7 @@ async function newRequest(order: Order, key: KeyObject, extensions: MadeExtensio
     ? []
     : await configuredAttributes(io, config, place, options.has("batch"));
   const publicKey = createPublicKey(key);
-  const asked = extensions({ config, subjectKeyId: usualKeyId(publicKey), issuer: undefined });
+  const asked = extensions({ config, subjectKeyId: standardKeyId(publicKey), issuer: undefined });
   return readRequest(
     signRequest(
       { subject, publicKey, attributes, extensions: asked },

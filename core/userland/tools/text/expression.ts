@@ -1,5 +1,5 @@
 /** A regular expression with POSIX leftmost-longest matching. */
-import { AllWays, partsOf } from "../../../base/expressions/all-ways.ts";
+import { NfaMatcher, partsOf } from "../../../base/expressions/all-ways.ts";
 import { isAmbiguous } from "../../../base/expressions/ambiguity.ts";
 import { boundedExpression } from "../../../base/expressions/bounded.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
@@ -22,7 +22,7 @@ class Side {
   private scanner: RegExp | undefined;
   private readonly longer = new Map<string, RegExp>();
   /** for an expression on which the engine could work for ever, such as `(a+)+b` */
-  private readonly ways: AllWays | undefined;
+  private readonly ways: NfaMatcher | undefined;
   /** it may be such a one, and has a back reference, which those cannot follow */
   private readonly isBounded: boolean;
 
@@ -35,7 +35,7 @@ class Side {
     this.isBounded = repeats && tree === undefined;
     this.tester = this.made(from.source, "");
     if (tree !== undefined && isAmbiguous(tree, from.flags.includes("i")))
-      this.ways = new AllWays(tree, `${from.flags}${wide ? "u" : ""}`);
+      this.ways = new NfaMatcher(tree, `${from.flags}${wide ? "u" : ""}`);
   }
 
   test(text: string): boolean {

@@ -11,7 +11,7 @@ import { configMap, secret } from "./data.ts";
 import { CREATE_FLAGS, generator } from "./generator.ts";
 import { budget, priorityClass, quota } from "./limits.ts";
 import { ingress, service } from "./network.ts";
-import { rightsCommands } from "./rights.ts";
+import { rbacCommands } from "./rights.ts";
 import { cronJob, deployment, job } from "./workloads.ts";
 
 function fromFiles(session: Session): Promise<undefined> {
@@ -61,6 +61,6 @@ export const create: KubectlCommand = {
     budget,
     quota,
     priorityClass,
-    ...rightsCommands,
+    ...rbacCommands,
   ],
 };

@@ -151,7 +151,7 @@ const token: KubectlCommand = {
   },
 };
 
-export const rightsCommands: readonly KubectlCommand[] = [
+export const rbacCommands: readonly KubectlCommand[] = [
   generator({
     name: "serviceaccount",
     aliases: ["sa"],

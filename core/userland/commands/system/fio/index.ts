@@ -3,7 +3,7 @@
  * this host apply to them.
  */
 import { closeSync, existsSync, rmSync } from "../../../../base/platform/permissions/fs.ts";
-import { othersTurn } from "../../../../base/platform/turns.ts";
+import { yieldIfDue } from "../../../../base/platform/turns.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
 import { writeWhole } from "../../../tools/text/write-all.ts";
 import type { Commands } from "../../command.ts";
@@ -47,7 +47,7 @@ async function run(call: Tool, job: Job, showsProgress: boolean): Promise<Result
       );
       count(writes, performance.now() - before + (job.writesThrough ? await sync() : 0));
       if (job.syncEvery > 0 && writes.count % job.syncEvery === 0) count(syncs, await sync());
-      await othersTurn();
+      await yieldIfDue();
     }
     if (job.syncsAtEnd) await sync();
   } catch (failure) {
