@@ -41,7 +41,7 @@ function plugin(bug: Bug | undefined): Plugin {
 }
 
 /** @returns the path of the bundle, which is unique to this process */
-export async function bundlePlayer(bug?: Bug): Promise<string> {
+export async function bundleWorker(bug?: Bug): Promise<string> {
   const directory = join(project, "node_modules", ".cache", "simulation");
   mkdirSync(directory, { recursive: true });
   const outfile = join(directory, `player-${bug?.name ?? "whole"}-${process.pid}.mjs`);

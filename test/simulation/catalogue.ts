@@ -9,7 +9,7 @@ const filesOf = (directory: string, without: string): string[] =>
     .map((name) => name.slice(0, -".ts".length))
     .sort();
 
-export const sceneNames: readonly string[] = filesOf("scenarios", "scene.ts");
+export const scenarioNames: readonly string[] = filesOf("scenarios", "scene.ts");
 export const bugNames: readonly string[] = filesOf("bugs", "bug.ts");
 
 export async function bugNamed(name: string): Promise<Bug | OutsideBug> {
@@ -18,6 +18,6 @@ export async function bugNamed(name: string): Promise<Bug | OutsideBug> {
 }
 
 /** Consecutive seeds run different scenarios. A seed keeps its scenario until one is added, removed or renamed. */
-export function sceneOf(seed: number): string {
-  return sceneNames[seed % sceneNames.length]!;
+export function scenarioOf(seed: number): string {
+  return scenarioNames[seed % scenarioNames.length]!;
 }

@@ -19,7 +19,7 @@ interface Report {
 }
 
 /** @returns the name of the first failing test, or undefined if none fails */
-export function testThatFinds(bug: OutsideBug): string | undefined {
+export function firstFailingTest(bug: OutsideBug): string | undefined {
   const cwd = mkdtempSync(join(tmpdir(), "quorum-lab-bug-"));
   try {
     for (const name of COPIED)

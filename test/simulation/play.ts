@@ -1,10 +1,10 @@
 /** Runs one seed from start to finish. */
 import { Violation } from "./checkers/violation.ts";
 import { Recording } from "./recording.ts";
-import type { Scene } from "./scenarios/scene.ts";
-import { Stage } from "./stage.ts";
+import type { Scenario } from "./scenarios/scene.ts";
+import { Simulation } from "./stage.ts";
 
-export interface PlayOptions {
+export interface SeedOptions {
   readonly verbose?: boolean;
   /** path at which to save a recording that the UI can open */
   readonly record?: string | undefined;
@@ -23,10 +23,10 @@ export interface Outcome {
   readonly digest: string;
 }
 
-export async function play(name: string, seed: number, options: PlayOptions = {}): Promise<Outcome> {
-  const { scenario } = (await import(`./scenarios/${name}.ts`)) as { readonly scenario: Scene };
+export async function play(name: string, seed: number, options: SeedOptions = {}): Promise<Outcome> {
+  const { scenario } = (await import(`./scenarios/${name}.ts`)) as { readonly scenario: Scenario };
   const recording = options.record === undefined ? undefined : new Recording();
-  const stage = new Stage(seed, { verbose: options.verbose === true, listener: recording });
+  const stage = new Simulation(seed, { verbose: options.verbose === true, listener: recording });
   recording?.begin(stage.world);
   let broken: Outcome["broken"];
   // an uncaught error would crash a real process

@@ -1,14 +1,14 @@
 /** The worker process. `runner.ts` bundles it, with or without a reintroduced bug, and sends it one seed at a time. */
 import { play } from "./play.ts";
 
-export interface PlayRequest {
+export interface SeedRequest {
   readonly scenario: string;
   readonly seed: number;
   readonly verbose: boolean;
   readonly record?: string | undefined;
 }
 
-process.on("message", ({ scenario, seed, ...options }: PlayRequest) => {
+process.on("message", ({ scenario, seed, ...options }: SeedRequest) => {
   void play(scenario, seed, options).then(
     (outcome) => process.send!(outcome),
     (error: Error) => {

@@ -12,7 +12,7 @@ import type { Clock } from "../../core/base/platform/clock.ts";
 import type { MemberMessage } from "../../core/base/probe/channel.ts";
 import { BEGINNING, type Host } from "./world/host.ts";
 import { peerUrl } from "./world/member-options.ts";
-import type { Onlooker, World } from "./world/world.ts";
+import type { WorldListener, World } from "./world/world.ts";
 
 interface Parts {
   readonly clock: Clock;
@@ -22,7 +22,7 @@ interface Parts {
   readonly telemetry: Telemetry;
 }
 
-export class Recording implements Onlooker {
+export class Recording implements WorldListener {
   private parts: Parts | undefined;
   private readonly views = new Map<string, MemberView>();
 

@@ -1,11 +1,11 @@
 /** Runs seeds in parallel worker processes. A worker that exceeds the time limit is killed, and its seed fails. */
 import { type ChildProcess, fork } from "node:child_process";
 import { rmSync } from "node:fs";
-import { bundlePlayer, project } from "./bundle.ts";
+import { bundleWorker, project } from "./bundle.ts";
 import type { Bug } from "./bugs/bug.ts";
 import { limitProcess } from "./limit.ts";
 import type { Outcome } from "./play.ts";
-import type { PlayRequest } from "./player.ts";
+import type { SeedRequest } from "./player.ts";
 
 export interface RunOptions {
   readonly processes: number;
@@ -22,7 +22,7 @@ export interface RunOptions {
 /** Almost all allocations are short-lived: a larger young generation saves a seventh of the time. */
 const WORKER_FLAGS = ["--enable-source-maps", "--min-semi-space-size=32", "--max-semi-space-size=64"];
 
-type Seed = Pick<PlayRequest, "scenario" | "seed">;
+type Seed = Pick<SeedRequest, "scenario" | "seed">;
 
 const failed = ({ scenario, seed }: Seed, promise: string, detail: string): Outcome => ({
   scenario,
@@ -38,7 +38,7 @@ export async function runSeeds(
   seeds: Iterable<Seed>,
   { processes, verbose = false, record, bug, limitMs = 120_000, onOutcome }: RunOptions,
 ): Promise<void> {
-  const program = await bundlePlayer(bug);
+  const program = await bundleWorker(bug);
   const left = seeds[Symbol.iterator]();
   let enough = false;
   const dead = new Set<ChildProcess>();
@@ -59,7 +59,7 @@ export async function runSeeds(
         dead.add(child);
         over(failed(seed, "the simulator itself", `exited with ${code ?? signal}`));
       });
-      child.send({ ...seed, verbose, record } satisfies PlayRequest);
+      child.send({ ...seed, verbose, record } satisfies SeedRequest);
     });
   const worker = async (): Promise<void> => {
     let child: ChildProcess | undefined;

@@ -6,9 +6,9 @@
 import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { bugNamed, bugNames, sceneNames, sceneOf } from "./catalogue.ts";
+import { bugNamed, bugNames, scenarioNames, scenarioOf } from "./catalogue.ts";
 import { onceFailed } from "./once-failed.ts";
-import { testThatFinds } from "./outside.ts";
+import { firstFailingTest } from "./outside.ts";
 import type { Outcome } from "./play.ts";
 import { runSeeds } from "./runner.ts";
 
@@ -49,17 +49,17 @@ const end = values.within === undefined ? Infinity : performance.now() + 1000 * 
 if (values.record !== undefined && seeds !== 1) refuse("--record requires --seeds 1");
 const bug = values.bug === undefined ? undefined : await bugNamed(known("bug", values.bug, bugNames));
 if (bug !== undefined && "test" in bug) {
-  const failing = testThatFinds(bug);
+  const failing = firstFailingTest(bug);
   console.log(failing === undefined ? `no test in ${bug.test} fails` : `FAIL ${bug.test}: ${failing}`);
   process.exit(failing === undefined ? 0 : 1);
 }
 const chosen = values.scenario ?? values.scene;
-const scenario = chosen === undefined ? bug?.scene : known("scenario", chosen, sceneNames);
+const scenario = chosen === undefined ? bug?.scene : known("scenario", chosen, scenarioNames);
 
 function* wanted(): Iterable<{ readonly scenario: string; readonly seed: number }> {
   if (values["once-failed"]) yield* onceFailed;
   for (let seed = from; seed < from + seeds && performance.now() < end; seed++)
-    yield { scenario: scenario ?? sceneOf(seed), seed };
+    yield { scenario: scenario ?? scenarioOf(seed), seed };
 }
 
 let passed = 0;

@@ -10,7 +10,7 @@ import { Watcher } from "./clients/watcher.ts";
 import { Elections } from "./checkers/elections.ts";
 import { Ledger, textOf } from "./checkers/ledger.ts";
 import { checkHistory } from "./checkers/linearizable.ts";
-import { lackOf } from "./checkers/progress.ts";
+import { pendingConvergence } from "./checkers/progress.ts";
 import { Violation } from "./checkers/violation.ts";
 import type { StoredCluster } from "./stored/stored.ts";
 import { checkWatcher } from "./checkers/watches.ts";
@@ -20,7 +20,7 @@ import { World, type WorldOptions } from "./world/world.ts";
 /** Simulated time within which a healed cluster must serve requests again. */
 const RECOVERY_LIMIT_MS = 30_000;
 
-export class Stage {
+export class Simulation {
   readonly world: World;
   history = new History();
   ledger = new Ledger();
@@ -264,7 +264,7 @@ export class Stage {
     this.quiet();
     let lack = "";
     const done = async (): Promise<boolean> => {
-      lack = await lackOf(world, this.ledger, this.history, this.watchers);
+      lack = await pendingConvergence(world, this.ledger, this.history, this.watchers);
       return lack === "";
     };
     while (!(await done())) {

@@ -59,7 +59,7 @@ function heldBy({ auth, lessor, cluster, alarms, backend, store }: MemberState):
 }
 
 /** @throws Violation */
-export function checkAlike(hosts: readonly Host[]): void {
+export function checkSameState(hosts: readonly Host[]): void {
   const [first, ...others] = hosts.map(({ name, state }) => ({ name, held: heldBy(state!) }));
   for (const { name, held } of others) {
     for (const [what, text] of first!.held) {

@@ -6,12 +6,12 @@ import { AlarmType } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { History } from "../clients/history.ts";
 import type { Watcher } from "../clients/watcher.ts";
 import type { World } from "../world/world.ts";
-import { checkAlike } from "./alike.ts";
+import { checkSameState } from "./alike.ts";
 import type { Ledger } from "./ledger.ts";
 import { Violation } from "./violation.ts";
 
 /** @returns what has not converged yet, or "" if everything has. @throws Violation if waiting cannot help */
-export async function lackOf(
+export async function pendingConvergence(
   world: World,
   ledger: Ledger,
   history: History,
@@ -30,7 +30,7 @@ export async function lackOf(
   }
   const behind = watchers.find(({ reached }) => reached < ledger.last);
   if (behind !== undefined) return `${behind.name} has reached revision ${behind.reached} of ${ledger.last}`;
-  checkAlike(hosts);
+  checkSameState(hosts);
   const hashes = await world.settled(Promise.all(members.map((member) => member.maintenance.hashKv({ revision: 0 }))));
   if (new Set(hashes.map(({ hash, compactRevision }) => `${hash} ${compactRevision}`)).size > 1) {
     throw new Violation(

@@ -10,18 +10,18 @@ import { EtcdError } from "../../../core/base/proto/errors.ts";
 import type { CompactionRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { lastRevision } from "../../../core/programs/etcdutl/restore-member.ts";
 import { Violation } from "../checkers/violation.ts";
-import type { Stage } from "../stage.ts";
+import type { Simulation } from "../stage.ts";
 import type { Host } from "../world/host.ts";
 
 const TIMEOUT_MS = 60_000;
 const anybody = (signal = new AbortController().signal): RequestContext => ({ signal, token: undefined });
 
-export class Chores {
+export class MaintenanceClient {
   private readonly begun = new Set<{ readonly what: string; readonly host: Host; readonly life: number }>();
   /** a member that is shutting down may fail its pending requests */
   private readonly ending = new Map<Host, number>();
 
-  constructor(private readonly stage: Stage) {}
+  constructor(private readonly stage: Simulation) {}
 
   defragment(host: Host): void {
     this.begin("defrag", host, ({ maintenance }) => maintenance.defragment());

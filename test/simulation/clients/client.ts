@@ -7,7 +7,7 @@ import type { EtcdServer, RequestContext } from "../../../core/etcd/server/api.t
 import * as pb from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { Host } from "../world/host.ts";
 import type { World } from "../world/world.ts";
-import type { History, KeyValue, LeaseNote, Operation } from "./history.ts";
+import type { History, KeyValue, LeaseRecord, Operation } from "./history.ts";
 
 export interface Load {
   /** mean pause between two requests of one client */
@@ -33,7 +33,7 @@ type Call<T> = (server: EtcdServer, context: RequestContext) => Promise<T>;
 export class Client {
   private busy = false;
   private stopped = false;
-  private lease: LeaseNote | undefined;
+  private lease: LeaseRecord | undefined;
 
   constructor(
     readonly name: string,

@@ -27,7 +27,7 @@ export interface Operation {
   readonly mayBeOld: boolean;
 }
 
-export interface LeaseNote {
+export interface LeaseRecord {
   readonly id: bigint;
   readonly ttlMs: number;
   /**
@@ -40,7 +40,7 @@ export interface LeaseNote {
 
 export class History {
   readonly operations: Operation[] = [];
-  readonly leases = new Map<bigint, LeaseNote>();
+  readonly leases = new Map<bigint, LeaseRecord>();
   answered = 0;
   private values = 0;
 

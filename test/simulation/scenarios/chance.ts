@@ -1,9 +1,9 @@
 import type { Host } from "../world/host.ts";
-import type { Stage } from "../stage.ts";
-import type { Scene } from "./scene.ts";
+import type { Simulation } from "../stage.ts";
+import type { Scenario } from "./scene.ts";
 
 /** Faults are injected one after another, regardless of earlier ones. Some last, and some are healed at once. */
-const faults: readonly ((stage: Stage, host: Host) => void)[] = [
+const faults: readonly ((stage: Simulation, host: Host) => void)[] = [
   (_stage, host) => host.stop("kill"),
   (_stage, host) => host.stop("crash"),
   (_stage, host) => host.restart(),
@@ -39,7 +39,7 @@ const faults: readonly ((stage: Stage, host: Host) => void)[] = [
   (_stage, host) => void host.member?.maintenance.defragment().catch(() => undefined),
 ];
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about: "random faults of processes, disks, links and clocks",
   async play(stage) {
     await stage.begin(stage.one([3, 3, 3, 5]));

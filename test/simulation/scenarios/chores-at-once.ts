@@ -1,23 +1,23 @@
 import { CompactionRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
-import { Chores } from "../clients/chores.ts";
-import type { Stage } from "../stage.ts";
+import { MaintenanceClient } from "../clients/chores.ts";
+import type { Simulation } from "../stage.ts";
 import type { Host } from "../world/host.ts";
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
 const operations = ["open", "read", "write", "allocate", "truncate", "rename", "unlink", "readdir", "lock", "close"];
 
-function slowDown(stage: Stage, host: Host): void {
+function slowDown(stage: Simulation, host: Host): void {
   host.syncMs = stage.one([2, 10, 40]);
   host.latency = Object.fromEntries(operations.map((operation) => [operation, stage.one([0, 0, 0, 5, 30, 100])]));
 }
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "defragmentation, compaction, hashing, backup, leadership transfer and shutdown on members with slow disks while they send or receive a snapshot",
   async play(stage) {
     await stage.begin();
     const { world } = stage;
-    const chores = new Chores(stage);
+    const chores = new MaintenanceClient(stage);
     for (let round = stage.some(2, 3); round > 0; round--) {
       const away = stage.follower();
       away.stop(stage.one(["kill", "crash"]));

@@ -1,7 +1,7 @@
 import { CompactionRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about: "repeated compaction up to the current revision while watchers catch up on members that were offline",
   async play(stage) {
     await stage.begin();

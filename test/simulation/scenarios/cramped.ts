@@ -3,9 +3,9 @@ import { scenario as forceNewCluster } from "./force-new-cluster.ts";
 import { scenario as longAway } from "./long-away.ts";
 import { scenario as otherSettings } from "./other-settings.ts";
 import { scenario as restore } from "./restore.ts";
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "another scenario with tiny batches, caches, queues and messages, so that members behave as they do with a lot of data",
   async play(stage) {

@@ -1,9 +1,9 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
 const operations = ["write", "fdatasync", "fsync", "rename", "truncate", "allocate", "unlink", "open", "lock"];
 const paths = ["", "", "/wal/", ".wal", ".tmp", "/snap/", "/snap/db", ".snap"];
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about: "members are killed or lose power before or after a chosen disk call, including during recovery",
   async play(stage) {
     await stage.begin(stage.one([1, 3, 3]));

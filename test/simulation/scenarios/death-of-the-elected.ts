@@ -1,6 +1,6 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "a new leader loses power right after its election, with some or all of its voters; terms and votes must be durable",
   async play(stage) {

@@ -1,6 +1,6 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "a leader is partitioned with unreplicated entries, is replaced, and returns, sometimes as its successor is killed; once or repeatedly",
   async play(stage) {

@@ -1,10 +1,10 @@
 import type { DiskImage } from "../../../core/base/platform/simulated-disk.ts";
 import type { Host } from "../world/host.ts";
-import type { Stage } from "../stage.ts";
-import type { Scene } from "./scene.ts";
+import type { Simulation } from "../stage.ts";
+import type { Scenario } from "./scene.ts";
 
 /** Disk faults of one follower. All but the first two lose or corrupt data that the follower has acknowledged. */
-const troubles: readonly ((stage: Stage, host: Host) => Promise<void>)[] = [
+const troubles: readonly ((stage: Simulation, host: Host) => Promise<void>)[] = [
   async function full(stage, host) {
     host.disk.full = true;
     await stage.perhaps(() => !host.up, 3000);
@@ -43,7 +43,7 @@ const troubles: readonly ((stage: Stage, host: Host) => Promise<void>)[] = [
   },
 ];
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "a follower's disk fills up, fails or ignores fsync, reverts to an old copy, or flips bits; the follower continues, or exits with an error and is replaced, and the others are unaffected",
   async play(stage) {

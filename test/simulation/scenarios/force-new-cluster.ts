@@ -1,6 +1,6 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "all members fail under load; one continues with --force-new-cluster, fails again, restarts with or without the flag, and gets a new peer",
   async play(stage) {

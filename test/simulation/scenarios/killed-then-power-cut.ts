@@ -1,6 +1,6 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about: "a member is killed between a write and its fsync, restarts with the unsynced data, and then loses power",
   async play(stage) {
     await stage.begin();

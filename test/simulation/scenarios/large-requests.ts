@@ -3,10 +3,10 @@ import { scenario as choresAtOnce } from "./chores-at-once.ts";
 import { scenario as compactionAndWatches } from "./compaction-and-watches.ts";
 import { scenario as deathAtACall } from "./death-at-a-call.ts";
 import { scenario as powerCut } from "./power-cut.ts";
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 import { scenario as snapshotUnderLoad } from "./snapshot-under-load.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "another scenario in which reading or deleting a few keys takes many event loop turns, as it does for a million keys",
   async play(stage) {

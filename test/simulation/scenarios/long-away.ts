@@ -1,11 +1,11 @@
-import type { Stage } from "../stage.ts";
+import type { Simulation } from "../stage.ts";
 import type { Host } from "../world/host.ts";
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
 /** Until a host's connections time out, queued messages still arrive, and it would need no snapshot. */
 const CONNECTIONS_END_MS = 6000;
 
-async function succeed(stage: Stage, old: Host, away: Host): Promise<void> {
+async function succeed(stage: Simulation, old: Host, away: Host): Promise<void> {
   const { world, operator } = stage;
   const successor = world.addHost(`m${10 + world.hosts.length + Number(old.name.slice(1)) * 10}`);
   stage.isolate(away);
@@ -19,7 +19,7 @@ async function succeed(stage: Stage, old: Host, away: Host): Promise<void> {
   world.retire(old);
 }
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "a member is partitioned while users, alarms and possibly all its peers change, and then catches up from a snapshot",
   async play(stage) {

@@ -1,8 +1,8 @@
 import type { Host } from "../world/host.ts";
-import type { Stage } from "../stage.ts";
-import type { Scene } from "./scene.ts";
+import type { Simulation } from "../stage.ts";
+import type { Scenario } from "./scene.ts";
 
-async function grow(stage: Stage): Promise<void> {
+async function grow(stage: Simulation): Promise<void> {
   const host = stage.world.addHost(`m${stage.some(10, 9999)}`);
   const asLearner = stage.chance(0.5);
   await stage.operator.add(host, asLearner);
@@ -12,7 +12,7 @@ async function grow(stage: Stage): Promise<void> {
 }
 
 /** A running member learns of its removal from the Raft log or from its peers, and exits. */
-async function shrink(stage: Stage, host: Host): Promise<void> {
+async function shrink(stage: Simulation, host: Host): Promise<void> {
   const runs = host.up;
   host.mayEnd = true;
   await stage.operator.remove(host);
@@ -24,7 +24,7 @@ async function shrink(stage: Stage, host: Host): Promise<void> {
  * The operator forgets to clear the disk or to stop the old process. It must not be accepted as the new member, and the
  * other members must be unaffected.
  */
-async function startOld(stage: Stage, host: Host): Promise<void> {
+async function startOld(stage: Simulation, host: Host): Promise<void> {
   host.mayEnd = true;
   if (stage.chance(0.5)) host.stop(stage.one(["kill", "crash"]));
   await stage.operator.remove(host);
@@ -36,7 +36,7 @@ async function startOld(stage: Stage, host: Host): Promise<void> {
   else await stage.operator.replace(host);
 }
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "members are added, promoted, removed and replaced at the same address, some with their old disk, while others are killed and restart",
   async play(stage) {

@@ -1,14 +1,14 @@
 import { AlarmType } from "../../../core/base/proto/gen/etcdserverpb.ts";
-import { Chores } from "../clients/chores.ts";
-import type { Scene } from "./scene.ts";
+import { MaintenanceClient } from "../clients/chores.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "members with different quotas run out of space; the alarm is disarmed and raised again while they fail, restart and receive snapshots",
   async play(stage) {
     await stage.begin();
     const { load, operator, hosts } = stage;
-    const chores = new Chores(stage);
+    const chores = new MaintenanceClient(stage);
     load.everyMs = 10;
     for (const host of hosts) host.settings = { quotaBackendBytes: stage.one([0, 25_000, 33_000, 41_000]) };
     stage.any().settings = { quotaBackendBytes: 21_000 };

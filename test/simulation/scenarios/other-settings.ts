@@ -1,4 +1,4 @@
-import type { Stage } from "../stage.ts";
+import type { Simulation } from "../stage.ts";
 import type { Host } from "../world/host.ts";
 import { scenario as chance } from "./chance.ts";
 import { scenario as choresAtOnce } from "./chores-at-once.ts";
@@ -12,7 +12,7 @@ import { scenario as powerCut } from "./power-cut.ts";
 import { scenario as rollingVersions } from "./rolling-versions.ts";
 import { scenario as snapshotThenDeath } from "./snapshot-then-death.ts";
 import { scenario as usersAndRoles } from "./users-and-roles.ts";
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
 const scenarios = {
   chance,
@@ -30,7 +30,7 @@ const scenarios = {
 };
 
 /** Each applies to half of the seeds, so that every small combination occurs, and every setting is also absent. */
-const choices = (stage: Stage): Host["settings"][] => [
+const choices = (stage: Simulation): Host["settings"][] => [
   { walDir: "/wal" },
   { preVote: false },
   { initialElectionTickAdvance: false },
@@ -47,7 +47,7 @@ const choices = (stage: Stage): Host["settings"][] => [
   { gates: { LeaseCheckpoint: true, LeaseCheckpointPersist: true } },
 ];
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "another scenario with commonly changed settings: batching, compaction, corruption checks, a separate WAL directory, no pre-vote",
   async play(stage) {

@@ -1,8 +1,8 @@
 import { CompactionRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
-import { Chores } from "../clients/chores.ts";
-import type { Scene } from "./scene.ts";
+import { MaintenanceClient } from "../clients/chores.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "a follower is partitioned during a slow compaction that a client waits for, and receives the leader's snapshot before it finishes",
   async play(stage) {
@@ -12,7 +12,7 @@ export const scenario: Scene = {
       ...(stage.chance(0.5) && { corruptCheckMs: stage.some(50, 500), compactHashCheckMs: stage.some(50, 500) }),
     });
     await stage.begin();
-    const chores = new Chores(stage);
+    const chores = new MaintenanceClient(stage);
     await stage.pass(stage.some(600, 1200));
     const slow = stage.follower();
     slow.syncMs = stage.one([2, 20]);

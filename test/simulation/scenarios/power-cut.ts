@@ -1,6 +1,6 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "all hosts lose power at almost the same time and restart in any order; acknowledged writes must be on a quorum of disks",
   async play(stage) {

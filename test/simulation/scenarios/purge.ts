@@ -1,10 +1,10 @@
 import { ETCD_RELEASES } from "../../../core/base/platform/etcd-versions.ts";
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
 /** measured from a member's start; in other scenarios few processes live this long */
 const PURGE_AT_MS = 30_000;
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "old WAL and snapshot files are purged while a member with a slow disk saves or receives a snapshot, and then members fail",
   async play(stage) {

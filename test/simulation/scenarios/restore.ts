@@ -1,6 +1,6 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "a snapshot is saved while clients write and members restart; then all data is lost and a new cluster is restored, sometimes with a power loss during the restore",
   async play(stage) {

@@ -1,11 +1,11 @@
 import { ETCD_RELEASES, type EtcdMinor } from "../../../core/base/platform/etcd-versions.ts";
-import type { Stage } from "../stage.ts";
-import type { Scene } from "./scene.ts";
+import type { Simulation } from "../stage.ts";
+import type { Scenario } from "./scene.ts";
 
 const TIMEOUT_MS = 60_000;
 
 /** A member is partitioned or stopped, possibly for long enough to need a snapshot. */
-async function mishap(stage: Stage): Promise<void> {
+async function mishap(stage: Simulation): Promise<void> {
   const host = stage.any();
   if (stage.chance(0.5)) stage.isolate(host);
   else host.stop(stage.one(["kill", "crash"]));
@@ -14,7 +14,7 @@ async function mishap(stage: Stage): Promise<void> {
   host.start();
 }
 
-const allHave = (stage: Stage, minor: EtcdMinor): Promise<void> =>
+const allHave = (stage: Simulation, minor: EtcdMinor): Promise<void> =>
   stage.until(
     `all members have storage version ${minor}`,
     () => stage.hosts.every(({ member }) => member?.maintenance.storageVersion() === `${minor}.0`),
@@ -24,7 +24,7 @@ const allHave = (stage: Stage, minor: EtcdMinor): Promise<void> =>
 /**
  * As in etcd's upgrade guides: each member is stopped, gets the other version, and serves again before the next one.
  */
-async function replaceAll(stage: Stage, minor: EtcdMinor): Promise<void> {
+async function replaceAll(stage: Simulation, minor: EtcdMinor): Promise<void> {
   for (const host of stage.hosts) {
     await stage.until(`${host.name} runs`, () => host.member !== undefined, TIMEOUT_MS);
     await stage.world.settled(host.shutDown());
@@ -35,7 +35,7 @@ async function replaceAll(stage: Stage, minor: EtcdMinor): Promise<void> {
   }
 }
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "a rolling upgrade from 3.6 to 3.7, and sometimes a downgrade, while members fail and receive snapshots from the other version",
   async play(stage) {

@@ -1,6 +1,6 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about: "a follower that was partitioned receives a snapshot while no client writes, then fails and restarts",
   async play(stage) {
     await stage.begin();

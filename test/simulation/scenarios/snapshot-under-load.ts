@@ -1,6 +1,6 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "a follower with a slow disk installs a snapshot while clients write and the third member is down, so every commit needs that follower",
   async play(stage) {

@@ -1,8 +1,8 @@
 import { validSnapshotEntries } from "../../../core/etcd/wal/read-records.ts";
 import { Violation } from "../checkers/violation.ts";
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "a follower with a slow disk is still saving its own snapshot when the leader's arrives, and fails before it saves another",
   async play(stage) {

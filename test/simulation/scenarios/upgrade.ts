@@ -1,7 +1,7 @@
 import { storedBy } from "../stored/stored.ts";
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "members start from the data directories of a cluster that version 0.1.0 stored, then fail, restart and receive snapshots",
   async play(stage) {

@@ -1,6 +1,6 @@
-import type { Scene } from "./scene.ts";
+import type { Scenario } from "./scene.ts";
 
-export const scenario: Scene = {
+export const scenario: Scenario = {
   about:
     "clients lose and regain permissions while they write, and members fail, restart or receive snapshots; all members must authorize alike",
   async play(stage) {

@@ -24,7 +24,7 @@ export interface Observer {
 }
 
 /** Receives all events, as a lab's UI would. */
-export interface Onlooker {
+export interface WorldListener {
   /** a message from a member to its lab */
   told(host: Host, word: MemberMessage): void;
   /** an event that no member reports: a process starts or dies, a link is cut, or a check fails */
@@ -34,7 +34,7 @@ export interface Onlooker {
 export interface WorldOptions {
   /** prints what happens, as it happens */
   readonly verbose?: boolean;
-  readonly listener?: Onlooker | undefined;
+  readonly listener?: WorldListener | undefined;
 }
 
 export class World {
