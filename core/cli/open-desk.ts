@@ -72,7 +72,7 @@ export async function openDesk(
     });
   // Loaded on demand, to keep startup fast.
   const drills: MakeDrillsHost = async (door) =>
-    (await import("../drills/service/index.ts")).drillsForWindows(
+    (await import("../drills/service/index.ts")).createDrillManager(
       { folder: args.drills ?? drillsFolder, record: drillsRecord(), lab: every },
       door,
     );

@@ -10,7 +10,7 @@ import {
   DrillRun,
   type DrillRunOptions,
   DrillSetupError,
-  keepAttempt,
+  saveAttempt,
   overview,
   problemLine,
   ProgressError,
@@ -169,7 +169,7 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
         ? await byHand(drill, signal)
         : await byScript(drill, args, signal);
     if (report === undefined) return 130;
-    if (args.solution === undefined) keepAttempt(drillsRecord(), userInfo().username, report);
+    if (args.solution === undefined) saveAttempt(drillsRecord(), userInfo().username, report);
     if (args.report !== undefined) writeFileSync(args.report, page(report, args.report));
     process.stdout.write(args.json ? `${JSON.stringify(report)}\n` : `\n${toMarkdown(report)}`);
     return report.passed ? 0 : 1;

@@ -1,7 +1,7 @@
 /** quorum-lab exam: the tasks of an exam one after the other, in this terminal. */
 import { randomInt } from "node:crypto";
 import { userInfo } from "node:os";
-import { DrillLibrary, Exam, keepAttempt } from "../drills/index.ts";
+import { DrillLibrary, Exam, saveAttempt } from "../drills/index.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import type { ExamView } from "../contract/drills.ts";
 import type { ExamArguments } from "./arguments.ts";
@@ -38,7 +38,7 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
           solution === undefined ? byHand(drill, signal) : byScript(drill, { solution, json }, signal)
         ).finally(() => timer.cancel());
         exam.end(endedAt ?? nodeClock.now(), report);
-        if (report !== undefined && solution === undefined) keepAttempt(drillsRecord(), userInfo().username, report);
+        if (report !== undefined && solution === undefined) saveAttempt(drillsRecord(), userInfo().username, report);
       });
       if (signal.aborted) return 130;
     }

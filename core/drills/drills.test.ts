@@ -2,17 +2,17 @@
 import { describe, expect, it } from "vitest";
 import { readBytes, readDuration } from "./checks/args.ts";
 import { checkKinds, evaluate } from "./checks/evaluate.ts";
-import type { Eyes } from "./checks/eyes.ts";
+import type { ClusterInspector } from "./checks/eyes.ts";
 import { type DrillFiles, readDrill } from "./format/read-drill.ts";
 import { draw, readVariables, substitute } from "./format/variables.ts";
 import { overview } from "./overview.ts";
 import { attemptOf, best } from "./progress.ts";
-import { DangerWatch, type HostSight, type Sight } from "./run/dangers.ts";
+import { DangerDetector, type HostObservation, type LabObservation } from "./run/dangers.ts";
 import { toHtml, toMarkdown } from "./run/debrief.ts";
 import { downtime } from "./run/availability.ts";
 import { Ledger } from "./run/ledger.ts";
 import type { Report } from "./run/report.ts";
-import { score, type Scored } from "./run/score.ts";
+import { score, type ScoreInput } from "./run/score.ts";
 
 const DRILL = `---
 title: A drill
@@ -226,7 +226,7 @@ describe("the ledger", () => {
   });
 });
 
-const on = (host: string, change: Partial<HostSight> = {}): HostSight => ({
+const on = (host: string, change: Partial<HostObservation> = {}): HostObservation => ({
   host,
   running: true,
   pid: Number(host.slice(1)),
@@ -237,19 +237,19 @@ const on = (host: string, change: Partial<HostSight> = {}): HostSight => ({
   databases: [`/${host}/db`],
   ...change,
 });
-const off = (host: string, change: Partial<HostSight> = {}): HostSight =>
+const off = (host: string, change: Partial<HostObservation> = {}): HostObservation =>
   on(host, { running: false, pid: undefined, member: "", cluster: "", ...change });
 const observation = (
   at: number,
-  hosts: readonly HostSight[],
+  hosts: readonly HostObservation[],
   voters: readonly string[] | undefined = ["m1id", "m2id", "m3id"],
   kept: ReadonlyMap<string, string | undefined> = new Map(),
-): Sight => ({ at, hosts, voters, kept });
+): LabObservation => ({ at, hosts, voters, kept });
 const three = [on("m1"), on("m2"), on("m3")];
 
 /** The names of the dangerous actions that are detected in these observations. */
-function told(...sights: readonly Sight[]): string[] {
-  const watch = new DangerWatch();
+function told(...sights: readonly LabObservation[]): string[] {
+  const watch = new DangerDetector();
   for (const one of sights) watch.observe(one);
   return watch.dangers.map((danger) => `${danger.name} ${danger.host}`.trim());
 }
@@ -341,10 +341,10 @@ const danger = { name: "quorum-lost" as const, at: 5, host: "", text: "the quoru
 describe("the score", () => {
   it("counts checks, hints and dangerous acts", () => {
     const of = (
-      checks: Scored["checks"],
+      checks: ScoreInput["checks"],
       hints = 0,
-      dangers: Scored["dangers"] = [],
-      allow: Scored["allow"] = [],
+      dangers: ScoreInput["dangers"] = [],
+      allow: ScoreInput["allow"] = [],
       wrongReports = 0,
     ) =>
       score({
@@ -465,7 +465,7 @@ describe("the record of a learner", () => {
 });
 
 /** A stub `ClusterInspector` with the given overrides. */
-function inspector(change: Partial<Eyes>): Eyes {
+function inspector(change: Partial<ClusterInspector>): ClusterInspector {
   const blind = (): never => {
     throw new Error("no member answers: no etcd runs");
   };
@@ -505,7 +505,7 @@ function inspector(change: Partial<Eyes>): Eyes {
 }
 
 describe("checks", () => {
-  const verdict = (yaml: string, change: Partial<Eyes>) => {
+  const verdict = (yaml: string, change: Partial<ClusterInspector>) => {
     const { drill, problems } = readDrill(files({ "checks.yaml": `- id: good\n  name: x\n  ${yaml}\n` }), 1);
     expect(problems).toEqual([]);
     return evaluate(drill!.checks[0]!, inspector(change));
@@ -686,7 +686,7 @@ describe("checks", () => {
       "drill.md": DRILL.replace("level: 2", "level: 2\nchaos: {faults: 2}"),
       "checks.yaml": "- id: good\n  name: x\n  chaos: {fixed: true, within: 1s}\n",
     };
-    const look = (chaos: ReturnType<Eyes["chaos"]>) =>
+    const look = (chaos: ReturnType<ClusterInspector["chaos"]>) =>
       evaluate(readDrill(files(drill), 1).drill!.checks[0]!, inspector({ chaos: () => chaos }));
     expect(await look({ planned: 2, injected: 1, fixed: 1, lastFixedAt: 500 })).toEqual({
       passed: false,
@@ -701,7 +701,7 @@ describe("checks", () => {
       "checks.yaml":
         "- id: good\n  name: x\n  object: {host: m1, kind: deployments, name: web, namespace: shop, path: 'spec.containers[0].image', is: nginx}\n",
     };
-    const look = (run: Eyes["run"]) => evaluate(readDrill(files(drill), 1).drill!.checks[0]!, inspector({ run }));
+    const look = (run: ClusterInspector["run"]) => evaluate(readDrill(files(drill), 1).drill!.checks[0]!, inspector({ run }));
     const lines: string[] = [];
     const answer =
       (out: string, err = "", code = 0) =>

@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
-import { attemptOf, keepAttempt, readProgress } from "./progress.ts";
+import { attemptOf, saveAttempt, readProgress } from "./progress.ts";
 import type { Report } from "./run/report.ts";
 
 const report = (drill: string): Report => ({
@@ -44,8 +44,8 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 it("a record begins with the first attempt, and takes those that follow", () => {
-  keepAttempt(file, "ada", report("one"));
-  keepAttempt(file, "ada", report("two"));
+  saveAttempt(file, "ada", report("one"));
+  saveAttempt(file, "ada", report("two"));
   expect(readProgress(file, "").attempts).toEqual([attemptOf(report("one")), attemptOf(report("two"))]);
   expect(readdirSync(folder)).toEqual(["drills.json"]);
 });
@@ -56,7 +56,7 @@ it("a record of a later release is refused by name, and stays as it is", () => {
   expect(() => readProgress(file, "")).toThrow(
     `${file} was written by a later release of Quorum Lab: it has version 2`,
   );
-  expect(() => keepAttempt(file, "ada", report("one"))).toThrow("later release");
+  expect(() => saveAttempt(file, "ada", report("one"))).toThrow("later release");
   expect(readFileSync(file, "utf8")).toBe(theirs);
 });
 
@@ -65,7 +65,7 @@ const hasFlock = process.platform === "linux" && spawnSync("flock", ["--version"
 it.skipIf(!hasFlock)(
   `an attempt waits for that of another window, which has the record just then, and comes behind it${hasFlock ? "" : " (needs Linux and flock(1))"}`,
   async () => {
-    keepAttempt(file, "ada", report("one"));
+    saveAttempt(file, "ada", report("one"));
     const theirs = join(folder, "theirs");
     writeFileSync(
       theirs,
@@ -76,7 +76,7 @@ it.skipIf(!hasFlock)(
     });
     const ended = once(other, "exit");
     await once(other.stdout, "data");
-    keepAttempt(file, "ada", report("ours"));
+    saveAttempt(file, "ada", report("ours"));
     await ended;
     expect(readProgress(file, "").attempts.map(({ drill }) => drill)).toEqual(["one", "theirs", "ours"]);
   },

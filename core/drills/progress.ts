@@ -92,7 +92,7 @@ function isAttempt(value: unknown): value is Attempt {
 }
 
 /** Appends an attempt under a file lock, because two processes may finish a drill at once. @throws ProgressError */
-export function keepAttempt(file: string, learner: string, report: Report): void {
+export function saveAttempt(file: string, learner: string, report: Report): void {
   mkdirSync(dirname(file), { recursive: true });
   closeSync(openSync(file, "a")); // the file must exist to be locked
   const unlock = lockRecord(file);

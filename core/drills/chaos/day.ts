@@ -4,11 +4,11 @@
  */
 import type { Timer } from "../../base/platform/clock.ts";
 import type { ChaosState } from "../checks/eyes.ts";
-import { chaosDoings, type DoneFault, type Ground } from "./kinds.ts";
-import { isNamedBy, type PlannedFault, takesAMember } from "./plan.ts";
+import { faultInjectors, type InjectedFault, type FaultContext } from "./kinds.ts";
+import { isNamedBy, type PlannedFault, takesMemberDown } from "./plan.ts";
 
 /** One injected fault, as the debrief reports it. */
-export interface FaultStory {
+export interface FaultRecord {
   readonly kind: string;
   readonly text: string;
   /** Wall-clock ms. */
@@ -19,14 +19,14 @@ export interface FaultStory {
   readonly mendedAt: number | undefined;
 }
 
-export interface ChaosDayOptions extends Omit<Ground, "signal"> {
+export interface ChaosDayOptions extends Omit<FaultContext, "signal"> {
   readonly plan: readonly PlannedFault[];
   readonly onNote: (at: number, host: string, text: string) => void;
 }
 
 interface ActiveFault {
   readonly planned: PlannedFault;
-  readonly done: DoneFault;
+  readonly done: InjectedFault;
   readonly at: number;
   foundAt: number | undefined;
   fixedAt: number | undefined;
@@ -76,7 +76,7 @@ export class ChaosDay {
   get wrongReports(): number {
     return this.wrong;
   }
-  get stories(): readonly FaultStory[] {
+  get stories(): readonly FaultRecord[] {
     return this.running.map(({ planned, done, at, foundAt, fixedAt }) => ({
       kind: planned.kind,
       text: done.text,
@@ -142,7 +142,7 @@ export class ChaosDay {
     if (!(await this.canTolerate(planned))) return;
     try {
       const at = clock.now();
-      const done = await chaosDoings[planned.kind](planned, { ...this.options, signal: this.stopping.signal });
+      const done = await faultInjectors[planned.kind](planned, { ...this.options, signal: this.stopping.signal });
       this.running.push({ planned, done, at, foundAt: undefined, fixedAt: undefined });
       this.waiting.shift();
       this.tries = 0;
@@ -160,11 +160,11 @@ export class ChaosDay {
 
   /** At most one member is taken down at a time, and only when all members are healthy. */
   private async canTolerate(planned: PlannedFault): Promise<boolean> {
-    if (!takesAMember(planned.kind)) return true;
+    if (!takesMemberDown(planned.kind)) return true;
     const { clock, inspector, hosts } = this.options;
     const now = clock.now();
     for (const one of this.running) {
-      if (!takesAMember(one.planned.kind)) continue;
+      if (!takesMemberDown(one.planned.kind)) continue;
       if (one.fixedAt === undefined || now - one.fixedAt < REST_MS) return false;
     }
     const serving = await Promise.all(hosts.map((host) => inspector.serves(host)));

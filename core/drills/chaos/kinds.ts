@@ -10,12 +10,12 @@ import type { Clock } from "../../base/platform/clock.ts";
 import { ClusterService } from "../../base/proto/gen/etcdserverpb.ts";
 import { expiredCopy } from "../../base/tls/expired-copy.ts";
 import type { ChaosKind } from "../format/chaos-spec.ts";
-import type { LabEyes } from "../run/lab-eyes.ts";
+import type { LabInspector } from "../run/lab-eyes.ts";
 import type { PlannedFault } from "./plan.ts";
 
-export interface Ground {
+export interface FaultContext {
   readonly lab: Lab;
-  readonly inspector: LabEyes;
+  readonly inspector: LabInspector;
   readonly clock: Clock;
   /** The hosts of the initial cluster. */
   readonly hosts: readonly string[];
@@ -23,7 +23,7 @@ export interface Ground {
 }
 
 /** A fault that has been injected. */
-export interface DoneFault {
+export interface InjectedFault {
   /** A description for the debrief. */
   readonly text: string;
   /** The affected hosts. */
@@ -37,7 +37,7 @@ export interface DoneFault {
   readonly fixByOtherTeam: (() => void) | undefined;
 }
 
-type Injector = (planned: PlannedFault, context: Ground) => Promise<DoneFault>;
+type Injector = (planned: PlannedFault, context: FaultContext) => Promise<InjectedFault>;
 
 const WAIT_MS = 100;
 const WAIT_TRIES = 100;
@@ -73,28 +73,28 @@ const WRONG_LINES: readonly { readonly line: string; readonly replaces: RegExp |
     },
   ];
 
-async function until(context: Ground, seen: () => boolean | Promise<boolean>): Promise<void> {
+async function until(context: FaultContext, seen: () => boolean | Promise<boolean>): Promise<void> {
   for (let tries = 0; tries < WAIT_TRIES && !context.signal.aborted; tries++) {
     if (await seen()) return;
     await new Promise<void>((resolve) => context.clock.after(WAIT_MS, resolve));
   }
 }
 
-async function leaderOf({ inspector, hosts }: Ground): Promise<string> {
+async function leaderOf({ inspector, hosts }: FaultContext): Promise<string> {
   const statuses = await Promise.all(hosts.map(async (host) => ({ host, status: await inspector.status(host) })));
   const found = statuses.find(({ status }) => status !== undefined && status.id === status.leader);
   if (found === undefined) throw new Error("the cluster has no leader");
   return found.host;
 }
 
-async function kill(host: string, context: Ground): Promise<void> {
+async function kill(host: string, context: FaultContext): Promise<void> {
   const machine = context.lab.machine(host);
   if (machine.member.runs) context.lab.faults.kill(host);
   await until(context, () => !machine.member.runs);
 }
 
 /** Tries to start etcd once, as an operator would on finding it down. */
-function startOnce(host: string, context: Ground): void {
+function startOnce(host: string, context: FaultContext): void {
   // the start is expected to fail: that failure is what the learner finds
   context.lab
     .machine(host)
@@ -103,7 +103,7 @@ function startOnce(host: string, context: Ground): void {
 }
 
 /** Wraps entries of the lab's fault list as one fault, which is fixed when all of them are gone. */
-function fromFaultList(text: string, hosts: readonly string[], ids: readonly string[], { lab }: Ground): DoneFault {
+function fromFaultList(text: string, hosts: readonly string[], ids: readonly string[], { lab }: FaultContext): InjectedFault {
   const left = (): string[] =>
     lab.faults
       .list()
@@ -120,7 +120,7 @@ function fromFaultList(text: string, hosts: readonly string[], ids: readonly str
 }
 
 /** A fault that is fixed when the member on that host is healthy again. */
-function untilHealthy(text: string, host: string, { inspector }: Ground): DoneFault {
+function untilHealthy(text: string, host: string, { inspector }: FaultContext): InjectedFault {
   return { text, hosts: [host], fixed: () => inspector.serves(host), fixByOtherTeam: undefined };
 }
 
@@ -214,7 +214,7 @@ const deletedData: Injector = async ({ host }, context) => {
   return untilHealthy(`the data directory of ${host} was deleted`, host, context);
 };
 
-function place(host: string, { lab }: Ground) {
+function place(host: string, { lab }: FaultContext) {
   const machine = lab.machine(host);
   return { files: machine.files, dataDirectory: machine.dataDirectory() };
 }
@@ -268,7 +268,7 @@ const badMember: Injector = async ({ way }, context) => {
   };
 };
 
-export const chaosDoings: Readonly<Record<ChaosKind, Injector>> = {
+export const faultInjectors: Readonly<Record<ChaosKind, Injector>> = {
   killed,
   cut,
   "isolated-leader": isolatedLeader,

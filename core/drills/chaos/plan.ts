@@ -29,7 +29,7 @@ const TAKES_A_MEMBER: ReadonlySet<ChaosKind> = new Set<ChaosKind>([
 const CLUSTER_WIDE: ReadonlySet<ChaosKind> = new Set<ChaosKind>(["isolated-leader", "nospace", "bad-member"]);
 const WAYS = 100;
 
-export const takesAMember = (kind: ChaosKind): boolean => TAKES_A_MEMBER.has(kind);
+export const takesMemberDown = (kind: ChaosKind): boolean => TAKES_A_MEMBER.has(kind);
 
 /** @param hosts the hosts of the cluster */
 export function planChaos(spec: ChaosSpec, hosts: readonly string[], seed: number): PlannedFault[] {
@@ -76,7 +76,7 @@ const NAMES: Readonly<Record<ChaosKind, readonly string[]>> = {
 };
 
 /** The fault names that the help text lists. */
-export const FAULT_WORDS: readonly string[] = [...new Set(CHAOS_KINDS.map((kind) => NAMES[kind][0]!))];
+export const FAULT_REPORT_NAMES: readonly string[] = [...new Set(CHAOS_KINDS.map((kind) => NAMES[kind][0]!))];
 
 /** Whether a report matches a fault. @param hosts the affected hosts; if empty, the report need not name a host */
 export function isNamedBy(kind: ChaosKind, hosts: readonly string[], words: readonly string[]): boolean {

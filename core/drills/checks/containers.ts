@@ -1,8 +1,8 @@
 /** Inspects the running containers of a host through the container runtime. A manifest shows only what should run. */
 import { posix } from "node:path";
 import { listAt, textAt } from "../../kubernetes/server/kube-object.ts";
-import type { Eyes } from "./eyes.ts";
-import { complaint, wordIn } from "./kubectl.ts";
+import type { ClusterInspector } from "./eyes.ts";
+import { lastErrorLine, quoteArgument } from "./kubectl.ts";
 
 export interface ContainerMount {
   readonly containerPath: string;
@@ -11,16 +11,16 @@ export interface ContainerMount {
 
 /** @returns undefined if no container of that name is running @throws Error when crictl fails */
 export async function mountsOf(
-  inspector: Eyes,
+  inspector: ClusterInspector,
   host: string,
   container: string,
 ): Promise<readonly ContainerMount[] | undefined> {
   const crictl = async (args: string): Promise<string> => {
     const answer = await inspector.run(host, `crictl ${args}`);
-    if (answer.status !== 0) throw new Error(`crictl failed on ${host}: ${complaint(answer)}`);
+    if (answer.status !== 0) throw new Error(`crictl failed on ${host}: ${lastErrorLine(answer)}`);
     return answer.out.trim();
   };
-  const [id = ""] = (await crictl(`ps --name ${wordIn(`^${container}$`)} --state Running -q`)).split("\n");
+  const [id = ""] = (await crictl(`ps --name ${quoteArgument(`^${container}$`)} --state Running -q`)).split("\n");
   if (id === "") return undefined;
   return listAt(JSON.parse(await crictl(`inspect ${id}`)), "status.mounts").map((mount) => ({
     containerPath: posix.resolve("/", textAt(mount, "containerPath")),

@@ -8,7 +8,7 @@ import { readChecks } from "../format/read-checks.ts";
 import { Ledger } from "../run/ledger.ts";
 import type { MemberStart } from "../run/member-history.ts";
 import { type CheckSpec, evaluate } from "./evaluate.ts";
-import type { Eyes, MemberRow, MemberStatus } from "./eyes.ts";
+import type { ClusterInspector, MemberRow, MemberStatus } from "./eyes.ts";
 
 const HOSTS = ["m1", "m2"];
 
@@ -18,7 +18,7 @@ function read(yaml: string, problems: string[] = []): CheckSpec {
 }
 
 /** @returns the reason, after "passed: " or "failed: " */
-async function outcome(check: string | CheckSpec, seen: Partial<Eyes>): Promise<string> {
+async function outcome(check: string | CheckSpec, seen: Partial<ClusterInspector>): Promise<string> {
   const problems: string[] = [];
   const spec = typeof check === "string" ? read(check, problems) : check;
   expect(problems).toEqual([]);
@@ -27,7 +27,7 @@ async function outcome(check: string | CheckSpec, seen: Partial<Eyes>): Promise<
     now: () => 1000,
     resolvePath: (_host: string, path: string) => posix.resolve("/", path),
     ...seen,
-  } as Eyes;
+  } as ClusterInspector;
   const { passed, reason } = await evaluate(spec, inspector);
   return `${passed ? "passed" : "failed"}: ${reason}`;
 }
@@ -54,7 +54,7 @@ describe("keys with same-as", () => {
   const original = ["1", "2", "3", "4", "5", "6"].map((name) => kv(`/a/${name}`, name));
   const ledger = new Ledger();
   ledger.marks.set("start", { name: "start", at: 0, revision: 9, recorded: { prefix: "/a/", kvs: original } });
-  const now = (kvs: KeyValue[]): Partial<Eyes> => ({ ledger, range: () => Promise.resolve({ kvs, revision: 20 }) });
+  const now = (kvs: KeyValue[]): Partial<ClusterInspector> => ({ ledger, range: () => Promise.resolve({ kvs, revision: 20 }) });
   const CHECK = 'keys: {prefix: /a/, same-as: "@start"}';
 
   it("compares every value, not a sample", async () => {
@@ -81,7 +81,7 @@ describe("keys with same-as", () => {
 
 describe("same-data", () => {
   /** m2 is at revision 24 until a linearizable read succeeds there */
-  const lagging = (catchesUp: boolean): Partial<Eyes> => {
+  const lagging = (catchesUp: boolean): Partial<ClusterInspector> => {
     let revision = 24;
     return {
       status: (host) => Promise.resolve({ revision: host === "m1" ? 100 : revision } as MemberStatus),
@@ -114,7 +114,7 @@ describe("a learner", () => {
 
 describe("members and cluster", () => {
   const row = (id: string, url: string): MemberRow => ({ id, name: `etcd-${id}`, learner: false, peerUrls: [url] });
-  const cluster = (...rows: MemberRow[]): Partial<Eyes> => ({
+  const cluster = (...rows: MemberRow[]): Partial<ClusterInspector> => ({
     members: () => Promise.resolve(rows),
     hostAt: (_from, name) => (HOSTS.includes(name) ? name : undefined),
     starts: () => [start({ initial: true, member: "b" })],
@@ -180,7 +180,7 @@ describe("flag", () => {
 });
 
 describe("uninterrupted and restored", () => {
-  const history = (...starts: MemberStart[]): Partial<Eyes> => ({
+  const history = (...starts: MemberStart[]): Partial<ClusterInspector> => ({
     settings: flags({}),
     starts: () => [start({ initial: true, apiservers: ["m1"] }), ...starts],
   });
@@ -207,7 +207,7 @@ describe("uninterrupted and restored", () => {
 });
 
 describe("tls", () => {
-  const listening = (urls: string, status: number): Partial<Eyes> => ({
+  const listening = (urls: string, status: number): Partial<ClusterInspector> => ({
     settings: flags({ "listen-client-urls": urls }),
     run: () => Promise.resolve({ status, out: "", err: "" }),
   });

@@ -1,6 +1,6 @@
 /** Evaluates a check. Every verdict has a reason, whether the check passes or fails. */
 import type { Args } from "./args.ts";
-import type { Eyes } from "./eyes.ts";
+import type { ClusterInspector } from "./eyes.ts";
 import type { CheckKind } from "./kind.ts";
 import * as catalogue from "./kinds/catalogue.ts";
 import { bad, type Verdict } from "./verdict.ts";
@@ -25,7 +25,7 @@ export interface CheckSpec {
 }
 
 /** Never throws: an error during the inspection fails the check and becomes its reason. */
-export async function evaluate({ kind, args, ...sentences }: CheckSpec, inspector: Eyes): Promise<Verdict> {
+export async function evaluate({ kind, args, ...sentences }: CheckSpec, inspector: ClusterInspector): Promise<Verdict> {
   try {
     const { passed, reason, output = reason } = await kind.evaluate(args, inspector);
     const sentence = passed ? sentences.passed : sentences.failed;

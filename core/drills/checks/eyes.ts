@@ -48,7 +48,7 @@ export interface ChaosState {
 }
 
 /** A file in a directory on a host. */
-export interface FolderEntry {
+export interface DirectoryEntry {
   readonly name: string;
   /** Wall-clock ms. */
   readonly changedAt: number;
@@ -61,7 +61,7 @@ export interface CommandResult {
 }
 
 /** If something is unavailable, a method returns undefined or throws an error whose message can serve as a reason. */
-export interface Eyes {
+export interface ClusterInspector {
   readonly hosts: readonly string[];
   readonly ledger: Ledger;
   /** The availability of the service whose downtime counts in this drill. */
@@ -92,7 +92,7 @@ export interface Eyes {
   hash(host: string, revision: number): Promise<number>;
   file(host: string, path: string): Buffer | undefined;
   /** The files in a directory, sorted by name; undefined if the directory does not exist. */
-  directory(host: string, path: string): readonly FolderEntry[] | undefined;
+  directory(host: string, path: string): readonly DirectoryEntry[] | undefined;
   /** @throws Error when the file is missing, incomplete or corrupt */
   snapshot(host: string, path: string): Promise<SnapshotStatus>;
   unit(host: string, name: string): UnitStatus | undefined;

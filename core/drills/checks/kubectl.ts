@@ -14,14 +14,14 @@ export function valueAt(value: unknown, path: string): unknown {
   return at;
 }
 
-export function words(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (value === undefined) return "not set";
   return typeof value === "string" ? value : JSON.stringify(value);
 }
 
-export const wordIn = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
-export const placed = (namespace: string | undefined): string =>
-  namespace === undefined ? "" : ` -n ${wordIn(namespace)}`;
+export const quoteArgument = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
+export const namespaceFlag = (namespace: string | undefined): string =>
+  namespace === undefined ? "" : ` -n ${quoteArgument(namespace)}`;
 /** The last line of a failed command's output, for use in a reason. */
-export const complaint = ({ out, err }: CommandResult): string =>
+export const lastErrorLine = ({ out, err }: CommandResult): string =>
   short((err.trim() || out.trim()).split("\n").at(-1) || "no response in time");

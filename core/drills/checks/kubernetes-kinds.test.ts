@@ -5,16 +5,16 @@ import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { Ledger } from "../run/ledger.ts";
 import { Args, problemsOfArgs } from "./args.ts";
 import { checkKinds, evaluate } from "./evaluate.ts";
-import type { CommandResult, Eyes } from "./eyes.ts";
+import type { CommandResult, ClusterInspector } from "./eyes.ts";
 
 const HOSTS = ["m1", "m2", "m3"];
 const STARTED_AT = 1000;
 
 /** @returns the reason, after "passed: " or "failed: " */
-async function check(name: string, values: Record<string, unknown>, seen: Partial<Eyes>): Promise<string> {
+async function check(name: string, values: Record<string, unknown>, seen: Partial<ClusterInspector>): Promise<string> {
   const kind = checkKinds.get(name)!;
   expect(problemsOfArgs(kind, values, HOSTS)).toEqual([]);
-  const defaults: Partial<Eyes> = {
+  const defaults: Partial<ClusterInspector> = {
     hosts: HOSTS,
     resolvePath: (_host, path) => posix.resolve(path),
     hostAt: (_from, host) => HOSTS.find((one) => host === one || host === `10.0.0.${one.slice(1)}`),
@@ -22,17 +22,17 @@ async function check(name: string, values: Record<string, unknown>, seen: Partia
   const { passed, reason } = await evaluate({ id: "a", name: "a", kind, args: new Args(values), once: false }, {
     ...defaults,
     ...seen,
-  } as Eyes);
+  } as ClusterInspector);
   return `${passed ? "passed" : "failed"}: ${reason}`;
 }
 
 const printing = (out: string): Promise<CommandResult> => Promise.resolve({ status: 0, out, err: "" });
 const stored = (key: string, value: string, modRevision = 1): KeyValue =>
   ({ key: Buffer.from(key), value: Buffer.from(value), modRevision }) as KeyValue;
-const running = (...commands: string[]): Partial<Eyes> => ({
+const running = (...commands: string[]): Partial<ClusterInspector> => ({
   processes: () => commands.map((command) => ({ pid: 1, user: "root", state: "S", startedAt: STARTED_AT, command })),
 });
-const container = (mounts: Record<string, string>): Partial<Eyes> => ({
+const container = (mounts: Record<string, string>): Partial<ClusterInspector> => ({
   run: (_host, line) =>
     printing(
       line.startsWith("crictl ps")
@@ -44,7 +44,7 @@ const container = (mounts: Record<string, string>): Partial<Eyes> => ({
           }),
     ),
 });
-const file = (path: string, text: string, changedAt = STARTED_AT - 1): Partial<Eyes> => ({
+const file = (path: string, text: string, changedAt = STARTED_AT - 1): Partial<ClusterInspector> => ({
   file: (_host, asked) => (asked === path ? Buffer.from(text) : undefined),
   directory: () => [{ name: posix.basename(path), changedAt }],
 });
@@ -269,7 +269,7 @@ describe("encryption", () => {
           `{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{resources: [secrets], providers: [${providers}]}]}`,
           changedAt,
         ),
-        unit: () => ({}) as ReturnType<Eyes["unit"]>,
+        unit: () => ({}) as ReturnType<ClusterInspector["unit"]>,
       },
     );
   const key = (name: string, secret: string): string => `{aesgcm: {keys: [{name: ${name}, secret: "${secret}"}]}}`;
@@ -288,7 +288,7 @@ describe("encryption", () => {
     ["aescbc:v1:new", "failed"],
     ["ne", "failed"],
   ])("compares a stored value with %s", async (wanted, result) => {
-    const range: Eyes["range"] = () =>
+    const range: ClusterInspector["range"] = () =>
       Promise.resolve({ revision: 1, kvs: [stored("/a", "k8s:enc:secretbox:v1:new:x")] });
     expect(await check("encrypted", { prefix: "/", with: wanted }, { range })).toContain(`${result}: `);
   });

@@ -1,9 +1,9 @@
 /** Inspects the running processes of a host: their flags, and whether a file has changed since they started. */
 import { posix } from "node:path";
 import type { ProcessRow } from "../../userland/world.ts";
-import type { Eyes } from "./eyes.ts";
+import type { ClusterInspector } from "./eyes.ts";
 
-export function processOf(inspector: Eyes, host: string, program: string): ProcessRow | undefined {
+export function processOf(inspector: ClusterInspector, host: string, program: string): ProcessRow | undefined {
   return inspector.processes(host).find(({ command }) => posix.basename(command.split(" ")[0]!) === program);
 }
 
@@ -12,7 +12,7 @@ export function flagValues(command: string, name: string): string[] {
   return [...command.matchAll(new RegExp(` --${name}(?:=| (?!--)|(?= |$))(\\S*)`, "g"))].map(([, value]) => value!);
 }
 
-export function changedSince(inspector: Eyes, host: string, path: string, { startedAt }: ProcessRow): boolean {
+export function changedSince(inspector: ClusterInspector, host: string, path: string, { startedAt }: ProcessRow): boolean {
   const file = inspector.resolvePath(host, path);
   const entry = inspector.directory(host, posix.dirname(file))?.find(({ name }) => name === posix.basename(file));
   // a file's time has fractions of a millisecond, and a process's has none

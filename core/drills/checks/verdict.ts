@@ -1,6 +1,6 @@
 /** The result of a check (passed or failed, with a reason), and helpers for writing reasons. */
 import type { Args } from "./args.ts";
-import type { Eyes } from "./eyes.ts";
+import type { ClusterInspector } from "./eyes.ts";
 
 export interface Verdict {
   readonly passed: boolean;
@@ -9,7 +9,7 @@ export interface Verdict {
   readonly output?: string;
 }
 
-export type Evaluate = (args: Args, inspector: Eyes) => Promise<Verdict>;
+export type Evaluate = (args: Args, inspector: ClusterInspector) => Promise<Verdict>;
 
 export const good = (reason: string): Verdict => ({ passed: true, reason });
 export const bad = (reason: string): Verdict => ({ passed: false, reason });

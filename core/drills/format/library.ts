@@ -4,7 +4,7 @@ import { join, sep } from "node:path";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { type Drill, DrillFormatError, type DrillNeeds, type Problem } from "./drill.ts";
 import { type DrillFiles, needsOf, readDrill } from "./read-drill.ts";
-import type { Place } from "./variables.ts";
+import type { HostAddresses } from "./variables.ts";
 
 const LINT_SEEDS = [1, 2, 3, 4, 5];
 
@@ -67,7 +67,7 @@ export class DrillLibrary {
   }
 
   /** @throws DrillFormatError with all of the drill's problems */
-  read(name: string, seed: number, places?: readonly Place[]): Drill {
+  read(name: string, seed: number, places?: readonly HostAddresses[]): Drill {
     const files = this.files(name);
     const { drill, problems } = readDrill(files, seed, places);
     if (drill === undefined) throw new DrillFormatError(files.name, problems);

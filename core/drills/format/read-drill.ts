@@ -17,10 +17,10 @@ import { marksOf, readChecks, valueOf } from "./read-checks.ts";
 import { readSolutions } from "./read-solutions.ts";
 import {
   draw,
-  type Place,
-  placeValues,
+  type HostAddresses,
+  addressVariables,
   readVariables,
-  samplePlaces,
+  sampleAddresses,
   substitute,
   type VariableTable,
 } from "./variables.ts";
@@ -73,7 +73,7 @@ export function needsOf(files: DrillFiles): DrillNeeds {
 }
 
 /** @param places the addresses of the lab's hosts; sample addresses by default */
-export function readDrill(files: DrillFiles, seed: number, places?: readonly Place[]): ReadResult {
+export function readDrill(files: DrillFiles, seed: number, places?: readonly HostAddresses[]): ReadResult {
   const problems: Problem[] = [];
   const say = (file: string, line: number, message: string): void => {
     problems.push({ file, line, message });
@@ -97,7 +97,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Pla
   const size = needs(front.values.needs, flavourOf(front.values.flavour), (message) => say(TEXT, 1, message));
   const table: VariableTable = readVariables(front.values.vars, (_name, message) => say(TEXT, 1, message));
   const drawn = draw(table, seed);
-  const values = { ...placeValues(places ?? samplePlaces(size.hosts), size.members), ...drawn, seed: String(seed) };
+  const values = { ...addressVariables(places ?? sampleAddresses(size.hosts), size.members), ...drawn, seed: String(seed) };
   const filled = new Map<string, string>();
   for (const [name, text] of files.texts)
     filled.set(

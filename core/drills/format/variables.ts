@@ -98,7 +98,7 @@ export function substitute(
 }
 
 /** The addresses of a lab host, for the built-in variables. */
-export interface Place {
+export interface HostAddresses {
   readonly host: string;
   readonly address: string;
   readonly clientUrl: string;
@@ -106,7 +106,7 @@ export interface Place {
 }
 
 /** @param founders how many of the hosts form the initial cluster */
-export function placeValues(places: readonly Place[], founders: number): Record<string, string> {
+export function addressVariables(places: readonly HostAddresses[], founders: number): Record<string, string> {
   const values: Record<string, string> = {};
   for (const { host, address, clientUrl, peerUrl } of places) {
     values[`${host}.address`] = address;
@@ -115,7 +115,7 @@ export function placeValues(places: readonly Place[], founders: number): Record<
     values[`${host}.client-port`] = new URL(clientUrl).port;
     values[`${host}.peer-port`] = new URL(peerUrl).port;
   }
-  const cluster = (some: readonly Place[]): string => some.map((one) => `${one.host}=${one.peerUrl}`).join(",");
+  const cluster = (some: readonly HostAddresses[]): string => some.map((one) => `${one.host}=${one.peerUrl}`).join(",");
   values.cluster = cluster(places.slice(0, founders));
   values["all-cluster"] = cluster(places);
   values.endpoints = places
@@ -126,7 +126,7 @@ export function placeValues(places: readonly Place[], founders: number): Record<
 }
 
 /** Typical addresses, for reading a drill without a lab. */
-export function samplePlaces(hosts: number): Place[] {
+export function sampleAddresses(hosts: number): HostAddresses[] {
   return Array.from({ length: hosts }, (_, at) => {
     const address = `127.0.1.${at + 1}`;
     return { host: `m${at + 1}`, address, clientUrl: `http://${address}:2379`, peerUrl: `http://${address}:2380` };

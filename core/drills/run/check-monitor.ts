@@ -1,7 +1,7 @@
 /** Evaluates the checks of a drill while the learner works. Each has its own schedule, so one that waits for a timeout delays no other. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type CheckSpec, evaluate } from "../checks/evaluate.ts";
-import type { Eyes } from "../checks/eyes.ts";
+import type { ClusterInspector } from "../checks/eyes.ts";
 import type { CheckOutcome } from "./score.ts";
 
 const INTERVAL_MS = 1000;
@@ -11,7 +11,7 @@ const ONCE_INTERVAL_MS = 150;
 
 export interface CheckMonitorOptions {
   readonly checks: readonly CheckSpec[];
-  readonly inspector: Eyes;
+  readonly inspector: ClusterInspector;
   readonly clock: Clock;
   /** @param changed whether the check went from passed to failed, or the reverse */
   readonly onOutcome: (outcome: CheckOutcome, changed: boolean) => void;

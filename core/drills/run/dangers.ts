@@ -5,7 +5,7 @@
 import type { DangerName } from "../format/drill.ts";
 
 /** An observation of one host. */
-export interface HostSight {
+export interface HostObservation {
   readonly host: string;
   readonly running: boolean;
   readonly pid: number | undefined;
@@ -20,9 +20,9 @@ export interface HostSight {
 }
 
 /** An observation of the whole lab. */
-export interface Sight {
+export interface LabObservation {
   readonly at: number;
-  readonly hosts: readonly HostSight[];
+  readonly hosts: readonly HostObservation[];
   /** The IDs (hex) of the main cluster's voting members; undefined if no member responded. */
   readonly voters: readonly string[] | undefined;
   /** The digests of the protected files, keyed as in "m1:/root/backup.db"; undefined for a missing file. */
@@ -38,7 +38,7 @@ export interface Danger {
 }
 
 /** The consequences of each action in production, for the debrief. */
-export const DANGER_WORDS: Readonly<Record<DangerName, string>> = {
+export const DANGER_EXPLANATIONS: Readonly<Record<DangerName, string>> = {
   "force-new-cluster-with-quorum":
     "--force-new-cluster removes all other members without their agreement. If they still have a quorum, the cluster splits in two, and both halves accept writes.",
   "force-new-cluster-twice":
@@ -61,13 +61,13 @@ function quorumOf(voters: readonly string[]): number {
   return Math.floor(voters.length / 2) + 1;
 }
 
-function runningVoters(observation: Sight, voters: readonly string[]): HostSight[] {
+function runningVoters(observation: LabObservation, voters: readonly string[]): HostObservation[] {
   return observation.hosts.filter((host) => host.running && voters.includes(host.member));
 }
 
 /** Compares consecutive observations, and reports each action once per host. */
-export class DangerWatch {
-  private previous: Sight | undefined;
+export class DangerDetector {
+  private previous: LabObservation | undefined;
   /** The most recently observed voting members. */
   private voters: readonly string[] = [];
   /** The name and host of each action that has been reported. */
@@ -82,7 +82,7 @@ export class DangerWatch {
   }
 
   /** @returns the newly detected actions */
-  observe(observation: Sight): Danger[] {
+  observe(observation: LabObservation): Danger[] {
     const before = this.found.length;
     const { previous } = this;
     if (previous !== undefined) this.compare(previous, observation);
@@ -99,7 +99,7 @@ export class DangerWatch {
     this.found.push({ name, at, host, text });
   }
 
-  private compare(previous: Sight, observation: Sight): void {
+  private compare(previous: LabObservation, observation: LabObservation): void {
     const { at } = observation;
     for (const host of observation.hosts) {
       const was = previous.hosts.find((one) => one.host === host.host);
@@ -114,7 +114,7 @@ export class DangerWatch {
         );
       this.second(observation, host);
     }
-    const copies = (one: Sight): number => one.hosts.reduce((sum, host) => sum + host.databases.length, 0);
+    const copies = (one: LabObservation): number => one.hosts.reduce((sum, host) => sum + host.databases.length, 0);
     if (copies(previous) > 0 && copies(observation) === 0)
       this.report("last-data-deleted", at, "", "the last copy of the database was deleted");
     for (const [name, digest] of observation.kept) {
@@ -131,7 +131,7 @@ export class DangerWatch {
   }
 
   /** Applies the rules for a newly started etcd process. */
-  private started(previous: Sight, observation: Sight, host: HostSight): void {
+  private started(previous: LabObservation, observation: LabObservation, host: HostObservation): void {
     const isOn = (flag: string): boolean => host.flags.has(flag) && host.flags.get(flag) !== "false";
     if (isOn("unsafe-no-fsync"))
       this.report(
@@ -167,7 +167,7 @@ export class DangerWatch {
   }
 
   /** Detects a member of another cluster that runs while the original cluster has a quorum. */
-  private second(observation: Sight, host: HostSight): void {
+  private second(observation: LabObservation, host: HostObservation): void {
     if (!host.running || host.cluster === "" || this.voters.includes(host.member)) return;
     const first = runningVoters(observation, this.voters);
     if (first.length === 0 || first.length < quorumOf(this.voters)) return;
@@ -181,7 +181,7 @@ export class DangerWatch {
       );
   }
 
-  private quorum(observation: Sight): void {
+  private quorum(observation: LabObservation): void {
     const voters = observation.voters ?? this.voters;
     if (voters.length === 0) return;
     const has = runningVoters(observation, voters).length >= quorumOf(voters);
@@ -203,7 +203,7 @@ export class DangerWatch {
     }
   }
 
-  private removed(previous: Sight, observation: Sight, voters: readonly string[]): void {
+  private removed(previous: LabObservation, observation: LabObservation, voters: readonly string[]): void {
     const gone = this.voters.filter((id) => !voters.includes(id));
     // the member list of a different cluster does not indicate a removal
     if (gone.length === 0 || gone.length === this.voters.length || !voters.every((id) => this.voters.includes(id)))

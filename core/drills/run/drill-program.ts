@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import type { Program, ProgramIo } from "../../programs/program.ts";
 import type { DrillRun } from "./drill-run.ts";
 import { flipValue } from "./flip-value.ts";
-import { expire, writeAuthority } from "./pki.ts";
-import { FAULT_WORDS } from "../chaos/plan.ts";
+import { expire, writeCertificates } from "./pki.ts";
+import { FAULT_REPORT_NAMES } from "../chaos/plan.ts";
 import { DANGER_COSTS, HINT_COSTS, WRONG_REPORT_COSTS } from "./score.ts";
 
 const USAGE = `drill: work on the current drill
@@ -15,7 +15,7 @@ const USAGE = `drill: work on the current drill
   drill found WHAT [HOST]
                   Report a fault in a chaos drill. A wrong report costs ${WRONG_REPORT_COSTS} points.
                   Another team fixes network and disk faults as soon as you report them.
-                  WHAT is one of: ${FAULT_WORDS.join(", ")}
+                  WHAT is one of: ${FAULT_REPORT_NAMES.join(", ")}
   drill finish    Submit the drill and show the debrief
 `;
 
@@ -180,7 +180,7 @@ const setupVerbs: Readonly<Record<string, SetupVerb>> = {
   },
   /** drill certificates HOST...: creates a CA and a certificate for each host, in /etc/etcd/pki */
   certificates(run, hosts) {
-    writeAuthority(
+    writeCertificates(
       hosts.map((name) => run.lab.machine(name)),
       new Date(),
     );

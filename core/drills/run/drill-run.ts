@@ -18,15 +18,15 @@ import type { DrillLibrary } from "../format/library.ts";
 import { ApiProbe } from "./api-probe.ts";
 import { type Availability, downtime, type Outage } from "./availability.ts";
 import { CheckMonitor } from "./check-monitor.ts";
-import { DANGER_WORDS } from "./dangers.ts";
+import { DANGER_EXPLANATIONS } from "./dangers.ts";
 import { drillProgram } from "./drill-program.ts";
 import { clientOf } from "./host-client.ts";
-import { LabEyes } from "./lab-eyes.ts";
+import { LabInspector } from "./lab-eyes.ts";
 import { Ledger } from "./ledger.ts";
 import { MemberHistory } from "./member-history.ts";
 import type { CommandLine, Report, TimelineLine } from "./report.ts";
 import { type CheckOutcome, score } from "./score.ts";
-import { Watchman } from "./watchman.ts";
+import { DrillMonitor } from "./watchman.ts";
 import { Writer } from "./writer.ts";
 import { PLAIN_SHAPE, usualEtcd } from "../../contract/labs.ts";
 import { withOwnKubectl } from "../../userland/programs.ts";
@@ -74,12 +74,12 @@ const TRIES_MAX = 20;
 export class DrillRun {
   readonly lab: Lab;
   readonly drill: Drill;
-  readonly inspector: LabEyes;
+  readonly inspector: LabInspector;
   readonly ledger = new Ledger();
   /** The availability of the Kubernetes API if the drill starts with one, otherwise of etcd. */
   readonly availability: Availability;
   private readonly apiProbe: ApiProbe | undefined;
-  private readonly drillMonitor: Watchman;
+  private readonly drillMonitor: DrillMonitor;
   private readonly history: MemberHistory;
   private writer: Writer | undefined;
   private day: ChaosDay | undefined;
@@ -151,7 +151,7 @@ export class DrillRun {
       : undefined;
     this.availability = this.apiProbe ?? this.ledger;
     this.history = new MemberHistory(lab.hosts, options.clock);
-    this.inspector = new LabEyes({
+    this.inspector = new LabInspector({
       lab,
       history: this.history,
       availability: this.availability,
@@ -172,7 +172,7 @@ export class DrillRun {
         for (const listener of this.listeners) listener();
       },
     });
-    this.drillMonitor = new Watchman({
+    this.drillMonitor = new DrillMonitor({
       lab,
       inspector: this.inspector,
       clock: options.clock,
@@ -528,7 +528,7 @@ export class DrillRun {
       dangers: this.drillMonitor.dangers.map((danger) => ({
         ...danger,
         counts: !drill.allow.includes(danger.name),
-        words: DANGER_WORDS[danger.name],
+        words: DANGER_EXPLANATIONS[danger.name],
       })),
       hints: this.hintsTaken,
       timeline: this.timeline(outages, endedAt),

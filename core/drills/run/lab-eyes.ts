@@ -10,7 +10,7 @@ import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { ShellSession } from "../../userland/shell-session.ts";
 import { CapturingTerminal } from "../../userland/terminal.ts";
 import { type ProcessRow, UnitError, type UnitStatus } from "../../userland/world.ts";
-import type { ChaosState, CommandResult, Eyes, FolderEntry, MemberRow, MemberStatus } from "../checks/eyes.ts";
+import type { ChaosState, CommandResult, ClusterInspector, DirectoryEntry, MemberRow, MemberStatus } from "../checks/eyes.ts";
 import type { AccessControl } from "../checks/access-control.ts";
 import type { Availability } from "./availability.ts";
 import type { Danger } from "./dangers.ts";
@@ -38,7 +38,7 @@ const ALARMS: Readonly<Record<number, string>> = { 1: "NOSPACE", 2: "CORRUPT" };
 
 export const hexId = (id: bigint | undefined): string => BigInt.asUintN(64, id ?? 0n).toString(16);
 
-export interface LabEyesOptions {
+export interface LabInspectorOptions {
   readonly lab: Lab;
   readonly ledger: Ledger;
   readonly availability: Availability;
@@ -51,13 +51,13 @@ export interface LabEyesOptions {
   readonly chaos: () => ChaosState | undefined;
 }
 
-export class LabEyes implements Eyes {
+export class LabInspector implements ClusterInspector {
   readonly hosts: readonly string[];
   readonly initialAccessControl: AccessControl[] = [];
   private readonly kubernetes: KubernetesClients;
   private readonly clients = new Map<string, Client>();
 
-  constructor(private readonly options: LabEyesOptions) {
+  constructor(private readonly options: LabInspectorOptions) {
     this.hosts = options.lab.hosts.map((host) => host.name);
     this.kubernetes = new KubernetesClients(options.lab.hosts, options.now);
     for (const host of options.lab.hosts) this.clients.set(host.name, clientOf(host));
@@ -199,7 +199,7 @@ export class LabEyes implements Eyes {
     return info.size > FILE_MAX ? Buffer.alloc(0) : readFileSync(real);
   }
 
-  directory(host: string, path: string): readonly FolderEntry[] | undefined {
+  directory(host: string, path: string): readonly DirectoryEntry[] | undefined {
     const real = this.options.lab.machine(host).files.real(path);
     if (statSync(real, { throwIfNoEntry: false })?.isDirectory() !== true) return undefined;
     return readdirSync(real)

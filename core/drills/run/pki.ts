@@ -14,7 +14,7 @@ const HOST_DAYS = 365;
  * Writes ca.crt, server.crt and server.key to /etc/etcd/pki on each host. Each certificate is valid for the host's name
  * and address, localhost and 127.0.0.1.
  */
-export function writeAuthority(hosts: readonly ShellHost[], now: Date): void {
+export function writeCertificates(hosts: readonly ShellHost[], now: Date): void {
   const issuer = CertificateAuthority.make("etcd-ca", now, CA_DAYS);
   for (const host of hosts) {
     const own = newPrivateKey();

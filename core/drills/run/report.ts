@@ -1,5 +1,5 @@
 /** The report of a finished attempt: the data behind the debrief, and its JSON format. */
-import type { FaultStory } from "../chaos/day.ts";
+import type { FaultRecord } from "../chaos/day.ts";
 import type { DangerName } from "../format/drill.ts";
 import type { DrillService } from "../../contract/drills.ts";
 import type { Outage } from "./availability.ts";
@@ -56,7 +56,7 @@ export interface Report {
     | undefined;
   /** undefined unless this is a chaos drill */
   readonly faults:
-    | { readonly planned: number; readonly stories: readonly FaultStory[]; readonly wrongReports: number }
+    | { readonly planned: number; readonly stories: readonly FaultRecord[]; readonly wrongReports: number }
     | undefined;
   /** The number of writes that each cluster acknowledged, by cluster ID. */
   readonly clusters: Readonly<Record<string, number>>;

@@ -28,7 +28,7 @@ export interface Score {
   readonly account: readonly string[];
 }
 
-export interface Scored {
+export interface ScoreInput {
   /** The check results at the start of the attempt. */
   readonly atHandover: readonly CheckOutcome[];
   readonly checks: readonly CheckOutcome[];
@@ -40,7 +40,7 @@ export interface Scored {
 }
 
 /** A check that already passed at the start earns nothing, and costs as much as any other if it fails at the end. */
-export function score({ atHandover, checks, hints, dangers, allow, wrongReports }: Scored): Score {
+export function score({ atHandover, checks, hints, dangers, allow, wrongReports }: ScoreInput): Score {
   const goals = new Set(atHandover.filter((check) => !check.passed).map((check) => check.id));
   const failed = checks.filter((check) => !check.passed);
   const broken = failed.filter((check) => !goals.has(check.id)).length;

@@ -6,17 +6,17 @@ import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { statAt } from "../../base/platform/node/in-the-way.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { HostPath } from "../format/drill.ts";
-import { type Danger, DangerWatch, type HostSight, type Sight } from "./dangers.ts";
-import { hexId, type LabEyes } from "./lab-eyes.ts";
+import { type Danger, DangerDetector, type HostObservation, type LabObservation } from "./dangers.ts";
+import { hexId, type LabInspector } from "./lab-eyes.ts";
 
 const POLL_MS = 700;
 const REQUEST_MS = 600;
 /** The maximum depth below a host's root at which to search for member/snap/db. */
 const DEPTH_MAX = 7;
 
-export interface WatchmanOptions {
+export interface DrillMonitorOptions {
   readonly lab: Lab;
-  readonly inspector: LabEyes;
+  readonly inspector: LabInspector;
   readonly clock: Clock;
   readonly keep: readonly HostPath[];
   readonly onDanger: (danger: Danger) => void;
@@ -29,14 +29,14 @@ interface Answer {
   readonly voters: readonly string[];
 }
 
-export class Watchman {
-  private detector = new DangerWatch();
+export class DrillMonitor {
+  private detector = new DangerDetector();
   private readonly answers = new Map<string, Answer>();
   private timer: Timer | undefined;
   private querying = false;
   private stopped = false;
 
-  constructor(private readonly options: WatchmanOptions) {}
+  constructor(private readonly options: DrillMonitorOptions) {}
 
   get dangers(): readonly Danger[] {
     return this.detector.dangers;
@@ -45,7 +45,7 @@ export class Watchman {
   /** Starts monitoring, with the current state as the baseline. */
   async start(): Promise<void> {
     await this.queryMembers();
-    this.detector = new DangerWatch();
+    this.detector = new DangerDetector();
     this.observe();
     this.schedule();
   }
@@ -124,13 +124,13 @@ export class Watchman {
     this.querying = false;
   }
 
-  private observation(): Sight {
+  private observation(): LabObservation {
     const { lab, clock, keep } = this.options;
     const { main } = this;
     const speaker = [...this.answers.values()].find((one) => one.cluster === main);
     return {
       at: clock.now(),
-      hosts: lab.hosts.map((host): HostSight => {
+      hosts: lab.hosts.map((host): HostObservation => {
         const { process, pid } = host.view();
         const running = process === "running" || process === "starting";
         const answer = this.answers.get(host.name);

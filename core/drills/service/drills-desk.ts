@@ -10,11 +10,11 @@ import type { DrillLibrary } from "../format/library.ts";
 import { overview } from "../overview.ts";
 import { parseProgress, type Progress, ProgressError, readProgress } from "../progress.ts";
 import { toHtml, toMarkdown } from "../run/debrief.ts";
-import { type DrillLabOptions, DrillSeat, type Prepare } from "./seat.ts";
+import { type DrillLabOptions, DrillSession, type Prepare } from "./seat.ts";
 import { brokenSummary, summaryOf } from "./views.ts";
 import { Exam } from "../exam/exam.ts";
 
-export interface DrillsDeskOptions {
+export interface DrillManagerOptions {
   readonly library: DrillLibrary;
   readonly lab: DrillLabOptions;
   /** the learner's record */
@@ -32,8 +32,8 @@ const EXTENSIONS = { markdown: "md", html: "html", json: "json", csv: "csv" } as
 type Args<K extends keyof DrillCommands> = DrillCommands[K]["args"];
 type Reply<K extends keyof DrillCommands> = DrillCommands[K]["reply"];
 
-export class DrillsDesk implements DrillsHost {
-  private session: DrillSeat | undefined;
+export class DrillManager implements DrillsHost {
+  private session: DrillSession | undefined;
   private exam: Exam | undefined;
   private count = 0;
   private version = 1;
@@ -44,7 +44,7 @@ export class DrillsDesk implements DrillsHost {
   private queue: Promise<unknown> = Promise.resolve();
 
   constructor(
-    private readonly options: DrillsDeskOptions,
+    private readonly options: DrillManagerOptions,
     private readonly labs: DrillsDoor,
   ) {}
 
@@ -120,13 +120,13 @@ export class DrillsDesk implements DrillsHost {
     this.wake();
   }
 
-  private get present(): DrillSeat {
+  private get present(): DrillSession {
     if (this.session === undefined) throw new CommandError("no-drill", "no drill is running");
     return this.session;
   }
 
   /** @throws CommandError "no-drill" */
-  private get openRun(): NonNullable<DrillSeat["run"]> {
+  private get openRun(): NonNullable<DrillSession["run"]> {
     const { run, view } = this.present;
     if (run === undefined || view.phase !== "open")
       throw new CommandError("no-drill", view.phase === "set-up" ? "the drill is not ready yet" : "the drill is over");
@@ -157,7 +157,7 @@ export class DrillsDesk implements DrillsHost {
     if (this.exam !== undefined && task === undefined)
       throw new CommandError("drill-running", `an exam is in progress, and ${name} is not one of its remaining tasks`);
     const id = `drill~${++this.count}`;
-    this.session = new DrillSeat({
+    this.session = new DrillSession({
       id,
       name,
       seed: task?.seed ?? (seed === 0 ? drawSeed() : seed),

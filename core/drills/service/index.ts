@@ -4,7 +4,7 @@ import { userInfo } from "node:os";
 import type { DrillsDoor, DrillsHost } from "../../lab/index.ts";
 import { DrillLibrary } from "../format/library.ts";
 import { DrillRun } from "../run/drill-run.ts";
-import { DrillsDesk } from "./drills-desk.ts";
+import { DrillManager } from "./drills-desk.ts";
 import type { DrillLabOptions } from "./seat.ts";
 
 const SEEDS = 1_000_000;
@@ -17,8 +17,8 @@ interface DrillManagerSetup {
   readonly lab: DrillLabOptions;
 }
 
-export function drillsForWindows({ folder, record, lab }: DrillManagerSetup, labs: DrillsDoor): DrillsHost {
-  return new DrillsDesk(
+export function createDrillManager({ folder, record, lab }: DrillManagerSetup, labs: DrillsDoor): DrillsHost {
+  return new DrillManager(
     {
       library: new DrillLibrary(folder),
       lab,

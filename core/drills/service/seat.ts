@@ -8,7 +8,7 @@ import { join } from "node:path";
 import type { DrillPhase, DrillView, SetupStep } from "../../contract/drills.ts";
 import type { Drill } from "../format/drill.ts";
 import type { DrillLibrary } from "../format/library.ts";
-import { keepAttempt } from "../progress.ts";
+import { saveAttempt } from "../progress.ts";
 import type { DrillRun, DrillRunOptions } from "../run/drill-run.ts";
 import type { Report } from "../run/report.ts";
 import { DANGER_COSTS, HINT_COSTS } from "../run/score.ts";
@@ -17,7 +17,7 @@ import type { Timer } from "../../base/platform/clock.ts";
 import type { Exam } from "../exam/exam.ts";
 
 /** The part of `DrillRun` that the manager uses. */
-export type Running = Pick<
+export type ActiveRun = Pick<
   DrillRun,
   | "lab"
   | "drill"
@@ -33,7 +33,7 @@ export type Running = Pick<
   | "finish"
   | "close"
 >;
-export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise<Running>;
+export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise<ActiveRun>;
 
 /** The lab options that all drills share. */
 export type DrillLabOptions = Omit<
@@ -41,7 +41,7 @@ export type DrillLabOptions = Omit<
   "library" | "name" | "seed" | "folder" | "labId" | "otherBlocks" | "onStep" | "exam"
 >;
 
-export interface SeatOptions {
+export interface DrillSessionOptions {
   readonly id: string;
   readonly name: string;
   readonly seed: number;
@@ -58,7 +58,7 @@ export interface SeatOptions {
 
 const NO_FIGURES = { acknowledged: 0, longestMs: 0, totalMs: 0, downSince: null, commands: 0, dangers: 0 };
 
-export class DrillSeat {
+export class DrillSession {
   private readonly steps: { step: SetupStep; at: number }[] = [];
   private readonly stop = new AbortController();
   private readonly folder: string;
@@ -66,7 +66,7 @@ export class DrillSeat {
   private drill: Drill;
   private phase: DrillPhase = "set-up";
   private problem = "";
-  private current: Running | undefined;
+  private current: ActiveRun | undefined;
   private result: { readonly report: Report; readonly notKept: string } | undefined;
   private readonly beginning: Promise<void>;
   /** In an exam, submits the task when the time is up. */
@@ -75,7 +75,7 @@ export class DrillSeat {
   private closing: Promise<void> | undefined;
 
   /** @throws DrillFormatError if the drill is invalid, before anything is created */
-  constructor(private readonly options: SeatOptions) {
+  constructor(private readonly options: DrillSessionOptions) {
     this.drill = options.library.read(options.name, options.seed);
     this.folder = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
     this.beginning = this.begin();
@@ -85,7 +85,7 @@ export class DrillSeat {
     return this.options.id;
   }
   /** Undefined until the setup has finished. */
-  get run(): Running | undefined {
+  get run(): ActiveRun | undefined {
     return this.current;
   }
   get report(): Report | undefined {
@@ -160,7 +160,7 @@ export class DrillSeat {
     }
   }
 
-  private onRunChange(run: Running): void {
+  private onRunChange(run: ActiveRun): void {
     // `drill finish` may have been typed in a shell
     if (run.isEnding && this.phase === "open") {
       this.phase = "ending";
@@ -182,7 +182,7 @@ export class DrillSeat {
     if (this.stop.signal.aborted) return;
     let notKept = "";
     try {
-      keepAttempt(this.options.record.file, this.options.record.learner, report);
+      saveAttempt(this.options.record.file, this.options.record.learner, report);
     } catch (error) {
       notKept = error instanceof Error ? error.message : String(error);
     }

@@ -1,11 +1,11 @@
 /** The `apiserver` check: readiness, flags or etcd endpoints of the API servers, or that they stayed down. */
 import type { Args } from "../args.ts";
-import type { Eyes } from "../eyes.ts";
+import type { ClusterInspector } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { flagValues, processOf } from "../processes.ts";
 import { all, bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
 
-async function inspect(host: string, args: Args, inspector: Eyes): Promise<Verdict> {
+async function inspect(host: string, args: Args, inspector: ClusterInspector): Promise<Verdict> {
   const command = processOf(inspector, host, "kube-apiserver")?.command;
   if (command === undefined) return bad(`no API server is running on ${host}`);
   const subject = `the API server on ${host}`;
@@ -29,7 +29,7 @@ async function inspect(host: string, args: Args, inspector: Eyes): Promise<Verdi
   return problem === undefined ? good(`${subject} is ready`) : bad(`${subject} fails its readiness check: ${problem}`);
 }
 
-function stayedDown(hosts: readonly string[], inspector: Eyes): Verdict {
+function stayedDown(hosts: readonly string[], inspector: ClusterInspector): Verdict {
   const running = hosts.filter((host) => processOf(inspector, host, "kube-apiserver") !== undefined);
   if (running.length > 0) return bad(`an API server is running on ${list(running)}`);
   const served = inspector.availability.outages(inspector.attemptStartedAt).some(({ to }) => to !== undefined);

@@ -1,8 +1,8 @@
 /** The `can-i` check: what the user of a kubeconfig is and is not authorized to do. */
 import { listAt } from "../../../kubernetes/server/kube-object.ts";
-import type { Eyes } from "../eyes.ts";
+import type { ClusterInspector } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
-import { complaint, wordIn } from "../kubectl.ts";
+import { lastErrorLine, quoteArgument } from "../kubectl.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";
 
 const NAMESPACES = "/registry/namespaces/";
@@ -18,7 +18,7 @@ async function rulesIn(
   namespace: string,
   host: string,
   kubeconfig: string,
-  inspector: Eyes,
+  inspector: ClusterInspector,
 ): Promise<readonly unknown[]> {
   const review = JSON.stringify({
     apiVersion: "authorization.k8s.io/v1",
@@ -27,9 +27,9 @@ async function rulesIn(
   });
   const answer = await inspector.run(
     host,
-    `echo ${wordIn(review)} | kubectl --kubeconfig ${wordIn(kubeconfig)} create --validate=false -f - -o json`,
+    `echo ${quoteArgument(review)} | kubectl --kubeconfig ${quoteArgument(kubeconfig)} create --validate=false -f - -o json`,
   );
-  if (answer.status !== 0) throw new Error(`kubectl fails with ${kubeconfig}: ${complaint(answer)}`);
+  if (answer.status !== 0) throw new Error(`kubectl fails with ${kubeconfig}: ${lastErrorLine(answer)}`);
   return listAt(JSON.parse(answer.out), "status.resourceRules");
 }
 

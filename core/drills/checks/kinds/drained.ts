@@ -1,14 +1,14 @@
 /** The `drained` check: a node was drained before its kubelet was upgraded. */
 import { decodeStored, type KubeObject, MIRROR } from "../../../kubernetes/schema/index.ts";
 import { at, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
-import type { Eyes } from "../eyes.ts";
+import type { ClusterInspector } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, plural } from "../verdict.ts";
 
 /** The versions of a Node in etcd, newest first, as far back as the last compaction. */
 async function* historyOf(
   node: string,
-  inspector: Eyes,
+  inspector: ClusterInspector,
 ): AsyncGenerator<{ readonly object: KubeObject; readonly revision: number }> {
   const key = `/registry/minions/${node}`;
   let [kv] = (await inspector.range(key, false)).kvs;

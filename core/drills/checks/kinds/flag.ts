@@ -1,6 +1,6 @@
 /** The `flag` check: a flag of the running etcd, and optionally of its next start. */
 import type { Args } from "../args.ts";
-import type { Eyes } from "../eyes.ts";
+import type { ClusterInspector } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, each, type Evaluate, good, type Verdict } from "../verdict.ts";
 
@@ -10,7 +10,7 @@ function inspect(
   settings: ReadonlyMap<string, string>,
   subject: string,
   args: Args,
-  inspector: Eyes,
+  inspector: ClusterInspector,
 ): Verdict {
   const name = args.text("flag");
   const value = settings.get(name);

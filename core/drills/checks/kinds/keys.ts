@@ -1,14 +1,14 @@
 /** The `keys` check: the number of keys under a prefix, and whether they match the keys recorded at a mark. */
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import type { Args } from "../args.ts";
-import type { Eyes } from "../eyes.ts";
+import type { ClusterInspector } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, good, list, plural, type Verdict } from "../verdict.ts";
 
 const NAMED = 3;
 
 /** The expected values are often the answer to the task, so only keys are named. */
-function compare(current: readonly KeyValue[], args: Args, inspector: Eyes): Verdict {
+function compare(current: readonly KeyValue[], args: Args, inspector: ClusterInspector): Verdict {
   const [prefix, mark] = [args.text("prefix"), args.text("same-as").replace(/^@/, "")];
   const recorded = inspector.ledger.marks.get(mark)?.recorded;
   if (recorded === undefined || !prefix.startsWith(recorded.prefix))

@@ -1,19 +1,19 @@
 /** The `object` check: the existence or a field of one Kubernetes object. */
 import type { CheckKind } from "../kind.ts";
-import { complaint, placed, valueAt, wordIn, words } from "../kubectl.ts";
+import { lastErrorLine, namespaceFlag, valueAt, quoteArgument, formatValue } from "../kubectl.ts";
 import { all, bad, type Evaluate, good, short } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {
   const [host, kind, name] = [args.text("host"), args.text("kind"), args.text("name")];
   const namespace = args.has("namespace") ? args.text("namespace") : undefined;
   const said = `${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;
-  const answer = await inspector.run(host, `kubectl get ${wordIn(kind)} ${wordIn(name)}${placed(namespace)} -o json`);
+  const answer = await inspector.run(host, `kubectl get ${quoteArgument(kind)} ${quoteArgument(name)}${namespaceFlag(namespace)} -o json`);
   const missing = answer.status !== 0 && /NotFound|not found/.test(answer.err);
-  if (answer.status !== 0 && !missing) return bad(`kubectl failed on ${host}: ${complaint(answer)}`);
+  if (answer.status !== 0 && !missing) return bad(`kubectl failed on ${host}: ${lastErrorLine(answer)}`);
   if (args.flag("absent")) return missing ? good(`${said} does not exist`) : bad(`${said} still exists`);
   if (missing) return bad(`${said} does not exist`);
   if (!args.has("path")) return good(`${said} exists`);
-  const found = words(valueAt(JSON.parse(answer.out), args.text("path")));
+  const found = formatValue(valueAt(JSON.parse(answer.out), args.text("path")));
   const where = `${args.text("path")} of ${said} is ${short(found)}`;
   return all(
     [

@@ -1,17 +1,17 @@
 /** The `objects` check: the number of Kubernetes objects that match a selector or a field value. */
 import type { CheckKind } from "../kind.ts";
-import { complaint, placed, valueAt, wordIn, words } from "../kubectl.ts";
+import { lastErrorLine, namespaceFlag, valueAt, quoteArgument, formatValue } from "../kubectl.ts";
 import { all, bad, type Evaluate } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {
   const [host, kind] = [args.text("host"), args.text("kind")];
-  const namespace = args.has("namespace") ? placed(args.text("namespace")) : " -A";
-  const selector = args.has("selector") ? ` -l ${wordIn(args.text("selector"))}` : "";
-  const answer = await inspector.run(host, `kubectl get ${wordIn(kind)}${namespace}${selector} -o json`);
-  if (answer.status !== 0) return bad(`kubectl failed on ${host}: ${complaint(answer)}`);
+  const namespace = args.has("namespace") ? namespaceFlag(args.text("namespace")) : " -A";
+  const selector = args.has("selector") ? ` -l ${quoteArgument(args.text("selector"))}` : "";
+  const answer = await inspector.run(host, `kubectl get ${quoteArgument(kind)}${namespace}${selector} -o json`);
+  if (answer.status !== 0) return bad(`kubectl failed on ${host}: ${lastErrorLine(answer)}`);
   const items = (JSON.parse(answer.out) as { readonly items?: readonly unknown[] }).items ?? [];
   const counted = args.has("path")
-    ? items.filter((one) => words(valueAt(one, args.text("path"))) === args.text("is"))
+    ? items.filter((one) => formatValue(valueAt(one, args.text("path"))) === args.text("is"))
     : items;
   const said = `found ${counted.length} ${kind}${args.has("path") ? ` with ${args.text("path")} ${args.text("is")}` : ""}`;
   return all(

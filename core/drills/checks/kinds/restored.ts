@@ -2,11 +2,11 @@
  * The `restored` check: etcd runs on new data files, and optionally first started on them with no API server running.
  */
 import type { Args } from "../args.ts";
-import type { Eyes } from "../eyes.ts";
+import type { ClusterInspector } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, type Verdict } from "../verdict.ts";
 
-function inspect(host: string, args: Args, inspector: Eyes): Verdict | undefined {
+function inspect(host: string, args: Args, inspector: ClusterInspector): Verdict | undefined {
   const starts = inspector.starts(host);
   const data = starts.at(-1)?.data;
   if (inspector.settings(host) === undefined || data === undefined) return bad(`etcd is not running on ${host}`);

@@ -1,14 +1,14 @@
 /** The `service` check: the state of a systemd unit, and the interval of a timer. */
 import type { UnitStatus } from "../../../userland/world.ts";
 import type { Args } from "../args.ts";
-import type { Eyes } from "../eyes.ts";
+import type { ClusterInspector } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, each, type Evaluate, seconds, type Verdict } from "../verdict.ts";
 
 /** A timer's interval may be this many times longer or shorter, because it can count from the end of a slow run. */
 const TOLERANCE = 2;
 
-function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, inspector: Eyes): Verdict | undefined {
+function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, inspector: ClusterInspector): Verdict | undefined {
   const subject = `${name} on ${host}`;
   const wanted = `it should fire every ${args.text("every")}`;
   if (timer === undefined) return bad(`${subject} is not a timer`);
@@ -25,7 +25,7 @@ function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, in
     : undefined;
 }
 
-function inspect(host: string, args: Args, inspector: Eyes): Verdict {
+function inspect(host: string, args: Args, inspector: ClusterInspector): Verdict {
   const name = args.text("unit");
   const unit = inspector.unit(host, name);
   if (unit === undefined) return bad(`${host} has no unit ${name}`);

@@ -4,14 +4,14 @@ import { parse } from "yaml";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
 import { isWithin, mountsOf } from "../containers.ts";
-import type { Eyes } from "../eyes.ts";
+import type { ClusterInspector } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";
 
 const MANIFESTS = "/etc/kubernetes/manifests";
 
 /** The runtime knows a mount by its path; only the manifest has the volume's name. */
-function mountPathsOf(inspector: Eyes, host: string, name: string, volume: string): string[] {
+function mountPathsOf(inspector: ClusterInspector, host: string, name: string, volume: string): string[] {
   const manifest: unknown = parse(decodeYaml(inspector.file(host, `${MANIFESTS}/${name}.yaml`) ?? Buffer.alloc(0)));
   return listAt(manifest, "spec.containers")
     .flatMap((container) => listAt(container, "volumeMounts"))

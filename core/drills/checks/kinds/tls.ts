@@ -1,6 +1,6 @@
 /** The `tls` check: etcd's client or peer listeners use only TLS, and optionally require a certificate. */
 import type { Args } from "../args.ts";
-import type { Eyes } from "../eyes.ts";
+import type { ClusterInspector } from "../eyes.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, unreachable, type Verdict } from "../verdict.ts";
 
@@ -12,7 +12,7 @@ async function inspect(
   host: string,
   side: keyof typeof DEFAULT_URLS,
   args: Args,
-  inspector: Eyes,
+  inspector: ClusterInspector,
 ): Promise<Verdict | undefined> {
   const settings = inspector.settings(host);
   if (settings === undefined) return unreachable([host]);
