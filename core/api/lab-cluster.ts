@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { ADMIN_CONFIG } from "../hosts/apiserver/kubernetes-pki.ts";
-import type { LabHostMachine } from "../hosts/lab-host.ts";
+import type { SimulatedHost } from "../hosts/lab-host.ts";
 import type { Lab } from "../lab/index.ts";
 import type { ClientCertificates, Cluster } from "./contract.ts";
 
@@ -85,7 +85,7 @@ export class LabCluster implements Cluster {
     return leaders.sort((a, b) => b.raft!.term - a.raft!.term)[0]?.host;
   }
 
-  private async serves(host: LabHostMachine): Promise<boolean> {
+  private async serves(host: SimulatedHost): Promise<boolean> {
     if (!host.member.runs || !(await host.isHealthy(HEALTH_MS))) return false;
     return !this.kubernetes || host.isApiserverReady(HEALTH_MS);
   }
@@ -103,13 +103,13 @@ export class LabCluster implements Cluster {
   }
 }
 
-function certificatesOf({ access, files }: LabHostMachine): ClientCertificates | undefined {
+function certificatesOf({ access, files }: SimulatedHost): ClientCertificates | undefined {
   if (access.tls === undefined) return undefined;
   const read = (path: string): string => readFileSync(files.real(path), "utf8");
   return { ca: read(access.tls.ca), cert: read(access.tls.cert), key: read(access.tls.key) };
 }
 
-function stateOf(host: LabHostMachine): string {
+function stateOf(host: SimulatedHost): string {
   const { process, failure } = host.view();
   return `${host.name} ${process}${failure === "" ? "" : ` (${failure})`}`;
 }

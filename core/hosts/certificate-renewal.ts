@@ -11,7 +11,7 @@ import { unlessPathConflict } from "../base/platform/node/in-the-way.ts";
 import { CertificateAuthority, validity } from "../base/tls/authority.ts";
 import { datedCopy } from "../base/tls/dated-copy.ts";
 import { signerOf } from "../base/tls/signed.ts";
-import { AUTHORITY_DAYS, HOST_DAYS } from "./member/lab-pki.ts";
+import { CA_DAYS, HOST_DAYS } from "./member/lab-pki.ts";
 import type { HostFiles, JournalDesk } from "../userland/world.ts";
 
 const SOON_MS = 30 * 86_400_000;
@@ -98,7 +98,7 @@ function renewCa(path: string, known: readonly CertificateAuthority[], now: numb
   }
   replace(
     file,
-    (text) => (endsSoon(new X509Certificate(text), now) ? again(text, text, key, AUTHORITY_DAYS, now) : text),
+    (text) => (endsSoon(new X509Certificate(text), now) ? again(text, text, key, CA_DAYS, now) : text),
     now,
   );
   return [CertificateAuthority.of(readFileSync(file, "latin1"), key)];

@@ -18,7 +18,7 @@ import { type ClientAccess, dialerOf } from "./host-access.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import type { HostClock } from "./host-clock.ts";
 
-export interface ReachedHost {
+export interface ChannelTarget {
   readonly access: ClientAccess;
   readonly addressBook: AddressBook;
   readonly files: HostTree;
@@ -32,7 +32,7 @@ export class HostChannel implements MemberChannel {
   private open: { readonly name: string; readonly channel: MemberChannel } | undefined;
 
   constructor(
-    private readonly host: ReachedHost,
+    private readonly host: ChannelTarget,
     private readonly options: ChannelOptions,
   ) {}
 

@@ -3,8 +3,8 @@ import { dirname } from "node:path";
 import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import { programFile } from "../userland/web/releases.ts";
-import { UnitFolder } from "./units/unit-folder.ts";
-import { furnishPackages } from "./kubelet/kubelet-files.ts";
+import { UnitDirectories } from "./units/unit-folder.ts";
+import { provisionPackages } from "./kubelet/kubelet-files.ts";
 import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
 import type { Flavour } from "../contract/labs.ts";
 import {
@@ -24,8 +24,8 @@ import { CONFIG_PATH, DEFAULT_CONFIG } from "../userland/tools/openssl/config.ts
 import { chmodSync, existsSync, mkdirSync } from "../base/platform/permissions/fs.ts";
 import { unlessPathConflict } from "../base/platform/node/in-the-way.ts";
 
-export const UNIT_FOLDER = "/etc/systemd/system";
-const ETCD_UNIT = `${UNIT_FOLDER}/etcd.service`;
+export const UNIT_DIRECTORY = "/etc/systemd/system";
+const ETCD_UNIT = `${UNIT_DIRECTORY}/etcd.service`;
 
 const CONTAINERD = `[Unit]
 Description=containerd container runtime
@@ -81,7 +81,7 @@ export interface HostPlan {
 }
 
 /** Writes missing files. Existing files are left as the user edited them. */
-export function furnishHost(tree: HostTree, plan: HostPlan): void {
+export function provisionHost(tree: HostTree, plan: HostPlan): void {
   const { all, member, spare } = plan;
   for (const folder of DIRECTORIES) unlessPathConflict(() => mkdirSync(tree.real(folder), { recursive: true }));
   const programs = ["etcd", "etcdctl", "etcdutl"];
@@ -109,7 +109,7 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
   );
   write(tree, CONFIG_PATH, DEFAULT_CONFIG);
   if (plan.flavour === "kubeadm") {
-    furnishPackages(tree);
+    provisionPackages(tree);
     installUnit(tree, "containerd.service", CONTAINERD);
     for (const program of programs) write(tree, `/usr/local/bin/${program}`, programFile(program), 0o755);
   }
@@ -132,7 +132,7 @@ export function furnishHost(tree: HostTree, plan: HostPlan): void {
 /** Like a package install: a newly installed unit is enabled. */
 function installUnit(tree: HostTree, name: string, text: string): void {
   const file = `/usr/lib/systemd/system/${name}`;
-  if (write(tree, file, text)) unlessPathConflict(() => new UnitFolder(tree).enable(name, file, ["multi-user.target"]));
+  if (write(tree, file, text)) unlessPathConflict(() => new UnitDirectories(tree).enable(name, file, ["multi-user.target"]));
 }
 
 /** @returns whether the file was missing and has been created */

@@ -9,7 +9,7 @@ import type { EtcdFiles, ShellWorld } from "../userland/world.ts";
 import type { HostAddress } from "./addresses.ts";
 import { openOwners } from "./files/host-owners.ts";
 import type { HostTree } from "./files/host-tree.ts";
-import { furnishHost, type HostPlan } from "./host-files.ts";
+import { provisionHost, type HostPlan } from "./host-files.ts";
 import { migrateHost } from "./host-migration.ts";
 import type { SpawnMember } from "./member/member-process.ts";
 
@@ -53,7 +53,7 @@ export interface HostPki {
 export function setUpHostFiles(tree: HostTree, { folder, own, plan, isNew, pki }: SimulatedHostOptions): Owners {
   const owners = openOwners(tree, join(folder, "owners", `${own.host}.jsonl`));
   const { needsKubernetesPki } = migrateHost(tree);
-  furnishHost(tree, plan);
+  provisionHost(tree, plan);
   if (isNew) pki.etcd(tree, own);
   if (isNew || needsKubernetesPki) pki.kubernetes(tree, own);
   return owners;

@@ -5,7 +5,7 @@
 import { hostFaultKinds, hostFaults } from "../contract/host-faults/index.ts";
 import type { ImpossibleFaults } from "../contract/state.ts";
 
-export interface FaultCircumstances {
+export interface FaultConditions {
   readonly platform: NodeJS.Platform;
   /** etcd is running on the host. */
   readonly runs: boolean;
@@ -18,7 +18,7 @@ export interface FaultCircumstances {
 /** Faults that the member itself has to apply. */
 const ASKED = hostFaultKinds.filter((kind) => ["disk", "skew"].includes(hostFaults[kind].does));
 
-export function impossibleFaults({ platform, runs, deaf, noCertificate }: FaultCircumstances): ImpossibleFaults {
+export function impossibleFaults({ platform, runs, deaf, noCertificate }: FaultConditions): ImpossibleFaults {
   return {
     ...(platform === "win32" ? { paused: "Windows has no signal that stops a process" } : {}),
     ...(deaf

@@ -7,7 +7,7 @@ import type { ProgramIo } from "../programs/program.ts";
 import { hostAddressBook } from "../programs/host-address-book.ts";
 import type { HostAddressBook } from "../base/platform/address-book.ts";
 import { type EtcdFiles, type ProcessRow, type ShellHost, UnitError } from "../userland/world.ts";
-import { actedVersion } from "./member/acted-version.ts";
+import { emulatedVersion } from "./member/acted-version.ts";
 import type { MemberView } from "../contract/state.ts";
 import { dataDirectoryOf, settingsOf } from "./member/etcd-launch.ts";
 import { healthy } from "./member/health-probe.ts";
@@ -35,7 +35,7 @@ import { setUpKernel } from "../userland/kernel/settings.ts";
 import { procFolderOf } from "../userland/process-list.ts";
 import { CutLinks } from "./cut-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
-import { HostParts } from "./control-plane/host-parts.ts";
+import { HostComponents } from "./control-plane/host-parts.ts";
 import type { PartName } from "../contract/parts.ts";
 import { HostClock } from "./host-clock.ts";
 import { HostPower } from "./host-power.ts";
@@ -48,7 +48,7 @@ export type { HostPki } from "./host-setup.ts";
 /** The grace period of each program when a host shuts down. etcd keeps serving its watches for up to 7 s. */
 export const SHUTDOWN_GRACE_MS = 10_000;
 
-export class LabHostMachine implements ShellHost {
+export class SimulatedHost implements ShellHost {
   readonly name: string;
   hostname: string;
   bootedAt: number;
@@ -67,7 +67,7 @@ export class LabHostMachine implements ShellHost {
   readonly memberLog: Journal;
   /** undefined on systemd hosts */
   readonly kubeadm: KubeadmHost | undefined;
-  readonly parts: HostParts;
+  readonly parts: HostComponents;
   readonly member: HostMember;
   private readonly owners: Owners;
   private clientAccess: ClientAccess;
@@ -129,7 +129,7 @@ export class LabHostMachine implements ShellHost {
         ? new Journal(join(folder, "journal", `${own.host}.etcd.jsonl`), clock)
         : this.journal;
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
-    this.parts = new HostParts(own.host, this.services, this.kubeadm);
+    this.parts = new HostComponents(own.host, this.services, this.kubeadm);
     this.journal.follow((line) => {
       // A user may also run etcd as a unit on a kubeadm host.
       if (line.unit === "etcd.service" && this.memberLog !== this.journal)
@@ -234,7 +234,7 @@ export class LabHostMachine implements ShellHost {
   }
 
   versionOf(program: string): string {
-    return asUser(ROOT, () => actedVersion(program, this.files)) ?? ETCD_RELEASES[this.options.plan.member.etcd];
+    return asUser(ROOT, () => emulatedVersion(program, this.files)) ?? ETCD_RELEASES[this.options.plan.member.etcd];
   }
 
   runEtcd(io: ProgramIo): Promise<number> {

@@ -1,6 +1,6 @@
 /** Tests the parsing of a member's log lines. */
 import { expect, it } from "vitest";
-import { logLine, reasonIn } from "./log-lines.ts";
+import { logLine, exitReasonIn } from "./log-lines.ts";
 
 const fatal = JSON.stringify({
   level: "fatal",
@@ -12,10 +12,10 @@ const fatal = JSON.stringify({
 });
 
 it("why a member ended is said in its words, without what only whoever reads the source needs", () => {
-  expect(reasonIn(fatal)).toBe("the member had to stop: wal: write 0.wal: no space left on device");
-  expect(reasonIn('{"level":"info","msg":"bye"}')).toBe("bye");
-  expect(reasonIn("bind: address already in use")).toBe("bind: address already in use");
-  expect(reasonIn('{"level":"fatal","msg":"cut o')).toBe('{"level":"fatal","msg":"cut o');
+  expect(exitReasonIn(fatal)).toBe("the member had to stop: wal: write 0.wal: no space left on device");
+  expect(exitReasonIn('{"level":"info","msg":"bye"}')).toBe("bye");
+  expect(exitReasonIn("bind: address already in use")).toBe("bind: address already in use");
+  expect(exitReasonIn('{"level":"fatal","msg":"cut o')).toBe('{"level":"fatal","msg":"cut o');
   expect(logLine(1, { at: 5, unit: "etcd.service", pid: 1, text: fatal })).toEqual({
     id: 1,
     at: Date.parse("2026-01-02T03:04:05.678Z"),

@@ -15,7 +15,7 @@ export function logLine(id: number, { at, text }: JournalLine): LogLineView {
 }
 
 /** Extracts the reason for a member's exit from its last log line. */
-export function reasonIn(text: string): string {
+export function exitReasonIn(text: string): string {
   const { msg, error } = fieldsOf(text) ?? { msg: text, error: undefined };
   return typeof error === "string" && error !== "" ? `${msg}: ${error}` : msg;
 }

@@ -9,12 +9,12 @@ import type { HostAddresses } from "../base/probe/channel.ts";
 import type { ProgramIo } from "../programs/program.ts";
 import type { ApiserverService } from "./apiserver/apiserver-service.ts";
 import type { HostApiservers } from "./apiserver/host-apiservers.ts";
-import { ELECTED_PORTS, type ElectedName, ElectedPart } from "./control-plane/elected-part.ts";
+import { ELECTED_PORTS, type ElectedName, ElectedComponent } from "./control-plane/elected-part.ts";
 import type { FileTree, HostTree } from "./files/host-tree.ts";
 import type { StartInContainer } from "./kubelet/container-runtime.ts";
 import type { KubeadmHost } from "./kubelet/kubeadm-host.ts";
 import { KUBELET_PORT } from "./kubelet/kubelet-server.ts";
-import { PretendedProcess } from "./kubelet/pretended-process.ts";
+import { SimulatedProcess } from "./kubelet/pretended-process.ts";
 import { toJournal } from "./member/etcd-service.ts";
 import type { SpawnMember } from "./member/member-process.ts";
 import type { HostFiles, ShellHost } from "../userland/world.ts";
@@ -84,7 +84,7 @@ export class ProgramStarter {
         return this.part(command, environment, cwd, toJournal(log));
       case "containerd":
         // Containers keep running when it stops, as with the real containerd.
-        return this.host.kubeadm && this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
+        return this.host.kubeadm && this.options.scripts.run(command, [], (pid) => new SimulatedProcess(pid));
       case "kubelet":
         if (this.host.kubeadm === undefined) return undefined;
         return this.options.scripts.run(command, [KUBELET_PORT], (pid) =>
@@ -142,7 +142,7 @@ export class ProgramStarter {
     const name = command[0]!.split("/").at(-1)!;
     if (name === "kube-proxy") {
       onOutput(Buffer.from("lab: kube-proxy does nothing here, because simulated pods receive no traffic\n"), "err");
-      return this.options.scripts.run(command, [], (pid) => new PretendedProcess(pid));
+      return this.options.scripts.run(command, [], (pid) => new SimulatedProcess(pid));
     }
     const { hostname: host, addressBook: book } = this.host;
     const version = environment[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
@@ -160,7 +160,7 @@ export class ProgramStarter {
     return this.options.scripts.run(
       command,
       [ELECTED_PORTS[part.name]],
-      (pid) => new ElectedPart({ ...part, pid, write: (line) => onOutput(Buffer.from(`${line}\n`), "err") }),
+      (pid) => new ElectedComponent({ ...part, pid, write: (line) => onOutput(Buffer.from(`${line}\n`), "err") }),
     );
   }
 

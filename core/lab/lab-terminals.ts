@@ -1,7 +1,7 @@
 /** A lab's terminals: shell sessions by ID, each with its latest output for a window that reattaches. */
 import { History } from "../userland/line-editor/history.ts";
 import { TerminalSession } from "../userland/terminal-session.ts";
-import type { LabHostMachine } from "../hosts/lab-host.ts";
+import type { SimulatedHost } from "../hosts/lab-host.ts";
 import type { ShellWorld } from "../userland/world.ts";
 import type { ChangeFeed } from "./observation/change-feed.ts";
 import { CommandError } from "../contract/host.ts";
@@ -16,12 +16,12 @@ interface OpenTerminal {
 }
 
 /** One line of suggested commands, short enough for the narrow terminal next to a drill. */
-function greeting(host: LabHostMachine): string {
+function greeting(host: SimulatedHost): string {
   const faint = (words: string): string => `\x1b[90m${words}\x1b[0m`;
   return `${faint("Try ")}${firstLines(host).join(faint(", "))}${faint(" or ")}help${faint(".")}\r\n`;
 }
 
-function firstLines(host: LabHostMachine): readonly string[] {
+function firstLines(host: SimulatedHost): readonly string[] {
   if (host.view().spare === true) return ["ls"];
   return host.kubeadm === undefined
     ? ["etcdctl put hello world", "etcdctl member list"]
@@ -38,7 +38,7 @@ export class LabTerminals {
     private readonly feed: ChangeFeed,
   ) {}
 
-  openOn(host: LabHostMachine, columns: number, rows: number): string {
+  openOn(host: SimulatedHost, columns: number, rows: number): string {
     if (this.open.size >= TERMINALS_MAX) throw new CommandError("busy", `more than ${TERMINALS_MAX} terminals`);
     const id = `t${this.nextId++}`;
     const onOutput = (data: string): void => {

@@ -4,7 +4,7 @@
  * `startup/` assembles it.
  */
 import type { Clock } from "../base/platform/clock.ts";
-import type { LabHostMachine } from "../hosts/lab-host.ts";
+import type { SimulatedHost } from "../hosts/lab-host.ts";
 import type { ShellWorld } from "../userland/world.ts";
 import { executeCommand } from "./commands.ts";
 import type { ChangesFrame, LabHost } from "../contract/host.ts";
@@ -39,7 +39,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
 
 export class Lab implements LabHost {
   readonly folder: string;
-  readonly hosts: readonly LabHostMachine[];
+  readonly hosts: readonly SimulatedHost[];
   readonly world: ShellWorld;
   readonly seen: Observation;
   readonly faults: LabFaults;
@@ -134,7 +134,7 @@ export class Lab implements LabHost {
   }
 
   /** @throws CommandError "unknown-host" */
-  machine(name: string): LabHostMachine {
+  machine(name: string): SimulatedHost {
     return this.parts.hosts.machine(name);
   }
 

@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
-import { partFlags } from "../../core/hosts/control-plane/flags.ts";
+import { componentFlags } from "../../core/hosts/control-plane/flags.ts";
 import { parseFlags } from "../../core/programs/kube-apiserver/flags.ts";
 
 const folder = dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none");
@@ -22,7 +22,7 @@ for (const name of ["kube-apiserver", "kube-scheduler", "kube-controller-manager
       const isUnknown = (flag: string): boolean => {
         try {
           if (name === "kube-apiserver") parseFlags([`${flag}=1`]);
-          else partFlags(name, [`${flag}=1`]);
+          else componentFlags(name, [`${flag}=1`]);
           return false;
         } catch (error) {
           return String(error).includes("unknown flag");

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { withPlaceShown } from "../../core/hosts/files/shown-place.ts";
+import { replaceRealPaths } from "../../core/hosts/files/shown-place.ts";
 import { lacks } from "./systems.ts";
 
 const project = join(import.meta.dirname, "../..");
@@ -14,9 +14,9 @@ it("shows Windows paths as host paths, in plain text and in JSON", () => {
   const root = String.raw`C:\Users\Zoë K\lab\hosts\m1`;
   const text = `open ${root}\\var\\lib/db: denied in ${root}\nand ${root}\\new\nnext`;
   const shown = "open /var/lib/db: denied in /\nand /new\nnext";
-  expect(withPlaceShown(text, root, "")).toBe(shown);
-  expect(withPlaceShown(JSON.stringify({ text }), root, "")).toBe(JSON.stringify({ text: shown }));
-  expect(withPlaceShown(`${root} ${root}\\member`, root, "/data")).toBe("/data /data/member");
+  expect(replaceRealPaths(text, root, "")).toBe(shown);
+  expect(replaceRealPaths(JSON.stringify({ text }), root, "")).toBe(JSON.stringify({ text: shown }));
+  expect(replaceRealPaths(`${root} ${root}\\member`, root, "/data")).toBe("/data /data/member");
 });
 
 it("has no file names that are invalid on Windows or differ only by case", () => {

@@ -2,7 +2,7 @@
  * Predicts from a host's files whether its kubelet would start after a reboot, using the kubelet's own startup code.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { partFlags, StartProblem } from "../../hosts/control-plane/flags.ts";
+import { componentFlags, StartupError } from "../../hosts/control-plane/flags.ts";
 import type { FileTree } from "../../hosts/files/host-tree.ts";
 import { kubeletSettings, toleratesSwap } from "../../hosts/kubelet/settings.ts";
 import { listedSwaps } from "../../userland/kernel/settings.ts";
@@ -37,11 +37,11 @@ export function kubeletBootProblem(
     // the swap that is on now does not survive the reboot
     const { config } = kubeletSettings(args, files, true, []);
     const [swap] = listedSwaps(files);
-    if (swap !== undefined && !toleratesSwap(partFlags("kubelet", args), config))
+    if (swap !== undefined && !toleratesSwap(componentFlags("kubelet", args), config))
       return `the kubelet would exit, because /etc/fstab turns on the swap ${swap}`;
     return undefined;
   } catch (error) {
-    if (error instanceof StartProblem) return `the kubelet would exit: ${error.message}`;
+    if (error instanceof StartupError) return `the kubelet would exit: ${error.message}`;
     throw error;
   }
 }

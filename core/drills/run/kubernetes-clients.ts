@@ -4,7 +4,7 @@
  */
 import { type CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { KUBE_PKI } from "../../hosts/apiserver/kubernetes-pki.ts";
-import { authorityOn } from "../../hosts/member/lab-pki.ts";
+import { readHostCa } from "../../hosts/member/lab-pki.ts";
 import { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { Lab } from "../../lab/index.ts";
 
@@ -58,7 +58,7 @@ export class KubernetesClients {
 
   private clusterCa(preferred: Host): CertificateAuthority {
     for (const host of [preferred, ...this.hosts]) {
-      const ca = authorityOn(host.files, KUBE_PKI.ca);
+      const ca = readHostCa(host.files, KUBE_PKI.ca);
       if (ca !== undefined) return ca;
     }
     throw new Error(`no host has both ${KUBE_PKI.ca} and ${KUBE_PKI.caKey}`);

@@ -5,9 +5,9 @@ import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { APISERVER_PORT } from "../addresses.ts";
-import { LineCutter } from "../units/lines.ts";
-import { cleanEnvironment, endProcess, type MemberProcess, type SpawnMember } from "../member/member-process.ts";
-import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
+import { LineSplitter } from "../units/lines.ts";
+import { cleanEnvironment, terminateProcess, type MemberProcess, type SpawnMember } from "../member/member-process.ts";
+import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { realApiserverArgs } from "./apiserver-launch.ts";
 
 export interface ApiserverStart {
@@ -33,11 +33,11 @@ export interface ApiserverStart {
  * The line that kube-apiserver logs once it has reached etcd. Upstream notifies systemd at the same time; the lab's API
  * server does so as soon as its port is open.
  */
-export const LISTENS = "Serving securely on";
+export const LISTENING_MESSAGE = "Serving securely on";
 
 export class ApiserverService implements RunningService {
   readonly ready: Promise<void>;
-  readonly ended: Promise<ServiceEnd>;
+  readonly ended: Promise<ServiceExit>;
   private readonly process: MemberProcess<never, ApiserverMessage>;
   private isReady = false;
   private isPaused = false;
@@ -55,7 +55,7 @@ export class ApiserverService implements RunningService {
         this.isReady = true;
         resolve();
       };
-      const lines = new LineCutter((line) => void (line.includes(LISTENS) && serves()));
+      const lines = new LineSplitter((line) => void (line.includes(LISTENING_MESSAGE) && serves()));
       this.process.onOutput((data, stream) => {
         start.onOutput(data, stream);
         if (!this.isReady && stream === "err") lines.add(data);
@@ -96,7 +96,7 @@ export class ApiserverService implements RunningService {
   stop(graceMs: number): void {
     // It is already stopping; let its grace period run.
     if (this.killTimer !== undefined && graceMs > 0) return;
-    this.killTimer = endProcess(this.process, graceMs, this.start.clock);
+    this.killTimer = terminateProcess(this.process, graceMs, this.start.clock);
   }
 
   signal(signal: NodeJS.Signals): boolean {

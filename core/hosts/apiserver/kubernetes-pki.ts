@@ -11,7 +11,7 @@ import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
-import { AUTHORITY_DAYS, authorityOn, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
+import { CA_DAYS, readHostCa, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 
 const PKI_DIRECTORY = "/etc/kubernetes/pki";
@@ -131,7 +131,7 @@ export class KubernetesPki {
   readdress(tree: HostFiles, address: string): void {
     // The files were deleted, or the host is from an early lab (lab.json version 1) without Kubernetes certificates.
     if (statAt(tree, KUBE_PKI.apiserverCert) === undefined) return;
-    reissue(authorityOn(tree, KUBE_PKI.ca) ?? this.open().ca, tree.real(KUBE_PKI.apiserverCert), address);
+    reissue(readHostCa(tree, KUBE_PKI.ca) ?? this.open().ca, tree.real(KUBE_PKI.apiserverCert), address);
   }
 
   private open(): Shared {
@@ -161,7 +161,7 @@ function openShared(folder: string, now: number): Shared {
   const authority = (name: string, file: string): CertificateAuthority => {
     const [cert, key] = [join(folder, `${file}.crt`), join(folder, `${file}.key`)];
     if (existsSync(cert) && existsSync(key)) return CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8"));
-    const made = CertificateAuthority.make(name, new Date(now), AUTHORITY_DAYS);
+    const made = CertificateAuthority.make(name, new Date(now), CA_DAYS);
     replaceFile(key, made.keyPem, 0o600);
     replaceFile(cert, made.certificate);
     return made;

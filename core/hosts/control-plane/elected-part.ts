@@ -21,8 +21,8 @@ import { SCHEDULED, Scheduler } from "../../kubernetes/controllers/scheduling/sc
 import { parseDuration } from "../../programs/go/duration.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { Klog } from "../kubelet/klog.ts";
-import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
-import { partFlags, StartProblem } from "./flags.ts";
+import type { RunningService, ServiceExit } from "../units/service-runner.ts";
+import { componentFlags, StartupError } from "./flags.ts";
 import { withConfiguration } from "./scheduler-configuration.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
@@ -48,11 +48,11 @@ export interface ElectedOptions {
 /** Limits the wait for releasing the lease, so that an unresponsive API server does not block shutdown. */
 const RELEASE_TIMEOUT_MS = 1000;
 
-export class ElectedPart implements RunningService {
+export class ElectedComponent implements RunningService {
   readonly pid: number;
   readonly ready = Promise.resolve();
-  readonly ended: Promise<ServiceEnd>;
-  private finish!: (end: ServiceEnd) => void;
+  readonly ended: Promise<ServiceExit>;
+  private finish!: (end: ServiceExit) => void;
   private readonly log: Klog;
   private client: KubeClient | undefined;
   private server: Server | undefined;
@@ -67,9 +67,9 @@ export class ElectedPart implements RunningService {
     this.ended = new Promise((resolve) => (this.finish = resolve));
     this.log = new Klog((line) => void (this.over || options.write(line)), options.clock, 1);
     try {
-      this.begin(withConfiguration(partFlags(options.name, options.args), this.read));
+      this.begin(withConfiguration(componentFlags(options.name, options.args), this.read));
     } catch (error) {
-      if (!(error instanceof StartProblem || error instanceof KubeconfigError)) throw error;
+      if (!(error instanceof StartupError || error instanceof KubeconfigError)) throw error;
       this.fail(error.message);
     }
   }
@@ -100,7 +100,7 @@ export class ElectedPart implements RunningService {
     const { read } = this;
     const kubeconfig = flags.get("kubeconfig");
     if (kubeconfig === undefined)
-      throw new StartProblem(
+      throw new StartupError(
         "invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable",
       );
     for (const other of ["authentication-kubeconfig", "authorization-kubeconfig"])
@@ -155,16 +155,16 @@ export class ElectedPart implements RunningService {
       try {
         return path === undefined ? "" : this.read(path);
       } catch (error) {
-        throw new StartProblem(`error reading --${flag}: open ${path!}: no such file or directory`, { cause: error });
+        throw new StartupError(`error reading --${flag}: open ${path!}: no such file or directory`, { cause: error });
       }
     };
     const parsed = <T>(flag: string, parse: () => T): T => {
       try {
         return parse();
       } catch (error) {
-        throw error instanceof StartProblem
+        throw error instanceof StartupError
           ? error
-          : new StartProblem(
+          : new StartupError(
               `invalid argument "${flags.get(flag)!}" for "--${flag}" flag: ${(error as Error).message}`,
               { cause: error },
             );
@@ -217,7 +217,7 @@ export class ElectedPart implements RunningService {
         this.log.plain("I", "secure_serving.go:213", `Serving securely on ${host}:${port}`),
       );
     } catch {
-      throw new StartProblem(
+      throw new StartupError(
         `failed to create listener: failed to listen on ${host}:${port}: listen tcp ${host}:${port}: bind: cannot assign requested address`,
       );
     }
@@ -228,7 +228,7 @@ export class ElectedPart implements RunningService {
     this.end({ code: 1, signal: null, failure: "" });
   }
 
-  private end(end: ServiceEnd): void {
+  private end(end: ServiceExit): void {
     this.over = true;
     this.leader?.abandon();
     void this.cluster?.close();

@@ -27,7 +27,7 @@ const KNOWN = {
 } as const;
 
 /** Why a component cannot start, worded as upstream words it. */
-export class StartProblem extends Error {
+export class StartupError extends Error {
   override readonly name = "StartProblem";
   readonly code = "lab.part-start";
 }
@@ -36,13 +36,13 @@ export class StartProblem extends Error {
  * @returns values by flag name; "true" for a flag without a value
  * @throws StartupError
  */
-export function partFlags(program: keyof typeof KNOWN, args: readonly string[]): ReadonlyMap<string, string> {
+export function componentFlags(program: keyof typeof KNOWN, args: readonly string[]): ReadonlyMap<string, string> {
   const known = new RegExp(`^(${KNOWN[program].split(" ").join("|")})$`);
   const flags = new Map<string, string>();
   for (let at = 0; at < args.length; at++) {
     const [, name, value] = /^--?([^=]+)(?:=(.*))?$/s.exec(args[at]!) ?? [];
-    if (name === undefined) throw new StartProblem(`"${program}" does not take any arguments, got ["${args[at]!}"]`);
-    if (!known.test(name)) throw new StartProblem(`unknown flag: --${name}`);
+    if (name === undefined) throw new StartupError(`"${program}" does not take any arguments, got ["${args[at]!}"]`);
+    if (!known.test(name)) throw new StartupError(`unknown flag: --${name}`);
     flags.set(name, value ?? (args[at + 1]?.startsWith("-") === false ? args[++at]! : "true"));
   }
   return flags;

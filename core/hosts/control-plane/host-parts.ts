@@ -4,8 +4,8 @@
  */
 import { LEADS, type PartName } from "../../contract/parts.ts";
 import type { ServiceView } from "../../contract/state.ts";
-import { LISTENS } from "../apiserver/apiserver-service.ts";
-import { UNIT_FOLDER } from "../host-files.ts";
+import { LISTENING_MESSAGE } from "../apiserver/apiserver-service.ts";
+import { UNIT_DIRECTORY } from "../host-files.ts";
 import type { Container, ContainerRuntime } from "../kubelet/container-runtime.ts";
 import type { Manifests } from "../kubelet/manifests.ts";
 import { type JournalLine, UnitError } from "../../userland/world.ts";
@@ -18,7 +18,7 @@ const PACKAGED = ["kubelet.service", "haproxy.service"];
 const REASON_CHARS = 200;
 const ACQUIRED = "successfully acquired lease";
 
-export class HostParts {
+export class HostComponents {
   /** IDs of containers that have logged that they are serving or leading. */
   private readonly working = new Set<string>();
   /** By unit: the PID that has logged that it is the leader. */
@@ -34,13 +34,13 @@ export class HostParts {
   views(): ServiceView[] {
     const units = this.services
       .loaded()
-      .filter(({ file, name }) => file.startsWith(`${UNIT_FOLDER}/`) || PACKAGED.includes(name));
+      .filter(({ file, name }) => file.startsWith(`${UNIT_DIRECTORY}/`) || PACKAGED.includes(name));
     return [...units.map((unit) => this.unitView(unit)), ...PODS.flatMap((pod) => this.podView(pod) ?? [])];
   }
 
   /** Processes a line of a container's log. @returns whether the views changed */
   hear(container: string, line: string): boolean {
-    const id = line.includes(container === "kube-apiserver" ? LISTENS : ACQUIRED)
+    const id = line.includes(container === "kube-apiserver" ? LISTENING_MESSAGE : ACQUIRED)
       ? this.newest(container)?.id
       : undefined;
     if (id !== undefined) this.working.add(id);

@@ -1,7 +1,7 @@
 /** Reads the kubeconfig and leader election settings from the scheduler's `--config` file. Pure. */
 import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/kube-object.ts";
-import { StartProblem } from "./flags.ts";
+import { StartupError } from "./flags.ts";
 
 const KIND = "KubeSchedulerConfiguration";
 const VERSION = "kubescheduler.config.k8s.io/v1";
@@ -21,14 +21,14 @@ export function withConfiguration(
     file = parse(read(path));
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    throw new StartProblem(
+    throw new StartupError(
       code?.startsWith("E") === true ? `open ${path}: no such file or directory` : `yaml: ${message.split("\n")[0]!}`,
       { cause: error },
     );
   }
   const [kind, version] = [textAt(file, "kind"), textAt(file, "apiVersion")];
   if (kind !== KIND || version !== VERSION)
-    throw new StartProblem(`no kind "${kind}" is registered for version "${version}"`);
+    throw new StartupError(`no kind "${kind}" is registered for version "${version}"`);
   const all = new Map([["leader-elect", String(at(file, "leaderElection.leaderElect") !== false)], ...flags]);
   const kubeconfig = textAt(file, "clientConnection.kubeconfig");
   return kubeconfig === "" ? all : all.set("kubeconfig", kubeconfig);

@@ -7,7 +7,7 @@ import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { chmodSync, mkdirSync } from "../../base/platform/permissions/fs.ts";
 import { Owners } from "../../base/platform/permissions/owners.ts";
 import { Accounts, ALL_ROOT } from "../../userland/accounts.ts";
-import { UnitFolder } from "../units/unit-folder.ts";
+import { UnitDirectories } from "../units/unit-folder.ts";
 import type { HostTree } from "./host-tree.ts";
 
 const NOTE = `This host was saved by a version of Quorum Lab that did not track file owners, so everything still runs as root.
@@ -32,7 +32,7 @@ export function openOwners(tree: HostTree, file: string): Owners {
 function namesUsers(tree: HostTree): boolean {
   if (!existsSync(tree.real("/etc"))) return false;
   const kind = (name: string): ReturnType<typeof statSync> => statSync(tree.real(name), { throwIfNoEntry: false });
-  const folder = new UnitFolder(tree);
+  const folder = new UnitDirectories(tree);
   const units = folder.names().flatMap((name) => folder.read(name) ?? []);
   const inside = (name: string): string[] => (kind(name)?.isDirectory() ? readdirSync(tree.real(name)) : []);
   const tables = ["/etc/crontab", ...inside("/etc/cron.d").map((name) => `/etc/cron.d/${name}`)];

@@ -3,7 +3,7 @@ import { realpathSync } from "node:fs";
 import { posix } from "node:path";
 import { followLinks, type PathMapping, pathMappingUnder } from "../../base/platform/node/follow-links.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import { withPlaceShown } from "./shown-place.ts";
+import { replaceRealPaths } from "./shown-place.ts";
 
 /** The file system of a host, or of a container. */
 export interface FileTree extends HostFiles {
@@ -42,6 +42,6 @@ export class HostTree implements FileTree {
 
   /** Replaces real paths in a text, such as a log line, with host paths. */
   shownText(text: string): string {
-    return withPlaceShown(text, this.root, "");
+    return replaceRealPaths(text, this.root, "");
   }
 }

@@ -4,7 +4,7 @@
  * @param real a real directory
  * @param shown its path on the host or in the container; "" for the root
  */
-export function withPlaceShown(text: string, real: string, shown: string): string {
+export function replaceRealPaths(text: string, real: string, shown: string): string {
   if (real.startsWith("/"))
     return text.includes(real) ? text.replaceAll(`${real}/`, `${shown}/`).replaceAll(real, shown || "/") : text;
   // A Windows path. JSON doubles its backslashes; there, a single backslash starts an escape and so terminates the

@@ -33,7 +33,7 @@ export class BackOff {
 }
 
 /** Formats a delay like a Go duration: 10s, 1m20s, 5m0s. */
-export function goSpan(ms: number): string {
+export function formatBackOff(ms: number): string {
   const seconds = Math.round(ms / 1000);
   return seconds < 60 ? `${seconds}s` : `${Math.floor(seconds / 60)}m${seconds % 60}s`;
 }

@@ -34,7 +34,7 @@ export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt" 
   signal(pid: number, signal: NodeJS.Signals): boolean;
 }
 
-export class LabContainerDesk implements ContainerDesk {
+export class RuntimeContainerControl implements ContainerDesk {
   private readonly insides = new WeakMap<Container, ShellHost>();
 
   constructor(

@@ -13,14 +13,14 @@ import { basename, dirname, join } from "node:path";
 import type { Clock } from "../../base/platform/clock.ts";
 import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
 import type { ContainerLogLine } from "../../userland/containers.ts";
-import { LineCutter } from "../units/lines.ts";
+import { LineSplitter } from "../units/lines.ts";
 
 const FILE_BYTES_MAX = 2 * 1024 * 1024;
 const OLD_FILES_MAX = 2;
 
 export class ContainerLog {
   private bytes: number;
-  private readonly cutters: { readonly out: LineCutter; readonly err: LineCutter };
+  private readonly cutters: { readonly out: LineSplitter; readonly err: LineSplitter };
   private readonly listeners = new Set<(line: ContainerLogLine) => void>();
 
   /** @param file the real path; its directory is created */
@@ -32,8 +32,8 @@ export class ContainerLog {
     mkdirSync(dirname(file), { recursive: true });
     this.bytes = existsSync(file) ? statSync(file).size : 0;
     this.cutters = {
-      out: new LineCutter((text) => this.add("stdout", text)),
-      err: new LineCutter((text) => this.add("stderr", text)),
+      out: new LineSplitter((text) => this.add("stdout", text)),
+      err: new LineSplitter((text) => this.add("stderr", text)),
     };
   }
 

@@ -11,11 +11,11 @@ import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { isPathConflict, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { ContainerError } from "../../userland/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";
-import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
+import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { ContainerLog } from "./container-log.ts";
 import { environmentOf, type Image, substitutionNote } from "./images.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
-import { PretendedProcess } from "./pretended-process.ts";
+import { SimulatedProcess } from "./pretended-process.ts";
 import type { ContainerSpec, StaticPod } from "./static-pod.ts";
 
 const LAYERS = "/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots";
@@ -47,14 +47,14 @@ export interface Container {
   readonly startedAt: number;
   readonly process: RunningService;
   /** undefined while it runs */
-  end: ContainerEnd | undefined;
+  end: ContainerExit | undefined;
   /** A stop was requested. */
   stopped: boolean;
   /** Resolves after `end` is set. */
   readonly ended: Promise<void>;
 }
 
-export interface ContainerEnd {
+export interface ContainerExit {
   readonly at: number;
   readonly exitCode: number;
   readonly reason: "Completed" | "Error";
@@ -206,7 +206,7 @@ export class ContainerRuntime {
     );
     const startedAt = clock.now();
     const running = simulated
-      ? new PretendedProcess()
+      ? new SimulatedProcess()
       : this.options.startProgram(
           spec.command,
           { ...environmentOf(image), ...spec.env },
@@ -358,7 +358,7 @@ const SIGNALS: Readonly<Record<string, number>> = {
   SIGTERM: 15,
 };
 
-function exitOf(end: ServiceEnd): Pick<ContainerEnd, "exitCode" | "reason"> {
+function exitOf(end: ServiceExit): Pick<ContainerExit, "exitCode" | "reason"> {
   const exitCode = end.failure !== "" ? 128 : end.signal === null ? (end.code ?? 0) : 128 + (SIGNALS[end.signal] ?? 0);
   return { exitCode, reason: exitCode === 0 ? "Completed" : "Error" };
 }

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { certificatesIn } from "../../base/tls/chain-problem.ts";
 import { type Access, KubeconfigError, kubeconfigText, readAccess } from "../../kubernetes/client/kubeconfig.ts";
 import { KUBELET_CLIENT } from "../../programs/kubeadm/files/kubelet.ts";
-import { StartProblem } from "../control-plane/flags.ts";
+import { StartupError } from "../control-plane/flags.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { KeyPair } from "./certificate-request.ts";
 import { expiredAt, loadPair, storePair } from "./certificate-store.ts";
@@ -68,7 +68,7 @@ export function credentialsOf(
     return { access, isBootstrap: false };
   } catch (error) {
     if (!(error instanceof KubeconfigError)) throw error;
-    throw new StartProblem(
+    throw new StartupError(
       `failed to run Kubelet: ${canBootstrap ? "unable to load bootstrap kubeconfig" : "invalid kubeconfig"}: ${error.message}`,
       {
         cause: error,

@@ -7,7 +7,7 @@ import { type ShellWorld, UnitError } from "../../userland/world.ts";
 import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-launch.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService } from "../units/service-runner.ts";
-import { type ContainerHost, LabContainerDesk } from "./container-desk.ts";
+import { type ContainerHost, RuntimeContainerControl } from "./container-desk.ts";
 import { ContainerRuntime, type RuntimeOptions, type StartInContainer } from "./container-runtime.ts";
 import { Packages } from "../../userland/packages.ts";
 import { Kubelet } from "./kubelet.ts";
@@ -15,7 +15,7 @@ import { Manifests } from "./manifests.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { probeFrom } from "./probe-call.ts";
 import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
-import { watchFolder } from "./watch-folder.ts";
+import { watchDirectory } from "./watch-folder.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** How long to wait for a start or a stop. */
@@ -42,7 +42,7 @@ export interface KubeadmHostOptions {
 export class KubeadmHost {
   readonly runtime: ContainerRuntime;
   readonly manifests: Manifests;
-  readonly desk: LabContainerDesk;
+  readonly desk: RuntimeContainerControl;
   private closed = false;
 
   constructor(private readonly options: KubeadmHostOptions) {
@@ -55,7 +55,7 @@ export class KubeadmHost {
       onChange: options.onChange,
     });
     this.manifests = new Manifests(tree, () => options.runs("kubelet"));
-    this.desk = new LabContainerDesk(this.runtime, host, this.manifests);
+    this.desk = new RuntimeContainerControl(this.runtime, host, this.manifests);
   }
 
   /** Starts the kubelet for its unit. */
@@ -72,7 +72,7 @@ export class KubeadmHost {
       clock,
       hostTime: this.options.hostTime,
       runtime: this.runtime,
-      watch: watchFolder,
+      watch: watchDirectory,
       probe: probeFrom(addressBook),
       write,
       pid,

@@ -57,7 +57,7 @@ ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELE
 `;
 
 /** Writes the files of the Kubernetes packages, if they are missing. */
-export function furnishPackages(tree: HostFiles): void {
+export function provisionPackages(tree: HostFiles): void {
   // A user who writes their own kubelet unit may delete the drop-in, so do not restore it when the lab is reopened.
   if (statAt(tree, UNIT) === undefined) put(tree, DROP_IN, DROP_IN_TEXT);
   put(tree, UNIT, UNIT_TEXT);
@@ -78,7 +78,7 @@ export function furnishPackages(tree: HostFiles): void {
 }
 
 /** Writes the files that kubeadm creates for the kubelet of a new host. */
-export function furnishKubelet(tree: HostFiles, member: MemberPlan): void {
+export function provisionKubelet(tree: HostFiles, member: MemberPlan): void {
   const plan = preparedPlan(member);
   put(tree, KUBELET_CONFIG, kubeletConfig(plan.cluster));
   put(tree, KUBELET_FLAGS, kubeletFlags(plan, plan.node.name));
@@ -88,7 +88,7 @@ export function furnishKubelet(tree: HostFiles, member: MemberPlan): void {
  * Writes the static pod manifests of a new control-plane host. A deleted manifest is not restored when the lab is
  * reopened.
  */
-export function furnishManifests(
+export function provisionManifests(
   tree: HostFiles,
   member: MemberPlan,
   names: readonly StaticPodName[] = ["etcd", ...COMPONENTS],
@@ -101,7 +101,7 @@ export function furnishManifests(
  * Writes the kubeconfigs that kubeadm creates next to admin.conf.
  * @param isFirst true for the `kubeadm init` host; `kubeadm join` writes no super-admin.conf
  */
-export function furnishKubeconfigs(
+export function provisionKubeconfigs(
   tree: HostFiles,
   member: MemberPlan,
   isFirst: boolean,

@@ -11,7 +11,7 @@ import { Cluster } from "../../kubernetes/controllers/cluster.ts";
 import { RemoteApiAccess } from "../../kubernetes/controllers/outer-door.ts";
 import { SimulatedPods } from "../../kubernetes/controllers/simulated/pods.ts";
 import { rejectionOf } from "../../kubernetes/controllers/simulated/admission.ts";
-import { StartProblem } from "../control-plane/flags.ts";
+import { StartupError } from "../control-plane/flags.ts";
 import { type KeyPair, requestCertificate } from "./certificate-request.ts";
 import { loadPair, storePair } from "./certificate-store.ts";
 import { type Credentials, credentialsOf, finishBootstrap } from "./credentials.ts";
@@ -25,12 +25,12 @@ import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
 import type { ContainerDesk } from "../../userland/containers.ts";
 import type { ShellWorld } from "../../userland/world.ts";
 import type { FileTree } from "../files/host-tree.ts";
-import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
+import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { BackOff } from "./back-off.ts";
 import type { ContainerRuntime } from "./container-runtime.ts";
 import { Klog } from "./klog.ts";
 import { KUBELET_PORT, KubeletServer } from "./kubelet-server.ts";
-import { ManifestFolder, type WatchFolder } from "./manifest-folder.ts";
+import { ManifestDirectory, type WatchDirectory } from "./manifest-folder.ts";
 import { MirrorPods } from "./mirror-pods.ts";
 import { PodStatuses } from "./pod-status.ts";
 import { PodWorker } from "./pod-worker.ts";
@@ -50,7 +50,7 @@ export interface KubeletOptions {
   /** the host's wall clock, for certificates */
   readonly hostTime: () => number;
   readonly runtime: ContainerRuntime;
-  readonly watch: WatchFolder;
+  readonly watch: WatchDirectory;
   readonly probe: ProbeCall;
   /** Writes a line to the journal. */
   readonly write: (line: string) => void;
@@ -64,14 +64,14 @@ const HEALTH_PORT = 10_248;
 export class Kubelet implements RunningService {
   readonly pid: number;
   readonly ready = Promise.resolve();
-  readonly ended: Promise<ServiceEnd>;
-  private finish!: (end: ServiceEnd) => void;
+  readonly ended: Promise<ServiceExit>;
+  private finish!: (end: ServiceExit) => void;
   private readonly log: Klog;
   private readonly backOff = new BackOff();
   private readonly workers = new Map<string, PodWorker>();
   private allocatable: unknown;
   private wanted: readonly StaticPod[] = [];
-  private folder: ManifestFolder | undefined;
+  private folder: ManifestDirectory | undefined;
   private mirrors: MirrorPods | undefined;
   /**
    * UIDs of static pods that were not admitted. They stay rejected until the manifest changes or the kubelet restarts.
@@ -98,7 +98,7 @@ export class Kubelet implements RunningService {
   }
 
   private failWith(error: unknown): void {
-    if (error instanceof StartProblem) this.fail(error.message);
+    if (error instanceof StartupError) this.fail(error.message);
     else if (isPathConflict(error)) this.fail(`failed to run Kubelet: ${this.options.tree.shownText(error.message)}`);
     else throw error;
   }
@@ -130,7 +130,7 @@ export class Kubelet implements RunningService {
     if (folder === "") return log.info("kubelet.go:352", "Adding static pod path is left out: staticPodPath is empty");
     log.info("kubelet.go:352", "Adding static pod path", { path: folder });
     this.allocatable = allocatable(settings.maxPods);
-    this.folder = new ManifestFolder({
+    this.folder = new ManifestDirectory({
       folder,
       tree,
       node,
@@ -237,7 +237,7 @@ export class Kubelet implements RunningService {
     this.end({ code: 1, signal: null, failure: "" });
   }
 
-  private end(end: ServiceEnd): void {
+  private end(end: ServiceExit): void {
     if (this.over) return;
     this.over = true;
     this.folder?.stop();

@@ -24,20 +24,20 @@ const FILE_BYTES_MAX = 10 * 1024 * 1024;
  * @returns a function that stops watching
  * @throws if the directory does not exist
  */
-export type WatchFolder = (folder: string, onName: (name: string) => void, onEnd: () => void) => () => void;
+export type WatchDirectory = (folder: string, onName: (name: string) => void, onEnd: () => void) => () => void;
 
-export interface ManifestFolderOptions {
+export interface ManifestDirectoryOptions {
   /** as the host sees it */
   readonly folder: string;
   readonly tree: FileTree;
   readonly node: string;
   readonly clock: Clock;
   readonly log: Klog;
-  readonly watch: WatchFolder;
+  readonly watch: WatchDirectory;
   readonly onPods: (pods: readonly StaticPod[]) => void;
 }
 
-export class ManifestFolder {
+export class ManifestDirectory {
   /** By full pod name. If two files define the same name, the one read last wins. */
   private pods = new Map<string, StaticPod>();
   private readonly nameOfFile = new Map<string, string>();
@@ -47,7 +47,7 @@ export class ManifestFolder {
   private watched: number | undefined;
   private over = false;
 
-  constructor(private readonly options: ManifestFolderOptions) {}
+  constructor(private readonly options: ManifestDirectoryOptions) {}
 
   start(): void {
     this.rescan();

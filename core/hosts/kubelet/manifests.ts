@@ -10,7 +10,7 @@ import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { ManifestPlaces } from "../../userland/containers.ts";
 import { UnitError } from "../../userland/world.ts";
-import { folderIn, readConfig } from "./settings.ts";
+import { staticPodPathOf, readConfig } from "./settings.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 export class Manifests {
@@ -55,7 +55,7 @@ export class Manifests {
 
   private folder(): string {
     try {
-      return folderIn(readConfig(decodeYaml(readFileSync(this.tree.real(KUBELET_CONFIG))))) || MANIFESTS;
+      return staticPodPathOf(readConfig(decodeYaml(readFileSync(this.tree.real(KUBELET_CONFIG))))) || MANIFESTS;
     } catch {
       // Without a configuration the kubelet does not start, and logs why.
       return MANIFESTS;

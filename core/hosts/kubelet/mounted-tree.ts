@@ -3,7 +3,7 @@ import { posix, sep } from "node:path";
 import { storedName } from "../../base/platform/node/file-names.ts";
 import { followLinks } from "../../base/platform/node/follow-links.ts";
 import type { FileTree } from "../files/host-tree.ts";
-import { withPlaceShown } from "../files/shown-place.ts";
+import { replaceRealPaths } from "../files/shown-place.ts";
 
 export interface Mount {
   /** the mount point in the container */
@@ -50,7 +50,7 @@ export class MountedTree implements FileTree {
     const places = [...this.mounts.map(({ path, real }) => ({ path, real })), { path: "", real: this.root }].sort(
       (a, b) => b.real.length - a.real.length,
     );
-    for (const { path, real } of places) shown = withPlaceShown(shown, real, path);
+    for (const { path, real } of places) shown = replaceRealPaths(shown, real, path);
     return shown;
   }
 

@@ -5,7 +5,7 @@
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { FileTree } from "../files/host-tree.ts";
-import { type BackOff, goSpan } from "./back-off.ts";
+import { type BackOff, formatBackOff } from "./back-off.ts";
 import { type Container, type ContainerRuntime, type Sandbox, StartError } from "./container-runtime.ts";
 import { ImageError, imageNamed } from "./images.ts";
 import type { Klog } from "./klog.ts";
@@ -175,7 +175,7 @@ export class PodWorker {
       if (restartPolicy === "Never" || (restartPolicy === "OnFailure" && before.end.exitCode === 0)) return undefined;
       const left = backOff.left(key, before.end.at, clock.now());
       if (left > 0) {
-        const message = `back-off ${goSpan(backOff.get(key))} restarting failed container=${spec.name} pod=${this.pod.name}_${this.pod.namespace}(${this.pod.uid})`;
+        const message = `back-off ${formatBackOff(backOff.get(key))} restarting failed container=${spec.name} pod=${this.pod.name}_${this.pod.namespace}(${this.pod.uid})`;
         if (this.waits.get(spec.name)?.reason !== "CrashLoopBackOff")
           this.tell(
             "Warning",
@@ -254,7 +254,7 @@ export class PodWorker {
     const wait = this.nextRetry();
     log.error(
       "nestedpendingoperations.go:348",
-      `Operation for "{volumeName:kubernetes.io/host-path/${this.pod.uid}-${error.volume} podName:${this.pod.uid} nodeName:}" failed. No retries permitted until ${goSpan(wait)} from now. Error: ${message}`,
+      `Operation for "{volumeName:kubernetes.io/host-path/${this.pod.uid}-${error.volume} podName:${this.pod.uid} nodeName:}" failed. No retries permitted until ${formatBackOff(wait)} from now. Error: ${message}`,
       "",
       this.names(),
     );

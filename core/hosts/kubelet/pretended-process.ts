@@ -1,10 +1,10 @@
 /** A simulated process, such as that of a container without an image. It does nothing and exits when it is stopped. */
-import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
+import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 
-export class PretendedProcess implements RunningService {
+export class SimulatedProcess implements RunningService {
   readonly ready = Promise.resolve();
-  readonly ended: Promise<ServiceEnd>;
-  private finish!: (end: ServiceEnd) => void;
+  readonly ended: Promise<ServiceExit>;
+  private finish!: (end: ServiceExit) => void;
 
   constructor(readonly pid: number | undefined = undefined) {
     this.ended = new Promise((resolve) => (this.finish = resolve));

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, it } from "vitest";
 import { plainAddressBook } from "../../base/platform/address-book.ts";
 import { selfSigned } from "../../base/tls/self-signed.ts";
 import { probeFrom } from "./probe-call.ts";
-import type { ProbeAnswer } from "./prober.ts";
+import type { ProbeResult } from "./prober.ts";
 
 let server: Server;
 let port: number;
@@ -31,7 +31,7 @@ beforeEach(async () => {
 });
 afterEach(() => server.close().closeAllConnections());
 
-const probe = (timeoutMs = 60_000): Promise<ProbeAnswer> =>
+const probe = (timeoutMs = 60_000): Promise<ProbeResult> =>
   probeFrom(plainAddressBook)({ way: "http", scheme: "HTTPS", host: "127.0.0.1", port, path: "/readyz" }, timeoutMs);
 const good = { ok: true, output: "ok" };
 

@@ -3,7 +3,7 @@ import { get as getHttp } from "node:http";
 import { Agent, get as getHttps } from "node:https";
 import { connect } from "node:net";
 import type { AddressBook } from "../../base/platform/address-book.ts";
-import type { ProbeAnswer } from "./prober.ts";
+import type { ProbeResult } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
 import { dialErrorText } from "../../base/tls/dial-words.ts";
 
@@ -17,7 +17,7 @@ const kept = new Agent({ keepAlive: true });
 /** The target of a probe. */
 type Target = Pick<Probe, "way" | "scheme" | "host" | "port" | "path">;
 
-export function probeFrom(book: AddressBook): (probe: Target, timeoutMs: number) => Promise<ProbeAnswer> {
+export function probeFrom(book: AddressBook): (probe: Target, timeoutMs: number) => Promise<ProbeResult> {
   return (probe, timeoutMs) => {
     const at = book.resolve({ host: probe.host, port: probe.port });
     if (probe.way === "http") return httpProbe(probe, at, timeoutMs);
@@ -32,7 +32,7 @@ function httpProbe(
   probe: Target,
   at: { readonly host: string; readonly port: number },
   timeoutMs: number,
-): Promise<ProbeAnswer> {
+): Promise<ProbeResult> {
   const url = `${probe.scheme.toLowerCase()}://${probe.host}:${probe.port}${probe.path}`;
   const options = {
     host: at.host,
@@ -81,10 +81,10 @@ function tcpProbe(
   probe: Target,
   at: { readonly host: string; readonly port: number },
   timeoutMs: number,
-): Promise<ProbeAnswer> {
+): Promise<ProbeResult> {
   return new Promise((resolve) => {
     const socket = connect(at);
-    const finish = (answer: ProbeAnswer): void => {
+    const finish = (answer: ProbeResult): void => {
       socket.destroy();
       resolve(answer);
     };

@@ -6,14 +6,14 @@
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { Probe } from "./static-pod.ts";
 
-export interface ProbeAnswer {
+export interface ProbeResult {
   readonly ok: boolean;
   /** the reason for a failure */
   readonly output: string;
 }
 
 /** Probes once. Never rejects: a failed call is a result too. */
-export type ProbeCall = (probe: Probe, timeoutMs: number) => Promise<ProbeAnswer>;
+export type ProbeCall = (probe: Probe, timeoutMs: number) => Promise<ProbeResult>;
 
 export interface ProberOptions {
   readonly probes: readonly Probe[];
@@ -81,7 +81,7 @@ export class Prober {
     this.schedule(probe, Math.max(0, probe.periodS * 1000 - (clock.monotonic() - begun)));
   }
 
-  private count(probe: Probe, { ok, output }: ProbeAnswer): void {
+  private count(probe: Probe, { ok, output }: ProbeResult): void {
     const { kind } = probe;
     const counted = ok ? this.successes : this.failures;
     (ok ? this.failures : this.successes).set(kind, 0);

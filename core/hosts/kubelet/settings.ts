@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/kube-object.ts";
-import { partFlags, StartProblem } from "../control-plane/flags.ts";
+import { componentFlags, StartupError } from "../control-plane/flags.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { SWAPS } from "../../userland/kernel/settings.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
@@ -36,7 +36,7 @@ export function readConfig(text: string): unknown {
   return config;
 }
 
-export const folderIn = (config: unknown): string => textAt(config, "staticPodPath").replace(/(?<=.)\/+$/, "");
+export const staticPodPathOf = (config: unknown): string => textAt(config, "staticPodPath").replace(/(?<=.)\/+$/, "");
 
 /** The lines of /proc/swaps, with its header. */
 const swapTable = (tree: FileTree): string[] =>
@@ -52,7 +52,7 @@ export function kubeletSettings(
   runtimeRuns: boolean,
   swaps = swapTable(tree),
 ): KubeletSettings {
-  const flags = partFlags("kubelet", args);
+  const flags = componentFlags("kubelet", args);
   const file = flags.get("config");
   let config: unknown;
   try {
@@ -60,7 +60,7 @@ export function kubeletSettings(
   } catch (error) {
     const missing = `failed to read kubelet config file "${file!}", error: open ${file!}: no such file or directory`;
     const why = (error as NodeJS.ErrnoException).code === "ENOENT" ? missing : tree.shownText((error as Error).message);
-    throw new StartProblem(
+    throw new StartupError(
       `failed to load kubelet config file, path: ${file!}, error: failed to load Kubelet config file ${file!}, error ${why}`,
       {
         cause: error,
@@ -70,17 +70,17 @@ export function kubeletSettings(
   const setting = (flag: string, path: string): string => flags.get(flag) ?? textAt(config, path);
   const clientCa = setting("client-ca-file", "authentication.x509.clientCAFile");
   if (clientCa !== "" && !existsSync(tree.real(clientCa)))
-    throw new StartProblem(
+    throw new StartupError(
       `failed to construct kubelet dependencies: unable to load client CA file ${clientCa}: open ${clientCa}: no such file or directory`,
     );
   const socket =
     setting("container-runtime-endpoint", "containerRuntimeEndpoint") || "unix:///run/containerd/containerd.sock";
   if (!runtimeRuns || !socket.endsWith("/run/containerd/containerd.sock"))
-    throw new StartProblem(
+    throw new StartupError(
       `failed to run Kubelet: validate service connection: validate CRI v1 runtime API for endpoint "${socket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${socket.replace("unix://", "")}: connect: no such file or directory"`,
     );
   if (swaps.length > 1 && !toleratesSwap(flags, config))
-    throw new StartProblem(
+    throw new StartupError(
       `failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false. /proc/swaps contained: [${swaps.join(" ")}]`,
     );
   const list = (flag: string): string[][] =>
@@ -90,7 +90,7 @@ export function kubeletSettings(
       .map((one) => one.split(/[=:]/));
   return {
     node: flags.get("hostname-override") ?? "",
-    folder: flags.get("pod-manifest-path") ?? folderIn(config),
+    folder: flags.get("pod-manifest-path") ?? staticPodPathOf(config),
     clientCa,
     kubeconfig: flags.get("kubeconfig") ?? "",
     bootstrapKubeconfig: flags.get("bootstrap-kubeconfig") ?? "",

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { HostTree } from "../files/host-tree.ts";
-import { BackOff, goSpan } from "./back-off.ts";
+import { BackOff, formatBackOff } from "./back-off.ts";
 import { manifestOf } from "../../programs/kubeadm/files/manifests.ts";
 import { preparedPlan } from "./prepared-plan.ts";
 import { MountedTree } from "./mounted-tree.ts";
@@ -97,7 +97,7 @@ describe("back-off", () => {
     backOff.next("a", 0);
     expect(backOff.left("a", 1000, 2000)).toBe(9000);
     for (let at = 1; at < 9; at++) backOff.next("a", at);
-    expect(goSpan(backOff.get("a"))).toBe("5m0s");
+    expect(formatBackOff(backOff.get("a"))).toBe("5m0s");
     expect(backOff.left("a", 700_000, 700_000)).toBe(0);
   });
 });

@@ -1,8 +1,8 @@
 /** Watches a directory through the OS (inotify on Linux). */
 import { watch as watchFiles } from "node:fs";
-import type { WatchFolder } from "./manifest-folder.ts";
+import type { WatchDirectory } from "./manifest-folder.ts";
 
-export const watchFolder: WatchFolder = (folder, onName, onEnd) => {
+export const watchDirectory: WatchDirectory = (folder, onName, onEnd) => {
   const watcher = watchFiles(folder, { persistent: false }, (_event, name) => onName(name ?? ""));
   // Deleting the directory cancels its watch. The next scan reports that it is missing.
   watcher.on("error", () => {

@@ -13,7 +13,7 @@ const BYTES_MAX = 4096;
  * @param program the first word of a command line
  * @returns undefined if the file names no version
  */
-export function actedVersion(program: string, tree: HostFiles): string | undefined {
+export function emulatedVersion(program: string, tree: HostFiles): string | undefined {
   const text = program.includes("/")
     ? textOf(program, tree)
     : textOf(`/usr/local/bin/${program}`, tree) || textOf(`/usr/bin/${program}`, tree);

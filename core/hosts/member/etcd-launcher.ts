@@ -11,7 +11,7 @@ import { settingsOf, settingsSeenFrom } from "./etcd-launch.ts";
 import { EtcdProxy, isProxy, proxyPort } from "./etcd-proxy.ts";
 import { EtcdService } from "./etcd-service.ts";
 import type { HostMember } from "./host-member.ts";
-import { areMembers, listenedPorts } from "./listened-ports.ts";
+import { includesMemberPort, listenPorts } from "./listened-ports.ts";
 import type { SpawnMember } from "./member-process.ts";
 
 interface LauncherHost {
@@ -58,7 +58,7 @@ export class EtcdLauncher {
     }
     const given = settingsOf(args, environment, tree, cwd);
     const settings = tree === host.files ? given : settingsSeenFrom(given, tree, host.files);
-    const ports = listenedPorts(settings, options.own);
+    const ports = listenPorts(settings, options.own);
     const isMember = this.wouldBeMember(ports, settings.has("listen-client-urls"));
     if (isMember) this.parts.onMemberStart(settings);
     const service: EtcdService = new EtcdService({
@@ -99,6 +99,6 @@ export class EtcdLauncher {
     const { own } = this.options;
     const taken = this.host.member.ports;
     // A second etcd on the same ports fails to bind them.
-    return taken === undefined || (areExplicit && areMembers(ports, own) && !areMembers(taken, own));
+    return taken === undefined || (areExplicit && includesMemberPort(ports, own) && !includesMemberPort(taken, own));
   }
 }

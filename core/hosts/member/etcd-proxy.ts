@@ -5,9 +5,9 @@
 import { HOST_ADDRESSES, type HostAddresses } from "../../base/probe/channel.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import { LineCutter } from "../units/lines.ts";
-import { cleanEnvironment, endProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
-import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
+import { LineSplitter } from "../units/lines.ts";
+import { cleanEnvironment, terminateProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
+import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 
 export interface EtcdProxyStart {
   readonly program: string;
@@ -65,7 +65,7 @@ export function proxyPort(args: readonly string[]): number {
 
 export class EtcdProxy implements RunningService {
   readonly ready: Promise<void>;
-  readonly ended: Promise<ServiceEnd>;
+  readonly ended: Promise<ServiceExit>;
   private readonly process: MemberProcess;
   private serves = false;
   private killTimer: Timer | undefined;
@@ -78,7 +78,7 @@ export class EtcdProxy implements RunningService {
       cwd: start.tree.real(start.cwd),
     });
     this.ready = new Promise((resolve) => {
-      const lines = new LineCutter((line) => {
+      const lines = new LineSplitter((line) => {
         if (!SERVES.test(line)) return;
         this.serves = true;
         resolve();
@@ -107,7 +107,7 @@ export class EtcdProxy implements RunningService {
   stop(graceMs: number): void {
     // It is already stopping; let its grace period run.
     if (this.killTimer !== undefined && graceMs > 0) return;
-    this.killTimer = endProcess(this.process, graceMs, this.start.clock);
+    this.killTimer = terminateProcess(this.process, graceMs, this.start.clock);
   }
 
   signal(signal: NodeJS.Signals): boolean {

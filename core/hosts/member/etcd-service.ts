@@ -3,9 +3,9 @@ import { HOST_ADDRESSES, type HostAddresses, type LabMessage, type MemberMessage
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { realCommand } from "./etcd-launch.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import { LineCutter } from "../units/lines.ts";
-import { cleanEnvironment, endProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
-import type { RunningService, ServiceEnd } from "../units/service-runner.ts";
+import { LineSplitter } from "../units/lines.ts";
+import { cleanEnvironment, terminateProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
+import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { asUser, type User } from "../../base/platform/permissions/user.ts";
 import { Owners } from "../../base/platform/permissions/owners.ts";
 
@@ -36,7 +36,7 @@ const POLL_SLOW_MS = 500;
 
 export class EtcdService implements RunningService {
   readonly ready: Promise<void>;
-  readonly ended: Promise<ServiceEnd>;
+  readonly ended: Promise<ServiceExit>;
   private readonly process: MemberProcess;
   private over = false;
   private isReady = false;
@@ -105,7 +105,7 @@ export class EtcdService implements RunningService {
   stop(graceMs: number): void {
     // It is already stopping; let its grace period run.
     if (this.killTimer !== undefined && graceMs > 0) return;
-    this.killTimer = endProcess(this.process, graceMs, this.start.clock, () => (this.overdue = true));
+    this.killTimer = terminateProcess(this.process, graceMs, this.start.clock, () => (this.overdue = true));
   }
 
   signal(signal: NodeJS.Signals): boolean {
@@ -124,6 +124,6 @@ export class EtcdService implements RunningService {
 
 /** Splits output into journal lines. */
 export function toJournal(log: (text: string) => void): (data: Buffer, stream: "out" | "err") => void {
-  const cutters = { out: new LineCutter(log), err: new LineCutter(log) };
+  const cutters = { out: new LineSplitter(log), err: new LineSplitter(log) };
   return (data, stream) => cutters[stream].add(data);
 }

@@ -8,9 +8,9 @@ import type { ImpossibleFaults, MemberView, ProcessState, RaftView } from "../..
 import { type CertificateFiles, certificateFiles } from "../files/certificate-files.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { impossibleFaults } from "../impossible-faults.ts";
-import { reasonIn } from "../log-lines.ts";
+import { exitReasonIn } from "../log-lines.ts";
 import type { ProcessRow } from "../../userland/world.ts";
-import type { ServiceEnd } from "../units/service-runner.ts";
+import type { ServiceExit } from "../units/service-runner.ts";
 import type { EtcdService } from "./etcd-service.ts";
 
 interface HostMemberOptions {
@@ -194,14 +194,14 @@ export class HostMember {
     return typeof certificates === "string" ? certificates : "";
   }
 
-  private sawEnd(end: ServiceEnd): void {
+  private sawEnd(end: ServiceExit): void {
     if (end.signal === "SIGKILL") {
       this.failure = end.overdue === true ? "it did not exit within its grace period" : "";
       this.turn("killed");
     } else if (end.failure === "" && (end.code === 0 || end.signal === "SIGTERM" || end.signal === "SIGINT"))
       this.turn("stopped");
     else {
-      this.failure = end.failure !== "" ? end.failure : reasonIn(this.options.lastLine());
+      this.failure = end.failure !== "" ? end.failure : exitReasonIn(this.options.lastLine());
       this.turn("failed");
     }
   }

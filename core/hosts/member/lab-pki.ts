@@ -49,7 +49,7 @@ function etcdPkiOf(flavour: Flavour): EtcdPkiPaths {
   return flavour === "kubeadm" ? KUBEADM_ETCD_PKI : SYSTEMD_PATHS;
 }
 
-export const AUTHORITY_DAYS = 3650;
+export const CA_DAYS = 3650;
 export const HOST_DAYS = 365;
 
 export class LabPki {
@@ -65,7 +65,7 @@ export class LabPki {
     const [cert, key] = [join(folder, "ca.crt"), join(folder, "ca.key")];
     if (existsSync(cert) && existsSync(key))
       return new LabPki(CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8")), etcdPkiOf(flavour), now);
-    const authority = CertificateAuthority.make("etcd-ca", new Date(now()), AUTHORITY_DAYS);
+    const authority = CertificateAuthority.make("etcd-ca", new Date(now()), CA_DAYS);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     replaceFile(key, authority.keyPem, 0o600);
     replaceFile(cert, authority.certificate);
@@ -96,7 +96,7 @@ export class LabPki {
    * that the user replaced are not changed.
    */
   readdress(tree: HostFiles, address: string): void {
-    const authorities = [this.authority, authorityOn(tree, KUBEADM_ETCD_PKI.ca)].filter((one) => one !== undefined);
+    const authorities = [this.authority, readHostCa(tree, KUBEADM_ETCD_PKI.ca)].filter((one) => one !== undefined);
     const paths = [this.paths.serverCert, this.paths.peerCert].filter((path) => statAt(tree, path) !== undefined);
     for (const path of paths) for (const authority of authorities) reissue(authority, tree.real(path), address);
   }
@@ -140,7 +140,7 @@ export function reissue(authority: CertificateAuthority, path: string, address: 
 }
 
 /** A CA that kubeadm created on a host, with its key next to it; undefined if there is none. */
-export function authorityOn(tree: HostFiles, certPath: string): CertificateAuthority | undefined {
+export function readHostCa(tree: HostFiles, certPath: string): CertificateAuthority | undefined {
   try {
     return CertificateAuthority.of(
       readFileSync(tree.real(certPath), "utf8"),

@@ -7,7 +7,7 @@ import type { HostAddress } from "../addresses.ts";
 type OwnPorts = Pick<HostAddress, "clientPort" | "peerPort">;
 
 /** Client ports come first. @param settings flags by name */
-export function listenedPorts(settings: ReadonlyMap<string, string>, own: OwnPorts): number[] {
+export function listenPorts(settings: ReadonlyMap<string, string>, own: OwnPorts): number[] {
   const of = (flag: string, usual: number): number[] => {
     const urls = settings.get(flag);
     return urls === undefined ? [usual] : [...urls.matchAll(/:(\d+)\/?\s*(?:,|$)/g)].map((found) => Number(found[1]));
@@ -16,6 +16,6 @@ export function listenedPorts(settings: ReadonlyMap<string, string>, own: OwnPor
 }
 
 /** Whether the ports include one at which the lab or the other members expect this host's member. */
-export function areMembers(ports: readonly number[], own: OwnPorts): boolean {
+export function includesMemberPort(ports: readonly number[], own: OwnPorts): boolean {
   return ports.includes(own.clientPort) || ports.includes(own.peerPort);
 }

@@ -70,7 +70,7 @@ export const spawnNodeMember: SpawnMember = <Order, Word>(options: MemberSpawn):
 };
 
 /** Sends SIGTERM, and SIGKILL after `graceMs`; 0 kills immediately. @returns the kill timer */
-export function endProcess(
+export function terminateProcess(
   process: Pick<MemberProcess, "kill">,
   graceMs: number,
   clock: Clock,

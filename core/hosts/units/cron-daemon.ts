@@ -7,12 +7,12 @@ import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { nextTime } from "../../base/schedule/calendar.ts";
 import { CrontabError, type CronJob, parseCrontab } from "../../base/schedule/crontab.ts";
 import type { HostTree } from "../files/host-tree.ts";
-import type { RunningService, ServiceEnd } from "./service-runner.ts";
+import type { RunningService, ServiceExit } from "./service-runner.ts";
 import type { User } from "../../base/platform/permissions/user.ts";
 import { namesAt, statAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { Accounts } from "../../userland/accounts.ts";
 
-export interface CronPlace {
+export interface CronContext {
   readonly tree: HostTree;
   readonly clock: Clock;
   readonly pid: number;
@@ -35,14 +35,14 @@ const JOBS_MAX = 50;
 export class CronDaemon implements RunningService {
   readonly pid: number;
   readonly ready = Promise.resolve();
-  readonly ended: Promise<ServiceEnd>;
-  private end!: (end: ServiceEnd) => void;
+  readonly ended: Promise<ServiceExit>;
+  private end!: (end: ServiceExit) => void;
   private timer: Timer | undefined;
   private readonly running = new Set<RunningService>();
   /** Errors already logged for invalid files. */
   private readonly told = new Set<string>();
 
-  constructor(private readonly place: CronPlace) {
+  constructor(private readonly place: CronContext) {
     this.pid = place.pid;
     this.ended = new Promise((resolve) => (this.end = resolve));
     place.log("(CRON) INFO (pidfile fd = 3)");

@@ -5,7 +5,7 @@ import type { HostTree } from "../files/host-tree.ts";
 import type { Journal } from "./journal.ts";
 import type { StartProgram } from "./service-runner.ts";
 import type { UnitSource } from "./unit-folder.ts";
-import { type PassedLine, UnitFileError } from "./unit-text.ts";
+import { type IgnoredLine, UnitFileError } from "./unit-text.ts";
 
 export interface HostUnit {
   readonly name: string;
@@ -32,7 +32,7 @@ export interface HostUnit {
 }
 
 /** What a unit needs from its host. */
-export interface UnitPlace {
+export interface UnitContext {
   readonly tree: HostTree;
   readonly journal: Journal;
   readonly clock: Clock;
@@ -52,7 +52,7 @@ type Flaw = UnitStatus["flaw"];
  * Loads a unit's files. Lines that systemd ignores, and errors that prevent a start, are logged to the journal.
  * @param parse throws UnitFileError if the unit cannot be loaded; its result for an empty text is then used
  */
-export function loadFiles<T extends { readonly refusal: string; readonly passed: readonly PassedLine[] }>(
+export function loadFiles<T extends { readonly refusal: string; readonly passed: readonly IgnoredLine[] }>(
   name: string,
   source: UnitSource,
   place: { readonly hostName: () => string; readonly journal: Pick<Journal, "add"> },
@@ -60,7 +60,7 @@ export function loadFiles<T extends { readonly refusal: string; readonly passed:
 ): { readonly file: T; readonly flaw: Flaw } {
   const files = [source, ...source.dropIns];
   const note = (text: string): void => place.journal.add(name, 1, text);
-  const [own = "", ...dropIns] = files.map(({ text }) => specified(text, name, place.hostName()));
+  const [own = "", ...dropIns] = files.map(({ text }) => expandSpecifiers(text, name, place.hostName()));
   if (source.masked) return { file: parse(""), flaw: undefined };
   try {
     const file = parse(own, ...dropIns);
@@ -90,7 +90,7 @@ export function checkLoaded(name: string, source: UnitSource, flaw: Flaw): void 
 }
 
 /** Expands %n, %N, %H and the other specifiers that a lab's units use. */
-export function specified(text: string, name: string, hostName: string): string {
+export function expandSpecifiers(text: string, name: string, hostName: string): string {
   const plain = name.replace(/\.\w+$/, "");
   const values: Readonly<Record<string, string>> = {
     n: name,

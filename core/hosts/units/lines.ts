@@ -2,7 +2,7 @@
 
 const LINE_CHARS_MAX = 64 * 1024;
 
-export class LineCutter {
+export class LineSplitter {
   private rest = "";
 
   constructor(private readonly emit: (line: string) => void) {}

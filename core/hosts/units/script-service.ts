@@ -8,8 +8,8 @@ import { quote } from "../../userland/shell/quote.ts";
 import { ShellSession } from "../../userland/shell-session.ts";
 import { noInput, type ShellTerminal } from "../../userland/terminal.ts";
 import type { ShellHost, ShellWorld } from "../../userland/world.ts";
-import { LineCutter } from "./lines.ts";
-import { type RunningService, type ServiceEnd, type StartedAs } from "./service-runner.ts";
+import { LineSplitter } from "./lines.ts";
+import { type RunningService, type ServiceExit, type StartedAs } from "./service-runner.ts";
 import { userVariables } from "../../userland/accounts.ts";
 
 export interface ScriptStart extends StartedAs {
@@ -34,7 +34,7 @@ const ENDING: readonly NodeJS.Signals[] = ["SIGTERM", "SIGINT", "SIGKILL", "SIGH
 export class ScriptService implements RunningService {
   readonly pid: number;
   readonly ready: Promise<void>;
-  readonly ended: Promise<ServiceEnd>;
+  readonly ended: Promise<ServiceExit>;
   sayReady!: () => void;
   private readonly abort = new AbortController();
   private readonly session: ShellSession;
@@ -48,7 +48,7 @@ export class ScriptService implements RunningService {
       NOTIFY_SOCKET: "/run/systemd/notify",
       SYSTEMD_EXEC_PID: String(start.pid),
     };
-    const cutter = new LineCutter(start.log);
+    const cutter = new LineSplitter(start.log);
     // Throttle output, because the UI also renders the journal.
     const pace = new TerminalPace();
     const take = (data: Buffer | string): void => {
@@ -80,7 +80,7 @@ export class ScriptService implements RunningService {
     const whole = this.run();
     this.ended = Promise.race([
       whole,
-      killed.then((): ServiceEnd => ({ code: null, signal: "SIGKILL", failure: "" })),
+      killed.then((): ServiceExit => ({ code: null, signal: "SIGKILL", failure: "" })),
     ]).then((end) => {
       cutter.end();
       return end;
@@ -112,7 +112,7 @@ export class ScriptService implements RunningService {
     return true;
   }
 
-  private async run(): Promise<ServiceEnd> {
+  private async run(): Promise<ServiceExit> {
     const { command } = this.start;
     try {
       const wrong = typeof command === "string" ? undefined : await this.missing(command[0] ?? "");

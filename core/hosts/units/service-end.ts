@@ -1,5 +1,5 @@
 /** Describes a service's exit, and decides whether to restart the service. */
-import type { ServiceEnd } from "./service-runner.ts";
+import type { ServiceExit } from "./service-runner.ts";
 import type { UnitFile } from "./unit-file.ts";
 
 /**
@@ -8,11 +8,11 @@ import type { UnitFile } from "./unit-file.ts";
  */
 const ENDING: readonly (string | null)[] = ["SIGHUP", "SIGINT", "SIGTERM", "SIGPIPE"];
 
-export function isClean(end: ServiceEnd, of: "daemon" | "command"): boolean {
+export function isClean(end: ServiceExit, of: "daemon" | "command"): boolean {
   return end.failure === "" && (end.code === 0 || (of === "daemon" && ENDING.includes(end.signal)));
 }
 
-export function restarts(policy: UnitFile["restart"], end: ServiceEnd): boolean {
+export function restarts(policy: UnitFile["restart"], end: ServiceExit): boolean {
   switch (policy) {
     case "always":
       return true;
@@ -53,7 +53,7 @@ const SIGNAL_NUMBERS: Readonly<Record<string, number>> = {
   SIGTERM: 15,
 };
 
-export function endText(end: ServiceEnd): string {
+export function exitText(end: ServiceExit): string {
   if (end.failure !== "") return `code=exited, status=203/EXEC: ${end.failure}`;
   if (end.signal !== null)
     return `code=killed, status=${SIGNAL_NUMBERS[end.signal] ?? 0}/${end.signal.replace("SIG", "")}`;

@@ -6,15 +6,15 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { HostTree } from "../files/host-tree.ts";
 import { Journal } from "./journal.ts";
 import { ServiceManager } from "./service-manager.ts";
-import type { RunningService, ServiceEnd } from "./service-runner.ts";
+import type { RunningService, ServiceExit } from "./service-runner.ts";
 import { ManualClock } from "../../lab/testing/manual-clock.ts";
 
 class Fake implements RunningService {
   readonly pid = 42;
   readonly ready: Promise<void>;
-  readonly ended: Promise<ServiceEnd>;
+  readonly ended: Promise<ServiceExit>;
   becomeReady!: () => void;
-  end!: (end: ServiceEnd) => void;
+  end!: (end: ServiceExit) => void;
   constructor() {
     this.ready = new Promise((resolve) => (this.becomeReady = resolve));
     this.ended = new Promise((resolve) => (this.end = resolve));

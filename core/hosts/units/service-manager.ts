@@ -8,7 +8,7 @@ import {
   type UnitVerdict,
 } from "../../userland/world.ts";
 import type { HostTree } from "../files/host-tree.ts";
-import { type HostUnit, loadFiles, specified, type UnitPlace } from "./host-unit.ts";
+import { type HostUnit, loadFiles, expandSpecifiers, type UnitContext } from "./host-unit.ts";
 import type { Journal } from "./journal.ts";
 import type { StartProgram } from "./service-runner.ts";
 import { ServiceUnit } from "./service-unit.ts";
@@ -16,7 +16,7 @@ import { parseTimer } from "./timer-file.ts";
 import { TimerUnit } from "./timer-unit.ts";
 import { environmentOf } from "./unit-environment.ts";
 import { expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
-import { KINDS, TRANSIENT, UnitFolder, type UnitSource } from "./unit-folder.ts";
+import { KINDS, TRANSIENT, UnitDirectories, type UnitSource } from "./unit-folder.ts";
 import type { UnitState } from "./unit-state.ts";
 
 /** A unit's in-memory status, which does not require reading its files. */
@@ -35,8 +35,8 @@ export interface ServiceManagerOptions {
 
 export class ServiceManager implements ServiceDesk {
   private readonly units = new Map<string, HostUnit>();
-  private readonly folder: UnitFolder;
-  private place: UnitPlace;
+  private readonly folder: UnitDirectories;
+  private place: UnitContext;
   /**
    * Units that were stopped or killed from within the host since their last start, with the signal. A process killed by
    * the real computer, as at its shutdown, is not listed and starts again with the lab.
@@ -44,7 +44,7 @@ export class ServiceManager implements ServiceDesk {
   private readonly interrupted = new Map<string, NodeJS.Signals | undefined>();
 
   constructor(private readonly options: ServiceManagerOptions) {
-    this.folder = new UnitFolder(options.tree);
+    this.folder = new UnitDirectories(options.tree);
     this.place = {
       tree: options.tree,
       journal: options.journal,
@@ -94,7 +94,7 @@ export class ServiceManager implements ServiceDesk {
    */
   onDisk(name: string): UnitFile {
     const [own, ...dropIns] = this.files(name).map(({ text }) =>
-      specified(text, this.find(name).name, this.place.hostName()),
+      expandSpecifiers(text, this.find(name).name, this.place.hostName()),
     );
     return parseUnit(own!, ...dropIns);
   }

@@ -7,7 +7,7 @@ export interface RunningService {
   /** Resolves when it is ready. Never rejects, and may never resolve. */
   readonly ready: Promise<void>;
   /** Resolves when it has exited. */
-  readonly ended: Promise<ServiceEnd>;
+  readonly ended: Promise<ServiceExit>;
   /** systemd's Status: line */
   status(): string;
   /** Asks it to exit, and kills it after `graceMs`; 0 kills immediately. */
@@ -15,7 +15,7 @@ export interface RunningService {
   signal(signal: NodeJS.Signals): boolean;
 }
 
-export interface ServiceEnd {
+export interface ServiceExit {
   readonly code: number | null;
   readonly signal: string | null;
   /** why it never ran; "" otherwise */

@@ -4,9 +4,9 @@
  */
 import type { Timer } from "../../base/platform/clock.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
-import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
-import { restarts, endText, isClean } from "./service-end.ts";
-import type { RunningService, ServiceEnd } from "./service-runner.ts";
+import { checkLoaded, type HostUnit, loadFiles, type UnitContext } from "./host-unit.ts";
+import { restarts, exitText, isClean } from "./service-end.ts";
+import type { RunningService, ServiceExit } from "./service-runner.ts";
 import { type ExecLine, expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
 import type { UnitState } from "./unit-state.ts";
@@ -48,7 +48,7 @@ export class ServiceUnit implements HostUnit {
   constructor(
     readonly name: string,
     source: UnitSource,
-    private readonly place: UnitPlace,
+    private readonly place: UnitContext,
   ) {
     this.since = place.clock.now();
     this.load(source);
@@ -161,7 +161,7 @@ export class ServiceUnit implements HostUnit {
       return undefined;
     const { name } = this;
     return signal === "SIGKILL"
-      ? { name, activity: "failed", result: endText(end), outcome: "signal" }
+      ? { name, activity: "failed", result: exitText(end), outcome: "signal" }
       : { name, activity: "inactive", result: "", outcome: "" };
   }
 
@@ -215,7 +215,7 @@ export class ServiceUnit implements HostUnit {
       const end = await this.aside(line, environment);
       if (this.stopping) return this.turn("inactive", "dead");
       if (isClean(end, "command") || line.optional) continue;
-      this.note(`${this.name}: Control process exited, ${endText(end)}`);
+      this.note(`${this.name}: Control process exited, ${exitText(end)}`);
       this.ended(end);
       return;
     }
@@ -242,7 +242,7 @@ export class ServiceUnit implements HostUnit {
     void running.ended.then((end) => this.mainEnded(running, end, environment));
   }
 
-  private mainEnded(running: RunningService, end: ServiceEnd, environment: Readonly<Record<string, string>>): void {
+  private mainEnded(running: RunningService, end: ServiceExit, environment: Readonly<Record<string, string>>): void {
     if (this.running !== running) return;
     this.running = undefined;
     this.lastPid = running.pid;
@@ -252,7 +252,7 @@ export class ServiceUnit implements HostUnit {
   }
 
   /** Runs the remaining commands of a oneshot service, then completes it. */
-  private async later(environment: Readonly<Record<string, string>>, first: ServiceEnd): Promise<void> {
+  private async later(environment: Readonly<Record<string, string>>, first: ServiceExit): Promise<void> {
     let end = first;
     for (const line of this.file.laterCommands) {
       end = await this.aside(line, environment);
@@ -266,9 +266,9 @@ export class ServiceUnit implements HostUnit {
     for (const line of this.file.after) await this.aside(line, environment);
   }
 
-  private ended(end: ServiceEnd): void {
+  private ended(end: ServiceExit): void {
     const { file } = this;
-    this.result = endText(end);
+    this.result = exitText(end);
     // It exited without signaling readiness.
     const silent = file.type === "notify" && this.activity === "activating" && end.code === 0;
     const clean = !silent && isClean(end, file.type === "oneshot" && !this.stopping ? "command" : "daemon");
@@ -327,7 +327,7 @@ export class ServiceUnit implements HostUnit {
   }
 
   /** Runs a control command, such as ExecStartPre, until it exits. */
-  private async aside(line: ExecLine, given?: Readonly<Record<string, string>>): Promise<ServiceEnd> {
+  private async aside(line: ExecLine, given?: Readonly<Record<string, string>>): Promise<ServiceExit> {
     const environment = given ?? environmentOf(this.file, this.place.tree);
     if (typeof environment === "string") return { code: 1, signal: null, failure: environment };
     const running = this.run(line, {
@@ -348,13 +348,13 @@ export class ServiceUnit implements HostUnit {
     { command, privileged }: Omit<ExecLine, "optional">,
     environment: Readonly<Record<string, string>>,
     notifies = false,
-  ): RunningService | ServiceEnd {
+  ): RunningService | ServiceExit {
     // A program may write output before the start call returns.
     const started: { running?: RunningService } = {};
     const log = (text: string): void =>
       this.place.journal.add(this.name, started.running?.pid ?? 0, this.place.tree.shownText(text), tagOf(command));
     this.user = this.file.user;
-    const failed = ({ code, what, why }: FailedStep): ServiceEnd => {
+    const failed = ({ code, what, why }: FailedStep): ServiceExit => {
       this.note(`${this.name}: Failed to ${what}: ${why}`);
       return { code, signal: null, failure: "" };
     };

@@ -1,7 +1,7 @@
 /** Parses systemd timer units (systemd.timer(5)). */
 import { CalendarError, type CalendarEvent, parseCalendar } from "../../base/schedule/calendar.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
-import { type PassedLine, readUnitText } from "./unit-text.ts";
+import { type IgnoredLine, readUnitText } from "./unit-text.ts";
 
 export interface TimerFile {
   readonly description: string;
@@ -19,7 +19,7 @@ export interface TimerFile {
   /** Why systemd would refuse to start it; "" if it would not refuse. */
   readonly refusal: string;
   /** ignored lines */
-  readonly passed: readonly PassedLine[];
+  readonly passed: readonly IgnoredLine[];
 }
 
 /** @throws UnitFileError if systemd would not load it */

@@ -4,7 +4,7 @@ import type { Timer } from "../../base/platform/clock.ts";
 import { statAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { nextTime } from "../../base/schedule/calendar.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
-import { checkLoaded, type HostUnit, loadFiles, type UnitPlace } from "./host-unit.ts";
+import { checkLoaded, type HostUnit, loadFiles, type UnitContext } from "./host-unit.ts";
 import { ServiceUnit } from "./service-unit.ts";
 import { parseTimer, type TimerFile } from "./timer-file.ts";
 import type { UnitSource } from "./unit-folder.ts";
@@ -30,7 +30,7 @@ export class TimerUnit implements HostUnit {
   constructor(
     readonly name: string,
     source: UnitSource,
-    private readonly place: UnitPlace,
+    private readonly place: UnitContext,
   ) {
     this.since = place.clock.now();
     this.load(source);

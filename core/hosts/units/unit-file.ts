@@ -1,6 +1,6 @@
 /** Parses the subset of systemd service units that the lab needs (systemd.service(5), systemd.exec(5)). */
 import { parseSpan } from "../../base/schedule/time-span.ts";
-import { type PassedLine, readUnitText, splitWords } from "./unit-text.ts";
+import { type IgnoredLine, readUnitText, splitWords } from "./unit-text.ts";
 
 export { splitWords, UnitFileError } from "./unit-text.ts";
 
@@ -41,7 +41,7 @@ export interface UnitFile {
   /** Why systemd would refuse to start it; "" if it would not refuse. */
   readonly refusal: string;
   /** ignored lines */
-  readonly passed: readonly PassedLine[];
+  readonly passed: readonly IgnoredLine[];
 }
 
 /** A command other than the main one. The failure of an optional command is ignored. */

@@ -21,7 +21,7 @@ export interface UnitSource {
   readonly masked: boolean;
 }
 
-export class UnitFolder {
+export class UnitDirectories {
   constructor(private readonly tree: HostTree) {
     unlessPathConflict(() => mkdirSync(tree.real(OWN), { recursive: true }));
   }

@@ -15,7 +15,7 @@ export class UnitFileError extends Error {
 }
 
 /** A line that was ignored. */
-export interface PassedLine {
+export interface IgnoredLine {
   /** 0 for the unit file, then its drop-ins */
   readonly part: number;
   readonly line: number;
@@ -31,7 +31,7 @@ interface Value {
 export class UnitText {
   constructor(
     private readonly values: ReadonlyMap<string, readonly Value[]>,
-    readonly passed: PassedLine[],
+    readonly passed: IgnoredLine[],
   ) {}
 
   last(key: string): string | undefined {
@@ -63,12 +63,12 @@ export class UnitText {
  */
 export function readUnitText(...texts: readonly string[]): UnitText {
   const values = new Map<string, Value[]>();
-  const passed: PassedLine[] = [];
+  const passed: IgnoredLine[] = [];
   for (const [part, text] of texts.entries()) readOne(text, part, values, passed);
   return new UnitText(values, passed);
 }
 
-function readOne(text: string, part: number, values: Map<string, Value[]>, passed: PassedLine[]): void {
+function readOne(text: string, part: number, values: Map<string, Value[]>, passed: IgnoredLine[]): void {
   let section = "";
   const pass = (line: number, message: string): void => void passed.push({ part, line, message });
   const lines = text.split("\n");

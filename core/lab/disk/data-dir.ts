@@ -15,7 +15,7 @@ import type { DatabaseView, DataFile, DataFileKind, PageView, PairRow, SnapFileV
 import { CommandError } from "../../contract/host.ts";
 import type { Commands } from "../../contract/protocol.ts";
 import { damageOf } from "../library/damage.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { PageMap } from "./page-map.ts";
 import { metaOf, pageView, pairRow } from "./page-view.ts";
 import { NeverStill, stableRead } from "./stable-read.ts";
@@ -39,7 +39,7 @@ export class DataDir {
     this.maps.clear();
   }
 
-  async files(host: LabHostMachine): Promise<Reply<"disk.files">> {
+  async files(host: SimulatedHost): Promise<Reply<"disk.files">> {
     const directory = host.dataDirectory();
     const files: DataFile[] = [];
     let more = 0;
@@ -60,7 +60,7 @@ export class DataDir {
     return { directory, files: files.sort((a, b) => (a.name < b.name ? -1 : 1)), more };
   }
 
-  async walPage(host: LabHostMachine, { file, from, limit }: Args<"disk.wal">): Promise<Reply<"disk.wal">> {
+  async walPage(host: SimulatedHost, { file, from, limit }: Args<"disk.wal">): Promise<Reply<"disk.wal">> {
     const { real, shown } = this.place(host, file);
     try {
       return await this.wal.page(real, shown, from, limit);
@@ -69,7 +69,7 @@ export class DataDir {
     }
   }
 
-  async snap(host: LabHostMachine, { file }: Args<"disk.snap">): Promise<Reply<"disk.snap">> {
+  async snap(host: SimulatedHost, { file }: Args<"disk.snap">): Promise<Reply<"disk.snap">> {
     const { real, shown } = this.place(host, file);
     return guarded<Reply<"disk.snap">>(
       shown,
@@ -79,7 +79,7 @@ export class DataDir {
     );
   }
 
-  async database(host: LabHostMachine, { file }: Args<"disk.database">): Promise<Reply<"disk.database">> {
+  async database(host: SimulatedHost, { file }: Args<"disk.database">): Promise<Reply<"disk.database">> {
     const { real, shown } = this.place(host, file);
     return guarded<Reply<"disk.database">>(
       shown,
@@ -89,13 +89,13 @@ export class DataDir {
     );
   }
 
-  async pages(host: LabHostMachine, { file, from, limit }: Args<"disk.pages">): Promise<Reply<"disk.pages">> {
+  async pages(host: SimulatedHost, { file, from, limit }: Args<"disk.pages">): Promise<Reply<"disk.pages">> {
     const { real, shown } = this.place(host, file);
     const map = await orRefused(shown, real, () => this.mapOf(real, from > 0));
     return { rows: map.rows(from, limit), total: map.total, txid: map.txid };
   }
 
-  async page(host: LabHostMachine, { file, page: id }: Args<"disk.page">): Promise<Reply<"disk.page">> {
+  async page(host: SimulatedHost, { file, page: id }: Args<"disk.page">): Promise<Reply<"disk.page">> {
     const { real, shown } = this.place(host, file);
     const read = (): Promise<PageView> =>
       stableRead(real, async (database, transaction) => {
@@ -113,7 +113,7 @@ export class DataDir {
     );
   }
 
-  async pairs(host: LabHostMachine, { file, bucket, after, limit }: Args<"disk.pairs">): Promise<Reply<"disk.pairs">> {
+  async pairs(host: SimulatedHost, { file, bucket, after, limit }: Args<"disk.pairs">): Promise<Reply<"disk.pairs">> {
     const { real, shown } = this.place(host, file);
     const read = (): Promise<{ pairs: PairRow[]; more: boolean }> =>
       stableRead(real, (_, transaction) => {
@@ -172,7 +172,7 @@ export class DataDir {
     return map;
   }
 
-  private place(host: LabHostMachine, file: string): { real: string; shown: string } {
+  private place(host: SimulatedHost, file: string): { real: string; shown: string } {
     const shown = posix.join(host.dataDirectory(), file);
     return { real: host.files.real(shown), shown };
   }

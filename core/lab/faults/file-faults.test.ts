@@ -14,11 +14,11 @@ import { FileFaults } from "./file-faults.ts";
 import { certificateFiles } from "../../hosts/files/certificate-files.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { LabPki, PKI } from "../../hosts/member/lab-pki.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 
 const DATA = "/var/lib/etcd";
 let folder: string;
-let host: LabHostMachine;
+let host: SimulatedHost;
 const running = { yes: false };
 
 beforeEach(() => {
@@ -36,7 +36,7 @@ beforeEach(() => {
       },
       certificates: "this member has no certificate: the lab runs without TLS",
     },
-  } as Partial<LabHostMachine> as LabHostMachine;
+  } as Partial<SimulatedHost> as SimulatedHost;
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -171,7 +171,7 @@ describe("faults of files", () => {
       host.files,
     );
     expect(found).toEqual({ certificates: [PKI.serverCert, PKI.peerCert], authority: PKI.ca, authorityKey: PKI.caKey });
-    const secure = { name: "m1", files: host.files, member: { certificates: found } } as unknown as LabHostMachine;
+    const secure = { name: "m1", files: host.files, member: { certificates: found } } as unknown as SimulatedHost;
     const read = (path: string): Buffer => readFileSync(host.files.real(path));
     const before = [read(PKI.serverCert), read(PKI.peerCert)];
     const made = new FileFaults(folder, () => Date.now());

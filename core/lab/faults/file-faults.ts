@@ -7,7 +7,7 @@ import { dirname, join, relative, sep } from "node:path";
 import { unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
 import { renameSync } from "../../base/platform/node/rename.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { type FileFaultKind, hostFaults } from "../../contract/host-faults/index.ts";
 import { CommandError } from "../../contract/host.ts";
 import type { ActiveFault, FaultKind } from "../../contract/state.ts";
@@ -61,17 +61,17 @@ export class FileFaults {
   }
 
   /** @throws CommandError "failed"; the errors of the format readers */
-  async flip(host: LabHostMachine, flip: Flip): Promise<ActiveFault> {
+  async flip(host: SimulatedHost, flip: Flip): Promise<ActiveFault> {
     return this.apply("flipped-bit", host, await flipBit(host, flip));
   }
 
   /** @throws as `flip` does */
-  async damage(host: LabHostMachine, kind: FileFaultKind): Promise<ActiveFault> {
+  async damage(host: SimulatedHost, kind: FileFaultKind): Promise<ActiveFault> {
     return this.apply(kind, host, await damages[kind](host, this.now()), hostFaults[kind].part);
   }
 
   /** @throws CommandError "failed" */
-  misconfigure(host: LabHostMachine, part: PartName): ActiveFault {
+  misconfigure(host: SimulatedHost, part: PartName): ActiveFault {
     return this.apply("misconfigured", host, misconfigure(host, part), part);
   }
 
@@ -195,7 +195,7 @@ export class FileFaults {
     }
   }
 
-  private apply(kind: FaultKind, host: LabHostMachine, { text, changes }: Wound, part?: PartName): ActiveFault {
+  private apply(kind: FaultKind, host: SimulatedHost, { text, changes }: Wound, part?: PartName): ActiveFault {
     let id: string;
     // skip an ID whose originals still exist: a stored lab may have originals without an undo record
     do id = `${kind}:${host.name}:${++this.count}`;

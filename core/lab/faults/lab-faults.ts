@@ -19,7 +19,7 @@ import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from 
 import { FaultBoard, SLOW_MOTION, STEP_MODE, type StoredFault } from "./fault-board.ts";
 import type { FileFaults } from "./file-faults.ts";
 import { kernelSays } from "../../userland/kernel/log.ts";
-import { type LabHostMachine, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts";
+import { type SimulatedHost, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts";
 import type { Mail } from "./mail.ts";
 import type { PartName } from "../../contract/parts.ts";
 
@@ -27,9 +27,9 @@ export interface FaultParts {
   readonly files: FileFaults;
   readonly names: readonly string[];
   readonly now: () => number;
-  readonly hosts: readonly LabHostMachine[];
+  readonly hosts: readonly SimulatedHost[];
   /** @throws CommandError if no host has this name */
-  machine(host: string): LabHostMachine;
+  machine(host: string): SimulatedHost;
   readonly mail: Mail;
   readonly feed: ChangeFeed;
   note(what: Note): void;

@@ -2,7 +2,7 @@
  * Puts a realistic typo in a control-plane component's configuration, one that can be found from the component's log.
  */
 import { readFileSync } from "node:fs";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { CommandError } from "../../contract/host.ts";
 import { PART_WORDS, type PartName } from "../../contract/parts.ts";
 import { existing, type Wound } from "./damage/damage.ts";
@@ -18,7 +18,7 @@ const SLIPS: Readonly<Record<PartName, readonly [file: string, right: RegExp, wr
 };
 
 /** Plans the change without making it. @throws CommandError "failed" */
-export function misconfigure(host: LabHostMachine, part: PartName): Wound {
+export function misconfigure(host: SimulatedHost, part: PartName): Wound {
   const [file, right, wrong] = SLIPS[part];
   const real = existing(host, file);
   const before = readFileSync(real, "utf8");

@@ -1,10 +1,10 @@
 /** Whether a lab's faults leave a majority of its members that can elect a leader soon. An estimate: the lab does not know which members vote. */
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import type { ActiveFault } from "../../contract/state.ts";
 
-export function mayElectLeader(hosts: readonly LabHostMachine[], faults: readonly ActiveFault[]): boolean {
+export function mayElectLeader(hosts: readonly SimulatedHost[], faults: readonly ActiveFault[]): boolean {
   if (faults.some(({ kind }) => kind === "step-mode" || kind === "slow-motion")) return false;
-  const isStopped = (host: LabHostMachine): boolean =>
+  const isStopped = (host: SimulatedHost): boolean =>
     host.off || host.services.states().some(({ name }) => name === `${host.memberUnit}.service`);
   const members = hosts.filter((host) => host.member.runs || isStopped(host));
   const up = members.filter(({ member }) => member.runs && member.view().process !== "paused").map(({ name }) => name);

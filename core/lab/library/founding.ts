@@ -10,15 +10,15 @@ import { Permission_Type } from "../../base/proto/gen/authpb.ts";
 import { AuthService, ClusterService } from "../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { APP_PREFIX, LAB_USERS } from "../../contract/labs.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { runScript } from "../../userland/script-runner.ts";
 import { CapturingTerminal } from "../../userland/terminal.ts";
 import type { ShellWorld } from "../../userland/world.ts";
 import { TEMPLATE_CONFIG } from "../../programs/kubeadm/configuration.ts";
 
 export interface FoundingOptions {
-  readonly voters: readonly LabHostMachine[];
-  readonly learners: readonly LabHostMachine[];
+  readonly voters: readonly SimulatedHost[];
+  readonly learners: readonly SimulatedHost[];
   readonly auth: boolean;
   readonly world: ShellWorld;
   readonly client: () => Client;
@@ -95,7 +95,7 @@ export class Founding {
     return answers.some(Boolean);
   }
 
-  private async join(host: LabHostMachine): Promise<void> {
+  private async join(host: SimulatedHost): Promise<void> {
     const { peerUrl } = host.view();
     const client = this.options.client();
     const { members } = await client.memberList({ linearizable: true }, { timeoutMs: CALL_MS });

@@ -5,7 +5,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
 import type { MemberConfiguration, Setting } from "../../contract/member-page.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { parseUnit } from "../../hosts/units/unit-file.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 import { isPlainObject } from "../../base/proto/plain-object.ts";
@@ -24,7 +24,7 @@ const OF_THE_LINE: ReadonlySet<string> = new Set([
   "go-arch",
 ]);
 
-export async function configurationOf(host: LabHostMachine): Promise<MemberConfiguration> {
+export async function configurationOf(host: SimulatedHost): Promise<MemberConfiguration> {
   const unit = parseUnit(host.services.text("etcd"));
   const given: Setting[] = flagsOf(unit.command.slice(1));
   for (const [name, value] of Object.entries(unit.environment)) {
@@ -82,7 +82,7 @@ function fileSettings(real: string): Setting[] {
   return settings;
 }
 
-async function lastStart(host: LabHostMachine): Promise<{ fields: [string, string][]; at: number }> {
+async function lastStart(host: SimulatedHost): Promise<{ fields: [string, string][]; at: number }> {
   const line = (await host.memberLog.read("etcd.service")).findLast((one) => one.text.includes(`"msg":"${STARTING}"`));
   if (line === undefined) return { fields: [], at: 0 };
   try {

@@ -4,7 +4,7 @@
  */
 import type { JournalLine } from "../../userland/world.ts";
 import { LOG_LINES_MAX, type LogLineView } from "../../contract/member-page.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { logLine } from "../../hosts/log-lines.ts";
 
 const UNIT = "etcd.service";
@@ -27,13 +27,13 @@ export class MemberLogs {
 
   constructor(private readonly onLines: (host: string, lines: readonly LogLineView[], missed: number) => void) {}
 
-  async newest(host: LabHostMachine, limit: number): Promise<{ lines: readonly LogLineView[]; more: boolean }> {
+  async newest(host: SimulatedHost, limit: number): Promise<{ lines: readonly LogLineView[]; more: boolean }> {
     const lines = await host.memberLog.read(UNIT);
     const wanted = Math.min(limit, LOG_LINES_MAX);
     return { lines: lines.slice(-wanted).map((line) => logLine(this.idOf(line), line)), more: lines.length > wanted };
   }
 
-  follow(host: LabHostMachine, on: boolean): void {
+  follow(host: SimulatedHost, on: boolean): void {
     const before = this.following.get(host.name);
     if (on === (before !== undefined)) return;
     if (before !== undefined) {

@@ -1,6 +1,6 @@
 /** Reports the status of control-plane components to the UI and the timeline, batching simultaneous changes. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import type { Observation } from "./observation.ts";
 import { PartNotes, STEADY_MS } from "./part-notes.ts";
 
@@ -11,7 +11,7 @@ export class ServiceNews {
   private ended = false;
 
   constructor(
-    private readonly hosts: readonly LabHostMachine[],
+    private readonly hosts: readonly SimulatedHost[],
     private readonly seen: Observation,
     private readonly clock: Clock,
   ) {}

@@ -15,7 +15,7 @@ import type { DifferenceKind, SideValue, SnapshotDiff, SnapshotSide, SnapshotVie
 import { damageOf } from "../library/damage.ts";
 import { NeverStill } from "../disk/stable-read.ts";
 import { accessFlags } from "../../hosts/host-access.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { type Comparison, compare, type Difference, rowOf } from "./comparison.ts";
 import { type FoundFile, SnapshotFinder } from "./find-snapshots.ts";
 import { fileKeys, fileValue, type KeyAt, type KeyState, liveKeys, TooManyKeys } from "./key-state.ts";
@@ -23,7 +23,7 @@ import { readDatabase, readRaftSnapshot, readSnapshot, type SnapshotReading } fr
 import { type ProgramEnd, runProgram } from "./run-program.ts";
 
 export interface SnapshotsOptions {
-  readonly hosts: () => readonly LabHostMachine[];
+  readonly hosts: () => readonly SimulatedHost[];
   readonly client: () => Client;
   readonly user: () => User | undefined;
   readonly etcdctl: Program | undefined;
@@ -33,7 +33,7 @@ export interface SnapshotsOptions {
 }
 
 interface Known {
-  readonly host: LabHostMachine;
+  readonly host: SimulatedHost;
   readonly file: FoundFile;
   readonly path: string;
   /** the file is the database of a member that was running during the search */
@@ -131,7 +131,7 @@ export class Snapshots {
   restore({ host, path }: SnapshotSide): { command: string } {
     const machine = this.machine(host);
     const hosts = this.options.hosts();
-    const peer = (one: LabHostMachine): string => one.view().peerUrl;
+    const peer = (one: SimulatedHost): string => one.view().peerUrl;
     let folder = "/var/lib/etcd-restored";
     for (let n = 2; existsSync(machine.files.real(folder)); n++) folder = `/var/lib/etcd-restored-${n}`;
     const words = [
@@ -302,7 +302,7 @@ export class Snapshots {
     return kept;
   }
 
-  private machine(name: string): LabHostMachine {
+  private machine(name: string): SimulatedHost {
     const host = this.options.hosts().find((one) => one.name === name);
     if (host === undefined) throw new CommandError("unknown-host", `unknown host ${name}`);
     return host;
@@ -347,7 +347,7 @@ function viewOf({ host, file, path, ofMember, reading }: Known): SnapshotView {
   };
 }
 
-function shownPath(host: LabHostMachine, real: string): string {
+function shownPath(host: SimulatedHost, real: string): string {
   return host.files.shown(real);
 }
 

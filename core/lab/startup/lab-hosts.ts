@@ -8,8 +8,8 @@ import { type HostAddress, hostAddresses, namesOf } from "../../hosts/addresses.
 import { KubernetesPki } from "../../hosts/apiserver/kubernetes-pki.ts";
 import type { HostTree } from "../../hosts/files/host-tree.ts";
 import type { HostPlan } from "../../hosts/host-files.ts";
-import { furnishKubeconfigs, furnishKubelet, furnishManifests } from "../../hosts/kubelet/kubelet-files.ts";
-import { type HostPki, LabHostMachine } from "../../hosts/lab-host.ts";
+import { provisionKubeconfigs, provisionKubelet, provisionManifests } from "../../hosts/kubelet/kubelet-files.ts";
+import { type HostPki, SimulatedHost } from "../../hosts/lab-host.ts";
 import { LabPki } from "../../hosts/member/lab-pki.ts";
 import type { SpawnMember } from "../../hosts/member/member-process.ts";
 import type { HostFiles, ShellWorld } from "../../userland/world.ts";
@@ -54,12 +54,12 @@ export interface HostsOptions {
 export interface HostListener {
   word(host: string, word: MemberMessage): void;
   apiserverWord(host: string, word: ApiserverMessage): void;
-  changed(host: LabHostMachine): void;
+  changed(host: SimulatedHost): void;
   processTurned(host: string, state: ProcessState, failure: string): void;
 }
 
 export class LabHosts {
-  readonly all: readonly LabHostMachine[];
+  readonly all: readonly SimulatedHost[];
   private readonly listeners: HostListener[] = [];
 
   constructor(options: HostsOptions) {
@@ -71,14 +71,14 @@ export class LabHosts {
   }
 
   /** @throws CommandError "unknown-host" */
-  machine(name: string): LabHostMachine {
+  machine(name: string): SimulatedHost {
     const host = this.all.find((one) => one.name === name);
     if (host === undefined) throw new CommandError("unknown-host", `unknown host ${name}`);
     return host;
   }
 
   /** Finds a host by any of its names or by its address, as typed by a user. */
-  called(name: string): LabHostMachine | undefined {
+  called(name: string): SimulatedHost | undefined {
     return this.all.find((host) => namesOf(host.name).includes(name) || host.address === name);
   }
 
@@ -88,7 +88,7 @@ export class LabHosts {
   }
 }
 
-function furnishHosts(options: HostsOptions, listeners: readonly HostListener[]): readonly LabHostMachine[] {
+function furnishHosts(options: HostsOptions, listeners: readonly HostListener[]): readonly SimulatedHost[] {
   const { folder, shape, plan, original, move, clock, etcdProgram, kubeApiserverProgram, spawnMember, world } = options;
   const now = (): number => clock.now();
   const etcd = shape.tls ? LabPki.open(folder, now, shape.flavour) : undefined;
@@ -100,10 +100,10 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
     // on systemd hosts, kubeadm does not run, so nothing would bind its admin group to a role
     kubernetes.furnish(tree, own, etcd, flavour === "kubeadm" ? CLUSTER_ADMINS : "system:masters");
     if (flavour !== "kubeadm") return;
-    furnishKubeconfigs(tree, member, own.host === plan[0]!.host, (identity) => kubernetes.accessFor(own, identity));
-    furnishKubelet(tree, member);
+    provisionKubeconfigs(tree, member, own.host === plan[0]!.host, (identity) => kubernetes.accessFor(own, identity));
+    provisionKubelet(tree, member);
     configureNetwork(tree, "lab");
-    if (!spare) furnishManifests(tree, member);
+    if (!spare) provisionManifests(tree, member);
   };
   const pki: HostPki = {
     etcdFiles: etcd?.paths,
@@ -113,8 +113,8 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
   const roots = Object.fromEntries(plan.map(({ host }) => [host, join(realpathSync.native(folder), "hosts", host)]));
   const register = join(realpathSync.native(folder), REGISTER_FILE);
   new AddressRegister(register).create(move !== undefined);
-  const hosts = plan.map((own): LabHostMachine => {
-    const host: LabHostMachine = new LabHostMachine({
+  const hosts = plan.map((own): SimulatedHost => {
+    const host: SimulatedHost = new SimulatedHost({
       folder,
       own,
       plan: planOf(own),
@@ -164,7 +164,7 @@ function addParts(tree: HostTree, { member }: HostPlan): void {
   const isControlPlane = ["/etc/kubernetes/manifests", "/etc/kubernetes"].some(
     (folder) => statAt(tree, `${folder}/kube-apiserver.yaml`) !== undefined,
   );
-  if (isControlPlane) furnishManifests(tree, member, ["kube-controller-manager", "kube-scheduler"]);
+  if (isControlPlane) provisionManifests(tree, member, ["kube-controller-manager", "kube-scheduler"]);
 }
 
 function hostPlan(own: HostAddress, { plan, shape, founders: count }: HostsOptions): HostPlan {
@@ -185,7 +185,7 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count }: HostsOptio
 }
 
 /** Enables the units that start at boot on the cluster's hosts. */
-function enable(hosts: readonly LabHostMachine[], { flavour, kubernetes }: LabShape): void {
+function enable(hosts: readonly SimulatedHost[], { flavour, kubernetes }: LabShape): void {
   const units = flavour === "kubeadm" ? ["kubelet"] : kubernetes ? ["etcd", "kube-apiserver"] : ["etcd"];
   for (const host of hosts) for (const unit of units) host.services.setEnabled(unit, true);
 }

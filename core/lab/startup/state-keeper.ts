@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { LabHostMachine } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { restoreRules, rulesIn } from "../../userland/commands/link-rules.ts";
 import { CommandError } from "../../contract/host.ts";
 import type { StoredFault } from "../faults/fault-board.ts";
@@ -95,7 +95,7 @@ export class StateKeeper {
     this.steps.clear();
   }
 
-  private bootHost(host: LabHostMachine): void {
+  private bootHost(host: SimulatedHost): void {
     const state = this.stored.hosts.find(({ name }) => name === host.name);
     if (state === undefined || state.containers.length === 0) return host.boot(state?.units);
     const later = state.units.filter(({ name, activity }) => CONTAINER_UNITS.has(name) && activity !== "active");
@@ -150,7 +150,7 @@ export class StateKeeper {
     const kept = [...this.steps].map((step) => step.kept);
     // a member that was started in a terminal is not restarted when the lab reopens
     const lasting = faults.lasting().filter(({ kind, host }) => kind !== "paused" || isManaged(hosts.machine(host)));
-    const stateOf = (host: LabHostMachine): HostState => {
+    const stateOf = (host: SimulatedHost): HostState => {
       const units = host.off ? [] : host.services.states();
       const isUnattended = units.some(({ name, activity }) => CONTAINER_UNITS.has(name) && activity !== "active");
       const memberId = lasting.length > 0 ? host.member.id : "";
@@ -168,14 +168,14 @@ export class StateKeeper {
 }
 
 /** The member has opened its files, or has exited. */
-function hasStarted({ member }: LabHostMachine): boolean {
+function hasStarted({ member }: SimulatedHost): boolean {
   return member.hears || (member.hasRun && member.view().process !== "starting");
 }
 
-function isManaged(host: LabHostMachine): boolean {
+function isManaged(host: SimulatedHost): boolean {
   return runningContainers(host).includes("etcd") || host.services.loaded().some(({ pid }) => pid === host.member.pid);
 }
 
-function runningContainers({ kubeadm }: LabHostMachine): string[] {
+function runningContainers({ kubeadm }: SimulatedHost): string[] {
   return (kubeadm?.runtime.containers ?? []).filter(({ end }) => end === undefined).map(({ spec }) => spec.name);
 }

@@ -4,7 +4,7 @@ import type { FileRegion } from "../../../contract/file-faults.ts";
 import { kindOf } from "../../disk/data-dir.ts";
 import { WalRecords } from "../../disk/wal-records.ts";
 import { readAt, weakSpot } from "../../disk/weak-spots.ts";
-import type { LabHostMachine } from "../../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../../hosts/lab-host.ts";
 import { existing, type Wound } from "./damage.ts";
 
 /** This many bytes before the flipped bit must be unchanged for the undo to apply. */
@@ -18,7 +18,7 @@ export interface Flip {
 }
 
 /** @throws the same errors as a DamagePlanner */
-export async function flipBit(host: LabHostMachine, { file, region, offset, bit }: Flip): Promise<Wound> {
+export async function flipBit(host: SimulatedHost, { file, region, offset, bit }: Flip): Promise<Wound> {
   const shown = posix.join(host.dataDirectory(), file);
   const real = existing(host, shown);
   const spot = await weakSpot({ real, shown, kind: kindOf(file), region, offset }, new WalRecords());

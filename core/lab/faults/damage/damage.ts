@@ -4,7 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { CommandError } from "../../../contract/host.ts";
-import type { LabHostMachine } from "../../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../../hosts/lab-host.ts";
 
 /** One change to a file. `real` is its path on the user's computer. */
 export type Change =
@@ -29,10 +29,10 @@ export interface Wound {
  * @param now wall ms
  * @throws CommandError "failed"; the errors of the format readers
  */
-export type Damage = (host: LabHostMachine, now: number) => Wound | Promise<Wound>;
+export type Damage = (host: SimulatedHost, now: number) => Wound | Promise<Wound>;
 
 /** @throws CommandError if the host has no such file */
-export function existing(host: LabHostMachine, shown: string): string {
+export function existing(host: SimulatedHost, shown: string): string {
   const real = host.files.real(shown);
   if (!existsSync(real)) throw new CommandError("failed", `${shown} does not exist on ${host.name}`);
   return real;
