@@ -6,13 +6,13 @@ import { mkdirSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { app, BrowserWindow, dialog } from "electron";
-import type { LabHost, LabHosts } from "../core/contract/host.ts";
+import type { LabBackend, MultiLabBackend } from "../core/contract/host.ts";
 import { surviveUncaughtErrors } from "../core/base/platform/node/own-faults.ts";
 import { nameSources } from "../core/base/platform/node/source-stack.ts";
 import { dataFolder, windowSettings } from "../core/cli/folders.ts";
 import { openDesk, type OpenedDesk, type StartOptions } from "../core/cli/open-desk.ts";
 import { kindOfFile, openRecordingFile, spawnNodeMember } from "../core/lab/index.ts";
-import type { LabDesk } from "../core/lab/index.ts";
+import type { LabManager } from "../core/lab/index.ts";
 import { adoptChromiumFiles, chromiumDirectory } from "./chromium-data.ts";
 import { setMenu } from "./menu.ts";
 import { readOptions } from "./options.ts";
@@ -43,7 +43,7 @@ function closeLab(): Promise<void> {
 }
 
 /** Opened on first use: a recording does not need it. */
-async function labManager(options: StartOptions): Promise<LabDesk> {
+async function labManager(options: StartOptions): Promise<LabManager> {
   if (opened !== null) return opened.desk;
   opened = await openDesk(options, app.getVersion(), {
     etcdProgram: join(dist, "bin", "etcd"),
@@ -56,7 +56,7 @@ async function labManager(options: StartOptions): Promise<LabDesk> {
 }
 
 /** Opens a window on a backend. Windows that the page requests use the same backend. */
-function show(host: LabHost | LabHosts, search = ""): BrowserWindow {
+function show(host: LabBackend | MultiLabBackend, search = ""): BrowserWindow {
   const window = openWindow(join(here, "preload.cjs"), search, (asked) => show(host, asked));
   carryContract(host, window.webContents, settings);
   return window;

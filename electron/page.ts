@@ -2,8 +2,8 @@
 import { randomBytes } from "node:crypto";
 import { protocol } from "electron";
 import { contentSecurityPolicy } from "../core/lab/ui-server/guard.ts";
-import { answerOf, StaticFiles } from "../core/lab/ui-server/static-files.ts";
-import type { WindowSettings } from "../core/lab/ui-server/window-settings.ts";
+import { responseBody, StaticFiles } from "../core/lab/ui-server/static-files.ts";
+import type { UiSettingsFile } from "../core/lab/ui-server/window-settings.ts";
 import { SCHEME } from "./channels.ts";
 
 /**
@@ -16,7 +16,7 @@ export function declareScheme(): void {
 }
 
 /** @param directory the built UI; it is read into memory, so that no request can reach a file outside it */
-export async function servePage(directory: string, settings: WindowSettings): Promise<void> {
+export async function servePage(directory: string, settings: UiSettingsFile): Promise<void> {
   const files = await StaticFiles.read(directory);
   protocol.handle(SCHEME, (request) => {
     const nonce = randomBytes(16).toString("base64url");
@@ -29,7 +29,7 @@ export async function servePage(directory: string, settings: WindowSettings): Pr
     const url = new URL(request.url);
     const file = url.host === "window" && request.method === "GET" ? files.find(url.pathname) : undefined;
     if (file === undefined) return new Response(null, { status: 404, headers });
-    return new Response(new Uint8Array(answerOf(file, nonce, settings.text)), {
+    return new Response(new Uint8Array(responseBody(file, nonce, settings.text)), {
       status: 200,
       headers: { ...headers, "Content-Type": file.type },
     });

@@ -1,11 +1,11 @@
 /** Exposes the link to the backend and the Help menu's events to the page. The page gets nothing else from Electron. */
 import { contextBridge, ipcRenderer } from "electron";
 import type { AppMenuLink, HelpDialog } from "../core/contract/glossary.ts";
-import type { HostFrame, HostLink } from "../core/contract/protocol.ts";
+import type { BackendFrame, BackendConnection } from "../core/contract/protocol.ts";
 import { COMMAND, FRAME, HELLO, HELP, TAKEN } from "./channels.ts";
 
-const frameListeners: ((frame: HostFrame) => void)[] = [];
-const connectionListeners: Parameters<HostLink["onConnection"]>[0][] = [];
+const frameListeners: ((frame: BackendFrame) => void)[] = [];
+const connectionListeners: Parameters<BackendConnection["onConnection"]>[0][] = [];
 let asked = false;
 
 /** Reports that the page is ready, after all listeners of the current task have been registered. */
@@ -15,13 +15,13 @@ function sayHello(): void {
   setTimeout(() => ipcRenderer.send(HELLO), 0);
 }
 
-ipcRenderer.on(FRAME, (_event, frame: HostFrame) => {
+ipcRenderer.on(FRAME, (_event, frame: BackendFrame) => {
   if (frame.type === "snapshot") for (const listener of connectionListeners) listener(true, "");
   for (const listener of frameListeners) listener(frame);
   ipcRenderer.send(TAKEN, 1);
 });
 
-const link: HostLink = {
+const link: BackendConnection = {
   send: (frame) => ipcRenderer.send(COMMAND, frame),
   onFrame: (listener) => {
     frameListeners.push(listener);

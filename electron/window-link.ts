@@ -6,16 +6,16 @@
 import { ipcMain } from "electron";
 import type { IpcMainEvent, WebContents } from "electron";
 import { WindowSession } from "../core/lab/ui-server/window-session.ts";
-import type { WindowSettings } from "../core/lab/ui-server/window-settings.ts";
-import type { LabHost, LabHosts } from "../core/contract/host.ts";
-import type { HostFrame } from "../core/contract/protocol.ts";
+import type { UiSettingsFile } from "../core/lab/ui-server/window-settings.ts";
+import type { LabBackend, MultiLabBackend } from "../core/contract/host.ts";
+import type { BackendFrame } from "../core/contract/protocol.ts";
 import { COMMAND, FRAME, HELLO, ORIGIN, TAKEN } from "./channels.ts";
 
 /** The number of unacknowledged frames at which a window is considered stalled. */
 const UNTAKEN_MAX = 1024;
 
 /** Connects this page to the backend until the page is destroyed. Returns a function that disconnects it. */
-export function carryContract(host: LabHost | LabHosts, contents: WebContents, settings: WindowSettings): () => void {
+export function carryContract(host: LabBackend | MultiLabBackend, contents: WebContents, settings: UiSettingsFile): () => void {
   let session: WindowSession | null = null;
   let untaken = 0;
   let behind = false;
@@ -26,7 +26,7 @@ export function carryContract(host: LabHost | LabHosts, contents: WebContents, s
     event.senderFrame === contents.mainFrame &&
     event.senderFrame.url.startsWith(`${ORIGIN}/`);
 
-  const send = (frame: HostFrame): void => {
+  const send = (frame: BackendFrame): void => {
     if (contents.isDestroyed() || behind) return;
     if (untaken >= UNTAKEN_MAX) {
       behind = true;

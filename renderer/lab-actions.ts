@@ -1,5 +1,5 @@
 /** Lab actions for the lab menu and the command palette. */
-import { isPassingLab, type LabSummary } from "../core/contract/labs.ts";
+import { isTemporaryLab, type LabSummary } from "../core/contract/labs.ts";
 import { lab, labs, screen } from "./state/app.ts";
 import type { Action, LabsPage } from "./state/screen.svelte.ts";
 import { text } from "./text/index.ts";
@@ -57,7 +57,7 @@ export function labActions(): Action[] {
 export function ownLabActions(): Action[] {
   const own = lab.present?.lab;
   const id = own?.id;
-  if (own === undefined || id === undefined || isPassingLab(id)) return [];
+  if (own === undefined || id === undefined || isTemporaryLab(id)) return [];
   return (
     [
       ["clone", t.cloneOf, "copy"],

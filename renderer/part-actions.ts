@@ -1,5 +1,5 @@
 /** Actions that stop, start or misconfigure the control-plane components of one host. */
-import { isPart, PART_WORDS } from "../core/contract/parts.ts";
+import { isComponent, COMPONENT_LABELS } from "../core/contract/parts.ts";
 import { act, offlineOr } from "./act.ts";
 import { lab } from "./state/app.ts";
 import type { Action } from "./state/screen.svelte.ts";
@@ -10,11 +10,11 @@ const t = text.actions;
 export function partActions(host: string): Action[] {
   const faults = lab.faults.filter((fault) => fault.host === host);
   const dark = faults.find(({ kind }) => kind === "powered-off")?.text;
-  const parts = lab.state?.services.filter((service) => service.host === host).filter(isPart) ?? [];
+  const parts = lab.state?.services.filter((service) => service.host === host).filter(isComponent) ?? [];
   return parts.flatMap(({ name: part, active, pod }, at): Action[] => {
     const on = active === "inactive" || (active === "failed" && pod !== true);
-    const turn = (on ? t.startPart : t.stopPart)(PART_WORDS[part], host);
-    const slip = t.misconfigurePart(PART_WORDS[part], host);
+    const turn = (on ? t.startPart : t.stopPart)(COMPONENT_LABELS[part], host);
+    const slip = t.misconfigurePart(COMPONENT_LABELS[part], host);
     const turning: Action = {
       id: `turn-${part}-${host}`,
       label: turn,

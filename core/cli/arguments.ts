@@ -2,7 +2,7 @@
 import { parseArgs } from "node:util";
 import { type PublishedPort, readPublishedPort } from "../lab/published-ports.ts";
 import { LAB_OPTIONS, LAB_USAGE, labArguments, type LabArguments } from "./lab-arguments.ts";
-import { DRILL_TOPICS, EXAM_TASKS_MAX, type ExamWish } from "../contract/drills.ts";
+import { DRILL_TOPICS, EXAM_TASKS_MAX, type ExamSettings } from "../contract/drills.ts";
 
 export interface ShArguments {
   readonly command: "sh";
@@ -58,7 +58,7 @@ export interface DrillArguments {
 
 export interface ExamArguments extends Pick<DrillArguments, "library" | "json"> {
   readonly command: "exam";
-  readonly wish: ExamWish;
+  readonly wish: ExamSettings;
   /** Undefined: interactive. */
   readonly solution: "reference" | undefined;
 }

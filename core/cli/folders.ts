@@ -2,7 +2,7 @@
 import { homedir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { WindowSettings } from "../lab/ui-server/window-settings.ts";
+import { UiSettingsFile } from "../lab/ui-server/window-settings.ts";
 
 /** This program's per-user data directory, by the convention of the operating system. */
 export function dataFolder(): string {
@@ -56,8 +56,8 @@ export function drillsRecord(): string {
 }
 
 /** The user's UI preferences. */
-export function windowSettings(): WindowSettings {
-  const settings = new WindowSettings(join(dataFolder(), "window.json"));
+export function windowSettings(): UiSettingsFile {
+  const settings = new UiSettingsFile(join(dataFolder(), "window.json"));
   if (settings.refusal !== "")
     process.stderr.write(`quorum-lab: ${settings.refusal}. The UI opens with default settings.\n`);
   return settings;

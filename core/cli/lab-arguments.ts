@@ -1,5 +1,5 @@
 /** The command line of `quorum-lab lab`. */
-import { LAB_TEMPLATES, type LabShape, settledShape, shapeProblem, usualEtcd } from "../contract/labs.ts";
+import { LAB_TEMPLATES, type LabShape, normalizeShape, shapeProblem, defaultEtcd } from "../contract/labs.ts";
 
 export type LabRequest =
   | { readonly verb: "list" }
@@ -102,9 +102,9 @@ function shapeOf(values: Values, { fail, count }: Checks): LabShape {
   if (style !== "3.6" && style !== "3.4") return fail("--flags must be 3.6 or 3.4");
   const flavour = values.flavour ?? shape.flavour;
   if (flavour !== "systemd" && flavour !== "kubeadm") return fail("--flavour must be systemd or kubeadm");
-  const etcd = values["compatible-with"] ?? usualEtcd(flavour);
+  const etcd = values["compatible-with"] ?? defaultEtcd(flavour);
   if (etcd !== "3.7" && etcd !== "3.6") return fail("--compatible-with must be 3.7 or 3.6");
-  const made = settledShape({
+  const made = normalizeShape({
     ...shape,
     voters: count("members", values.members, shape.voters, 0, 9),
     learners: count("learners", values.learners, shape.learners, 0, 2),

@@ -1,7 +1,7 @@
 /** The program quorum-lab: `dist/bin/quorum-lab`. */
 import { describeUnexpected, nameSources } from "../base/platform/node/source-stack.ts";
 import { CommandError } from "../contract/host.ts";
-import { LabFolderError } from "../lab/index.ts";
+import { LabDirectoryError } from "../lab/index.ts";
 import { readArguments, USAGE, UsageError } from "./arguments.ts";
 
 /** Defined by the build. */
@@ -57,7 +57,7 @@ run().then(
     if (error instanceof UsageError) process.stderr.write(`quorum-lab: ${error.message}\n\n${USAGE}`);
     // A system error, such as a full or read-only disk, already names the cause and the path.
     else if (
-      error instanceof LabFolderError ||
+      error instanceof LabDirectoryError ||
       error instanceof CommandError ||
       (error instanceof Error && "syscall" in error)
     )

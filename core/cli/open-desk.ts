@@ -4,8 +4,8 @@ import { isDeepStrictEqual } from "node:util";
 import {
   createLab,
   type Lab,
-  LabDesk,
-  type MakeDrillsHost,
+  LabManager,
+  type DrillBackendFactory,
   type PublishedPort,
   type SpawnMember,
 } from "../lab/index.ts";
@@ -31,7 +31,7 @@ export interface StartOptions extends Pick<ServeArguments, "lab" | "library" | "
 }
 
 export interface OpenedDesk {
-  readonly desk: LabDesk;
+  readonly desk: LabManager;
   /**
    * Applies the options of a later start of the desktop app: starts the lab that they name and publishes its ports.
    * @returns the lab's id; undefined if they name neither a lab nor a port
@@ -71,12 +71,12 @@ export async function openDesk(
       members: requested.get(folder)?.members ?? args.members,
     });
   // Loaded on demand, to keep startup fast.
-  const drills: MakeDrillsHost = async (door) =>
+  const drills: DrillBackendFactory = async (door) =>
     (await import("../drills/service/index.ts")).createDrillManager(
       { folder: args.drills ?? drillsFolder, record: drillsRecord(), lab: every },
       door,
     );
-  const desk = await LabDesk.begin({ catalogue, open, drills }, first);
+  const desk = await LabManager.begin({ catalogue, open, drills }, first);
 
   async function applyLaterStart(later: StartOptions): Promise<string | undefined> {
     refuseChange("--labs", later.library, args.library ?? libraryFolder());

@@ -1,7 +1,7 @@
 /** quorum-lab open FILE: serves a recording in the UI, without a cluster, until interrupted. */
 import { RecordingError } from "../contract/recording-pack.ts";
-import { serveWindow } from "../lab/ui-server/serve-window.ts";
-import { openRecordingFile, type RecordingHost } from "../lab/recording/recording-host.ts";
+import { serveUi } from "../lab/ui-server/serve-window.ts";
+import { openRecordingFile, type RecordingBackend } from "../lab/recording/recording-host.ts";
 import type { OpenArguments } from "./arguments.ts";
 import { windowFolder, windowSettings } from "./folders.ts";
 import { openBrowser } from "./open-browser.ts";
@@ -9,7 +9,7 @@ import { plainLine } from "./plain-line.ts";
 
 /** @returns 1 if the file is not a recording, or is truncated */
 export async function openRecordingInWindow(args: OpenArguments, signal: AbortSignal): Promise<number> {
-  let host: RecordingHost;
+  let host: RecordingBackend;
   try {
     host = await openRecordingFile(args.file);
   } catch (error) {
@@ -20,7 +20,7 @@ export async function openRecordingInWindow(args: OpenArguments, signal: AbortSi
     return 1;
   }
   const { facts, segments } = host.recording;
-  const served = await serveWindow({ host, folder: windowFolder(), port: args.port, settings: windowSettings() });
+  const served = await serveUi({ host, folder: windowFolder(), port: args.port, settings: windowSettings() });
   try {
     process.stdout.write(`Quorum Lab: ${served.url}\n`);
     process.stdout.write(

@@ -3,14 +3,14 @@ import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { CommandError } from "../contract/host.ts";
 import type { LabShape } from "../contract/labs.ts";
-import { LabCatalogue, type LabEntry, LabFolderError } from "../lab/index.ts";
-import { ARCHIVE_ENDING } from "../lab/library/archive.ts";
+import { LabCatalog, type LabEntry, LabDirectoryError } from "../lab/index.ts";
+import { ARCHIVE_EXTENSION } from "../lab/library/archive.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
 import { libraryFolder, savedFolder } from "./folders.ts";
 
-export function openCatalogue(library: string | undefined, version: string): LabCatalogue {
-  return new LabCatalogue({
+export function openCatalogue(library: string | undefined, version: string): LabCatalog {
+  return new LabCatalog({
     folder: library ?? libraryFolder(),
     saved: savedFolder(library),
     version,
@@ -28,13 +28,13 @@ export async function runLab(args: LabArguments, version: string, signal: AbortS
       process.stderr.write("quorum-lab: interrupted; nothing was changed\n");
       return 130;
     }
-    if (!(error instanceof CommandError || error instanceof LabFolderError)) throw error;
+    if (!(error instanceof CommandError || error instanceof LabDirectoryError)) throw error;
     process.stderr.write(`quorum-lab: ${error.message}\n`);
     return 1;
   }
 }
 
-async function perform({ request, json }: LabArguments, catalogue: LabCatalogue, signal: AbortSignal): Promise<void> {
+async function perform({ request, json }: LabArguments, catalogue: LabCatalog, signal: AbortSignal): Promise<void> {
   const say = (text: string): void => void process.stdout.write(`${text}\n`);
   switch (request.verb) {
     case "list": {
@@ -69,7 +69,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalogue,
       const { path, bytes } = await catalogue.save(
         catalogue.find(request.lab),
         request.file === undefined ? undefined : resolve(request.file),
-        ARCHIVE_ENDING,
+        ARCHIVE_EXTENSION,
         signal,
       );
       say(`${path} (${sizeWords(bytes)})`);

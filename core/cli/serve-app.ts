@@ -1,6 +1,6 @@
 /** quorum-lab start: runs the lab and serves its UI on a loopback port, until interrupted. */
 import { surviveUncaughtErrors } from "../base/platform/node/own-faults.ts";
-import { serveWindow } from "../lab/ui-server/serve-window.ts";
+import { serveUi } from "../lab/ui-server/serve-window.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import type { ServeArguments } from "./arguments.ts";
 import { drillsFolder, etcdProgram, windowFolder, windowSettings } from "./folders.ts";
@@ -24,7 +24,7 @@ export async function serveApp(args: ServeArguments, version: string, signal: Ab
   });
   try {
     // Serve the UI first, so that the browser starts while the members do.
-    const served = await serveWindow({
+    const served = await serveUi({
       host: desk,
       folder: windowFolder(),
       port: args.port,

@@ -2,21 +2,21 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { CommandError } from "../contract/host.ts";
-import { type LabCatalogue, LabFolderError } from "../lab/index.ts";
+import { type LabCatalog, LabDirectoryError } from "../lab/index.ts";
 
 /**
  * An argument without a slash is the ID or name of a lab in the library, unless a directory of that name holds a lab.
  * @returns the lab's directory
  * @throws LabDirectoryError if several labs have that name
  */
-export function labFolder(given: string, catalogue: LabCatalogue, cwd = "."): string {
+export function labFolder(given: string, catalogue: LabCatalog, cwd = "."): string {
   if (/[\\/]/.test(given) || given === "." || given === ".." || existsSync(resolve(cwd, given, "lab.json")))
     return resolve(cwd, given);
   try {
     return catalogue.folderOf(catalogue.find(given));
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
-    if (error.message.startsWith("more than one")) throw new LabFolderError("lab-unreadable", error.message);
+    if (error.message.startsWith("more than one")) throw new LabDirectoryError("lab-unreadable", error.message);
     return resolve(cwd, given);
   }
 }

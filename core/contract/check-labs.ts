@@ -1,6 +1,6 @@
 /** Validates the arguments of the lab library's commands. */
-import { type LabShape, type LabsCommands, nameProblem, PLAIN_SHAPE, settledShape, shapeProblem } from "./labs.ts";
-import { anyText, bad, type Check, integer, oneOf, record, text, truth } from "./shapes.ts";
+import { type LabShape, type LabsCommands, nameProblem, PLAIN_SHAPE, normalizeShape, shapeProblem } from "./labs.ts";
+import { anyText, bad, type Check, integer, oneOf, record, text, bool } from "./shapes.ts";
 
 const PATH_CHARS_MAX = 4096;
 const count = integer(0, 9);
@@ -21,15 +21,15 @@ const fields = record<LabShape>({
   voters: count,
   learners: count,
   spare: count,
-  tls: truth,
-  auth: truth,
+  tls: bool,
+  auth: bool,
   etcd: (value, field) => (value === undefined ? PLAIN_SHAPE.etcd : oneOf("3.7", "3.6")(value, field)),
   flags: oneOf("3.6", "3.4"),
   flavour: oneOf("systemd", "kubeadm"),
-  kubernetes: truth,
+  kubernetes: bool,
 });
 const shape: Check<LabShape> = (value, field) => {
-  const given = settledShape({ ...fields(value), ...((value as LabShape).empty === true && { empty: true }) });
+  const given = normalizeShape({ ...fields(value), ...((value as LabShape).empty === true && { empty: true }) });
   const problem = shapeProblem(given);
   return problem === "" ? given : bad(`${field}: ${problem}`);
 };
@@ -44,10 +44,10 @@ type Args<K extends keyof LabsCommands> = LabsCommands[K]["args"];
 export const labsChecks: { readonly [K in keyof LabsCommands]: (args: unknown) => Args<K> } = {
   "labs.list": record<Args<"labs.list">>({}),
   "labs.create": record<Args<"labs.create">>({ name, shape }),
-  "labs.clone": record<Args<"labs.clone">>({ id: labId, name, stopFirst: truth }),
+  "labs.clone": record<Args<"labs.clone">>({ id: labId, name, stopFirst: bool }),
   "labs.rename": record<Args<"labs.rename">>({ id: labId, name }),
   "labs.delete": record<Args<"labs.delete">>({ id: labId, confirm: anyText(1000) }),
-  "labs.save": record<Args<"labs.save">>({ id: labId, stopFirst: truth }),
+  "labs.save": record<Args<"labs.save">>({ id: labId, stopFirst: bool }),
   "labs.import": record<Args<"labs.import">>({ path: absolute, name: nameOrNone }),
   "labs.importProgress": record<Args<"labs.importProgress">>({}),
   "labs.cancelImport": record<Args<"labs.cancelImport">>({}),

@@ -18,7 +18,7 @@ import {
   onHost,
   record,
   text,
-  truth,
+  bool,
 } from "./shapes.ts";
 import { PART_BYTES, type SnapshotCommands, type SnapshotSide } from "./snapshots.ts";
 import type { WatchingCommands } from "./watching.ts";
@@ -66,7 +66,7 @@ export const viewChecks: { readonly [K in keyof ViewCommands]: (args: unknown) =
     path: absolute,
     offset: position,
     data: base64((PART_BYTES / 3) * 4, true),
-    last: truth,
+    last: bool,
   }),
   "snapshots.restore": onFile,
   "snapshots.diff": record<Args<"snapshots.diff">>({ from: side, to: side }),
@@ -96,7 +96,7 @@ export const viewChecks: { readonly [K in keyof ViewCommands]: (args: unknown) =
     viewer: id,
     topic: oneOf("watching", "snapshots", "journal", "kubernetes"),
     host: hostOrNone,
-    on: truth,
+    on: bool,
   }),
   "fault.flip": record<Args<"fault.flip">>({
     ...file,

@@ -9,7 +9,7 @@ import { viewChecks } from "./check-views.ts";
 import { CommandError } from "./host.ts";
 import { diskFaultKinds } from "./host-faults/index.ts";
 import { linkFaultKinds, linkFaults } from "./link-faults/index.ts";
-import { PART_NAMES } from "./parts.ts";
+import { COMPONENT_NAMES } from "./parts.ts";
 import type { CommandName, Commands } from "./protocol.ts";
 import {
   amount,
@@ -26,13 +26,13 @@ import {
   onHost,
   record,
   revision,
-  truth,
+  bool,
 } from "./shapes.ts";
 import { SKEW_MS_MAX, SLOWDOWN_MAX } from "./state.ts";
 import { INPUT_CHARS_MAX } from "./terminal-input.ts";
 
 /** Maximum size of a frame from the UI, in bytes of JSON. A value at etcd's default limit (1.5 MiB) fits as base64. */
-export const WINDOW_FRAME_BYTES_MAX = 4 * 1024 * 1024;
+export const UI_FRAME_BYTES_MAX = 4 * 1024 * 1024;
 
 const VALUE_CHARS_MAX = 3 * 1024 * 1024;
 const HELD_MESSAGES_MAX = 4096;
@@ -60,7 +60,7 @@ const keysList = {
   after: base64(KEY_CHARS_MAX, true),
   limit: integer(1, 5000),
   revision,
-  namesOnly: (value: unknown, name: string) => value !== undefined && truth(value, name),
+  namesOnly: (value: unknown, name: string) => value !== undefined && bool(value, name),
 };
 const keysGet = { key, revision };
 const keysHistory = { key, limit: integer(1, 1000) };
@@ -77,8 +77,8 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   "member.stop": onHost,
   "member.start": onHost,
   "member.restart": onHost,
-  "part.turn": record<Commands["part.turn"]["args"]>({ host, part: oneOf(...PART_NAMES), on: truth }),
-  "fault.part": record<Commands["fault.part"]["args"]>({ host, part: oneOf(...PART_NAMES) }),
+  "part.turn": record<Commands["part.turn"]["args"]>({ host, part: oneOf(...COMPONENT_NAMES), on: bool }),
+  "fault.part": record<Commands["fault.part"]["args"]>({ host, part: oneOf(...COMPONENT_NAMES) }),
   "fault.link": checkLinkFault,
   "fault.disk": record<Commands["fault.disk"]["args"]>({
     host,
@@ -90,7 +90,7 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   "fault.partition": record<Commands["fault.partition"]["args"]>({ side: list(host, 100) }),
   "fault.skew": record<Commands["fault.skew"]["args"]>({ host, amount: integer(-SKEW_MS_MAX, SKEW_MS_MAX) }),
   "fault.pace": record<Commands["fault.pace"]["args"]>({ slowdown: integer(1, SLOWDOWN_MAX) }),
-  "step.set": record<Commands["step.set"]["args"]>({ on: truth }),
+  "step.set": record<Commands["step.set"]["args"]>({ on: bool }),
   "step.settle": record<Commands["step.settle"]["args"]>({
     letters: list(id, HELD_MESSAGES_MAX),
     fate: oneOf("delivered", "dropped"),
@@ -118,7 +118,7 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
     from: moment,
     to: moment,
     after: (value, name) => (value === null ? null : base64(KEY_CHARS_MAX, true)(value, name)),
-    values: truth,
+    values: bool,
   }),
   "terminal.open": record<Commands["terminal.open"]["args"]>({ host, columns, rows }),
   "terminal.attach": record<Commands["terminal.attach"]["args"]>({ id, columns, rows }),

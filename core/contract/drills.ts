@@ -190,7 +190,7 @@ export interface DrillReport {
 
 export const EXAM_TASKS_MAX = 20;
 
-export interface ExamWish {
+export interface ExamSettings {
   /** maximum number of tasks */
   readonly tasks: number;
   /** maximum level */
@@ -253,7 +253,7 @@ export interface DrillCommands {
   /** Restarts the same drill. Seed 0 picks a new random seed. */
   "drill.again": { args: { seed: number }; reply: { id: string } };
   /** Creates an exam. During an exam, `drill.start` starts one of its tasks, without checks, hints or a debrief. */
-  "drill.exam": { args: ExamWish; reply: null };
+  "drill.exam": { args: ExamSettings; reply: null };
   /** Submits the exam, or dismisses one that is already over. */
   "drill.exam.end": { args: Record<string, never>; reply: null };
   "drill.export": { args: { format: ReportFormat }; reply: DrillFile };

@@ -2,12 +2,12 @@
  * The interface that a lab offers to a transport: the loopback server, Electron's main process or a test. A transport
  * only validates arguments (`check.ts`), numbers replies and disconnects windows that stop reading.
  */
-import type { CommandName, HostFrame } from "./protocol.ts";
+import type { CommandName, BackendFrame } from "./protocol.ts";
 import type { LabState } from "./state.ts";
 
-export type ChangesFrame = Extract<HostFrame, { type: "changes" }>;
+export type ChangesFrame = Extract<BackendFrame, { type: "changes" }>;
 
-export interface LabHost {
+export interface LabBackend {
   /** The state after frame `seq`. Call this and `subscribe` in the same tick to get every later frame exactly once. */
   snapshot(): { seq: number; state: LabState };
   /** Delivers frames in order, `seq` increasing by one. Returns the unsubscribe function. A listener must not throw. */
@@ -20,7 +20,7 @@ export interface LabHost {
 }
 
 /** The backend of one window, which shows one of several labs at a time. */
-export interface WindowHost extends LabHost {
+export interface WindowBackend extends LabBackend {
   /**
    * Called when the window switches to another lab or its lab is reopened. The next frames are that lab's, starting
    * from its snapshot. Only one listener is supported.
@@ -31,8 +31,8 @@ export interface WindowHost extends LabHost {
 }
 
 /** A backend with several labs, where each window can show a different one. */
-export interface LabHosts {
-  forWindow(): WindowHost;
+export interface MultiLabBackend {
+  forWindow(): WindowBackend;
 }
 
 /**

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { KeyBook, type KeyStep, type KeptKey } from "./key-book.ts";
+import { KeyChangeLog, type KeyVersion, type RecordedKey } from "./key-book.ts";
 
 const b64 = (text: string): string => Buffer.from(text, "latin1").toString("base64");
-const step = (at: number, revision: number, value: string | null, more: Partial<KeyStep> = {}): KeyStep => ({
+const step = (at: number, revision: number, value: string | null, more: Partial<KeyVersion> = {}): KeyVersion => ({
   at,
   revision,
   createRevision: revision,
@@ -12,19 +12,19 @@ const step = (at: number, revision: number, value: string | null, more: Partial<
   value: value === null ? null : b64(value),
   ...more,
 });
-const gone = (at: number, revision: number): KeyStep => step(at, revision, "", { version: 0, value: null });
-const names = (book: KeyBook, at: number, prefix = ""): string[] =>
+const gone = (at: number, revision: number): KeyVersion => step(at, revision, "", { version: 0, value: null });
+const names = (book: KeyChangeLog, at: number, prefix = ""): string[] =>
   book.list({ prefix: b64(prefix), after: "", limit: 1000, at }).keys.map(({ key }) => atob(key));
 
 describe("the book of keys", () => {
   test("lists the keys of a large store", () => {
-    const book = new KeyBook(900_000);
+    const book = new KeyChangeLog(900_000);
     for (let at = 0; at < 150_000; at++) book.write(`k${at}`, step(1000, 2, ""));
     expect(book.list({ prefix: "", after: "", limit: 1, at: 1000 })).toMatchObject({ count: 150_000, more: true });
   });
 
   test("tells any moment that it covers: what was there, with which value, and its life until then", () => {
-    const book = new KeyBook(900_000);
+    const book = new KeyChangeLog(900_000);
     book.settle(
       new Map([
         ["a", step(1000, 5, "old")],
@@ -50,7 +50,7 @@ describe("the book of keys", () => {
   });
 
   test("pages through keys in the store's order, counting all", () => {
-    const book = new KeyBook(900_000);
+    const book = new KeyChangeLog(900_000);
     for (let at = 0; at < 25; at++) book.write(`k${String((at * 7) % 25).padStart(2, "0")}`, step(1000, at + 2, "v"));
     const seen: string[] = [];
     let after = "";
@@ -66,7 +66,7 @@ describe("the book of keys", () => {
   });
 
   test("a restore ends what is no more and begins another life; the past before it stays", () => {
-    const book = new KeyBook(900_000);
+    const book = new KeyChangeLog(900_000);
     book.settle(new Map([["kept", step(1000, 5, "1")]]), 1000);
     book.follow(1000);
     book.write("kept", step(2000, 6, "2", { createRevision: 5, version: 2 }));
@@ -82,7 +82,7 @@ describe("the book of keys", () => {
   });
 
   test("what was written while the store was being read is not undone by what was read", () => {
-    const book = new KeyBook(900_000);
+    const book = new KeyChangeLog(900_000);
     book.write("a", step(1005, 9, "after", { createRevision: 2, version: 3 }));
     book.write("d", gone(1006, 10));
     book.settle(
@@ -97,19 +97,19 @@ describe("the book of keys", () => {
   });
 
   test("long values are known by their size alone", () => {
-    const book = new KeyBook(900_000);
+    const book = new KeyChangeLog(900_000);
     book.write("a", step(1000, 5, "x".repeat(20_000)));
     expect(book.get(b64("a"), 1000)).toMatchObject({ valueBytes: 20_000, value: "", unkept: true });
   });
 
   test("a file's lines make the same book again, cut to their time, without values if wanted", () => {
-    const book = new KeyBook(900_000);
+    const book = new KeyChangeLog(900_000);
     book.follow(0);
     for (let at = 0; at < 50; at++)
       for (const key of ["a", "b", "c"])
         book.write(key, step(1000 + at * 100, at + 2, `${key}${at}`, { createRevision: 2, version: at + 1 }));
-    const read = (values: boolean): KeyBook => {
-      const kept: KeptKey[] = [];
+    const read = (values: boolean): KeyChangeLog => {
+      const kept: RecordedKey[] = [];
       for (let after: string | null = null; ;) {
         const { text, next } = book.lines({ from: 2050, to: 4000, after, values, charsMax: 1 });
         kept.push(
@@ -117,13 +117,13 @@ describe("the book of keys", () => {
             .trim()
             .split("\n")
             .filter(Boolean)
-            .map((line) => JSON.parse(line) as KeptKey),
+            .map((line) => JSON.parse(line) as RecordedKey),
         );
         if (next === null) break;
         after = next;
       }
       expect(kept.map(({ key }) => atob(key))).toEqual(["a", "b", "c"]);
-      return KeyBook.of(kept, book.factsOf(2050, 4000));
+      return KeyChangeLog.of(kept, book.factsOf(2050, 4000));
     };
     const again = read(true);
     for (const at of [2050, 3333, 4000]) expect(again.get(b64("b"), at)).toEqual(book.get(b64("b"), at));
@@ -133,7 +133,7 @@ describe("the book of keys", () => {
 
   test("memory is bounded: the same keys again and again, ever new ones, and more names than there is room for", () => {
     const bytesMax = 1_000_000;
-    const book = new KeyBook(900_000, bytesMax);
+    const book = new KeyChangeLog(900_000, bytesMax);
     book.follow(0);
     let revision = 1;
     // half an hour of fifty writes a second to 200 keys: the last quarter stays, more coarsely

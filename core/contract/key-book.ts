@@ -6,7 +6,7 @@
 import type { Commands, KeyDetail, KeyRevision, KeySummary } from "./protocol.ts";
 
 /** For a longer value, only the size is recorded. */
-export const KEPT_VALUE_BYTES = 16 * 1024;
+export const RECORDED_VALUE_BYTES_MAX = 16 * 1024;
 /** Limit on the estimated memory use. */
 const BYTES_MAX = 64 * 1024 * 1024;
 /** When over the limit, shrink to this fraction of it, so that it is not exceeded again at once. */
@@ -23,7 +23,7 @@ const BUSY_MS = 250;
 const SWEEP_MS = 30_000;
 const COUNTS_MAX = 200;
 
-export interface KeyStep {
+export interface KeyVersion {
   /** wall ms when the lab saw it */
   readonly at: number;
   readonly revision: number;
@@ -38,7 +38,7 @@ export interface KeyStep {
 }
 
 /** Before `until`, a change may be shown up to `ms` late. */
-export interface Grain {
+export interface TimeResolution {
   readonly ms: number;
   readonly until: number;
 }
@@ -49,17 +49,17 @@ export interface KeySpan {
   readonly to: number;
 }
 
-export interface KeptKey {
+export interface RecordedKey {
   /** base64 */
   readonly key: string;
-  readonly steps: readonly KeyStep[];
+  readonly steps: readonly KeyVersion[];
 }
 
 type Page = Commands["keys.list"]["reply"];
 
-const sizeOf = (step: KeyStep): number => STEP_BYTES + (step.value?.length ?? 0);
+const sizeOf = (step: KeyVersion): number => STEP_BYTES + (step.value?.length ?? 0);
 
-function isSame(a: KeyStep | undefined, b: KeyStep): boolean {
+function isSame(a: KeyVersion | undefined, b: KeyVersion): boolean {
   return (
     a !== undefined &&
     a.revision === b.revision &&
@@ -71,7 +71,7 @@ function isSame(a: KeyStep | undefined, b: KeyStep): boolean {
 }
 
 /** The key's latest version at the given time. */
-function stepAt(steps: readonly KeyStep[], at: number): KeyStep | undefined {
+function stepAt(steps: readonly KeyVersion[], at: number): KeyVersion | undefined {
   let last = steps.length - 1;
   while (last >= 0 && steps[last]!.at > at) last--;
   return steps[last];
@@ -89,14 +89,14 @@ function placeOf(names: readonly string[], name: string): number {
   return low;
 }
 
-function summaryOf(name: string, step: KeyStep): KeySummary {
+function summaryOf(name: string, step: KeyVersion): KeySummary {
   const { createRevision, revision, version, lease, valueBytes } = step;
   return { key: btoa(name), createRevision, modRevision: revision, version, lease, valueBytes };
 }
 
-export class KeyBook {
+export class KeyChangeLog {
   /** indexed by the key as a binary string, which sorts in byte order */
-  private readonly lives = new Map<string, KeyStep[]>();
+  private readonly lives = new Map<string, KeyVersion[]>();
   private names: readonly string[] = [];
   /** keys added since `names` was sorted */
   private readonly added = new Set<string>();
@@ -104,9 +104,9 @@ export class KeyBook {
   private gone = false;
   private followed: KeySpan[] = [];
   private bytes = 0;
-  private valueMax = KEPT_VALUE_BYTES;
+  private valueMax = RECORDED_VALUE_BYTES_MAX;
   private grain = 0;
-  private coarse: Grain = { ms: 0, until: 0 };
+  private coarse: TimeResolution = { ms: 0, until: 0 };
   private sweptAt = 0;
   /** the keys alone exceed the limit, so nothing is recorded: a subset would be mistaken for the whole keyspace */
   private full = false;
@@ -125,7 +125,7 @@ export class KeyBook {
   }
 
   /** Which parts of a period are covered, and at what resolution. */
-  factsOf(from: number, to: number): { readonly spans: readonly KeySpan[]; readonly grain: Grain } {
+  factsOf(from: number, to: number): { readonly spans: readonly KeySpan[]; readonly grain: TimeResolution } {
     const within = this.followed.filter((span) => span.from < to && span.to > from);
     return {
       spans: within.map((span) => ({ from: Math.max(from, span.from), to: Math.min(to, span.to) })),
@@ -152,7 +152,7 @@ export class KeyBook {
   }
 
   /** @param key as a binary string */
-  write(key: string, step: KeyStep): void {
+  write(key: string, step: KeyVersion): void {
     if (this.full) return;
     const steps = this.lives.get(key);
     const kept = this.fitting(step);
@@ -173,7 +173,7 @@ export class KeyBook {
    * Merges a full read of the store as of `at`, taken while changes continued. Keys that are not in `rows` count as
    * deleted by then.
    */
-  settle(rows: ReadonlyMap<string, KeyStep>, at: number): void {
+  settle(rows: ReadonlyMap<string, KeyVersion>, at: number): void {
     this.full = false;
     for (const [name, row] of rows) {
       const steps = this.lives.get(name);
@@ -270,7 +270,7 @@ export class KeyBook {
       const first = stepAt(steps, from);
       const within = steps.filter((step) => step === first || (step.at > from && step.at <= to));
       if (within.length === 0 || (within.length === 1 && within[0]!.version === 0)) continue;
-      text += `${JSON.stringify({ key: btoa(name), steps: values ? within : within.map((step) => ({ ...step, value: null })) } satisfies KeptKey)}\n`;
+      text += `${JSON.stringify({ key: btoa(name), steps: values ? within : within.map((step) => ({ ...step, value: null })) } satisfies RecordedKey)}\n`;
       if (text.length >= charsMax) return { text, next: btoa(name) };
     }
     return { text, next: null };
@@ -278,35 +278,35 @@ export class KeyBook {
 
   /** Builds one from the contents of a recording file. */
   static of(
-    keys: Iterable<KeptKey>,
-    { spans, grain }: { readonly spans: readonly KeySpan[]; readonly grain: Grain },
-  ): KeyBook {
-    const book = new KeyBook(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
+    keys: Iterable<RecordedKey>,
+    { spans, grain }: { readonly spans: readonly KeySpan[]; readonly grain: TimeResolution },
+  ): KeyChangeLog {
+    const book = new KeyChangeLog(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
     for (const { key, steps } of keys) book.begin(atob(key), [...steps]);
     book.followed = [...spans];
     book.coarse = grain;
     return book;
   }
 
-  private begin(name: string, steps: KeyStep[]): void {
+  private begin(name: string, steps: KeyVersion[]): void {
     this.lives.set(name, steps);
     this.added.add(name);
     this.bytes += KEY_BYTES + name.length + steps.reduce((sum, step) => sum + sizeOf(step), 0);
   }
 
   /** Inserts a version that was read late at its position in time, unless it is already there. */
-  private insert(steps: KeyStep[], step: KeyStep, at: number): void {
+  private insert(steps: KeyVersion[], step: KeyVersion, at: number): void {
     if (isSame(stepAt(steps, at), step)) return;
     const place = steps.findIndex((one) => one.at >= at);
     steps.splice(place < 0 ? steps.length : place, 0, step);
     this.bytes += sizeOf(step);
   }
 
-  private fitting(step: KeyStep): KeyStep {
+  private fitting(step: KeyVersion): KeyVersion {
     return step.value !== null && step.valueBytes > this.valueMax ? { ...step, value: null } : step;
   }
 
-  private alive(name: string, at: number): KeyStep | undefined {
+  private alive(name: string, at: number): KeyVersion | undefined {
     const step = stepAt(this.lives.get(name) ?? [], at);
     return step === undefined || step.version === 0 ? undefined : step;
   }
@@ -356,7 +356,7 @@ export class KeyBook {
     let from = now - this.msMax;
     if (!tooMuch && this.bytes < this.bytesMax / 4) {
       this.grain = Math.max(0, this.grain - 1);
-      this.valueMax = KEPT_VALUE_BYTES;
+      this.valueMax = RECORDED_VALUE_BYTES_MAX;
     }
     this.thin(from, now);
     while (tooMuch && this.bytes > this.bytesMax * ROOM) {

@@ -32,7 +32,7 @@ export function agentName(agent: string): string {
 }
 
 /** Whether the request is not for a resource, such as API discovery. */
-export function isHousekeeping(request: KubeRequest): boolean {
+export function isDiscoveryRequest(request: KubeRequest): boolean {
   return request.from === "http" && request.resource === "";
 }
 
@@ -40,7 +40,7 @@ export function isHousekeeping(request: KubeRequest): boolean {
  * Whether a user issued the request. Excludes controllers, kubelets, and a kubectl that does not name its command, as
  * in a drill's checks.
  */
-export function isByHand({ from, agent, command }: KubeRequest): boolean {
+export function isUserRequest({ from, agent, command }: KubeRequest): boolean {
   const name = agentName(agent);
   return from === "http" && name !== "kubelet" && (name !== "kubectl" || command !== "");
 }
@@ -52,14 +52,14 @@ function isLease(request: KubeRequest): boolean {
 
 /** A periodic Lease request that no user issued. */
 export function isHeartbeat(request: KubeRequest): boolean {
-  return isLease(request) && !isByHand(request);
+  return isLease(request) && !isUserRequest(request);
 }
 
 /**
  * Appends requests to a bounded list. Heartbeats are evicted first, except for the newest, so that a user's requests
  * from minutes ago are still there.
  */
-export function keptRequests(before: readonly KubeRequest[], more: readonly KubeRequest[]): readonly KubeRequest[] {
+export function retainedRequests(before: readonly KubeRequest[], more: readonly KubeRequest[]): readonly KubeRequest[] {
   const all = [...before, ...more];
   if (all.length <= KUBE_REQUESTS_MAX) return all;
   return all.filter((request, at) => at >= all.length - NEWEST || !isHeartbeat(request)).slice(-KUBE_REQUESTS_MAX);
@@ -123,7 +123,7 @@ export function isWrite({ verb, resource }: KubeRequest): boolean {
 
 /** @param requests at least one */
 export function mainOf(requests: readonly KubeRequest[]): KubeRequest {
-  return requests.findLast(isWrite) ?? requests.findLast((request) => !isHousekeeping(request)) ?? requests[0]!;
+  return requests.findLast(isWrite) ?? requests.findLast((request) => !isDiscoveryRequest(request)) ?? requests[0]!;
 }
 
 export function isDoneWrite({ op, outcome }: KubeRequest["operations"][number]): boolean {

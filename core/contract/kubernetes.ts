@@ -22,7 +22,7 @@ export const KUBE_REQUESTS_MAX = 2000;
 export const VALUE_BYTES_MAX = 16 * 1024;
 
 /** The parts of a key below the root: "/registry/services/specs/default/web" is "services/specs", "default", "web". */
-export interface RegistryPlace {
+export interface RegistryLocation {
   /** the path between the root and the object; "" for a key that is not an object, such as /registry/health */
   readonly resource: string;
   /** "" if not namespaced */
@@ -45,7 +45,7 @@ export interface ResourceCount {
  */
 export type StoredForm = "protobuf" | "json" | "encrypted" | "unknown";
 
-export interface ObjectSummary extends RegistryPlace {
+export interface ObjectSummary extends RegistryLocation {
   /** base64 */
   readonly key: string;
   /** "" if the value cannot be decoded */
@@ -157,7 +157,7 @@ export type CertificateUse =
   | "etcd-client"
   | "front-proxy";
 
-export interface HeldCertificate {
+export interface HostCertificate {
   readonly use: CertificateUse;
   /** path of the certificate, or of the kubeconfig that contains it */
   readonly path: string;
@@ -171,7 +171,7 @@ export interface HeldCertificate {
 }
 
 export interface KubernetesCommands {
-  "kubernetes.certificates": { args: { host: string }; reply: { certificates: readonly HeldCertificate[] } };
+  "kubernetes.certificates": { args: { host: string }; reply: { certificates: readonly HostCertificate[] } };
   /** Objects by resource and namespace, as of a revision (0: now). */
   "kubernetes.resources": {
     args: { revision: number };

@@ -38,7 +38,7 @@ export interface LabShape {
 }
 
 /** Applies the implied settings: kubeadm hosts always have an API server, and etcd with TLS. */
-export function settledShape(shape: LabShape): LabShape {
+export function normalizeShape(shape: LabShape): LabShape {
   const { empty, ...rest } = shape;
   if (shape.flavour !== "kubeadm") return rest;
   return { ...rest, kubernetes: true, tls: true, ...(empty === true && shape.voters === 0 && { empty }) };
@@ -82,7 +82,7 @@ export interface LabTemplate {
 }
 
 /** kubeadm does not install 3.7 yet. */
-export const usualEtcd = (flavour: Flavour): LabEtcd => (flavour === "kubeadm" ? "3.6" : "3.7");
+export const defaultEtcd = (flavour: Flavour): LabEtcd => (flavour === "kubeadm" ? "3.6" : "3.7");
 
 /** Three members without TLS: the base of all other shapes. */
 export const PLAIN_SHAPE: LabShape = {
@@ -108,15 +108,15 @@ export const LAB_TEMPLATES: readonly LabTemplate[] = [
   { id: "flags-3.4", shape: { ...PLAIN_SHAPE, flags: "3.4" } },
   { id: "from-nothing", shape: { ...PLAIN_SHAPE, voters: 0, spare: 3 } },
   { id: "kubernetes", shape: { ...PLAIN_SHAPE, tls: true, kubernetes: true } },
-  { id: "kubeadm", shape: settledShape({ ...PLAIN_SHAPE, flavour: "kubeadm", etcd: usualEtcd("kubeadm") }) },
+  { id: "kubeadm", shape: normalizeShape({ ...PLAIN_SHAPE, flavour: "kubeadm", etcd: defaultEtcd("kubeadm") }) },
   {
     id: "empty-hosts",
-    shape: settledShape({
+    shape: normalizeShape({
       ...PLAIN_SHAPE,
       voters: 0,
       spare: 5,
       flavour: "kubeadm",
-      etcd: usualEtcd("kubeadm"),
+      etcd: defaultEtcd("kubeadm"),
       empty: true,
     }),
   },
@@ -165,12 +165,12 @@ export interface LabSummary {
 export const TOUR_LAB = "tour~";
 
 /** Whether this is the lab of a drill or a tour, which is in no library and is deleted afterwards. */
-export function isPassingLab(id: string): boolean {
+export function isTemporaryLab(id: string): boolean {
   return /^(?:drill|tour)~/.test(id);
 }
 
 /** What happens to a window's previous lab when it switches to another. */
-export type LeftLab = "runs" | "stops";
+export type PreviousLabAction = "runs" | "stops";
 
 /** Bytes of a saved lab's files; both are 0 until its manifest has been read. */
 export interface ImportProgress {
@@ -198,7 +198,7 @@ export interface LabsCommands {
   /** Makes this window's `labs.import` fail, and removes what it has unpacked. */
   "labs.cancelImport": { args: Record<string, never>; reply: null };
   /** Shows that lab in this window, and starts it if necessary. Its snapshot frame arrives before the reply. */
-  "labs.open": { args: { id: string; left: LeftLab }; reply: null };
+  "labs.open": { args: { id: string; left: PreviousLabAction }; reply: null };
   /**
    * Starts a tour lab, replacing the previous one. It is deleted when the last window leaves it, or by `labs.endTour`.
    */

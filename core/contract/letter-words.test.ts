@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { letterWords } from "./letter-words.ts";
-import type { WaitingLetter } from "./state.ts";
+import { heldMessageText } from "./letter-words.ts";
+import type { HeldMessageView } from "./state.ts";
 
-const letter: WaitingLetter = {
+const letter: HeldMessageView = {
   id: "m1/1",
   at: 0,
   from: "m1",
@@ -19,14 +19,14 @@ const letter: WaitingLetter = {
 
 test("a waiting message says what decides about it", () => {
   const put = { term: 4, operation: "put", key: "a" };
-  expect(letterWords(letter)).toBe("empty append after 7 (term 2), commit 6");
-  expect(letterWords({ ...letter, entries: [put], entryCount: 3 })).toBe(
+  expect(heldMessageText(letter)).toBe("empty append after 7 (term 2), commit 6");
+  expect(heldMessageText({ ...letter, entries: [put], entryCount: 3 })).toBe(
     "append put a (term 4) and 2 more after 7 (term 2), commit 6",
   );
-  expect(letterWords({ ...letter, type: "MsgProp", entries: [{ ...put, term: 0 }], entryCount: 1 })).toBe(
+  expect(heldMessageText({ ...letter, type: "MsgProp", entries: [{ ...put, term: 0 }], entryCount: 1 })).toBe(
     "forwarded proposal: put a",
   );
-  expect(letterWords({ ...letter, type: "MsgVote" })).toBe("vote request for term 4, last entry 7 (term 2)");
-  expect(letterWords({ ...letter, type: "MsgVoteResp", reject: true })).toBe("vote rejected in term 4");
-  expect(letterWords({ ...letter, type: "MsgNew" })).toBe("MsgNew");
+  expect(heldMessageText({ ...letter, type: "MsgVote" })).toBe("vote request for term 4, last entry 7 (term 2)");
+  expect(heldMessageText({ ...letter, type: "MsgVoteResp", reject: true })).toBe("vote rejected in term 4");
+  expect(heldMessageText({ ...letter, type: "MsgNew" })).toBe("MsgNew");
 });

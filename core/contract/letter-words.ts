@@ -1,8 +1,8 @@
 /** Describes a Raft message held in step mode, with the numbers that determine how the receiver will handle it. */
-import type { WaitingLetter } from "./state.ts";
+import type { HeldMessageView } from "./state.ts";
 
 /** The description omits the sender and the receiver. */
-export function letterWords(message: WaitingLetter): string {
+export function heldMessageText(message: HeldMessageView): string {
   const { type, term, logTerm, index, commit, reject, entryCount } = message;
   const last = `last entry ${index} (term ${logTerm})`;
   switch (type) {
@@ -39,7 +39,7 @@ export function letterWords(message: WaitingLetter): string {
   }
 }
 
-function entriesText({ entries, entryCount }: WaitingLetter): string {
+function entriesText({ entries, entryCount }: HeldMessageView): string {
   const shown = entries.map(
     ({ operation, key, term }) =>
       `${key === "" ? operation : `${operation} ${key}`}${term > 0 ? ` (term ${term})` : ""}`,

@@ -1,7 +1,7 @@
 /** The control-plane components other than etcd: their service names on a host, and their display names. */
 import type { ServiceView } from "./state.ts";
 
-export const PART_WORDS = {
+export const COMPONENT_LABELS = {
   "kube-apiserver": "API server",
   "kube-controller-manager": "controller manager",
   "kube-scheduler": "scheduler",
@@ -9,11 +9,11 @@ export const PART_WORDS = {
   haproxy: "load balancer",
 } as const;
 
-export type PartName = keyof typeof PART_WORDS;
-export const PART_NAMES = Object.keys(PART_WORDS) as PartName[];
+export type ComponentName = keyof typeof COMPONENT_LABELS;
+export const COMPONENT_NAMES = Object.keys(COMPONENT_LABELS) as ComponentName[];
 
-export type PartView = ServiceView & { readonly name: PartName };
-export const isPart = (service: ServiceView): service is PartView => Object.hasOwn(PART_WORDS, service.name);
+export type ComponentView = ServiceView & { readonly name: ComponentName };
+export const isComponent = (service: ServiceView): service is ComponentView => Object.hasOwn(COMPONENT_LABELS, service.name);
 
 /** `detail` of a scheduler or controller manager that holds its lease. */
 export const LEADS = "leads";

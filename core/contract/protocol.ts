@@ -16,16 +16,16 @@ import type {
   ActiveFault,
   LabState,
   LogEntryView,
-  MailView,
+  StepModeView,
   MemberView,
   MessageMark,
-  RequestWay,
+  RaftRequestTrace,
   ServiceView,
   TerminalView,
   TimelineEvent,
 } from "./state.ts";
 import type { WatchingCommands, WatchingView } from "./watching.ts";
-import type { PartName } from "./parts.ts";
+import type { ComponentName } from "./parts.ts";
 
 /** A key in a list. Keys and values are bytes, so they are sent as base64. */
 export interface KeySummary {
@@ -74,9 +74,9 @@ export interface Commands
   "member.start": { args: { host: string }; reply: null };
   "member.restart": { args: { host: string }; reply: null };
   /** Starts or stops a control-plane component: its unit, or its static pod by moving the manifest. */
-  "part.turn": { args: { host: string; part: PartName; on: boolean }; reply: null };
+  "part.turn": { args: { host: string; part: ComponentName; on: boolean }; reply: null };
   /** Puts a wrong setting in the component's configuration. It stays until it is undone or fixed by hand. */
-  "fault.part": { args: { host: string; part: PartName }; reply: ActiveFault };
+  "fault.part": { args: { host: string; part: ComponentName }; reply: ActiveFault };
   /** A fault on one direction of a link, with `amount` as in ActiveFault. Setting it again replaces it. */
   "fault.link": { args: { from: string; to: string; kind: LinkFaultKind; amount: number }; reply: ActiveFault };
   "fault.disk": { args: { host: string; kind: DiskFaultKind; amount: number }; reply: ActiveFault };
@@ -128,7 +128,7 @@ export interface Commands
   /** Stores the UI settings, as serialized by the UI. The next page load receives them. */
   "window.keep": { args: { settings: string }; reply: null };
   /** The trace of the Raft log entry at this index and term; null if it is too old or was not traced. */
-  "request.way": { args: { index: number; term: number }; reply: { way: RequestWay | null } };
+  "request.way": { args: { index: number; term: number }; reply: { way: RaftRequestTrace | null } };
   "terminal.open": { args: { host: string; columns: number; rows: number }; reply: { id: string } };
   /**
    * Reattaches to an open terminal after a reload or reconnect. Returns its latest output, up to TERMINAL_REPLAY_BYTES.
@@ -150,7 +150,7 @@ export type Change =
   | { readonly type: "lab"; readonly lab: LabState["lab"] }
   | { readonly type: "member"; readonly member: MemberView }
   | { readonly type: "member-removed"; readonly host: string }
-  | { readonly type: "mail"; readonly mail: MailView }
+  | { readonly type: "mail"; readonly mail: StepModeView }
   | { readonly type: "faults"; readonly faults: readonly ActiveFault[] }
   /** entries appended or overwritten on one member, and its durable index */
   | {
@@ -193,7 +193,7 @@ export type Change =
  * From the backend to the UI. `seq` starts at the snapshot's and increases by one per frame; after a gap, the UI must
  * resync.
  */
-export type HostFrame =
+export type BackendFrame =
   | { readonly type: "snapshot"; readonly seq: number; readonly at: number; readonly state: LabState }
   | { readonly type: "changes"; readonly seq: number; readonly at: number; readonly changes: readonly Change[] }
   | { readonly type: "reply"; readonly id: number; readonly ok: true; readonly value: unknown }
@@ -205,7 +205,7 @@ export type HostFrame =
     };
 
 /** From the UI to the backend. */
-export interface WindowFrame {
+export interface UiFrame {
   readonly type: "command";
   /** chosen by the UI, and repeated in the reply */
   readonly id: number;
@@ -214,9 +214,9 @@ export interface WindowFrame {
 }
 
 /** The UI's connection to the backend: `window.quorumLab` in Electron, a WebSocket in a browser. */
-export interface HostLink {
-  send(frame: WindowFrame): void;
-  onFrame(listener: (frame: HostFrame) => void): void;
+export interface BackendConnection {
+  send(frame: UiFrame): void;
+  onFrame(listener: (frame: BackendFrame) => void): void;
   /**
    * `connected` is true while the backend is reachable. The transport reconnects automatically, and a new snapshot
    * follows.

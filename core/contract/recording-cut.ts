@@ -1,7 +1,7 @@
 /** Prepares a recording for saving: trims it to the selected period and redacts what the user omits. Pure. */
-import type { LeftOut, RecordedChange, RecordedFrame, Segment } from "./recording.ts";
+import type { Omission, RecordedChange, RecordedFrame, Segment } from "./recording.ts";
 import { Replay } from "./replay.ts";
-import type { LabState, LogEntryView, MailView, TimelineEvent } from "./state.ts";
+import type { LabState, LogEntryView, StepModeView, TimelineEvent } from "./state.ts";
 
 /** Trims a segment to a period. The new key frame is computed by replaying the frames before `from`. */
 export function cutSegment(segment: Segment, from: number, to: number): Segment {
@@ -15,12 +15,12 @@ export function cutSegment(segment: Segment, from: number, to: number): Segment 
 }
 
 /** Redacts all segments of one file consistently: the same key always gets the same number. */
-export class Censor {
+export class Redactor {
   private readonly numbers = new Map<string, string>();
   private readonly withoutTerminals: boolean;
   private readonly withoutKeys: boolean;
 
-  constructor(leftOut: readonly LeftOut[]) {
+  constructor(leftOut: readonly Omission[]) {
     this.withoutTerminals = leftOut.includes("terminals");
     this.withoutKeys = leftOut.includes("keys");
   }
@@ -85,7 +85,7 @@ export class Censor {
       : event;
   }
 
-  private mail(mail: MailView): MailView {
+  private mail(mail: StepModeView): StepModeView {
     if (!this.withoutKeys) return mail;
     return {
       ...mail,

@@ -1,6 +1,6 @@
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { Censor, cutSegment } from "./recording-cut.ts";
+import { Redactor, cutSegment } from "./recording-cut.ts";
 import { openRecording, readSegment, segmentText, writeFileParts } from "./recording-file.ts";
 import { pack, readMember, RecordingError, unpack } from "./recording-pack.ts";
 import type { RecordingFacts, Segment } from "./recording.ts";
@@ -244,13 +244,13 @@ describe("a part of a recording", () => {
   });
 
   test("without terminals nothing that was typed or printed is left", () => {
-    const text = segmentText(new Censor(["terminals"]).segment(cutSegment(segment(0), 1500, 9000)));
+    const text = segmentText(new Redactor(["terminals"]).segment(cutSegment(segment(0), 1500, 9000)));
     expect(text).not.toMatch(/line \d|etcdctl/);
     expect(text).toContain("secret/a");
   });
 
   test("without keys each key has a number, the same one everywhere", () => {
-    const censor = new Censor(["terminals", "keys"]);
+    const censor = new Redactor(["terminals", "keys"]);
     const texts = [
       segmentText(censor.segment(cutSegment(segment(0), 1500, 9000))),
       segmentText(censor.segment(segment(0))),

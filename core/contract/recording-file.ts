@@ -1,8 +1,8 @@
 /** The recording file format: header, segments, and the checks that reject a corrupt, truncated or foreign file. */
 import { CommandError } from "./host.ts";
-import { KeyBook, type KeptKey } from "./key-book.ts";
+import { KeyChangeLog, type RecordedKey } from "./key-book.ts";
 import { type PackedMember, pack, readMember, RecordingError, unpack } from "./recording-pack.ts";
-import { checkFacts, checkFrame, checkKeptKey, checkKeyFrame } from "./recording-shapes.ts";
+import { checkFacts, checkFrame, checkRecordedKey, checkKeyFrame } from "./recording-shapes.ts";
 import type { KeyFrame, RecordedFrame, RecordingFacts, Segment, SegmentSpan } from "./recording.ts";
 
 const FORMAT = "quorum-lab-recording";
@@ -88,7 +88,7 @@ export interface OpenedRecording {
   /** the key frame of each segment */
   readonly keys: readonly KeyFrame[];
   /** the store's contents; null if the file does not include them */
-  readonly book: KeyBook | null;
+  readonly book: KeyChangeLog | null;
   readonly file: string;
   /** size of the whole file */
   readonly bytes: number;
@@ -133,7 +133,7 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
     keys.push(key);
     offset = member.end;
   }
-  const kept: KeptKey[] = [];
+  const kept: RecordedKey[] = [];
   let unpacked = 0;
   for (let at = 0; at < (header.keyParts ?? 0); at++) {
     if (offset >= bytes.length)
@@ -145,7 +145,7 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
     const lines = (await unpack(member, file)).split("\n");
     if (lines.pop() !== "") throw new RecordingError(file, offset, "complete lines", "a truncated line");
     for (const [line, text] of lines.entries())
-      kept.push(parsed(text, checkKeptKey, file, offset, `a key in line ${line + 1}`));
+      kept.push(parsed(text, checkRecordedKey, file, offset, `a key in line ${line + 1}`));
     offset = member.end;
   }
   if (offset < bytes.length)
@@ -153,7 +153,7 @@ export async function openRecording(bytes: Uint8Array<ArrayBuffer>, file: string
   const { lab, product, from, to, savedAt, note, leftOut, keys: keyFacts } = header;
   return {
     facts: { lab, product, from, to, savedAt, note, leftOut, ...(keyFacts !== undefined && { keys: keyFacts }) },
-    book: keyFacts === undefined ? null : KeyBook.of(kept, keyFacts),
+    book: keyFacts === undefined ? null : KeyChangeLog.of(kept, keyFacts),
     segments: header.segments.map((span, id) => ({ id, ...span })),
     keys,
     file,

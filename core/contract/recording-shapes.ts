@@ -2,7 +2,7 @@
  * Validates the contents of a recording. The file is untrusted: anything that could crash the UI or make it render
  * without bound is rejected. Unknown fields are accepted and not checked.
  */
-import type { KeptKey } from "./key-book.ts";
+import type { RecordedKey } from "./key-book.ts";
 import { bad, BASE64 } from "./shapes.ts";
 import { LOG_WINDOW, OVERWRITTEN_WINDOW, TIMELINE_WINDOW } from "./state.ts";
 import {
@@ -13,7 +13,7 @@ import {
   type RecordedFrame,
   type RecordingFacts,
   TERMINAL_TAIL_CHARS,
-  WAYS_RECORDED,
+  TRACES_RECORDED,
 } from "./recording.ts";
 
 type Shape = (value: unknown, name: string) => void;
@@ -343,7 +343,7 @@ const sample = fields({
   residentBytes: amount,
   roundTripMs: named(amount, HOSTS_MAX),
 });
-const answers = fields({ ways: list(way, WAYS_RECORDED), samples: named(list(sample, SAMPLES_RECORDED), HOSTS_MAX) });
+const answers = fields({ ways: list(way, TRACES_RECORDED), samples: named(list(sample, SAMPLES_RECORDED), HOSTS_MAX) });
 const keyFrame = fields({
   at: amount,
   state,
@@ -389,12 +389,12 @@ export function checkFrame(value: unknown): RecordedFrame {
 }
 
 /** Validates one key and its versions, which must be in chronological order. @throws CommandError */
-export function checkKeptKey(value: unknown): KeptKey {
+export function checkRecordedKey(value: unknown): RecordedKey {
   keptKey(value, "key");
-  const { steps } = value as KeptKey;
+  const { steps } = value as RecordedKey;
   if (steps.length === 0 || steps.some((step, at) => at > 0 && step.at < steps[at - 1]!.at))
     bad("key.steps: expected at least one, in chronological order");
-  return value as KeptKey;
+  return value as RecordedKey;
 }
 
 /** Validates a file's header, including its list of segments. @throws CommandError */

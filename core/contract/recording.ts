@@ -3,10 +3,10 @@
  * the full state, so seeking to any time reads only one segment.
  */
 import type { MeterSample } from "./member-page.ts";
-import type { Grain, KeySpan } from "./key-book.ts";
+import type { TimeResolution, KeySpan } from "./key-book.ts";
 import type { Change, Commands } from "./protocol.ts";
 import type { SnapshotView } from "./snapshots.ts";
-import type { LabState, RequestWay } from "./state.ts";
+import type { LabState, RaftRequestTrace } from "./state.ts";
 import type { WatchingView } from "./watching.ts";
 
 /** Limit on the compressed recording in memory. The oldest segment is dropped first. */
@@ -53,16 +53,16 @@ export interface Views {
 export const NO_VIEWS: Views = { watching: {}, snapshots: null };
 
 /** Maximum request traces, and samples per member, in a segment. */
-export const WAYS_RECORDED = 256;
+export const TRACES_RECORDED = 256;
 export const SAMPLES_RECORDED = 180;
 
 /**
  * Data that the UI requests rather than receives as changes, as of the end of the segment. Each item has its own
  * timestamp, so it is valid for any time in the segment.
  */
-export interface Answers {
+export interface RecordedReplies {
   /** traces of the latest requests, in the order first seen */
-  readonly ways: readonly RequestWay[];
+  readonly ways: readonly RaftRequestTrace[];
   /** by host, in chronological order */
   readonly samples: Readonly<Record<string, readonly MeterSample[]>>;
 }
@@ -75,7 +75,7 @@ export interface KeyFrame {
   /** newest output by terminal */
   readonly terminals: Readonly<Record<string, string>>;
   /** optional in the file format */
-  readonly answers?: Answers;
+  readonly answers?: RecordedReplies;
   /** optional in the file format */
   readonly views?: Views;
 }
@@ -111,7 +111,7 @@ export interface RecordingSpan {
  * What can be omitted from a file. terminals: input and output, which may include values. keys: key names in entries
  * and held messages, and with them the store's contents. values: the store's values.
  */
-export type LeftOut = "terminals" | "keys" | "values";
+export type Omission = "terminals" | "keys" | "values";
 
 /** The metadata of a recording file. */
 export interface RecordingFacts {
@@ -123,14 +123,14 @@ export interface RecordingFacts {
   readonly to: number;
   readonly savedAt: number;
   readonly note: string;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly Omission[];
   /** the periods for which the file has the store's contents; absent if it has none */
   readonly keys?: KeyFacts;
 }
 
 export interface KeyFacts {
   readonly spans: readonly KeySpan[];
-  readonly grain: Grain;
+  readonly grain: TimeResolution;
 }
 
 /** A query of past keys takes the arguments of the live query, plus a time. */

@@ -1,7 +1,7 @@
 /** Replays a segment of a recording to any point in time, using the same reducer as the live state. */
 import type { Change } from "./protocol.ts";
 import {
-  type Answers,
+  type RecordedReplies,
   NO_VIEWS,
   type RecordedChange,
   type RecordedFrame,
@@ -54,7 +54,7 @@ export class Replay {
   get views(): Views {
     return this.told;
   }
-  get answers(): Answers | undefined {
+  get answers(): RecordedReplies | undefined {
     return this.segment.key.answers;
   }
   get at(): number {

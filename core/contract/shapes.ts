@@ -57,7 +57,7 @@ export function oneOf<T extends string>(...allowed: readonly T[]): Check<T> {
   return (value, name) => allowed.find((one) => one === value) ?? bad(`${name}: expected one of ${allowed.join(", ")}`);
 }
 
-export const truth: Check<boolean> = (value, name) =>
+export const bool: Check<boolean> = (value, name) =>
   typeof value === "boolean" ? value : bad(`${name}: expected true or false`);
 
 export function list<T>(check: Check<T>, most: number): Check<readonly T[]> {

@@ -101,7 +101,7 @@ export interface LogView {
 }
 
 /** One step of a request, as reported by a member. */
-export interface WayStep {
+export interface TraceStep {
   readonly step:
     | "received"
     | "proposed"
@@ -127,14 +127,14 @@ export interface WayStep {
 }
 
 /** A request's path through the cluster, in chronological order. It contains only reported steps. */
-export interface RequestWay {
+export interface RaftRequestTrace {
   /** request ID in hex; term/index for an entry without a request */
   readonly request: string;
   readonly operation: string;
   readonly key: string;
   readonly index: number;
   readonly term: number;
-  readonly steps: readonly WayStep[];
+  readonly steps: readonly TraceStep[];
 }
 
 export const LOG_WINDOW = 512;
@@ -223,7 +223,7 @@ export interface TerminalView {
 }
 
 /** A Raft message that step mode holds at its sender. */
-export interface WaitingLetter {
+export interface HeldMessageView {
   /** unique in the lab: sending host/number */
   readonly id: string;
   readonly at: number;
@@ -243,10 +243,10 @@ export interface WaitingLetter {
 }
 
 /** Step mode: while it is on, Raft's timers are paused and its messages are held. */
-export interface MailView {
+export interface StepModeView {
   readonly stepping: boolean;
   /** in the order sent */
-  readonly letters: readonly WaitingLetter[];
+  readonly letters: readonly HeldMessageView[];
 }
 
 /** The complete state at one point in time. */
@@ -263,7 +263,7 @@ export interface LabState {
   };
   readonly members: readonly MemberView[];
   readonly faults: readonly ActiveFault[];
-  readonly mail: MailView;
+  readonly mail: StepModeView;
   readonly logs: readonly LogView[];
   /** newest last; at most TIMELINE_WINDOW */
   readonly timeline: readonly TimelineEvent[];

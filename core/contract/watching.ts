@@ -19,10 +19,10 @@ export interface WatchingView {
 }
 
 /** A topic that a window can subscribe to. */
-export type LookTopic = "watching" | "snapshots" | "journal" | "kubernetes";
+export type ViewTopic = "watching" | "snapshots" | "journal" | "kubernetes";
 
 export interface WatchingCommands {
   /** Subscribes or unsubscribes. `viewer` is an ID that the window chooses; `host` applies only to "journal". */
-  "view.look": { args: { viewer: string; topic: LookTopic; host: string; on: boolean }; reply: null };
+  "view.look": { args: { viewer: string; topic: ViewTopic; host: string; on: boolean }; reply: null };
   "lease.revoke": { args: { lease: string }; reply: null };
 }

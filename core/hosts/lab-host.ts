@@ -36,7 +36,7 @@ import { procFolderOf } from "../userland/process-list.ts";
 import { CutLinks } from "./cut-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
 import { HostComponents } from "./control-plane/host-parts.ts";
-import type { PartName } from "../contract/parts.ts";
+import type { ComponentName } from "../contract/parts.ts";
 import { HostClock } from "./host-clock.ts";
 import { HostPower } from "./host-power.ts";
 import { setUpHostFiles, type SimulatedHostOptions } from "./host-setup.ts";
@@ -377,7 +377,7 @@ export class SimulatedHost implements ShellHost {
   }
 
   /** @throws UnitError */
-  async turnPart(part: PartName, on: boolean): Promise<void> {
+  async turnPart(part: ComponentName, on: boolean): Promise<void> {
     if (this.off) throw new UnitError(1, `${this.name} is switched off`);
     await this.parts.turn(part, on);
   }

@@ -6,12 +6,12 @@ import type { LabsCommands } from "../contract/labs.ts";
 import { UnitError } from "../userland/world.ts";
 import type { DataDir } from "./disk/data-dir.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
-import type { Mail } from "./faults/mail.ts";
+import type { StepMode } from "./faults/mail.ts";
 import type { Keys } from "./keys/keys.ts";
 import type { LabTerminals } from "./lab-terminals.ts";
 import { configurationOf } from "./member-page/configuration.ts";
 import type { MemberLogs } from "./member-page/member-logs.ts";
-import type { Lookouts } from "./observation/lookouts.ts";
+import type { ViewSubscriptions } from "./observation/lookouts.ts";
 import type { Observation } from "./observation/observation.ts";
 import type { LabHosts } from "./startup/lab-hosts.ts";
 import type { PastKeys } from "./recording/past-keys.ts";
@@ -21,17 +21,17 @@ import { receivePart } from "./snapshots/receive-file.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
 
 /** The parts of a lab that the commands use. */
-export interface CommandedParts {
+export interface CommandContext {
   readonly hosts: LabHosts;
   readonly seen: Observation;
   readonly faults: LabFaults;
-  readonly mail: Mail;
+  readonly mail: StepMode;
   readonly keys: Keys;
   readonly pastKeys: PastKeys;
   readonly snapshots: Snapshots;
   readonly disk: DataDir;
   readonly logs: MemberLogs;
-  readonly subscriptions: Lookouts;
+  readonly subscriptions: ViewSubscriptions;
   readonly registry: Registry;
   readonly terminals: LabTerminals;
 }
@@ -40,7 +40,7 @@ export interface CommandedParts {
 type OwnCommand = Exclude<CommandName, keyof LabsCommands | keyof DrillCommands | "window.keep">;
 type Handlers = {
   readonly [K in OwnCommand]: (
-    lab: CommandedParts,
+    lab: CommandContext,
     args: Commands[K]["args"],
   ) => Commands[K]["reply"] | Promise<Commands[K]["reply"]>;
 };
@@ -126,7 +126,7 @@ const handlers: Handlers = {
 };
 
 /** Replies within 300 ms. A later failure is reported in the timeline. */
-async function begun(lab: CommandedParts, host: string, otherwise: string, work: Promise<void>): Promise<null> {
+async function begun(lab: CommandContext, host: string, otherwise: string, work: Promise<void>): Promise<null> {
   const { files } = lab.hosts.machine(host);
   const soon = new Promise<void>((resolve) => setTimeout(resolve, 300).unref());
   await Promise.race([work, soon]);
@@ -142,11 +142,11 @@ function isOwn(name: CommandName): name is OwnCommand {
 }
 
 /** @throws CommandError */
-export async function executeCommand(lab: CommandedParts, name: CommandName, args: unknown): Promise<unknown> {
+export async function executeCommand(lab: CommandContext, name: CommandName, args: unknown): Promise<unknown> {
   if (name.startsWith("drill")) throw new CommandError("no-drills", "drills are not available in a standalone lab");
   if (!isOwn(name)) throw new CommandError("no-library", "the lab library is not available in a standalone lab");
   try {
-    return await (handlers[name] as (lab: CommandedParts, args: unknown) => unknown)(lab, args);
+    return await (handlers[name] as (lab: CommandContext, args: unknown) => unknown)(lab, args);
   } catch (error) {
     if (error instanceof UnitError) throw new CommandError("failed", error.message.split("\n")[0]!, { cause: error });
     throw error;

@@ -3,11 +3,11 @@ export { createLab, Lab } from "./lab.ts";
 export type { LabOptions } from "./startup/lab-options.ts";
 export type { PublishedPort } from "./published-ports.ts";
 export { openRecordingFile } from "./recording/recording-host.ts";
-export { LabFolderError } from "./library/lab-file.ts";
-export { LabCatalogue, type LabEntry } from "./library/catalogue.ts";
+export { LabDirectoryError } from "./library/lab-file.ts";
+export { LabCatalog, type LabEntry } from "./library/catalogue.ts";
 export { kindOfFile } from "./library/handed-file.ts";
-export { LabDesk } from "./library/desk.ts";
-export type { DrillsDoor, DrillsHost, MakeDrillsHost } from "./library/drills-host.ts";
+export { LabManager } from "./library/desk.ts";
+export type { LabManagerAccess, DrillBackend, DrillBackendFactory } from "./library/drills-host.ts";
 export {
   type MemberProcess,
   type MemberSpawn,

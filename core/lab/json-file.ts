@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { decodeText } from "../base/platform/decode-text.ts";
 import { CommandError } from "../contract/host.ts";
-import { LabFolderError } from "./library/lab-file.ts";
+import { LabDirectoryError } from "./library/lab-file.ts";
 
 /**
  * @param check throws a CommandError that names the invalid field
@@ -15,6 +15,6 @@ export function readJsonFile<T>(path: string, check: (value: unknown) => T): T |
     return check(JSON.parse(decodeText(readFileSync(path))));
   } catch (error) {
     if (!(error instanceof SyntaxError || error instanceof CommandError)) throw error;
-    throw new LabFolderError("lab-unreadable", `${path} cannot be read: ${error.message}`);
+    throw new LabDirectoryError("lab-unreadable", `${path} cannot be read: ${error.message}`);
   }
 }

@@ -11,7 +11,7 @@ import { blockOf } from "../hosts/addresses.ts";
 import type { LabShape } from "../contract/labs.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { readLabFile } from "./library/lab-file.ts";
-import { LabCatalogue } from "./library/catalogue.ts";
+import { LabCatalog } from "./library/catalogue.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 import { killedAt } from "./testing/killed-at.ts";
 
@@ -32,10 +32,10 @@ const EVERY = process.env["KILLED_AT"] === "every";
 const [FIRST_STEP, MOVE_STEP] = EVERY ? [1, 1] : [23, 6];
 
 let base: string;
-let catalogue: LabCatalogue;
+let catalogue: LabCatalog;
 beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-killed-"));
-  catalogue = new LabCatalogue({
+  catalogue = new LabCatalog({
     folder: join(base, "labs"),
     saved: join(base, "saved"),
     version: "0",

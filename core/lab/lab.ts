@@ -7,13 +7,13 @@ import type { Clock } from "../base/platform/clock.ts";
 import type { SimulatedHost } from "../hosts/lab-host.ts";
 import type { ShellWorld } from "../userland/world.ts";
 import { executeCommand } from "./commands.ts";
-import type { ChangesFrame, LabHost } from "../contract/host.ts";
+import type { ChangesFrame, LabBackend } from "../contract/host.ts";
 import type { CommandName } from "../contract/protocol.ts";
 import type { LabState } from "../contract/state.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
 import type { Keys } from "./keys/keys.ts";
 import type { Observation } from "./observation/observation.ts";
-import { LabFolder } from "./startup/lab-folder.ts";
+import { LabDirectory } from "./startup/lab-folder.ts";
 import type { LabOptions } from "./startup/lab-options.ts";
 import { assemble, type LabParts } from "./startup/lab-parts.ts";
 import { type PublishedPort, PublishedPorts } from "./published-ports.ts";
@@ -24,7 +24,7 @@ const CLOSE_GRACE_MS = 3000;
 
 /** @throws LabDirectoryError if the directory is in use or cannot be read */
 export async function createLab(options: LabOptions): Promise<Lab> {
-  const folder = await LabFolder.take(options);
+  const folder = await LabDirectory.take(options);
   let lab: Lab | undefined;
   try {
     lab = new Lab(folder, assemble(options, folder), options.clock);
@@ -37,7 +37,7 @@ export async function createLab(options: LabOptions): Promise<Lab> {
   }
 }
 
-export class Lab implements LabHost {
+export class Lab implements LabBackend {
   readonly folder: string;
   readonly hosts: readonly SimulatedHost[];
   readonly world: ShellWorld;
@@ -51,7 +51,7 @@ export class Lab implements LabHost {
   private closing: Promise<void> | undefined;
 
   constructor(
-    private readonly home: LabFolder,
+    private readonly home: LabDirectory,
     private readonly parts: LabParts,
     private readonly clock: Clock,
   ) {

@@ -10,7 +10,7 @@ import { JOURNAL_VERSION } from "../hosts/units/journal.ts";
 import { laterFormat } from "../contract/later-format.ts";
 import { readAt } from "./disk/weak-spots.ts";
 import { FAULTS_FILE, FAULTS_VERSION } from "./faults/undo-records.ts";
-import { LabFolderError } from "./library/lab-file.ts";
+import { LabDirectoryError } from "./library/lab-file.ts";
 import { STATE_FILE, STATE_VERSION } from "./startup/state-file.ts";
 
 /** The version is the first field, so that it can be read whatever a later format puts after it. */
@@ -35,5 +35,5 @@ function filesIn(folder: string): string[] {
 
 function refuseLater(path: string, known: number): void {
   const later = laterFormat(Number(HEAD.exec(readAt(path, 0, HEAD_BYTES).toString())?.[1] ?? 1), known);
-  if (later !== "") throw new LabFolderError("lab-unreadable", `${path} ${later}`);
+  if (later !== "") throw new LabDirectoryError("lab-unreadable", `${path} ${later}`);
 }

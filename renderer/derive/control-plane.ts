@@ -1,5 +1,5 @@
 /** Finds the most severe Kubernetes control-plane problem, and what still works, for the status bar. */
-import { isPart, type PartName, type PartView } from "../../core/contract/parts.ts";
+import { isComponent, type ComponentName, type ComponentView } from "../../core/contract/parts.ts";
 import type { ServiceView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
@@ -11,13 +11,13 @@ export interface Trouble {
 const STATIC_PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
 
 /** A host with one of these static pods should have all of them, so a pod whose manifest was removed counts as down. */
-function withAbsent(parts: readonly PartView[]): PartView[] {
+function withAbsent(parts: readonly ComponentView[]): ComponentView[] {
   const hosts = new Set(
     parts.filter(({ name, pod }) => pod === true && name.startsWith("kube-")).map(({ host }) => host),
   );
   const absent = [...hosts].flatMap((host) =>
     STATIC_PODS.filter((name) => !parts.some((part) => part.host === host && part.name === name)).map(
-      (name): PartView => ({
+      (name): ComponentView => ({
         host,
         name,
         active: "inactive",
@@ -32,10 +32,10 @@ function withAbsent(parts: readonly PartView[]): PartView[] {
 /** @returns undefined if every installed component is running */
 export function troubleOf(services: readonly ServiceView[]): Trouble | undefined {
   const t = text.sentence;
-  const parts = withAbsent(services.filter(isPart));
-  const hosts = (name: PartName, runs: boolean): string[] =>
+  const parts = withAbsent(services.filter(isComponent));
+  const hosts = (name: ComponentName, runs: boolean): string[] =>
     parts.filter((part) => part.name === name && (part.active === "active") === runs).map(({ host }) => host);
-  const allDown = (name: PartName): boolean => hosts(name, false).length > 0 && hosts(name, true).length === 0;
+  const allDown = (name: ComponentName): boolean => hosts(name, false).length > 0 && hosts(name, true).length === 0;
   // The API server's unit is also installed on hosts that do not run Kubernetes.
   if (!parts.some(({ name, active, pod }) => name === "kube-apiserver" && (pod === true || active !== "inactive")))
     return undefined;

@@ -1,10 +1,10 @@
 /** Prepares a request trace for display: the time of each step, and the longest wait. */
-import type { Answers } from "../../core/contract/recording.ts";
-import type { RequestWay, WayStep } from "../../core/contract/state.ts";
+import type { RecordedReplies } from "../../core/contract/recording.ts";
+import type { RaftRequestTrace, TraceStep } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
 export interface WayRow {
-  readonly step: WayStep;
+  readonly step: TraceStep;
   /** Milliseconds since the first step (`after`) and since the previous one (`gap`). */
   readonly after: number;
   readonly gap: number;
@@ -25,17 +25,17 @@ export interface ReadWay {
 
 /** An entry's trace up to a point in a recording; null if none was recorded. */
 export function wayThen(
-  { at, answers }: { readonly at: number; readonly answers: Answers | undefined },
+  { at, answers }: { readonly at: number; readonly answers: RecordedReplies | undefined },
   index: number,
   term: number,
-): RequestWay | null {
+): RaftRequestTrace | null {
   const way = answers?.ways.findLast((one) => one.index === index && one.term === term);
   const steps = way?.steps.filter((step) => step.at <= at) ?? [];
   return way === undefined || steps.length === 0 ? null : { ...way, steps };
 }
 
 /** @param hostOf returns the host for a hexadecimal member ID, or "" if it is unknown */
-export function readWay(way: RequestWay, hostOf: (id: string) => string): ReadWay {
+export function readWay(way: RaftRequestTrace, hostOf: (id: string) => string): ReadWay {
   const first = way.steps[0]?.at ?? 0;
   const rows = way.steps.map((step, at): WayRow => {
     const peer = step.peer === "" ? "" : hostOf(step.peer) || step.peer;

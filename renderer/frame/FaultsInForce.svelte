@@ -1,6 +1,6 @@
 <!-- The active faults, each with a button to undo it. -->
 <script lang="ts">
-  import { isHard } from "../../core/contract/hard-faults.ts";
+  import { isSevere } from "../../core/contract/hard-faults.ts";
   import { breakAction, undoFault } from "../actions.ts";
   import { span } from "../derive/format.ts";
   import { badgeOf } from "../derive/fault-marks.ts";
@@ -30,7 +30,7 @@
         {@const { fault } = row}
         {@const words = text.faults.row(row)}
         <li>
-          <span class="badge {isHard(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
+          <span class="badge {isSevere(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
           <span class="grow words" title={words}>{words}</span>
           <span class="mono faint age">{span(screen.now - fault.since)}</span>
           <button

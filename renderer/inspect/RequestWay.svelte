@@ -1,6 +1,6 @@
 <!-- The trace of the request behind a log entry: each step that a member reported, with its timing. -->
 <script lang="ts">
-  import type { RequestWay } from "../../core/contract/state.ts";
+  import type { RaftRequestTrace } from "../../core/contract/state.ts";
   import { milliseconds } from "../derive/format.ts";
   import { readWay, wayThen } from "../derive/way.ts";
   import { lab } from "../state/app.ts";
@@ -12,7 +12,7 @@
   const ASKS = 5;
   const ASK_MS = 600;
 
-  let liveTrace = $state.raw<RequestWay | null>(null);
+  let liveTrace = $state.raw<RaftRequestTrace | null>(null);
   let asked = $state(false);
   const way = $derived(lab.past === null ? liveTrace : wayThen(lab.past, index, term));
   const read = $derived(way === null ? null : readWay(way, (id) => lab.hostOf(id)));

@@ -1,5 +1,5 @@
 /** Sends numbered commands and matches their replies. A command is rejected on a disconnect or a timeout. */
-import type { CommandName, Commands, HostFrame, HostLink } from "../../core/contract/protocol.ts";
+import type { CommandName, Commands, BackendFrame, BackendConnection } from "../../core/contract/protocol.ts";
 import { text } from "../text/index.ts";
 
 const TIMEOUT_MS = 30_000;
@@ -39,12 +39,12 @@ interface Waiting {
 }
 
 export class CommandChannel {
-  readonly #link: HostLink;
+  readonly #link: BackendConnection;
   readonly #waiting = new Map<number, Waiting>();
   #next = 1;
   #connected = false;
 
-  constructor(link: HostLink) {
+  constructor(link: BackendConnection) {
     this.#link = link;
     link.onFrame((frame) => {
       if (frame.type === "reply") this.#settle(frame);
@@ -73,7 +73,7 @@ export class CommandChannel {
     });
   }
 
-  #settle(frame: Extract<HostFrame, { type: "reply" }>): void {
+  #settle(frame: Extract<BackendFrame, { type: "reply" }>): void {
     const waiting = this.#waiting.get(frame.id);
     if (waiting === undefined) return;
     this.#waiting.delete(frame.id);

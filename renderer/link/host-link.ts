@@ -1,15 +1,15 @@
 /** The link to the backend: the one from Electron's preload script, or else a WebSocket to this page's server. */
-import type { HostLink } from "../../core/contract/protocol.ts";
+import type { BackendConnection } from "../../core/contract/protocol.ts";
 import { webSocketLink } from "./websocket-link.ts";
 import type { AppMenuLink } from "../../core/contract/glossary.ts";
 
 declare global {
   interface Window {
-    readonly quorumLab?: HostLink;
+    readonly quorumLab?: BackendConnection;
     readonly quorumLabMenu?: AppMenuLink;
   }
 }
 
-export function hostLink(): HostLink {
+export function hostLink(): BackendConnection {
   return window.quorumLab ?? webSocketLink();
 }

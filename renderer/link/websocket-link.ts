@@ -2,7 +2,7 @@
  * The link to the backend over a WebSocket to the loopback server that served this page. It reconnects with backoff,
  * and gives up only if the server rejects the token, which is valid for one run of the program.
  */
-import type { DisconnectReason, HostFrame, HostLink, WindowFrame } from "../../core/contract/protocol.ts";
+import type { DisconnectReason, BackendFrame, BackendConnection, UiFrame } from "../../core/contract/protocol.ts";
 
 const SUBPROTOCOL = "quorum-lab";
 const WRONG_TOKEN = 4401;
@@ -14,8 +14,8 @@ const CONNECT_MS_MAX = 5000;
  */
 const SILENT_MS = 4000;
 
-export function webSocketLink(): HostLink {
-  const frameListeners: ((frame: HostFrame) => void)[] = [];
+export function webSocketLink(): BackendConnection {
+  const frameListeners: ((frame: BackendFrame) => void)[] = [];
   const connectionListeners: ((connected: boolean, reason: DisconnectReason) => void)[] = [];
   let socket: WebSocket | null = null;
   let retryMs = RETRY_MS_FIRST;
@@ -41,7 +41,7 @@ export function webSocketLink(): HostLink {
       // An abandoned socket may still deliver messages.
       if (socket !== opened) return;
       heardAt = performance.now();
-      const frame = JSON.parse(event.data) as HostFrame;
+      const frame = JSON.parse(event.data) as BackendFrame;
       if (frame.type === "snapshot") {
         retryMs = RETRY_MS_FIRST;
         clearTimeout(late);
@@ -74,7 +74,7 @@ export function webSocketLink(): HostLink {
     const now = performance.now();
     if (heardAt >= askedAt && now - heardAt >= SILENT_MS) {
       askedAt = now;
-      socket.send(JSON.stringify({ type: "command", id: 0, name: "recording.span", args: {} } satisfies WindowFrame));
+      socket.send(JSON.stringify({ type: "command", id: 0, name: "recording.span", args: {} } satisfies UiFrame));
     } else if (heardAt < askedAt && now - askedAt >= 2 * SILENT_MS) {
       const silent = socket;
       lose();
@@ -97,7 +97,7 @@ export function webSocketLink(): HostLink {
   queueMicrotask(connect);
 
   return {
-    send(frame: WindowFrame) {
+    send(frame: UiFrame) {
       if (socket?.readyState === WebSocket.OPEN) socket.send(JSON.stringify(frame));
     },
     onFrame: (listener) => void frameListeners.push(listener),

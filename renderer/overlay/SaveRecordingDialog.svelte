@@ -1,7 +1,7 @@
 <!-- Saves part of the recording to a file that can be shared. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import type { LeftOut } from "../../core/contract/recording.ts";
+  import type { Omission } from "../../core/contract/recording.ts";
   import { NOTE_CHARS_MAX } from "../../core/contract/recording.ts";
   import { clock, size, span } from "../derive/format.ts";
   import Dialog from "../parts/Dialog.svelte";
@@ -50,7 +50,7 @@
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     failure = "";
-    const leftOut: LeftOut[] = [
+    const leftOut: Omission[] = [
       ...(withoutTerminals || withoutKeys ? (["terminals"] as const) : []),
       ...(withoutKeys ? (["keys"] as const) : []),
       ...(withoutValues ? (["values"] as const) : []),

@@ -1,19 +1,19 @@
 /** Writes a time range of a recording to a file. The first and the last segment are trimmed to the range. */
-import { Censor, cutSegment } from "../../core/contract/recording-cut.ts";
+import { Redactor, cutSegment } from "../../core/contract/recording-cut.ts";
 import { segmentText, writeFileParts } from "../../core/contract/recording-file.ts";
 import { pack } from "../../core/contract/recording-pack.ts";
-import type { KeyFacts, LeftOut, RecordingFacts } from "../../core/contract/recording.ts";
+import type { KeyFacts, Omission, RecordingFacts } from "../../core/contract/recording.ts";
 import type { RecordingSource } from "./source.ts";
 
 export interface Wanted {
   readonly from: number;
   readonly to: number;
   readonly note: string;
-  readonly leftOut: readonly LeftOut[];
+  readonly leftOut: readonly Omission[];
   readonly lab: string;
   readonly product: string;
   /** What was already omitted when this recording was last saved. */
-  readonly leftOutBefore: readonly LeftOut[];
+  readonly leftOutBefore: readonly Omission[];
 }
 
 /** @param onProgress called with the numbers of finished and of all segments */
@@ -27,7 +27,7 @@ export async function makeRecordingFile(
     (span, at) => span.from <= wanted.to && (segments[at + 1]?.from ?? Number.POSITIVE_INFINITY) > wanted.from,
   );
   const leftOut = [...new Set([...wanted.leftOutBefore, ...wanted.leftOut])];
-  const censor = new Censor(leftOut);
+  const censor = new Redactor(leftOut);
   const parts: { from: number; to: number; packed: Uint8Array<ArrayBuffer> }[] = [];
   for (const [at, span] of within.entries()) {
     onProgress(at, within.length);

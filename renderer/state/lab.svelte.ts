@@ -7,13 +7,13 @@ import type {
   CommandName,
   Commands,
   DisconnectReason,
-  HostFrame,
-  HostLink,
+  BackendFrame,
+  BackendConnection,
 } from "../../core/contract/protocol.ts";
 import { reduce } from "../../core/contract/reduce.ts";
-import type { Answers, Views } from "../../core/contract/recording.ts";
-import type { LabState, MailView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
-import type { LookTopic } from "../../core/contract/watching.ts";
+import type { RecordedReplies, Views } from "../../core/contract/recording.ts";
+import type { LabState, StepModeView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
+import type { ViewTopic } from "../../core/contract/watching.ts";
 import { faultRows } from "../derive/fault-rows.ts";
 import { sentenceOf, standingOf } from "../derive/sentence.ts";
 import { CommandChannel } from "../link/commands.ts";
@@ -80,7 +80,7 @@ const LIVE_COMMANDS: ReadonlySet<CommandName> = new Set<CommandName>([
 ]);
 /** Commands that the recording answers while the past is displayed. */
 const RECORDED_COMMANDS: ReadonlySet<CommandName> = new Set<CommandName>(["keys.list", "keys.get", "keys.history"]);
-const NOT_STEPPING: MailView = { stepping: false, letters: [] };
+const NOT_STEPPING: StepModeView = { stepping: false, letters: [] };
 
 function isEvent(change: Change): change is EventChange {
   return EVENTS.has(change.type);
@@ -97,7 +97,7 @@ export interface PastMoment {
   /** wall ms */
   readonly at: number;
   /** Recorded request traces and metrics. They include later ones, and each has its own timestamp. */
-  readonly answers: Answers | undefined;
+  readonly answers: RecordedReplies | undefined;
   /** The last reported watchers, leases and snapshot files. */
   readonly views: Views;
   /** Queries the store's contents at that time. */
@@ -135,7 +135,7 @@ export class LabStore {
   readonly #hosts = $derived(this.members.map((member) => member.host).join(" "));
   /** The faults, grouped as they are listed and undone. */
   readonly faultRows = $derived(faultRows(this.faults, this.#hosts.split(" ")));
-  readonly mail = $derived<MailView>(this.state?.mail ?? NOT_STEPPING);
+  readonly mail = $derived<StepModeView>(this.state?.mail ?? NOT_STEPPING);
   readonly #timeline = $derived<readonly TimelineEvent[]>(this.state?.timeline ?? []);
   /** Sorted by time, newest last, because members report in overlapping batches. */
   readonly events = $derived([...this.#timeline].sort((a, b) => a.at - b.at || a.id - b.id));
@@ -145,7 +145,7 @@ export class LabStore {
   readonly sentence = $derived(sentenceOf(this.state, this.online || this.past !== null, this.reason, this.seenAt));
   readonly term = $derived(this.standing?.term ?? 0);
 
-  readonly #link: HostLink;
+  readonly #link: BackendConnection;
   readonly #commands: CommandChannel;
   readonly #listeners = new Map<EventChange["type"], Set<(change: never) => void>>();
   /** Identifies this window among the lab's windows. */
@@ -165,7 +165,7 @@ export class LabStore {
   #settled = false;
   readonly #waiting: (() => void)[] = [];
 
-  constructor(link: HostLink) {
+  constructor(link: BackendConnection) {
     this.#link = link;
     this.#commands = new CommandChannel(link);
     link.onConnection((connected, reason) => {
@@ -218,7 +218,7 @@ export class LabStore {
   }
 
   /** Subscribes this window to a topic until the returned function is called. Subscribe again after each reconnect. */
-  look(topic: LookTopic, host = ""): () => void {
+  look(topic: ViewTopic, host = ""): () => void {
     const subscribe = (on: boolean): void =>
       void this.call("view.look", { viewer: this.#viewer, topic, host, on }).catch(() => undefined);
     subscribe(true);
@@ -280,7 +280,7 @@ export class LabStore {
     location.reload();
   }
 
-  #receive(frame: HostFrame): void {
+  #receive(frame: BackendFrame): void {
     if (this.#leaving) return;
     if (frame.type === "snapshot" && this.#settled && frame.state.lab.id !== this.present?.lab.id)
       return this.#reloadWith(frame.state.lab.id ?? "");

@@ -1,5 +1,5 @@
 /** The last loaded state of the lab library, and switching between labs. */
-import type { LabShape, LabSummary, LeftLab } from "../../core/contract/labs.ts";
+import type { LabShape, LabSummary, PreviousLabAction } from "../../core/contract/labs.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { wantLab } from "./which-lab.ts";
 
@@ -44,7 +44,7 @@ export class LabsStore {
   }
 
   /** Switches this window to a lab. */
-  show(id: string, left: LeftLab): Promise<void> {
+  show(id: string, left: PreviousLabAction): Promise<void> {
     return this.move(() => this.#lab.call("labs.open", { id, left }).then(() => id));
   }
 

@@ -1,7 +1,7 @@
 /**
  * Whether the welcome page is open, and the progress of the current tour. The tours are loaded lazily, from `welcome/`.
  */
-import { isPassingLab } from "../../core/contract/labs.ts";
+import { isTemporaryLab } from "../../core/contract/labs.ts";
 import type { View } from "../views/index.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";
@@ -54,7 +54,7 @@ export class WelcomeStore {
     if (this.progress !== null) return "tour";
     // Do not open the welcome page in a recording or a drill.
     const id = this.#lab.present?.lab.id;
-    return this.#preferences.get("welcome") && id !== undefined && !isPassingLab(id) ? "page" : "nothing";
+    return this.#preferences.get("welcome") && id !== undefined && !isTemporaryLab(id) ? "page" : "nothing";
   }
 
   open(): void {

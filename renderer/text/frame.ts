@@ -2,7 +2,7 @@
 import type { FaultKind, MessageMark, ProcessState, Role } from "../../core/contract/state.ts";
 import type { HostFaultKind } from "../../core/contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../core/contract/link-faults/index.ts";
-import { PART_WORDS, type PartName } from "../../core/contract/parts.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/parts.ts";
 import type { FaultRow } from "../derive/fault-rows.ts";
 import { count, milliseconds } from "../derive/format.ts";
 import { labsText } from "./labs.ts";
@@ -43,7 +43,7 @@ export const frameText = {
     noScheduler: "No scheduler is running: new pods stay Pending.",
     apiserverDown: (down: readonly string[], up: readonly string[], balanced: boolean) =>
       `The API server is down on ${list(down)} and up on ${list(up)}${balanced ? ", behind the load balancer" : ""}.`,
-    partDown: (part: PartName, hosts: readonly string[]) => `The ${PART_WORDS[part]} is down on ${list(hosts)}.`,
+    partDown: (part: ComponentName, hosts: readonly string[]) => `The ${COMPONENT_LABELS[part]} is down on ${list(hosts)}.`,
     expired: (certificates: number, hosts: readonly string[]) =>
       `${certificates === 1 ? "A certificate has" : `${count(certificates)} certificates have`} expired on ${list(hosts)}.`,
     starting: "The cluster is starting.",

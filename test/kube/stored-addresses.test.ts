@@ -19,7 +19,7 @@ import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { PLAIN_SHAPE } from "../../core/contract/labs.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
-import { LabCatalogue } from "../../core/lab/library/catalogue.ts";
+import { LabCatalog } from "../../core/lab/library/catalogue.ts";
 import { ApiServer } from "./api-server.ts";
 import { ownProgram } from "./servers.ts";
 
@@ -35,7 +35,7 @@ describe.skipIf(process.platform !== "linux")(
     const { certificate, key } = selfSigned([MOCK], 1, new Date());
     const production = new ApiServer();
     let base: string;
-    let catalogue: LabCatalogue;
+    let catalogue: LabCatalog;
     let mock: Server;
     let port: number;
     let connections = 0;
@@ -89,7 +89,7 @@ describe.skipIf(process.platform !== "linux")(
 
     beforeAll(async () => {
       base = mkdtempSync(join(tmpdir(), "quorum-stored-"));
-      catalogue = new LabCatalogue({
+      catalogue = new LabCatalog({
         folder: join(base, "labs"),
         saved: join(base, "saved"),
         version: "0",

@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { LabCatalogue } from "../../core/lab/library/catalogue.ts";
+import { LabCatalog } from "../../core/lab/library/catalogue.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
@@ -21,12 +21,12 @@ describe.skipIf(!existsSync(etcdProgram))(
   { timeout: 240_000 },
   () => {
     let base: string;
-    let catalogue: LabCatalogue;
+    let catalogue: LabCatalog;
     const running: Lab[] = [];
 
     beforeEach(() => {
       base = mkdtempSync(join(tmpdir(), "quorum-labs-"));
-      catalogue = new LabCatalogue({
+      catalogue = new LabCatalog({
         folder: join(base, "labs"),
         saved: join(base, "saved"),
         version: "0",

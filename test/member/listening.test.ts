@@ -12,7 +12,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { LAB_TEMPLATES } from "../../core/contract/labs.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import type { PublishedPort } from "../../core/lab/published-ports.ts";
-import { LabCatalogue } from "../../core/lab/library/catalogue.ts";
+import { LabCatalog } from "../../core/lab/library/catalogue.ts";
 import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
@@ -53,12 +53,12 @@ describe.skipIf(!able)(
   { timeout: 240_000 },
   () => {
     let base: string;
-    let catalogue: LabCatalogue;
+    let catalogue: LabCatalog;
     const running: Lab[] = [];
 
     beforeEach(() => {
       base = mkdtempSync(join(tmpdir(), "quorum-listening-"));
-      catalogue = new LabCatalogue({
+      catalogue = new LabCatalog({
         folder: join(base, "labs"),
         saved: join(base, "saved"),
         version: "0",

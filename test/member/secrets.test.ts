@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { connect } from "../../core/etcd/client/index.ts";
 import { dialerOf } from "../../core/hosts/host-access.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
-import { LabCatalogue } from "../../core/lab/library/catalogue.ts";
+import { LabCatalog } from "../../core/lab/library/catalogue.ts";
 import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { AuthService } from "../../core/base/proto/gen/etcdserverpb.ts";
@@ -29,7 +29,7 @@ const SECRET = Buffer.from(
 
 describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { timeout: 180_000 }, () => {
   let base: string;
-  let catalogue: LabCatalogue;
+  let catalogue: LabCatalog;
   let id: string;
   let lab: Lab;
   /** what must be nowhere, by what it is */
@@ -37,7 +37,7 @@ describe.skipIf(!existsSync(etcdProgram))("secrets of a lab (npm run build)", { 
 
   beforeAll(async () => {
     base = mkdtempSync(join(tmpdir(), "quorum-secrets-"));
-    catalogue = new LabCatalogue({
+    catalogue = new LabCatalog({
       folder: join(base, "deep", "labs"),
       saved: join(base, "saved"),
       version: "0",

@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from "node:util";
 import { expect, vi } from "vitest";
 import { WebSocket } from "ws";
 import { SUBPROTOCOL, TOKEN_PREFIX } from "../../core/lab/ui-server/guard.ts";
-import type { CommandName, Commands, HostFrame } from "../../core/contract/protocol.ts";
+import type { CommandName, Commands, BackendFrame } from "../../core/contract/protocol.ts";
 import type { MemberView } from "../../core/contract/state.ts";
 import type { Laptop } from "./systems.ts";
 
@@ -15,7 +15,7 @@ export class OpenLab {
   readonly members = new Map<string, MemberView>();
   folder = "";
   private readonly program: ReturnType<Laptop["start"]>;
-  private readonly replies: ((frame: Extract<HostFrame, { type: "reply" }>) => void)[] = [];
+  private readonly replies: ((frame: Extract<BackendFrame, { type: "reply" }>) => void)[] = [];
   private socket: WebSocket | undefined;
   private terminal = "";
   private screen = "";
@@ -34,7 +34,7 @@ export class OpenLab {
     expect(text.out, text.err).toContain("Quorum Lab: ");
     const { host, hash, origin } = new URL(/http\S+/.exec(text.out)![0]);
     this.socket = new WebSocket(`ws://${host}/contract`, [SUBPROTOCOL, TOKEN_PREFIX + hash.slice(1)], { origin });
-    this.socket.on("message", (data: Buffer) => this.take(JSON.parse(data.toString()) as HostFrame));
+    this.socket.on("message", (data: Buffer) => this.take(JSON.parse(data.toString()) as BackendFrame));
     await once(this.socket, "message");
     this.terminal = (await this.ask("terminal.open", { host: "m1", columns: 500, rows: 50 })).id;
     await this.shown(PROMPT);
@@ -104,7 +104,7 @@ export class OpenLab {
     return text;
   }
 
-  private take(frame: HostFrame): void {
+  private take(frame: BackendFrame): void {
     if (frame.type === "reply") this.replies[frame.id - 1]!(frame);
     else if (frame.type === "snapshot") {
       this.folder = this.laptop.ours(frame.state.lab.folder);

@@ -8,13 +8,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { readProgress } from "../../core/drills/progress.ts";
-import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
-import { WindowSettings } from "../../core/lab/ui-server/window-settings.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
+import { UiSettingsFile } from "../../core/lab/ui-server/window-settings.ts";
 import type { Commands } from "../../core/contract/protocol.ts";
 import { readSegment } from "../../core/contract/recording-file.ts";
 import { readMember, unpack } from "../../core/contract/recording-pack.ts";
 import { Replay } from "../../core/contract/replay.ts";
-import { LabCatalogue, openRecordingFile } from "../../core/lab/index.ts";
+import { LabCatalog, openRecordingFile } from "../../core/lab/index.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
 import { CALM, chromiumPath, launchChromium } from "../window/browser.ts";
 import { RecordedLab } from "../window/recorded-lab.ts";
@@ -55,7 +55,7 @@ const HA_SAYS = [
 
 describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout: 240_000 }, () => {
   let base: string;
-  let catalogue: LabCatalogue;
+  let catalogue: LabCatalog;
   const stored = (path: string): string => join(base, path);
   const imported = async (name: string): Promise<string> =>
     catalogue.folderOf((await catalogue.import(stored(`files/${name}.qlab`), `${name} again`)).id);
@@ -64,7 +64,7 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
     base = mkdtempSync(join(tmpdir(), "quorum-released-"));
     execFileSync("tar", ["-xzf", archive, "-C", base, "--strip-components=1"]);
     const data = stored("data/quorum-lab");
-    catalogue = new LabCatalogue({
+    catalogue = new LabCatalog({
       folder: join(data, "labs"),
       saved: join(data, "saved-labs"),
       version: "0",
@@ -165,11 +165,11 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
 
   it.skipIf(chromiumPath === undefined)("the UI settings, in Chromium (apt-get install chromium)", async () => {
     const lab = new RecordedLab();
-    const served = await serveWindow({
+    const served = await serveUi({
       host: lab,
       folder: windowFolder,
       port: 0,
-      settings: new WindowSettings(stored("data/quorum-lab/window.json")),
+      settings: new UiSettingsFile(stored("data/quorum-lab/window.json")),
     });
     const browser = await launchChromium();
     onTestFinished(async () => {

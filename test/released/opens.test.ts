@@ -13,7 +13,7 @@ import { openOwners } from "../../core/hosts/files/host-owners.ts";
 import { HostTree } from "../../core/hosts/files/host-tree.ts";
 import type { KeySpan } from "../../core/contract/key-book.ts";
 import type { Commands } from "../../core/contract/protocol.ts";
-import { LabCatalogue, openRecordingFile } from "../../core/lab/index.ts";
+import { LabCatalog, openRecordingFile } from "../../core/lab/index.ts";
 import { killedAt } from "../../core/lab/testing/killed-at.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
 import { inLab } from "./in-lab.ts";
@@ -22,14 +22,14 @@ const archive = join(import.meta.dirname, "2b63522.tar.gz");
 
 describe.skipIf(missing.length > 0)(`data stored by 0.1.0${needs}`, { timeout: 240_000 }, () => {
   let base: string;
-  let catalogue: LabCatalogue;
+  let catalogue: LabCatalog;
   const stored = (path: string): string => join(base, path);
 
   beforeAll(() => {
     base = mkdtempSync(join(tmpdir(), "quorum-released-"));
     execFileSync("tar", ["-xzf", archive, "-C", base, "--strip-components=1"]);
     const data = stored("data/quorum-lab");
-    catalogue = new LabCatalogue({
+    catalogue = new LabCatalog({
       folder: join(data, "labs"),
       saved: join(data, "saved-labs"),
       version: "0",

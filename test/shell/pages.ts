@@ -9,7 +9,7 @@ import { commandsOf } from "../../core/userland/shell/syntax.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { ShellSession } from "../../core/userland/shell-session.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
-import { usualEtcd } from "../../core/contract/labs.ts";
+import { defaultEtcd } from "../../core/contract/labs.ts";
 
 /**
  * A host, commands, and their expected output. With "eventually", the commands are repeated until the output matches.
@@ -57,7 +57,7 @@ export class PagesLab {
       spare: 0,
       tls: false,
       auth: false,
-      etcd: usualEtcd(shape.flavour ?? "systemd"),
+      etcd: defaultEtcd(shape.flavour ?? "systemd"),
       flags: "3.6",
       flavour: "systemd",
       kubernetes: false,

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { Commands } from "../../core/contract/protocol.ts";
 import { reduce } from "../../core/contract/reduce.ts";
-import type { LabState, LogEntryView, LogView, RaftView, WaitingLetter } from "../../core/contract/state.ts";
+import type { LabState, LogEntryView, LogView, RaftView, HeldMessageView } from "../../core/contract/state.ts";
 import { createLab, type Lab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
@@ -58,7 +58,7 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
    */
   async function play(
     what: string,
-    goes: (message: WaitingLetter, to: string) => boolean,
+    goes: (message: HeldMessageView, to: string) => boolean,
     reached: () => boolean,
     leader = "",
   ): Promise<void> {
@@ -78,7 +78,7 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
   async function elect(host: string, voters: readonly string[]): Promise<void> {
     // Enough ticks for each voter's leader lease to expire.
     for (const one of voters) await run("step.ticks", { host: one, count: 10 });
-    const election = (message: WaitingLetter, to: string): boolean =>
+    const election = (message: HeldMessageView, to: string): boolean =>
       message.type.includes("Vote") &&
       ((message.from === host && voters.includes(to)) || (voters.includes(message.from) && to === host));
     // The first attempt may only update the candidate's term.
@@ -166,7 +166,7 @@ describe.skipIf(missing.length > 0)(`a lab in step mode${needs}`, { timeout: 120
     await crash(s5);
     await restart(s1);
     await elect(s1, [s2, s3, s4]);
-    const toThird = (message: WaitingLetter, to: string): boolean =>
+    const toThird = (message: HeldMessageView, to: string): boolean =>
       (message.from === s1 && to === s3 && (message.type === "MsgApp" || message.type === "MsgHeartbeat")) ||
       (message.from === s3 && to === s1);
     await play(

@@ -5,7 +5,7 @@ import { writeFileParts } from "../../core/contract/recording-file.ts";
 import type { MemberView, RaftView } from "../../core/contract/state.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";
-import { RequestWays } from "../../core/lab/observation/request-ways.ts";
+import { RaftRequestTraces } from "../../core/lab/observation/request-ways.ts";
 import { Telemetry } from "../../core/lab/observation/telemetry.ts";
 import { Timeline } from "../../core/lab/observation/timeline.ts";
 import type { Clock } from "../../core/base/platform/clock.ts";
@@ -50,7 +50,7 @@ export class Recording implements WorldListener {
     feed.record((frame) => recorder.take(frame));
     const hostOf = (id: string): string | undefined => [...this.views.values()].find((view) => view.id === id)?.host;
     const timeline = new Timeline(1, (event) => feed.event(event), { hostOf, shownOn: (_, text) => text });
-    const telemetry = new Telemetry(feed, timeline, new RequestWays(), { accept: () => undefined }, clock, {
+    const telemetry = new Telemetry(feed, timeline, new RaftRequestTraces(), { accept: () => undefined }, clock, {
       onHello: (name, id, clusterId) =>
         this.see(
           hosts.find((host) => host.name === name)!,

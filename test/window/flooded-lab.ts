@@ -2,13 +2,13 @@
  * A recorded lab with any write rate. Its changes pass through the real change feed, which batches and samples them.
  */
 import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
-import type { ChangesFrame, LabHost } from "../../core/contract/host.ts";
+import type { ChangesFrame, LabBackend } from "../../core/contract/host.ts";
 import type { CommandName } from "../../core/contract/protocol.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 
-export class FloodedLab implements LabHost {
+export class FloodedLab implements LabBackend {
   readonly recorded = new RecordedLab({ live: false, keys: 100_000 });
   private readonly feed = new ChangeFeed(nodeClock, this.recorded.state);
   private last = Math.max(...this.recorded.state.members.map((member) => member.raft?.lastIndex ?? 0));

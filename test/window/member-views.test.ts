@@ -3,8 +3,8 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Browser, BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
-import type { ServedWindow } from "../../core/lab/ui-server/serve-window.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
+import type { UiServer } from "../../core/lab/ui-server/serve-window.ts";
 import { CommandError } from "../../core/contract/host.ts";
 import { violationsInThemes } from "./axe.ts";
 import { CALM, chromiumPath, launchChromium, WITHOUT_QUIET } from "./browser.ts";
@@ -20,7 +20,7 @@ describe.skipIf(chromiumPath === undefined)(
     let context: BrowserContext;
     let page: Page;
     let lab: RecordedLab;
-    let served: ServedWindow;
+    let served: UiServer;
     let errors: string[];
 
     beforeAll(async () => {
@@ -34,7 +34,7 @@ describe.skipIf(chromiumPath === undefined)(
 
     async function open(options: RecordedLabOptions = {}): Promise<void> {
       lab = new RecordedLab(options);
-      served = await serveWindow({ host: lab, folder, port: 0 });
+      served = await serveUi({ host: lab, folder, port: 0 });
       context = await browser.newContext(CALM);
       page = await context.newPage();
       await page.addInitScript(WITHOUT_QUIET);
@@ -225,7 +225,7 @@ describe.skipIf(chromiumPath === undefined)(
       // a view that is not loaded yet is not requested while the backend is down
       await page.getByTestId("view-log").click();
       await page.getByText("This part of the UI is not loaded yet").waitFor();
-      served = await serveWindow({ host: lab, folder, port: served.port, token: served.token });
+      served = await serveUi({ host: lab, folder, port: served.port, token: served.token });
       await page.getByText("No entries yet").waitFor();
     });
 

@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
-import { WindowSettings } from "../../core/lab/ui-server/window-settings.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
+import { UiSettingsFile } from "../../core/lab/ui-server/window-settings.ts";
 import { CALM, chromiumPath } from "./browser.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
@@ -42,11 +42,11 @@ describe.skipIf(chromiumPath === undefined)(
       /** Starts a server on a new port, and a fresh browser context that has only `stored` in its local storage. */
       const start = async (look: (page: Page) => Promise<void>, stored?: string): Promise<void> => {
         const lab = new RecordedLab();
-        const served = await serveWindow({
+        const served = await serveUi({
           host: lab,
           folder: resolve("dist/window"),
           port: 0,
-          settings: new WindowSettings(file),
+          settings: new UiSettingsFile(file),
         });
         const context = await browser.newContext(CALM);
         const page = await context.newPage();

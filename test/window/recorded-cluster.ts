@@ -15,9 +15,9 @@ import type {
   MessageMark,
   ProcessState,
   RaftView,
-  RequestWay,
+  RaftRequestTrace,
   TimelineEvent,
-  WayStep,
+  TraceStep,
 } from "../../core/contract/state.ts";
 import { type RecordedKeys, toBase64 } from "./recorded-keys.ts";
 
@@ -52,7 +52,7 @@ function impossible(runs: boolean): ImpossibleFaults {
 
 export class RecordedCluster {
   state: LabState;
-  readonly ways = new Map<number, RequestWay>();
+  readonly ways = new Map<number, RaftRequestTrace>();
   /** elapsed steps of 100 ms */
   steps = 0;
   /** the newest entry's index */
@@ -115,9 +115,9 @@ export class RecordedCluster {
   }
 
   /** A request trace with the timings of an idle lab. */
-  #recordedWay(leader: string, { index, term, key, operation, at }: LogEntryView): RequestWay {
-    const steps: WayStep[] = [];
-    const tell = (ms: number, step: WayStep["step"], host: string, other = ""): void => {
+  #recordedWay(leader: string, { index, term, key, operation, at }: LogEntryView): RaftRequestTrace {
+    const steps: TraceStep[] = [];
+    const tell = (ms: number, step: TraceStep["step"], host: string, other = ""): void => {
       steps.push({
         step,
         host,

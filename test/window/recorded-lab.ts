@@ -5,15 +5,15 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { diskFaults } from "../../core/contract/host-faults/index.ts";
 import { CommandError } from "../../core/contract/host.ts";
-import type { ChangesFrame, LabHost } from "../../core/contract/host.ts";
+import type { ChangesFrame, LabBackend } from "../../core/contract/host.ts";
 import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
-import { KEPT_VALUE_BYTES, KeyBook } from "../../core/contract/key-book.ts";
-import { type Answers, RECORDING_MS_MAX, SAMPLES_RECORDED, WAYS_RECORDED } from "../../core/contract/recording.ts";
+import { RECORDED_VALUE_BYTES_MAX, KeyChangeLog } from "../../core/contract/key-book.ts";
+import { type RecordedReplies, RECORDING_MS_MAX, SAMPLES_RECORDED, TRACES_RECORDED } from "../../core/contract/recording.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { PastKeys } from "../../core/lab/recording/past-keys.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
-import type { ActiveFault, LabState, WaitingLetter } from "../../core/contract/state.ts";
+import type { ActiveFault, LabState, HeldMessageView } from "../../core/contract/state.ts";
 import { RecordedCluster } from "./recorded-cluster.ts";
 import { fillKeys, fromBase64, RecordedKeys, toBase64 } from "./recorded-keys.ts";
 import { RecordedViews } from "./recorded-views.ts";
@@ -39,15 +39,15 @@ export interface RecordedLabOptions {
 
 const STEP_MS = 100;
 
-export class RecordedLab implements LabHost {
-  readonly #book = new KeyBook(RECORDING_MS_MAX);
+export class RecordedLab implements LabBackend {
+  readonly #book = new KeyChangeLog(RECORDING_MS_MAX);
   readonly #past = new PastKeys(this.#book);
   readonly keys = new RecordedKeys((name, { modRevision, key: _, ...facts }, value) =>
     this.#book.write(name, {
       ...facts,
       at: this.#now(),
       revision: modRevision,
-      value: value.length > KEPT_VALUE_BYTES ? null : toBase64(value),
+      value: value.length > RECORDED_VALUE_BYTES_MAX ? null : toBase64(value),
     }),
   );
   readonly views: RecordedViews;
@@ -276,7 +276,7 @@ export class RecordedLab implements LabHost {
       case "step.set": {
         const stepping = (a.on as unknown) === true;
         const [one, two] = this.state.members.map((member) => member.host);
-        const letter = (n: number, from: string, to: string, more: Partial<WaitingLetter>): WaitingLetter => ({
+        const letter = (n: number, from: string, to: string, more: Partial<HeldMessageView>): HeldMessageView => ({
           id: `${from}/${n}`,
           at: this.#now(),
           from,
@@ -376,11 +376,11 @@ export class RecordedLab implements LabHost {
     }
   }
 
-  #answers(): Answers {
+  #answers(): RecordedReplies {
     const samples = Object.fromEntries(
       this.state.members.map(({ host }) => [host, this.views.samples(host).slice(-SAMPLES_RECORDED)]),
     );
-    return { ways: [...this.#cluster.ways.values()].slice(-WAYS_RECORDED), samples };
+    return { ways: [...this.#cluster.ways.values()].slice(-TRACES_RECORDED), samples };
   }
 
   #openTerminal(host: string): { id: string } {

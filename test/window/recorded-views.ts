@@ -4,7 +4,7 @@ import type { DataFile, PageRow, PairRow, WalRow } from "../../core/contract/dat
 import type { LogLineView, MeterSample } from "../../core/contract/member-page.ts";
 import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
 import type { DifferenceRow, SnapshotSide, SnapshotView } from "../../core/contract/snapshots.ts";
-import type { LookTopic } from "../../core/contract/watching.ts";
+import type { ViewTopic } from "../../core/contract/watching.ts";
 import { toBase64 } from "./recorded-keys.ts";
 
 export interface RecordedViewsOptions {
@@ -71,7 +71,7 @@ export class RecordedViews {
     const a = args as Record<string, never> & { host: string; file: string; from: number; limit: number; id: string };
     switch (name) {
       case "view.look": {
-        const { topic, host, on } = args as { topic: LookTopic; host: string; on: boolean };
+        const { topic, host, on } = args as { topic: ViewTopic; host: string; on: boolean };
         if (on) this.looked.add(`${topic} ${host}`);
         else this.looked.delete(`${topic} ${host}`);
         return null;

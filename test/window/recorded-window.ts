@@ -3,8 +3,8 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { expect } from "vitest";
-import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
-import type { ServedWindow } from "../../core/lab/ui-server/serve-window.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
+import type { UiServer } from "../../core/lab/ui-server/serve-window.ts";
 import { violations } from "./axe.ts";
 import { CALM, launchChromium } from "./browser.ts";
 import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
@@ -12,7 +12,7 @@ import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
 const folder = resolve(process.env["WINDOW_FOLDER"] ?? "dist/window");
 
 export class RecordedWindow {
-  served!: ServedWindow;
+  served!: UiServer;
   /** page and console errors, including any Content Security Policy violations */
   readonly errors: string[] = [];
 
@@ -30,7 +30,7 @@ export class RecordedWindow {
     before?: (page: Page) => Promise<void>,
   ): Promise<RecordedWindow> {
     const lab = new RecordedLab(options);
-    const served = await serveWindow({ host: lab, folder, port: 0 });
+    const served = await serveUi({ host: lab, folder, port: 0 });
     const made = await browser.newContext({ ...CALM, ...context });
     const page = await made.newPage();
     const opened = new RecordedWindow(lab, made, page);
@@ -53,7 +53,7 @@ export class RecordedWindow {
 
   /** Restarts the UI server at the same address. */
   async serveAgain(): Promise<void> {
-    this.served = await serveWindow({ host: this.lab, folder, port: this.served.port, token: this.served.token });
+    this.served = await serveUi({ host: this.lab, folder, port: this.served.port, token: this.served.token });
   }
 
   async palette(words: string): Promise<void> {

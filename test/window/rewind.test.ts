@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
 import { openRecording } from "../../core/contract/recording-file.ts";
 import { openRecordingFile } from "../../core/lab/recording/recording-host.ts";
 import { chromiumPath } from "./browser.ts";
@@ -274,7 +274,7 @@ describe.skipIf(chromiumPath === undefined)(
       try {
         const path = join(folder, "lesson.qrec");
         writeFileSync(path, bytes);
-        const served = await serveWindow({
+        const served = await serveUi({
           host: await openRecordingFile(path),
           folder: resolve("dist/window"),
           port: 0,

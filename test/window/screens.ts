@@ -6,7 +6,7 @@
 import { mkdirSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
 import { launchChromium } from "./browser.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 import type { RecordedLabOptions } from "./recorded-lab.ts";
@@ -279,7 +279,7 @@ const scenarios: readonly Scenario[] = [
 
 async function shoot(browser: Browser, scenario: Scenario): Promise<void> {
   const lab = new RecordedLab(scenario.lab);
-  const served = await serveWindow({ host: lab, folder: resolve("dist/window"), port: 0 });
+  const served = await serveUi({ host: lab, folder: resolve("dist/window"), port: 0 });
   let ended = false;
   const end = async (): Promise<void> => {
     if (!ended) await served.close();

@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
 import { CALM, chromiumPath } from "./browser.ts";
 import { FloodedLab } from "./flooded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
@@ -19,7 +19,7 @@ describe.skipIf(chromiumPath === undefined)(
 
     test("each view stays small and responsive through a million log entries and as many messages", async () => {
       const lab = new FloodedLab();
-      const served = await serveWindow({ host: lab, folder: resolve("dist/window"), port: 0 });
+      const served = await serveUi({ host: lab, folder: resolve("dist/window"), port: 0 });
       const page = await browser.newPage(CALM);
       page.setDefaultTimeout(60_000);
       await page.goto(served.url);

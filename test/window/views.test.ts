@@ -6,8 +6,8 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { serveWindow } from "../../core/lab/ui-server/serve-window.ts";
-import type { ServedWindow } from "../../core/lab/ui-server/serve-window.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
+import type { UiServer } from "../../core/lab/ui-server/serve-window.ts";
 import { violations, violationsInThemes } from "./axe.ts";
 import { CALM, chromiumPath, launchChromium, WITHOUT_QUIET } from "./browser.ts";
 import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
@@ -22,7 +22,7 @@ describe.skipIf(chromiumPath === undefined)(
     let context: BrowserContext;
     let page: Page;
     let lab: RecordedLab;
-    let served: ServedWindow;
+    let served: UiServer;
     let errors: string[];
 
     beforeAll(async () => {
@@ -44,7 +44,7 @@ describe.skipIf(chromiumPath === undefined)(
       more: BrowserContextOptions = {},
     ): Promise<void> {
       lab = new RecordedLab({ members, keys, ...less });
-      served = await serveWindow({ host: lab, folder, port: 0 });
+      served = await serveUi({ host: lab, folder, port: 0 });
       context = await browser.newContext({ ...CALM, ...more });
       page = await context.newPage();
       await page.addInitScript(WITHOUT_QUIET);
@@ -368,7 +368,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("disconnected").waitFor();
       await page.getByTestId("live").getByText("Not live").waitFor();
       await expect.poll(() => page.getByTestId("kill-m1").first().isDisabled()).toBe(true);
-      served = await serveWindow({ host: lab, folder, port, token });
+      served = await serveUi({ host: lab, folder, port, token });
       await page.getByTestId("live").getByText("Live", { exact: true }).waitFor();
       await page.getByTestId("disconnected").waitFor({ state: "detached" });
     });

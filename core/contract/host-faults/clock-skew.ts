@@ -1,6 +1,6 @@
-import type { AskingFaultEntry } from "./entry.ts";
+import type { DialogFaultEntry } from "./entry.ts";
 
-export const fault: AskingFaultEntry = {
+export const fault: DialogFaultEntry = {
   at: 7,
   does: "skew",
   verb: "skew-clock",

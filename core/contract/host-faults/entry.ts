@@ -4,7 +4,7 @@
  */
 import type { DiskFault } from "../../base/probe/faults.ts";
 import type { Amount } from "../link-faults/entry.ts";
-import type { PartName } from "../parts.ts";
+import type { ComponentName } from "../parts.ts";
 
 interface Common {
   /** sort position in lists */
@@ -16,7 +16,7 @@ interface Common {
   /** its description in the usage of `fault` */
   readonly usage: string;
   /** the fault affects this component instead of the member, and is offered only on hosts that have it */
-  readonly part?: PartName;
+  readonly part?: ComponentName;
   /** more severe than slowness or skew: shown in red */
   readonly hard: boolean;
   /** the fault affects the member's storage, so it can explain the member's later events */
@@ -53,8 +53,8 @@ export interface FileFaultEntry extends Common {
 }
 
 /** A fault that needs more than an amount, and has its own command and dialog. */
-export interface AskingFaultEntry extends Common {
+export interface DialogFaultEntry extends Common {
   readonly does: "flip" | "skew";
 }
 
-export type HostFaultEntry = DiskFaultEntry | FileFaultEntry | AskingFaultEntry;
+export type HostFaultEntry = DiskFaultEntry | FileFaultEntry | DialogFaultEntry;

@@ -1,8 +1,8 @@
-import { type LinkFaultEntry, percent, share } from "./entry.ts";
+import { type LinkFaultEntry, percent, probability } from "./entry.ts";
 
 export const fault: LinkFaultEntry = {
   at: 5,
-  amount: share,
+  amount: probability,
   usage: "duplicate this percentage of messages",
   text: (from, to, amount) => `${from} to ${to} duplicates ${percent(amount)} of its messages`,
   apply: (link, amount) => ({ ...link, duplicate: amount }),

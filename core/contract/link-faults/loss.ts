@@ -1,8 +1,8 @@
-import { type LinkFaultEntry, percent, share } from "./entry.ts";
+import { type LinkFaultEntry, percent, probability } from "./entry.ts";
 
 export const fault: LinkFaultEntry = {
   at: 4,
-  amount: share,
+  amount: probability,
   usage: "drop this percentage of messages between A and B",
   text: (from, to, amount) => `${from} to ${to} has ${percent(amount)} packet loss`,
   apply: (link, amount) => ({ ...link, loss: amount }),

@@ -1,8 +1,8 @@
-import { type LinkFaultEntry, percent, share } from "./entry.ts";
+import { type LinkFaultEntry, percent, probability } from "./entry.ts";
 
 export const fault: LinkFaultEntry = {
   at: 6,
-  amount: share,
+  amount: probability,
   usage: "deliver this percentage of messages out of order",
   text: (from, to, amount) => `${from} to ${to} reorders ${percent(amount)} of its messages`,
   apply: (link, amount) => ({ ...link, reorder: amount }),

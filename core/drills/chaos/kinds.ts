@@ -4,7 +4,7 @@
 import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { WalRecords } from "../../lab/disk/wal-records.ts";
-import { weakSpot } from "../../lab/disk/weak-spots.ts";
+import { findDamageTarget } from "../../lab/disk/weak-spots.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { ClusterService } from "../../base/proto/gen/etcdserverpb.ts";
@@ -198,7 +198,7 @@ const corrupt: Injector = async ({ host }, context) => {
     .sort()
     .at(-1)!;
   const real = files.real(`${directory}/${name}`);
-  const spot = await weakSpot({ real, shown: name, kind: "wal", region: "middle", offset: 0 }, new WalRecords());
+  const spot = await findDamageTarget({ real, shown: name, kind: "wal", region: "middle", offset: 0 }, new WalRecords());
   const bytes = readFileSync(real);
   bytes[spot.offset] = bytes[spot.offset]! ^ SOME_BIT;
   writeFileSync(real, bytes);

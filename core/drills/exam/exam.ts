@@ -3,7 +3,7 @@
  * caller passes in the times.
  */
 import { seededRandom } from "../../base/platform/random.ts";
-import type { ExamView, ExamWish } from "../../contract/drills.ts";
+import type { ExamView, ExamSettings } from "../../contract/drills.ts";
 import type { Drill } from "../format/drill.ts";
 import type { Report } from "../run/report.ts";
 
@@ -29,7 +29,7 @@ export class Exam {
   /** @throws RangeError if no drill matches the requested topic and level */
   constructor(
     drills: readonly Candidate[],
-    readonly wish: ExamWish,
+    readonly wish: ExamSettings,
   ) {
     const random = seededRandom(wish.seed);
     // a chaos drill has its own schedule, so it cannot be an exam task

@@ -28,7 +28,7 @@ import type { CommandLine, Report, TimelineLine } from "./report.ts";
 import { type CheckOutcome, score } from "./score.ts";
 import { DrillMonitor } from "./watchman.ts";
 import { Writer } from "./writer.ts";
-import { PLAIN_SHAPE, usualEtcd } from "../../contract/labs.ts";
+import { PLAIN_SHAPE, defaultEtcd } from "../../contract/labs.ts";
 import { withOwnKubectl } from "../../userland/programs.ts";
 
 export interface DrillRunOptions {
@@ -108,7 +108,7 @@ export class DrillRun {
         ...PLAIN_SHAPE,
         voters: hosts,
         tls,
-        etcd: usualEtcd(flavour),
+        etcd: defaultEtcd(flavour),
         flavour,
         kubernetes,
         ...(flavour === "kubeadm" && members === 0 && { voters: 0, spare: hosts, empty: true }),

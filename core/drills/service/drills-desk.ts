@@ -5,7 +5,7 @@
  */
 import { CommandError } from "../../contract/host.ts";
 import type { DrillCommands, DrillFile } from "../../contract/drills.ts";
-import type { DrillsDoor, DrillsHost, Lab } from "../../lab/index.ts";
+import type { LabManagerAccess, DrillBackend, Lab } from "../../lab/index.ts";
 import type { DrillLibrary } from "../format/library.ts";
 import { overview } from "../overview.ts";
 import { parseProgress, type Progress, ProgressError, readProgress } from "../progress.ts";
@@ -32,7 +32,7 @@ const EXTENSIONS = { markdown: "md", html: "html", json: "json", csv: "csv" } as
 type Args<K extends keyof DrillCommands> = DrillCommands[K]["args"];
 type Reply<K extends keyof DrillCommands> = DrillCommands[K]["reply"];
 
-export class DrillManager implements DrillsHost {
+export class DrillManager implements DrillBackend {
   private session: DrillSession | undefined;
   private exam: Exam | undefined;
   private count = 0;
@@ -45,7 +45,7 @@ export class DrillManager implements DrillsHost {
 
   constructor(
     private readonly options: DrillManagerOptions,
-    private readonly labs: DrillsDoor,
+    private readonly labs: LabManagerAccess,
   ) {}
 
   async execute(name: keyof DrillCommands, args: unknown): Promise<unknown> {

@@ -1,7 +1,7 @@
 /** Creates the `DrillManager` with the real drill runner, for both the web UI and the desktop app. */
 import { randomInt } from "node:crypto";
 import { userInfo } from "node:os";
-import type { DrillsDoor, DrillsHost } from "../../lab/index.ts";
+import type { LabManagerAccess, DrillBackend } from "../../lab/index.ts";
 import { DrillLibrary } from "../format/library.ts";
 import { DrillRun } from "../run/drill-run.ts";
 import { DrillManager } from "./drills-desk.ts";
@@ -17,7 +17,7 @@ interface DrillManagerSetup {
   readonly lab: DrillLabOptions;
 }
 
-export function createDrillManager({ folder, record, lab }: DrillManagerSetup, labs: DrillsDoor): DrillsHost {
+export function createDrillManager({ folder, record, lab }: DrillManagerSetup, labs: LabManagerAccess): DrillBackend {
   return new DrillManager(
     {
       library: new DrillLibrary(folder),

@@ -2,7 +2,7 @@
  * The components that run on a host besides etcd, as units or static pods. Reports their status, and stops and starts
  * them the way an operator would.
  */
-import { LEADS, type PartName } from "../../contract/parts.ts";
+import { LEADS, type ComponentName } from "../../contract/parts.ts";
 import type { ServiceView } from "../../contract/state.ts";
 import { LISTENING_MESSAGE } from "../apiserver/apiserver-service.ts";
 import { UNIT_DIRECTORY } from "../host-files.ts";
@@ -55,7 +55,7 @@ export class HostComponents {
   }
 
   /** @throws UnitError */
-  async turn(part: PartName, on: boolean): Promise<void> {
+  async turn(part: ComponentName, on: boolean): Promise<void> {
     const manifests = (PODS as readonly string[]).includes(part) ? this.pods?.manifests : undefined;
     if (manifests === undefined) return on ? this.services.start(part) : this.services.stop(part);
     if (manifests.find(part) === undefined) throw new UnitError(1, `${part} has no manifest on this host`);

@@ -18,7 +18,7 @@ import { damageOf } from "../library/damage.ts";
 import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { PageMap } from "./page-map.ts";
 import { metaOf, pageView, pairRow } from "./page-view.ts";
-import { NeverStill, stableRead } from "./stable-read.ts";
+import { UnstableReadError, stableRead } from "./stable-read.ts";
 import { WalRecords } from "./wal-records.ts";
 
 type Reply<K extends keyof Commands> = Commands[K]["reply"];
@@ -227,7 +227,7 @@ async function guarded<T>(
   try {
     return await read();
   } catch (error) {
-    if (error instanceof NeverStill) throw new CommandError("failed", error.message, { cause: error });
+    if (error instanceof UnstableReadError) throw new CommandError("failed", error.message, { cause: error });
     if (error instanceof CommandError) throw error;
     return damaged(damageOf(error, shown, real));
   }
@@ -237,7 +237,7 @@ async function orRefused<T>(shown: string, real: string, read: () => Promise<T>)
   try {
     return await read();
   } catch (error) {
-    if (error instanceof NeverStill) throw new CommandError("failed", error.message, { cause: error });
+    if (error instanceof UnstableReadError) throw new CommandError("failed", error.message, { cause: error });
     if (error instanceof BboltError || error instanceof DiskError)
       throw new CommandError("failed", damageOf(error, shown, real).text, { cause: error });
     throw error;

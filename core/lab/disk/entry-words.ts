@@ -9,7 +9,7 @@ import { WireError } from "../../base/proto/wire.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import { printable } from "./printable.ts";
 
-export interface EntryWords {
+export interface EntrySummary {
   readonly operation: string;
   readonly words: string;
 }
@@ -20,7 +20,7 @@ const changeNames = new Map<number, string>(
 const bytes = (n: number): string => `${n} ${n === 1 ? "byte" : "bytes"}`;
 const more = (n: number): string => (n > 1 ? ` and ${n - 1} more` : "");
 
-export function entryWords(entry: Entry): EntryWords {
+export function summarizeEntry(entry: Entry): EntrySummary {
   const data = entry.data ?? Buffer.alloc(0);
   try {
     if (entry.type === EntryType.EntryConfChange) return confChange(ConfChange.decode(data));
@@ -33,14 +33,14 @@ export function entryWords(entry: Entry): EntryWords {
   }
 }
 
-function confChange(change: ConfChange): EntryWords {
+function confChange(change: ConfChange): EntrySummary {
   return {
     operation: "conf-change",
     words: `${changeNames.get(change.type) ?? change.type} ${idHex(change.nodeId)}${context(change.context)}`,
   };
 }
 
-function confChangeV2(change: ConfChangeV2): EntryWords {
+function confChangeV2(change: ConfChangeV2): EntrySummary {
   const words = change.changes.map((one) => `${changeNames.get(one.type) ?? one.type} ${idHex(one.nodeId)}`).join(", ");
   return {
     operation: "conf-change",
@@ -53,7 +53,7 @@ function context(data: Buffer | undefined): string {
   return data === undefined || data.length === 0 ? "" : `: ${printable(data, 300)}`;
 }
 
-function request(request: InternalRaftRequest): EntryWords {
+function request(request: InternalRaftRequest): EntrySummary {
   const {
     put,
     deleteRange,
@@ -111,7 +111,7 @@ function request(request: InternalRaftRequest): EntryWords {
 }
 
 /** Auth requests, named after their field in etcd's InternalRaftRequest. */
-function rest(request: InternalRaftRequest): EntryWords {
+function rest(request: InternalRaftRequest): EntrySummary {
   const found = Object.entries(request).find(
     ([name, value]) => name !== "header" && name !== "ID" && value !== undefined,
   );
@@ -145,7 +145,7 @@ function range(key: Buffer, end: Buffer): string {
 }
 
 /** A bare v2 request, which 3.4 and 3.5 write for member attributes and the cluster version. */
-function v2(data: Buffer): EntryWords {
+function v2(data: Buffer): EntrySummary {
   try {
     const { method, path, val } = V2Request.decode(data);
     return { operation: "v2", words: `${method} ${path}${val === "" ? "" : ` = ${val.slice(0, 200)}`}` };

@@ -26,7 +26,7 @@ import { SnapshotFinder } from "../snapshots/find-snapshots.ts";
 import { readSnapshot } from "../snapshots/read-snapshot.ts";
 import { PageMap } from "./page-map.ts";
 import { readDatabase } from "../snapshots/read-snapshot.ts";
-import { NeverStill, stableRead } from "./stable-read.ts";
+import { UnstableReadError, stableRead } from "./stable-read.ts";
 import { WalRecords } from "./wal-records.ts";
 
 let folder: string;
@@ -176,7 +176,7 @@ describe("a database", () => {
     for (let times = 0; times < 20; times++) {
       // it may be said that the member never holds still, and never that it is damaged
       const reading = await readDatabase(path, "/busy.db").catch((error: unknown) => {
-        if (!(error instanceof NeverStill)) throw error;
+        if (!(error instanceof UnstableReadError)) throw error;
       });
       expect(reading?.damage ?? null).toBeNull();
       const count = await stableRead(

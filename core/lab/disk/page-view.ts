@@ -5,7 +5,7 @@ import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
 import { BUCKET_FLAG, type Page, pageTypeName, readPageHeader } from "../../etcd/bbolt/page.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import type { DatabaseMeta, PairRow, PageRow, PageView } from "../../contract/data-dir.ts";
-import { keyWords, pairWords } from "./pair-words.ts";
+import { bucketKeyText, pairText } from "./pair-words.ts";
 import { printable } from "./printable.ts";
 
 const PAIRS_MAX = 300;
@@ -80,7 +80,7 @@ function pairsOf(page: Page, bucket: string): PairRow[] {
     const rawKey = key.toString("base64");
     if (!page.leaf)
       pairs.push({
-        key: keyWords(bucket, key),
+        key: bucketKeyText(bucket, key),
         rawKey,
         bytes: key.length,
         words: `page ${page.pgidAt(at)}`,
@@ -101,10 +101,10 @@ function pairsOf(page: Page, bucket: string): PairRow[] {
 
 export function pairRow(bucket: string, key: Buffer, value: Buffer): PairRow {
   return {
-    key: keyWords(bucket, key),
+    key: bucketKeyText(bucket, key),
     rawKey: key.toString("base64"),
     bytes: value.length,
-    words: pairWords(bucket, key, value),
+    words: pairText(bucket, key, value),
     child: 0,
   };
 }

@@ -10,14 +10,14 @@ import { idHex } from "../../base/proto/id-hex.ts";
 import { printable } from "./printable.ts";
 
 /** Formats a bucket key for display. */
-export function keyWords(bucket: string, key: Buffer): string {
+export function bucketKeyText(bucket: string, key: Buffer): string {
   if (bucket === "key" && (key.length === 17 || isTombstone(key)))
     return `${mainOf(key)}_${subOf(key)}${isTombstone(key) ? " deleted" : ""}`;
   if (bucket === "lease" && key.length === 8) return idHex(key.readBigInt64BE(0));
   return printable(key, 96);
 }
 
-export function pairWords(bucket: string, key: Buffer, value: Buffer): string {
+export function pairText(bucket: string, key: Buffer, value: Buffer): string {
   try {
     return decoded(bucket, key, value);
   } catch (error) {

@@ -12,7 +12,7 @@ import { nodeDisk } from "../../base/platform/node/disk.ts";
 const TRIES = 8;
 const CACHE_BYTES = 2 * 1024 * 1024;
 
-export class NeverStill extends Error {
+export class UnstableReadError extends Error {
   override readonly name = "UnstableReadError";
   constructor() {
     super("the database is changing too fast to be read: try again when there are fewer writes");
@@ -38,7 +38,7 @@ export async function stableRead<T>(
     }
     await new Promise((resolve) => setTimeout(resolve, 5 * tries));
   }
-  throw damage ?? new NeverStill();
+  throw damage ?? new UnstableReadError();
 }
 
 async function once<T>(

@@ -14,7 +14,7 @@ import { recordTypes } from "../../etcd/wal/record.ts";
 import type { Damage } from "../../contract/damage.ts";
 import type { WalRow } from "../../contract/data-dir.ts";
 import { damageOf } from "../library/damage.ts";
-import { entryWords } from "./entry-words.ts";
+import { summarizeEntry } from "./entry-words.ts";
 
 interface Place {
   readonly offset: number;
@@ -132,7 +132,7 @@ function rowOf(record: Record, offset: number, bytes: number, crc: number): WalR
     switch (type) {
       case "entry": {
         const entry = Entry.decode(data);
-        return { ...row, term: entry.term, index: entry.index, ...entryWords(entry) };
+        return { ...row, term: entry.term, index: entry.index, ...summarizeEntry(entry) };
       }
       case "state": {
         const { term, vote, commit } = HardState.decode(data);

@@ -7,7 +7,7 @@ import { encodeRevision } from "../../etcd/mvcc/revision.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { WalRecords } from "./wal-records.ts";
-import { weakSpot } from "./weak-spots.ts";
+import { findDamageTarget } from "./weak-spots.ts";
 
 let folder: string;
 beforeAll(() => {
@@ -45,7 +45,7 @@ describe("where a database is hurt", () => {
     async (keys) => {
       const path = await store(`${keys}.db`, keys);
       const spot = (region: "start" | "middle" | "end") =>
-        weakSpot({ real: path, shown: "/db", kind: "database", region, offset: 0 }, new WalRecords());
+        findDamageTarget({ real: path, shown: "/db", kind: "database", region, offset: 0 }, new WalRecords());
       const bytes = readFileSync(path);
       const value = await spot("end");
       expect(value.what).toBe(`in the value of k${keys} at revision ${keys}`);
@@ -65,7 +65,7 @@ describe("where a database is hurt", () => {
   it("is nowhere in a database without values", async () => {
     const path = await store("none.db", 0);
     await expect(
-      weakSpot({ real: path, shown: "/db", kind: "database", region: "end", offset: 0 }, new WalRecords()),
+      findDamageTarget({ real: path, shown: "/db", kind: "database", region: "end", offset: 0 }, new WalRecords()),
     ).rejects.toThrow("/db has no values yet");
   });
 });

@@ -20,12 +20,12 @@ const SECTOR_BYTES = 512;
 const LAST_RECORDS = 256;
 
 /** The byte's offset, and a description of what is stored there. */
-export interface Spot {
+export interface DamageTarget {
   readonly offset: number;
   readonly what: string;
 }
 
-export interface SpotQuery {
+export interface DamageTargetQuery {
   readonly real: string;
   /** path on the host */
   readonly shown: string;
@@ -36,7 +36,7 @@ export interface SpotQuery {
 }
 
 /** @throws CommandError "failed" if there is no such byte; the errors of the format readers */
-export async function weakSpot(query: SpotQuery, wal: WalRecords): Promise<Spot> {
+export async function findDamageTarget(query: DamageTargetQuery, wal: WalRecords): Promise<DamageTarget> {
   const size = sizeOf(query.real);
   if (query.region === "offset") {
     if (query.offset >= size) throw new CommandError("failed", `${query.shown} has ${size} bytes`);
@@ -48,7 +48,7 @@ export async function weakSpot(query: SpotQuery, wal: WalRecords): Promise<Spot>
   return { offset: { start: 0, middle: Math.floor(size / 2), end: size - 1 }[query.region], what: "" };
 }
 
-async function walSpot({ real, shown, region }: SpotQuery, wal: WalRecords): Promise<Spot> {
+async function walSpot({ real, shown, region }: DamageTargetQuery, wal: WalRecords): Promise<DamageTarget> {
   const { total } = await wal.page(real, shown, 0, 1);
   if (total === 0) throw new CommandError("failed", `${shown} has no complete record`);
   // skip the first record, which only holds the initial CRC
@@ -69,7 +69,7 @@ function bodyBytes(real: string, row: WalRow): number {
   return readFrameWord(readAt(real, row.offset, FRAME_WORD_BYTES), 0)?.recordBytes ?? row.bytes - FRAME_WORD_BYTES;
 }
 
-async function databaseSpot({ real, shown, region }: SpotQuery): Promise<Spot> {
+async function databaseSpot({ real, shown, region }: DamageTargetQuery): Promise<DamageTarget> {
   return stableRead(real, async (database, transaction) => {
     const { pageSize, meta } = database;
     if (region === "start") {
@@ -115,7 +115,7 @@ function placeOf(real: string, pageSize: number, map: PageMap, bytes: Buffer): n
 }
 
 /** The range that a torn write loses: from a sector boundary inside a record to the end of the written data. */
-export interface Tear {
+export interface TornWrite {
   /** offset of the torn record */
   readonly recordAt: number;
   readonly from: number;
@@ -123,7 +123,7 @@ export interface Tear {
 }
 
 /** @throws CommandError "failed" if nothing has been written */
-export async function lastWrite(real: string, shown: string, wal: WalRecords): Promise<Tear> {
+export async function lastWrite(real: string, shown: string, wal: WalRecords): Promise<TornWrite> {
   const { total, end } = await wal.page(real, shown, 0, 1);
   const { rows } = await wal.page(real, shown, Math.max(0, total - LAST_RECORDS), LAST_RECORDS);
   const last = rows.at(-1);

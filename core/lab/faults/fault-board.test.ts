@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { noMemberFaults } from "../../base/probe/faults.ts";
-import { FaultBoard } from "./fault-board.ts";
+import { ActiveFaults } from "./fault-board.ts";
 
 const ids = new Map([
   ["m1", "a1"],
@@ -8,7 +8,7 @@ const ids = new Map([
   ["m3", "a3"],
 ]);
 const none = new Set<string>();
-const board = () => new FaultBoard(["m1", "m2", "m3"], () => 7);
+const board = () => new ActiveFaults(["m1", "m2", "m3"], () => 7);
 
 describe("the board of faults", () => {
   it("tells a cut to both its ends, and other link faults to the sender", () => {
@@ -75,7 +75,7 @@ describe("the board of faults", () => {
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);
   });
   it("splits the cluster, and heals what is within the side that is named", () => {
-    const faults = new FaultBoard(["m1", "m2", "m3", "m4"], () => 7);
+    const faults = new ActiveFaults(["m1", "m2", "m3", "m4"], () => 7);
     faults.partition(["m4"]);
     expect(faults.list()).toHaveLength(6);
     const { healed } = faults.partition(["m3", "m4"]);

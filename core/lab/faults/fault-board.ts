@@ -18,7 +18,7 @@ const STRETCHED_MS = 5;
 /** The stored form of a fault. Its ID and text are derived from this. */
 export type StoredFault = Pick<ActiveFault, "kind" | "host" | "to" | "amount" | "since">;
 
-export class FaultBoard {
+export class ActiveFaults {
   private readonly faults = new Map<string, ActiveFault>();
 
   /** @param now wall ms */

@@ -13,14 +13,14 @@ import { CommandError } from "../../contract/host.ts";
 import type { ActiveFault, FaultKind } from "../../contract/state.ts";
 import { type Flip, flipBit } from "./damage/bit.ts";
 import * as catalogue from "./damage/catalogue.ts";
-import type { Change, Damage, Wound } from "./damage/damage.ts";
-import type { PartName } from "../../contract/parts.ts";
+import type { FileChange, DamagePlanner, DamagePlan } from "./damage/damage.ts";
+import type { ComponentName } from "../../contract/parts.ts";
 import { misconfigure } from "./misconfigure.ts";
 import {
   hostPathOf,
   ORIGINALS,
-  placeOfOriginal,
-  placeOnHost,
+  realPathOfOriginal,
+  realPathOnHost,
   readUndoRecords,
   type Undo,
   type UndoRecord,
@@ -34,7 +34,7 @@ export interface ReplacedFile {
   readonly original: string;
 }
 
-const damages: Readonly<Record<FileFaultKind, Damage>> = catalogue;
+const damages: Readonly<Record<FileFaultKind, DamagePlanner>> = catalogue;
 
 export class FileFaults {
   /** oldest first */
@@ -71,7 +71,7 @@ export class FileFaults {
   }
 
   /** @throws CommandError "failed" */
-  misconfigure(host: SimulatedHost, part: PartName): ActiveFault {
+  misconfigure(host: SimulatedHost, part: ComponentName): ActiveFault {
     return this.apply("misconfigured", host, misconfigure(host, part), part);
   }
 
@@ -179,15 +179,15 @@ export class FileFaults {
   private placesOf(undo: Undo): ReplacedFile | undefined {
     if (undo.how !== "moved") return undefined;
     const [real, original] = [
-      unlessPathConflict(() => placeOnHost(this.folder, undo.from)),
-      placeOfOriginal(this.folder, undo.to),
+      unlessPathConflict(() => realPathOnHost(this.folder, undo.from)),
+      realPathOfOriginal(this.folder, undo.to),
     ];
     return real === undefined || original === undefined ? undefined : { real, original };
   }
 
   private removeOriginals({ undo }: UndoRecord): void {
     for (const original of undo.flatMap((one) =>
-      one.how === "moved" ? (placeOfOriginal(this.folder, one.to) ?? []) : [],
+      one.how === "moved" ? (realPathOfOriginal(this.folder, one.to) ?? []) : [],
     )) {
       rmSync(original, { recursive: true, force: true });
       if (existsSync(dirname(original)) && readdirSync(dirname(original)).length === 0)
@@ -195,7 +195,7 @@ export class FileFaults {
     }
   }
 
-  private apply(kind: FaultKind, host: SimulatedHost, { text, changes }: Wound, part?: PartName): ActiveFault {
+  private apply(kind: FaultKind, host: SimulatedHost, { text, changes }: DamagePlan, part?: ComponentName): ActiveFault {
     let id: string;
     // skip an ID whose originals still exist: a stored lab may have originals without an undo record
     do id = `${kind}:${host.name}:${++this.count}`;
@@ -222,7 +222,7 @@ export class FileFaults {
     return fault;
   }
 
-  private undoOf(id: string, change: Change): Undo {
+  private undoOf(id: string, change: FileChange): Undo {
     const path = this.below(change.real);
     if (change.how === "moved")
       return {

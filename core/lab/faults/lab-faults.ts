@@ -4,9 +4,9 @@
  */
 import type { BitPlace, FaultDesk } from "../../userland/world.ts";
 import type { ChangeFeed } from "../observation/change-feed.ts";
-import type { Note } from "../observation/observation.ts";
+import type { TimelineNote } from "../observation/observation.ts";
 import { CommandError } from "../../contract/host.ts";
-import { isHard } from "../../contract/hard-faults.ts";
+import { isSevere } from "../../contract/hard-faults.ts";
 import {
   type DiskFaultKind,
   diskFaults,
@@ -16,12 +16,12 @@ import {
 } from "../../contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
 import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../../contract/state.ts";
-import { FaultBoard, SLOW_MOTION, STEP_MODE, type StoredFault } from "./fault-board.ts";
+import { ActiveFaults, SLOW_MOTION, STEP_MODE, type StoredFault } from "./fault-board.ts";
 import type { FileFaults } from "./file-faults.ts";
 import { kernelSays } from "../../userland/kernel/log.ts";
 import { type SimulatedHost, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts";
-import type { Mail } from "./mail.ts";
-import type { PartName } from "../../contract/parts.ts";
+import type { StepMode } from "./mail.ts";
+import type { ComponentName } from "../../contract/parts.ts";
 
 export interface FaultParts {
   readonly files: FileFaults;
@@ -30,9 +30,9 @@ export interface FaultParts {
   readonly hosts: readonly SimulatedHost[];
   /** @throws CommandError if no host has this name */
   machine(host: string): SimulatedHost;
-  readonly mail: Mail;
+  readonly mail: StepMode;
   readonly feed: ChangeFeed;
-  note(what: Note): void;
+  note(what: TimelineNote): void;
   /** called when a fault has modified a host's files */
   filesChanged(): void;
   /** called when the list of faults has changed */
@@ -48,7 +48,7 @@ function whatOf({ part, to, kind }: ActiveFault): TimelineEvent["what"] {
 }
 
 export class LabFaults implements FaultDesk {
-  private readonly board: FaultBoard;
+  private readonly board: ActiveFaults;
   private readonly files: FileFaults;
   private readonly reboots = new WeakSet<ActiveFault>();
   /** for each data-deleted fault, by ID: the process that has the deleted files open */
@@ -57,7 +57,7 @@ export class LabFaults implements FaultDesk {
   private readonly reinstated = new Map<string, () => void>();
 
   constructor(private readonly parts: FaultParts) {
-    this.board = new FaultBoard(parts.names, parts.now);
+    this.board = new ActiveFaults(parts.names, parts.now);
     this.files = parts.files;
     for (const fault of this.files.list()) this.board.keep(fault);
     parts.feed.setFaults(this.board.list());
@@ -145,7 +145,7 @@ export class LabFaults implements FaultDesk {
     return fault;
   }
 
-  misconfigure(host: string, part: PartName): ActiveFault {
+  misconfigure(host: string, part: ComponentName): ActiveFault {
     const fault = this.faulted(this.board.keep(this.files.misconfigure(this.parts.machine(host), part)));
     this.reread(fault);
     return fault;
@@ -374,7 +374,7 @@ export class LabFaults implements FaultDesk {
       host: fault.host,
       kind: "fault",
       text: fault.text,
-      tone: isHard(fault.kind) ? "bad" : "warn",
+      tone: isSevere(fault.kind) ? "bad" : "warn",
       what,
       peer: peerOf(fault),
     });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { LabMessage } from "../../base/probe/channel.ts";
 import type { HeldMessageRecord } from "../../base/probe/records.ts";
-import { Mail } from "./mail.ts";
+import { StepMode } from "./mail.ts";
 
 const letter = (number: number, more: Partial<HeldMessageRecord> = {}): HeldMessageRecord => ({
   kind: "letter",
@@ -20,9 +20,9 @@ const letter = (number: number, more: Partial<HeldMessageRecord> = {}): HeldMess
   ...more,
 });
 
-function make(): { mail: Mail; sent: [string, LabMessage][]; ids: () => string[] } {
+function make(): { mail: StepMode; sent: [string, LabMessage][]; ids: () => string[] } {
   const sent: [string, LabMessage][] = [];
-  const mail = new Mail({
+  const mail = new StepMode({
     hosts: ["m1", "m2"],
     send: (host, word) => sent.push([host, word]),
     onChange: () => undefined,

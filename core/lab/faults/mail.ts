@@ -5,27 +5,27 @@
 import type { LabMessage } from "../../base/probe/channel.ts";
 import type { HeldMessageRecord } from "../../base/probe/records.ts";
 import { CommandError } from "../../contract/host.ts";
-import type { MailView, WaitingLetter } from "../../contract/state.ts";
+import type { StepModeView, HeldMessageView } from "../../contract/state.ts";
 
 /** The lab-wide ID of a held message: host/number. */
 function idOf(host: string, letter: number): string {
   return `${host}/${letter}`;
 }
 
-export interface MailOptions {
+export interface StepModeOptions {
   readonly hosts: readonly string[];
   /** sends to the host's member, if it is listening */
   readonly send: (host: string, word: LabMessage) => void;
-  readonly onChange: (mail: MailView) => void;
+  readonly onChange: (mail: StepModeView) => void;
 }
 
-export class Mail {
+export class StepMode {
   private stepping = false;
-  private readonly letters = new Map<string, WaitingLetter>();
+  private readonly letters = new Map<string, HeldMessageView>();
 
-  constructor(private readonly options: MailOptions) {}
+  constructor(private readonly options: StepModeOptions) {}
 
-  view(): MailView {
+  view(): StepModeView {
     return { stepping: this.stepping, letters: [...this.letters.values()] };
   }
 

@@ -4,12 +4,12 @@
 import { readFileSync } from "node:fs";
 import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { CommandError } from "../../contract/host.ts";
-import { PART_WORDS, type PartName } from "../../contract/parts.ts";
-import { existing, type Wound } from "./damage/damage.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../contract/parts.ts";
+import { existing, type DamagePlan } from "./damage/damage.ts";
 
 const manifestPath = (pod: string): string => `/etc/kubernetes/manifests/${pod}.yaml`;
 
-const SLIPS: Readonly<Record<PartName, readonly [file: string, right: RegExp, wrong: string]>> = {
+const SLIPS: Readonly<Record<ComponentName, readonly [file: string, right: RegExp, wrong: string]>> = {
   "kube-apiserver": [manifestPath("kube-apiserver"), /(--etcd-cafile=\S+)\.crt/, "$1.cert"],
   "kube-controller-manager": [manifestPath("kube-controller-manager"), /(- --kubeconfig=\S+)\.conf/, "$1.config"],
   "kube-scheduler": [manifestPath("kube-scheduler"), /--leader-elect=/, "--leader-election="],
@@ -18,7 +18,7 @@ const SLIPS: Readonly<Record<PartName, readonly [file: string, right: RegExp, wr
 };
 
 /** Plans the change without making it. @throws CommandError "failed" */
-export function misconfigure(host: SimulatedHost, part: PartName): Wound {
+export function misconfigure(host: SimulatedHost, part: ComponentName): DamagePlan {
   const [file, right, wrong] = SLIPS[part];
   const real = existing(host, file);
   const before = readFileSync(real, "utf8");
@@ -26,7 +26,7 @@ export function misconfigure(host: SimulatedHost, part: PartName): Wound {
   if (after === before)
     throw new CommandError("failed", `${file} on ${host.name} does not have the setting that this fault changes`);
   return {
-    text: `the ${PART_WORDS[part]} on ${host.name} is misconfigured`,
+    text: `the ${COMPONENT_LABELS[part]} on ${host.name} is misconfigured`,
     changes: [{ how: "moved", real, instead: Buffer.from(after) }],
   };
 }

@@ -75,7 +75,7 @@ export const hostPathOf = (undo: Undo): string => (undo.how === "bytes" ? undo.p
 export const shownPathOf = (undo: Undo): string => hostPathOf(undo).replace(/^hosts\/[^/]+/, "");
 
 /** @returns the real path, with links followed inside the host; undefined if `path` is not on a host of the lab */
-export function placeOnHost(folder: string, path: string): string | undefined {
+export function realPathOnHost(folder: string, path: string): string | undefined {
   const [, host, below] = /^hosts\/([a-z0-9-]+)(\/.+)$/s.exec(path) ?? [];
   if (host === undefined || below === undefined || !existsSync(join(folder, "hosts", host))) return undefined;
   const tree = new HostTree(join(folder, "hosts", host));
@@ -84,7 +84,7 @@ export function placeOnHost(folder: string, path: string): string | undefined {
 }
 
 /** @param folder a real path @returns the real path; undefined if `path` is not that of an original, or leads through a link */
-export function placeOfOriginal(folder: string, path: string): string | undefined {
+export function realPathOfOriginal(folder: string, path: string): string | undefined {
   const names = path.split("/");
   if (!path.startsWith(`${ORIGINALS}/`) || names.length !== 4 || names.some((name) => /^\.{0,2}$/.test(name)))
     return undefined;

@@ -19,8 +19,8 @@ import {
   type BytesUndo,
   hostPathOf,
   type MovedUndo,
-  placeOfOriginal,
-  placeOnHost,
+  realPathOfOriginal,
+  realPathOnHost,
   shownPathOf,
   type Undo,
 } from "./undo-records.ts";
@@ -34,10 +34,10 @@ export const OVERWRITTEN = "the damaged bytes have been overwritten since";
 /** @returns "" on success, otherwise the reason */
 export function undoStep(folder: string, undo: Undo): string {
   try {
-    const real = placeOnHost(folder, hostPathOf(undo));
+    const real = realPathOnHost(folder, hostPathOf(undo));
     if (real === undefined) return OUTSIDE;
     if (undo.how === "bytes") return restoreBytes(real, undo);
-    const original = placeOfOriginal(folder, undo.to);
+    const original = realPathOfOriginal(folder, undo.to);
     return original === undefined ? OUTSIDE : restoreOriginal(real, original, undo);
   } catch (error) {
     if (!isPathConflict(error)) throw error;

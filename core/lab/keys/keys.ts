@@ -13,8 +13,8 @@ import { CommandError } from "../../contract/host.ts";
 import type { Commands, KeyDetail } from "../../contract/protocol.ts";
 import { keyHistory } from "./key-history.ts";
 import { type KnownSize, listKeys, summary } from "./key-list.ts";
-import { ServingChannel } from "./serving-channel.ts";
-import { SignedInChannel } from "./signed-in-channel.ts";
+import { FailoverChannel } from "./serving-channel.ts";
+import { PasswordChannel } from "./signed-in-channel.ts";
 
 const CALL_MS = 5000;
 /** Members close a connection that pings more often than every five seconds (embed: grpc-keepalive-min-time). */
@@ -38,7 +38,7 @@ export class Keys {
 
   /** @param hosts one channel factory per host; each is called once */
   constructor(hosts: readonly ((options: ChannelOptions) => MemberChannel)[]) {
-    this.channel = new ServingChannel(hosts.map((open) => open(CHANNEL)));
+    this.channel = new FailoverChannel(hosts.map((open) => open(CHANNEL)));
     this.client = new Client(this.channel);
   }
 
@@ -62,7 +62,7 @@ export class Keys {
 
   /** Like `setUser`, but without verifying the credentials, because the cluster may not be serving yet. */
   assume(user: User | undefined): void {
-    this.client = new Client(user === undefined ? this.channel : new SignedInChannel(this.channel, user));
+    this.client = new Client(user === undefined ? this.channel : new PasswordChannel(this.channel, user));
     this.as = user;
     this.userChanged?.();
   }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type CallOptions, type Channel, Client, ConnectionError } from "../../etcd/client/index.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
-import { ServingChannel } from "./serving-channel.ts";
+import { FailoverChannel } from "./serving-channel.ts";
 
 const ERRORS = {
   "no leader": new EtcdError("NoLeader"),
@@ -49,7 +49,7 @@ function among(...members: Member[]) {
     close: () => undefined,
   }));
   return {
-    client: new Client(new ServingChannel(channels as unknown as Channel[])),
+    client: new Client(new FailoverChannel(channels as unknown as Channel[])),
     calls,
     asked: () => calls.map(({ at }) => at),
   };

@@ -41,7 +41,7 @@ function unlessSilent<T>(answer: Promise<T>): Promise<T | undefined> {
   ]).finally(() => clearTimeout(timer));
 }
 
-export class ServingChannel implements Channel {
+export class FailoverChannel implements Channel {
   readonly endpoint: string;
   private serving = 0;
   private closed = false;

@@ -13,7 +13,7 @@ import {
 } from "../../etcd/client/index.ts";
 import type { MethodInfo } from "../../base/proto/wire.ts";
 
-export class SignedInChannel implements Channel {
+export class PasswordChannel implements Channel {
   readonly endpoint: string;
   private readonly credentials: Credentials;
   private readonly inner: Channel;

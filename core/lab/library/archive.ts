@@ -17,13 +17,13 @@ import { laterFormat } from "../../contract/later-format.ts";
 import type { LabFile } from "./lab-file.ts";
 import { spaceProblem } from "./free-space.ts";
 import { relativeTarget, staysOnHost, storedTarget } from "./host-links.ts";
-import { makeFolder, type TreeEntry, walkLab } from "./copy-tree.ts";
+import { makeDirectoryWithMode, type TreeEntry, walkLab } from "./copy-tree.ts";
 import { ArchiveError, readTar, type TarEntry, writeTar } from "../../userland/tar-archive.ts";
 
 export { ArchiveError };
-export const ARCHIVE_ENDING = ".quorum-lab.tar.gz";
+export const ARCHIVE_EXTENSION = ".quorum-lab.tar.gz";
 /** The extension when saved from the UI. For a double click, macOS and Windows consider only the last extension. */
-export const DOCUMENT_ENDING = ".qlab";
+export const DOCUMENT_EXTENSION = ".qlab";
 /** Suffix of an incomplete file. */
 const PART = ".part";
 
@@ -133,9 +133,9 @@ function takePart(part: string): number {
 }
 
 /** Removes the partial files of processes that were killed while saving a lab. */
-export function sweepParts(folder: string): void {
+export function removePartialFiles(folder: string): void {
   for (const name of existsSync(folder) ? readdirSync(folder) : []) {
-    if (![ARCHIVE_ENDING, DOCUMENT_ENDING].some((ending) => name.endsWith(ending + PART))) continue;
+    if (![ARCHIVE_EXTENSION, DOCUMENT_EXTENSION].some((ending) => name.endsWith(ending + PART))) continue;
     const part = join(folder, name);
     const own = lockFileNow(part, "segment");
     if (own === undefined) continue;
@@ -282,7 +282,7 @@ async function unpack(
       (listed.kind !== "link" || head.target === listed.target);
     if (!same) throw new ArchiveError(`${listed.path}: the archive does not match its manifest`);
     const to = storedPath(folder, listed.path);
-    if (listed.kind === "folder") await makeFolder(to, listed.mode);
+    if (listed.kind === "folder") await makeDirectoryWithMode(to, listed.mode);
     else if (listed.kind === "link") links.push(listed);
     else await unpackFile(data, listed, to, advance);
   }

@@ -23,9 +23,9 @@ import { buffer } from "node:stream/consumers";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import * as host from "../../base/platform/permissions/fs.ts";
-import { LAB_TEMPLATES, type LabShape, nameProblem, settledShape, shapeProblem } from "../../contract/labs.ts";
+import { LAB_TEMPLATES, type LabShape, nameProblem, normalizeShape, shapeProblem } from "../../contract/labs.ts";
 import { lockLab, readLabFile, writeLabFile } from "./lab-file.ts";
-import { LabCatalogue } from "./catalogue.ts";
+import { LabCatalog } from "./catalogue.ts";
 import { readTar, type TarEntry, writeTar } from "../../userland/tar-archive.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { openOwners } from "../../hosts/files/host-owners.ts";
@@ -33,12 +33,12 @@ import { replaceFile } from "../../base/platform/node/replace-file.ts";
 
 const shape: LabShape = LAB_TEMPLATES[0]!.shape;
 let base: string;
-let catalogue: LabCatalogue;
+let catalogue: LabCatalog;
 let now = 1_000_000;
 
 beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-catalogue-"));
-  catalogue = new LabCatalogue({
+  catalogue = new LabCatalog({
     folder: join(base, "labs"),
     saved: join(base, "saved"),
     version: "0",
@@ -90,8 +90,8 @@ describe("shapes and names", () => {
     [{ flavour: "kubeadm", flags: "3.4" }, "requires 3.6 flags"],
   ])("%j is refused", (change, words) => expect(shapeProblem({ ...shape, ...change })).toContain(words));
   it("kubeadm's hosts have Kubernetes and TLS, whoever asks", () => {
-    expect(settledShape({ ...shape, flavour: "kubeadm" })).toMatchObject({ kubernetes: true, tls: true });
-    expect(settledShape(shape)).toEqual(shape);
+    expect(normalizeShape({ ...shape, flavour: "kubeadm" })).toMatchObject({ kubernetes: true, tls: true });
+    expect(normalizeShape(shape)).toEqual(shape);
   });
   it.each(["", " a", "a/b", "a\\b", "a\u0007", "a\u202eb", "x".repeat(61)])("%j is no name", (name) =>
     expect(nameProblem(name)).not.toBe(""),

@@ -8,23 +8,23 @@ import { rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { blockOf } from "../../hosts/addresses.ts";
 import { CommandError } from "../../contract/host.ts";
-import { type LabShape, type LabSummary, nameProblem, settledShape, shapeProblem } from "../../contract/labs.ts";
+import { type LabShape, type LabSummary, nameProblem, normalizeShape, shapeProblem } from "../../contract/labs.ts";
 import {
   hasLab,
   isOpen,
   type LabFile,
-  LabFolderError,
+  LabDirectoryError,
   lockLab,
   readLabFile,
   shapeOf,
   wasLocked,
   writeLabFile,
 } from "./lab-file.ts";
-import { ARCHIVE_ENDING, ArchiveError, openArchive, type Progress, saveArchive, sweepParts } from "./archive.ts";
+import { ARCHIVE_EXTENSION, ArchiveError, openArchive, type Progress, saveArchive, removePartialFiles } from "./archive.ts";
 import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";
 import { repairLinks } from "./host-links.ts";
 
-export interface CatalogueOptions {
+export interface CatalogOptions {
   /** the library directory; created if missing */
   readonly folder: string;
   /** the directory for saved labs */
@@ -44,13 +44,13 @@ const NAMES_TRIED = 1000;
 
 const failed = (message: string, cause?: unknown): CommandError => new CommandError("failed", message, { cause });
 
-export class LabCatalogue {
+export class LabCatalog {
   readonly folder: string;
   readonly saved: string;
   /** labs outside the library that were opened by path: ~1, ~2, ... */
   private readonly outside: string[] = [];
 
-  constructor(private readonly options: CatalogueOptions) {
+  constructor(private readonly options: CatalogOptions) {
     mkdirSync(options.folder, { recursive: true, mode: 0o700 });
     this.folder = realpathSync(options.folder);
     this.saved = options.saved;
@@ -123,7 +123,7 @@ export class LabCatalogue {
 
   /** @throws CommandError */
   create(name: string, wanted: LabShape): string {
-    const shape = settledShape(wanted);
+    const shape = normalizeShape(wanted);
     const problem = nameProblem(name) || shapeProblem(shape);
     if (problem !== "") throw failed(problem);
     this.checkFree(name);
@@ -208,7 +208,7 @@ export class LabCatalogue {
   async save(
     id: string,
     path?: string,
-    ending = ARCHIVE_ENDING,
+    ending = ARCHIVE_EXTENSION,
     signal?: AbortSignal,
   ): Promise<{ readonly path: string; readonly bytes: number }> {
     const folder = this.folderOf(id);
@@ -251,7 +251,7 @@ export class LabCatalogue {
         try {
           file = readLabFile(made);
         } catch (error) {
-          if (!(error instanceof LabFolderError)) throw error;
+          if (!(error instanceof LabDirectoryError)) throw error;
           throw new ArchiveError(error.message.replaceAll(made, "the saved lab"), { cause: error });
         }
         if (file === undefined) throw new ArchiveError("the archive has no lab.json");
@@ -403,7 +403,7 @@ export class LabCatalogue {
       // a failed cleanup must not prevent startup
       if (isLeft) await rm(folder, { recursive: true, force: true }).catch(() => undefined);
     }
-    sweepParts(this.saved);
+    removePartialFiles(this.saved);
   }
 }
 
@@ -450,7 +450,7 @@ function tryRead(folder: string): LabFile | undefined {
   try {
     return readLabFile(folder);
   } catch (error) {
-    if (error instanceof LabFolderError) return undefined;
+    if (error instanceof LabDirectoryError) return undefined;
     throw error;
   }
 }
@@ -461,7 +461,7 @@ function readFile(folder: string, id: string): LabFile {
     if (file === undefined) throw failed(`${id} has no lab.json`);
     return file;
   } catch (error) {
-    if (error instanceof LabFolderError) throw failed(error.message, error);
+    if (error instanceof LabDirectoryError) throw failed(error.message, error);
     throw error;
   }
 }
@@ -471,7 +471,7 @@ function lock(folder: string): (now?: string) => void {
   try {
     return lockLab(folder);
   } catch (error) {
-    if (error instanceof LabFolderError && error.code === "lab-locked")
+    if (error instanceof LabDirectoryError && error.code === "lab-locked")
       throw new CommandError("lab-running", error.message.split(";")[0]!, { cause: error });
     throw error;
   }

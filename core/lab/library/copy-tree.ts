@@ -88,7 +88,7 @@ function isGone(error: unknown): boolean {
 }
 
 /** Sets the mode regardless of the umask, so that a host's users keep their access. */
-export async function makeFolder(path: string, mode: number): Promise<void> {
+export async function makeDirectoryWithMode(path: string, mode: number): Promise<void> {
   await mkdir(path, { mode: 0o700 });
   await chmod(path, (mode & 0o755) | 0o700);
 }
@@ -98,7 +98,7 @@ export async function copyLab(source: string, target: string, signal?: AbortSign
   for await (const entry of walkLab(source)) {
     signal?.throwIfAborted();
     const to = storedPath(target, entry.path);
-    if (entry.kind === "folder") await makeFolder(to, entry.mode);
+    if (entry.kind === "folder") await makeDirectoryWithMode(to, entry.mode);
     else if (entry.kind === "link") symlinkSync(storedTarget(target, entry.path, entry.target), to);
     else {
       await copyFile(storedPath(source, entry.path), to, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);

@@ -5,24 +5,24 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { WindowSession } from "../ui-server/window-session.ts";
-import type { HostFrame } from "../../contract/protocol.ts";
+import type { BackendFrame } from "../../contract/protocol.ts";
 import { LAB_TEMPLATES, type LabShape, type LabSummary } from "../../contract/labs.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { type FakeMember, fakeMembers } from "../testing/fake-members.ts";
-import { LabCatalogue } from "./catalogue.ts";
-import { LabDesk } from "./desk.ts";
+import { LabCatalog } from "./catalogue.ts";
+import { LabManager } from "./desk.ts";
 import { LabPki, PKI } from "../../hosts/member/lab-pki.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 
 let base: string;
-let catalogue: LabCatalogue;
-let desk: LabDesk;
+let catalogue: LabCatalog;
+let desk: LabManager;
 let members: readonly FakeMember[];
 let open: (folder: string, id: string) => Promise<Lab>;
 
 beforeEach(async () => {
   base = mkdtempSync(join(tmpdir(), "quorum-desk-"));
-  catalogue = new LabCatalogue({
+  catalogue = new LabCatalog({
     folder: join(base, "labs"),
     saved: join(base, "saved"),
     version: "0",
@@ -43,7 +43,7 @@ beforeEach(async () => {
       etcdProgram: "/nowhere/etcd",
       programs: {},
     });
-  desk = await LabDesk.begin({ catalogue, open }, join(base, "lab"));
+  desk = await LabManager.begin({ catalogue, open }, join(base, "lab"));
   desk.first.start();
 });
 afterEach(async () => {
@@ -71,7 +71,7 @@ it("snapshots that are handed over gather in one lab, each once, and none replac
 
 /** A window that keeps what it is told. */
 class TestWindow {
-  readonly frames: HostFrame[] = [];
+  readonly frames: BackendFrame[] = [];
   readonly session = new WindowSession(desk, (frame) => this.frames.push(frame));
   private next = 1;
   constructor() {

@@ -2,26 +2,26 @@
  * Manages the labs that run in this process, the library, and the windows, each of which shows one lab. When a window
  * leaves a lab, the user chooses whether it keeps running. No lab outlives the process.
  */
-import { CommandError, type LabHosts, type WindowHost } from "../../contract/host.ts";
-import { isPassingLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../../contract/labs.ts";
+import { CommandError, type MultiLabBackend, type WindowBackend } from "../../contract/host.ts";
+import { isTemporaryLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../../contract/labs.ts";
 import type { Lab } from "../lab.ts";
 import type { DrillCommands } from "../../contract/drills.ts";
-import { DOCUMENT_ENDING } from "./archive.ts";
+import { DOCUMENT_EXTENSION } from "./archive.ts";
 import { copyToHome } from "./handed-file.ts";
 import { Imports } from "./imports.ts";
-import { LabFolderError } from "./lab-file.ts";
-import type { LabCatalogue } from "./catalogue.ts";
-import { type DrillsHost, isDrillLab, type MakeDrillsHost } from "./drills-host.ts";
-import { type DeskCommand, LabWindow } from "./lab-window.ts";
+import { LabDirectoryError } from "./lab-file.ts";
+import type { LabCatalog } from "./catalogue.ts";
+import { type DrillBackend, isDrillLab, type DrillBackendFactory } from "./drills-host.ts";
+import { type ManagerCommand, LabWindow } from "./lab-window.ts";
 import { TourLab } from "./tour-lab.ts";
 import { PLAIN_SHAPE } from "../../contract/labs.ts";
 
-export interface DeskOptions {
-  readonly catalogue: LabCatalogue;
+export interface LabManagerOptions {
+  readonly catalogue: LabCatalog;
   /** opens the lab in that directory without starting it @throws LabDirectoryError */
   readonly open: (folder: string, id: string) => Promise<Lab>;
   /** called on the first drill command; absent if drills are not available */
-  readonly drills?: MakeDrillsHost;
+  readonly drills?: DrillBackendFactory;
 }
 
 /** Maximum running labs. Each can have nine member processes. */
@@ -31,12 +31,12 @@ const SNAPSHOTS_LAB = "Opened snapshots";
 type Args<K extends keyof LabsCommands> = LabsCommands[K]["args"];
 type Reply<K extends keyof LabsCommands> = LabsCommands[K]["reply"];
 
-export class LabDesk implements LabHosts {
+export class LabManager implements MultiLabBackend {
   private readonly running = new Map<string, Lab>();
   private readonly windows = new Set<LabWindow>();
   /** the library lab that each window showed before a drill or a tour */
   private readonly before = new Map<LabWindow, string>();
-  private drills: Promise<DrillsHost> | undefined;
+  private drills: Promise<DrillBackend> | undefined;
   /** serializes the operations on each lab, so that it cannot be opened while it is closing */
   private readonly queues = new Map<string, Promise<unknown>>();
   private readonly tour: TourLab;
@@ -44,7 +44,7 @@ export class LabDesk implements LabHosts {
   private closed = false;
 
   private constructor(
-    private readonly options: DeskOptions,
+    private readonly options: LabManagerOptions,
     private home: string,
   ) {
     this.imports = new Imports(options.catalogue);
@@ -52,9 +52,9 @@ export class LabDesk implements LabHosts {
   }
 
   /** @param folder directory of the lab that windows show first @throws LabDirectoryError */
-  static async begin(options: DeskOptions, folder: string): Promise<LabDesk> {
+  static async begin(options: LabManagerOptions, folder: string): Promise<LabManager> {
     const id = options.catalogue.idOf(folder);
-    const manager = new LabDesk(options, id);
+    const manager = new LabManager(options, id);
     const lab = await options.open(folder, id);
     manager.running.set(id, lab);
     await options.catalogue.sweep();
@@ -66,7 +66,7 @@ export class LabDesk implements LabHosts {
     return this.running.get(this.home)!;
   }
 
-  forWindow(): WindowHost {
+  forWindow(): WindowBackend {
     const window: LabWindow = new LabWindow(this.first, this.home, {
       command: (name, args) => this.execute(window, name, args),
       closed: () => {
@@ -121,7 +121,7 @@ export class LabDesk implements LabHosts {
     await Promise.all([this.tour.end(), ...[...this.running.values()].map((lab) => lab.close())]);
   }
 
-  private async execute(window: LabWindow, name: DeskCommand, args: unknown): Promise<unknown> {
+  private async execute(window: LabWindow, name: ManagerCommand, args: unknown): Promise<unknown> {
     const { catalogue } = this.options;
     if (isOfDrills(name)) return (await this.drillsHost()).execute(name, args);
     switch (name) {
@@ -138,7 +138,7 @@ export class LabDesk implements LabHosts {
       case "labs.save": {
         const { id, stopFirst } = args as Args<"labs.save">;
         return (await this.still(id, stopFirst, () =>
-          catalogue.save(id, undefined, DOCUMENT_ENDING),
+          catalogue.save(id, undefined, DOCUMENT_EXTENSION),
         )) satisfies Reply<"labs.save">;
       }
       case "labs.import": {
@@ -203,9 +203,9 @@ export class LabDesk implements LabHosts {
   private async open(window: LabWindow, { id, left }: Args<"labs.open">): Promise<null> {
     const before = window.shows;
     window.show(await this.labToShow(id), id);
-    if (isPassingLab(before)) {
+    if (isTemporaryLab(before)) {
       if (before.startsWith(TOUR_LAB) && this.shownIn(before).length === 0) await this.endTour();
-    } else if (isPassingLab(id)) this.before.set(window, before);
+    } else if (isTemporaryLab(id)) this.before.set(window, before);
     else if (left === "stops" && before !== id) {
       await this.inTurn(before, async () => {
         // another window still shows it
@@ -228,7 +228,7 @@ export class LabDesk implements LabHosts {
   }
 
   /** @throws CommandError */
-  private drillsHost(): Promise<DrillsHost> {
+  private drillsHost(): Promise<DrillBackend> {
     const { drills, catalogue } = this.options;
     if (drills === undefined || this.closed) throw new CommandError("no-drills", "drills are not available here");
     this.drills ??= drills({
@@ -310,7 +310,7 @@ export class LabDesk implements LabHosts {
       lab.start();
       return lab;
     } catch (error) {
-      if (error instanceof LabFolderError)
+      if (error instanceof LabDirectoryError)
         throw new CommandError("lab-running", error.message.split(";")[0]!, { cause: error });
       throw error;
     }
@@ -349,6 +349,6 @@ export class LabDesk implements LabHosts {
   }
 }
 
-function isOfDrills(name: DeskCommand): name is keyof DrillCommands {
+function isOfDrills(name: ManagerCommand): name is keyof DrillCommands {
   return name.startsWith("drill");
 }

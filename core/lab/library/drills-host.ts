@@ -5,7 +5,7 @@
 import type { DrillCommands } from "../../contract/drills.ts";
 import type { Lab } from "../lab.ts";
 
-export interface DrillsHost {
+export interface DrillBackend {
   /** @throws CommandError */
   execute(name: keyof DrillCommands, args: unknown): Promise<unknown>;
   /** the lab with this ID, once its drill's setup is complete */
@@ -14,14 +14,14 @@ export interface DrillsHost {
 }
 
 /** What drills need from the lab manager. */
-export interface DrillsDoor {
+export interface LabManagerAccess {
   /** Switches all windows away from this lab, which is about to close. */
   vacate(id: string): void;
   /** the address blocks that the library's labs use */
   takenBlocks(): ReadonlySet<number>;
 }
 
-export type MakeDrillsHost = (manager: DrillsDoor) => Promise<DrillsHost>;
+export type DrillBackendFactory = (manager: LabManagerAccess) => Promise<DrillBackend>;
 
 /** Never matches the ID of a library lab. */
 const DRILL_LAB = /^drill~\d{1,9}$/;

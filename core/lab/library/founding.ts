@@ -16,7 +16,7 @@ import { CapturingTerminal } from "../../userland/terminal.ts";
 import type { ShellWorld } from "../../userland/world.ts";
 import { TEMPLATE_CONFIG } from "../../programs/kubeadm/configuration.ts";
 
-export interface FoundingOptions {
+export interface ClusterBootstrapOptions {
   readonly voters: readonly SimulatedHost[];
   readonly learners: readonly SimulatedHost[];
   readonly auth: boolean;
@@ -36,13 +36,13 @@ const texts = (...names: ConstructorParameters<typeof EtcdError>[0][]): Readonly
 /** Errors that mean that an earlier attempt has already completed the step. */
 const DONE_BEFORE = texts("UserAlreadyExists", "RoleAlreadyExists", "PeerUrlExists");
 
-export class Founding {
+export class ClusterBootstrap {
   private over = false;
   private readonly abort = new AbortController();
   private done: Promise<boolean> | undefined;
   private readonly waits = new Set<{ readonly timer: Timer; readonly wake: () => void }>();
 
-  constructor(private readonly options: FoundingOptions) {}
+  constructor(private readonly options: ClusterBootstrapOptions) {}
 
   begin(): void {
     this.done ??= this.run();

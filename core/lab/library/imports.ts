@@ -1,9 +1,9 @@
 /** Tracks the saved labs that are being unpacked, for progress reports and cancellation. */
 import { CommandError } from "../../contract/host.ts";
 import type { ImportProgress } from "../../contract/labs.ts";
-import type { LabCatalogue } from "./catalogue.ts";
+import type { LabCatalog } from "./catalogue.ts";
 
-type Imported = Awaited<ReturnType<LabCatalogue["import"]>>;
+type Imported = Awaited<ReturnType<LabCatalog["import"]>>;
 
 interface Running {
   /** the window that requested it, if any */
@@ -15,7 +15,7 @@ interface Running {
 export class Imports {
   private readonly running = new Map<Running, Promise<Imported>>();
 
-  constructor(private readonly catalogue: LabCatalogue) {}
+  constructor(private readonly catalogue: LabCatalog) {}
 
   /** @throws CommandError */
   run(path: string, name: string, owner?: object): Promise<Imported> {

@@ -17,7 +17,7 @@ import { isHeld, isLocked, lockFileNow, locksHold } from "../../base/platform/no
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { APISERVER_PORT, type HostAddress } from "../../hosts/addresses.ts";
 import { laterFormat } from "../../contract/later-format.ts";
-import { type LabShape, nameProblem, PLAIN_SHAPE, settledShape, shapeProblem } from "../../contract/labs.ts";
+import { type LabShape, nameProblem, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../contract/labs.ts";
 import { isEtcdMinor } from "../../base/platform/etcd-versions.ts";
 
 export interface LabFile {
@@ -46,7 +46,7 @@ export interface LabFile {
   readonly moving?: readonly HostAddress[];
 }
 
-export class LabFolderError extends Error {
+export class LabDirectoryError extends Error {
   constructor(
     readonly code: "lab-locked" | "lab-unreadable",
     message: string,
@@ -82,13 +82,13 @@ export function readLabFile(folder: string): LabFile | undefined {
   try {
     value = JSON.parse(decodeText(readFileSync(path)));
   } catch (error) {
-    throw new LabFolderError(
+    throw new LabDirectoryError(
       "lab-unreadable",
       `${path} cannot be read: ${error instanceof Error ? error.message : String(error)}`,
     );
   }
   const problem = fileProblem(value);
-  if (problem !== "") throw new LabFolderError("lab-unreadable", `${path} ${problem}`);
+  if (problem !== "") throw new LabDirectoryError("lab-unreadable", `${path} ${problem}`);
   const { version: _version, ...file } = value as LabFile & { readonly version: number };
   return upToDate(file);
 }
@@ -107,7 +107,7 @@ function upToDate(file: LabFile): LabFile {
     ...file,
     original: file.original.map(host),
     addresses: file.addresses.map(host),
-    ...(shape !== undefined && { shape: settledShape({ ...earlyShape(0), ...shape }) }),
+    ...(shape !== undefined && { shape: normalizeShape({ ...earlyShape(0), ...shape }) }),
   };
 }
 
@@ -261,16 +261,16 @@ export function lockLab(folder: string): (now?: string) => void {
       }
       const holder = holderOf(path);
       if (holder === process.pid)
-        throw new LabFolderError("lab-locked", `the lab in ${folder} is already open in this process`);
+        throw new LabDirectoryError("lab-locked", `the lab in ${folder} is already open in this process`);
       if (holder !== undefined)
-        throw new LabFolderError(
+        throw new LabDirectoryError(
           "lab-locked",
           `the lab in ${folder} is open in process ${holder}; close it there, or choose another directory with --lab`,
         );
       if (isHeld(path)) {
         // another process may be probing the lock at the same moment
         if (tries < LOOKS) continue;
-        throw new LabFolderError(
+        throw new LabDirectoryError(
           "lab-locked",
           `the lab in ${folder} is open in another container; close it there, or choose another directory with --lab`,
         );

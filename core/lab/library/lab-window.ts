@@ -1,5 +1,5 @@
 /** The backend of one window: forwards to the lab that it currently shows, and can switch to another. */
-import { type ChangesFrame, type WindowHost } from "../../contract/host.ts";
+import { type ChangesFrame, type WindowBackend } from "../../contract/host.ts";
 import type { DrillCommands } from "../../contract/drills.ts";
 import type { LabsCommands } from "../../contract/labs.ts";
 import type { CommandName } from "../../contract/protocol.ts";
@@ -7,14 +7,14 @@ import type { LabState } from "../../contract/state.ts";
 import type { Lab } from "../lab.ts";
 
 /** Commands that do not belong to a single lab. */
-export type DeskCommand = keyof LabsCommands | keyof DrillCommands;
+export type ManagerCommand = keyof LabsCommands | keyof DrillCommands;
 
 export interface LabWindowOptions {
-  readonly command: (name: DeskCommand, args: unknown) => Promise<unknown>;
+  readonly command: (name: ManagerCommand, args: unknown) => Promise<unknown>;
   readonly closed: () => void;
 }
 
-export class LabWindow implements WindowHost {
+export class LabWindow implements WindowBackend {
   private listener: ((frame: ChangesFrame) => void) | undefined;
   private replaced: () => void = () => undefined;
   private stop: () => void = () => undefined;
@@ -66,6 +66,6 @@ export class LabWindow implements WindowHost {
   }
 }
 
-function isManagerCommand(name: CommandName): name is DeskCommand {
+function isManagerCommand(name: CommandName): name is ManagerCommand {
   return name.startsWith("labs.") || name.startsWith("drill");
 }

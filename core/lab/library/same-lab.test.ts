@@ -22,7 +22,7 @@ import { type LabShape, PLAIN_SHAPE } from "../../contract/labs.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { fakeMembers } from "../testing/fake-members.ts";
 import { killedAt } from "../testing/killed-at.ts";
-import { LabCatalogue } from "./catalogue.ts";
+import { LabCatalog } from "./catalogue.ts";
 import { repairLinks } from "./host-links.ts";
 
 const PATIENT = { timeout: 30_000 };
@@ -31,12 +31,12 @@ const OTHER_BLOCKS = Array.from({ length: 60 }, (_, at) => at + 1);
 const WAL = "/var/lib/etcd/member/wal";
 
 let base: string;
-let catalogue: LabCatalogue;
+let catalogue: LabCatalog;
 const opened: Lab[] = [];
 
 beforeEach(() => {
   base = mkdtempSync(join(tmpdir(), "quorum-same-"));
-  catalogue = new LabCatalogue({
+  catalogue = new LabCatalog({
     folder: join(base, "labs"),
     saved: join(base, "saved"),
     version: "0",

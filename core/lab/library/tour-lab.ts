@@ -6,10 +6,10 @@ import { rm } from "node:fs/promises";
 import { CommandError } from "../../contract/host.ts";
 import { type LabShape, TOUR_LAB } from "../../contract/labs.ts";
 import type { Lab } from "../lab.ts";
-import type { LabCatalogue } from "./catalogue.ts";
+import type { LabCatalog } from "./catalogue.ts";
 
 export interface TourLabOptions {
-  readonly catalogue: LabCatalogue;
+  readonly catalogue: LabCatalog;
   readonly open: (folder: string, id: string) => Promise<Lab>;
   /** Switches all windows away from this lab, which is about to close. */
   readonly vacate: (id: string) => void;

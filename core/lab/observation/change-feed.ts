@@ -11,7 +11,7 @@ import {
   type LabState,
   type LogEntryView,
   LOG_WINDOW,
-  type MailView,
+  type StepModeView,
   type MemberView,
   type MessageMark,
   type RaftView,
@@ -20,7 +20,7 @@ import {
   type TimelineEvent,
 } from "../../contract/state.ts";
 import { Marks } from "./marks.ts";
-import { Pace } from "./pace.ts";
+import { Throttle } from "./pace.ts";
 
 /** Minimum ms between frames. 30 per second look as live as 60, at half the rendering cost. */
 const FRAME_MS = 33;
@@ -48,7 +48,7 @@ const OUTPUT_CHARS = 64 * 1024;
 /** Maximum keys listed in one frame. With more, the UI reloads its keys. */
 const KEYS_MAX = 64;
 
-export type PassingChange = Extract<Change, { type: "snapshots" | "meters" | "watching" | "journal" | "kubernetes" }>;
+export type TransientChange = Extract<Change, { type: "snapshots" | "meters" | "watching" | "journal" | "kubernetes" }>;
 
 interface PendingLog {
   appended: LogEntryView[];
@@ -65,14 +65,14 @@ export class ChangeFeed {
   private timerAt = Infinity;
   private flushedAt = -Infinity;
   private readonly members = new Map<string, MemberView>();
-  private readonly memberPace = new Pace();
+  private readonly memberPace = new Throttle();
   private readonly logs: { host: string; log: PendingLog }[] = [];
   private timeline: TimelineEvent[] = [];
   private readonly marks = new Marks();
-  private readonly markPace = new Pace();
+  private readonly markPace = new Throttle();
   private lab: LabState["lab"] | undefined;
   private faults: readonly ActiveFault[] | undefined;
-  private mail: MailView | undefined;
+  private mail: StepModeView | undefined;
   private services: readonly ServiceView[] | undefined;
   private terminals: readonly TerminalView[] | undefined;
   /** transient changes, which are not part of the state: samples, watchers, log lines, snapshot files */
@@ -172,7 +172,7 @@ export class ChangeFeed {
     this.faults = faults;
     this.arm();
   }
-  setMail(mail: MailView): void {
+  setMail(mail: StepModeView): void {
     this.mail = mail;
     this.arm();
   }
@@ -196,7 +196,7 @@ export class ChangeFeed {
   /**
    * Sends a transient change to the subscribers. A pending full report is replaced by a later one of the same thing.
    */
-  pass(change: PassingChange): void {
+  pass(change: TransientChange): void {
     // snapshot files are sent only when they change, so they must be recorded even without subscribers
     if (this.listeners.size === 0 && change.type !== "snapshots") return;
     if (change.type !== "meters" && change.type !== "journal" && change.type !== "kubernetes") {

@@ -1,18 +1,18 @@
 /** Tracks which windows are subscribed to which topics, so that the lab collects detailed data only on demand. */
-import type { LookTopic } from "../../contract/watching.ts";
+import type { ViewTopic } from "../../contract/watching.ts";
 
 /** Maximum subscribers per topic. Further ones are ignored. */
 const VIEWERS_MAX = 64;
 
-export class Lookouts {
+export class ViewSubscriptions {
   private readonly viewers = new Map<string, Set<string>>();
 
   /**
    * @param onTurn called when a topic gets its first subscriber or loses its last. `host` is "" if the topic has none.
    */
-  constructor(private readonly onTurn: (topic: LookTopic, host: string, on: boolean) => void) {}
+  constructor(private readonly onTurn: (topic: ViewTopic, host: string, on: boolean) => void) {}
 
-  set(viewer: string, topic: LookTopic, host: string, on: boolean): void {
+  set(viewer: string, topic: ViewTopic, host: string, on: boolean): void {
     const name = `${topic} ${host}`;
     const before = this.viewers.get(name) ?? new Set();
     const had = before.size > 0;
@@ -23,7 +23,7 @@ export class Lookouts {
     if (had !== before.size > 0) this.onTurn(topic, host, !had);
   }
 
-  isLooking(topic: LookTopic, host = ""): boolean {
+  isLooking(topic: ViewTopic, host = ""): boolean {
     return this.viewers.has(`${topic} ${host}`);
   }
 
@@ -31,7 +31,7 @@ export class Lookouts {
   clear(): void {
     for (const name of [...this.viewers.keys()]) {
       this.viewers.delete(name);
-      const [topic, host] = name.split(" ") as [LookTopic, string];
+      const [topic, host] = name.split(" ") as [ViewTopic, string];
       this.onTurn(topic, host, false);
     }
   }

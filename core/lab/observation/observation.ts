@@ -4,17 +4,17 @@
  */
 import type { Clock } from "../../base/platform/clock.ts";
 import type { MetersRecord } from "../../base/probe/records.ts";
-import { type Answers, SAMPLES_RECORDED, WAYS_RECORDED } from "../../contract/recording.ts";
+import { type RecordedReplies, SAMPLES_RECORDED, TRACES_RECORDED } from "../../contract/recording.ts";
 import type { LabState, TimelineEvent } from "../../contract/state.ts";
 import { MeterHistory } from "../member-page/meter-history.ts";
 import { deflateQuickly } from "../recording/deflate.ts";
 import { Recorder } from "../recording/recorder.ts";
 import { ChangeFeed } from "./change-feed.ts";
-import { RequestWays } from "./request-ways.ts";
+import { RaftRequestTraces } from "./request-ways.ts";
 import { type LabNames, Timeline } from "./timeline.ts";
 
 /** A timeline event, before it gets its ID, time and term. */
-export type Note = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> &
+export type TimelineNote = Pick<TimelineEvent, "host" | "kind" | "text" | "tone"> &
   Partial<Pick<TimelineEvent, "what" | "peer">>;
 
 interface KnownHosts extends LabNames {
@@ -25,7 +25,7 @@ interface KnownHosts extends LabNames {
 export class Observation {
   readonly feed: ChangeFeed;
   readonly timeline: Timeline;
-  readonly ways = new RequestWays();
+  readonly ways = new RaftRequestTraces();
   /** records the last minutes */
   readonly recorder: Recorder;
   private readonly meters = new Map<string, MeterHistory>();
@@ -46,7 +46,7 @@ export class Observation {
     this.feed.record((frame) => this.recorder.take(frame));
   }
 
-  note(event: Note): void {
+  note(event: TimelineNote): void {
     this.timeline.add({ at: this.clock.now(), term: this.hosts.termOn(event.host), what: "", peer: "", ...event });
   }
 
@@ -62,9 +62,9 @@ export class Observation {
   }
 
   /** The data that the UI gets on request rather than as changes, which a recording must include separately. */
-  private answers(): Answers {
+  private answers(): RecordedReplies {
     return {
-      ways: this.ways.latest(WAYS_RECORDED),
+      ways: this.ways.latest(TRACES_RECORDED),
       samples: Object.fromEntries(
         [...this.meters].map(([host, history]) => [host, history.list().slice(-SAMPLES_RECORDED)]),
       ),

@@ -6,7 +6,7 @@
 /** Minimum interval in ms. */
 const PACE_MS = 200;
 
-export class Pace {
+export class Throttle {
   private toldAt = -Infinity;
   private due = Infinity;
 

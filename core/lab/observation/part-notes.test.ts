@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { RequestFact } from "../../base/probe/apiserver-channel.ts";
 import type { ServiceView } from "../../contract/state.ts";
-import { NodeNotes, PartNotes } from "./part-notes.ts";
+import { NodeEvents, ComponentEvents } from "./part-notes.ts";
 
 const unit = (name: string, active: ServiceView["active"], detail = ""): ServiceView => ({
   host: "m1",
@@ -12,7 +12,7 @@ const unit = (name: string, active: ServiceView["active"], detail = ""): Service
 
 /** What is told of a part that goes through these states, two seconds each. */
 function told(...states: ServiceView[][]): string[] {
-  const notes = new PartNotes();
+  const notes = new ComponentEvents();
   return states.flatMap((now, at) => notes.of(now, at * 2000).map(({ text }) => text));
 }
 
@@ -52,7 +52,7 @@ it("a unit that is started again and again has failed once", () => {
 
 it("the node controller's writes say that a node is lost and a pod evicted; those of others do not", () => {
   const user = "system:serviceaccount:kube-system:node-controller";
-  const notes = new NodeNotes();
+  const notes = new NodeEvents();
   const said = (fact: Partial<RequestFact>): string | undefined =>
     notes.of({ code: 200, reason: "", user, agent: "", subresource: "", namespace: "shop", ...fact } as RequestFact)
       ?.text;

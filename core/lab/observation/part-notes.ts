@@ -3,9 +3,9 @@
  * evicted pods.
  */
 import type { RequestFact } from "../../base/probe/apiserver-channel.ts";
-import { isPart, LEADS, PART_WORDS, type PartView } from "../../contract/parts.ts";
+import { isComponent, LEADS, COMPONENT_LABELS, type ComponentView } from "../../contract/parts.ts";
 import type { ServiceView, TimelineEvent } from "../../contract/state.ts";
-import type { Note } from "./observation.ts";
+import type { TimelineNote } from "./observation.ts";
 
 /** A unit that has exited and is waiting for its restart is "activating". */
 const statusOf = (part: ServiceView | undefined): ServiceView["active"] =>
@@ -18,9 +18,9 @@ const statusOf = (part: ServiceView | undefined): ServiceView["active"] =>
 /** A failed component counts as recovered after it has run for this long. */
 export const STEADY_MS = 3000;
 
-export class PartNotes {
+export class ComponentEvents {
   /** the last reported state of each component */
-  private readonly told = new Map<string, PartView>();
+  private readonly told = new Map<string, ComponentView>();
   /** for components that had failed: when they started running again */
   private readonly trying = new Map<string, number>();
 
@@ -30,8 +30,8 @@ export class PartNotes {
   }
 
   /** Returns the new events. A crash loop is reported as one failure. */
-  of(services: readonly ServiceView[], now: number): Note[] {
-    const parts = new Map(services.filter(isPart).map((part) => [`${part.host}/${part.name}`, part]));
+  of(services: readonly ServiceView[], now: number): TimelineNote[] {
+    const parts = new Map(services.filter(isComponent).map((part) => [`${part.host}/${part.name}`, part]));
     for (const [name, part] of this.told) if (!parts.has(name)) parts.set(name, { ...part, active: "inactive" });
     return [...parts].flatMap(([name, part]) => {
       const was = this.told.get(name);
@@ -48,11 +48,11 @@ export class PartNotes {
   }
 }
 
-function turned(was: ServiceView | undefined, part: PartView): Note | undefined {
-  const note = (text: string, tone: Note["tone"], what: TimelineEvent["what"]): Note => ({
+function turned(was: ServiceView | undefined, part: ComponentView): TimelineNote | undefined {
+  const note = (text: string, tone: TimelineNote["tone"], what: TimelineEvent["what"]): TimelineNote => ({
     host: part.host,
     kind: "service",
-    text: `the ${PART_WORDS[part.name]} ${text}`,
+    text: `the ${COMPONENT_LABELS[part.name]} ${text}`,
     tone,
     what,
     peer: part.name,
@@ -77,12 +77,12 @@ function turned(was: ServiceView | undefined, part: PartView): Note | undefined 
 const NODE_CONTROLLER = /(^|:)(node|taint-eviction)-controller$/;
 
 /** Derives node and pod events from the requests that the API servers have served. */
-export class NodeNotes {
+export class NodeEvents {
   private readonly lost = new Set<string>();
 
-  of({ resource, subresource, verb, user, agent, name, namespace, code, reason }: RequestFact): Note | undefined {
+  of({ resource, subresource, verb, user, agent, name, namespace, code, reason }: RequestFact): TimelineNote | undefined {
     if (code >= 300 || reason !== "") return undefined;
-    const note = (host: string, text: string, tone: Note["tone"], what: TimelineEvent["what"]): Note => ({
+    const note = (host: string, text: string, tone: TimelineNote["tone"], what: TimelineEvent["what"]): TimelineNote => ({
       host,
       kind: "service",
       text,

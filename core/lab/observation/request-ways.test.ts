@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { MessageRecord } from "../../base/probe/records.ts";
-import { RequestWays } from "./request-ways.ts";
+import { RaftRequestTraces } from "./request-ways.ts";
 
 const ids: Readonly<Record<string, string>> = { m1: "a1", m2: "a2", m3: "a3" };
 
@@ -23,9 +23,9 @@ function app(direction: MessageRecord["direction"], at: number, more: Partial<Me
   };
 }
 
-function told(): RequestWays {
-  const ways = new RequestWays();
-  const tell = (host: string, ...records: Parameters<RequestWays["accept"]>[2][]): void => {
+function told(): RaftRequestTraces {
+  const ways = new RaftRequestTraces();
+  const tell = (host: string, ...records: Parameters<RaftRequestTraces["accept"]>[2][]): void => {
     for (const record of records) ways.accept(host, ids[host]!, record);
   };
   // the follower's batch comes first: order is by time, not by arrival
@@ -123,7 +123,7 @@ describe("the way of a request", () => {
     expect(ways.of(10, 3)).toBeNull();
   });
   it("does not count entries that were there before somebody looked", () => {
-    const ways = new RequestWays();
+    const ways = new RaftRequestTraces();
     ways.accept("m1", "a1", {
       kind: "entry",
       at: 0,

@@ -5,7 +5,7 @@
  * only when it is requested. All members use this computer's clock.
  */
 import type { EntryRecord, MessageRecord, ProbeRecord, RequestRecord } from "../../base/probe/records.ts";
-import type { RequestWay, WayStep } from "../../contract/state.ts";
+import type { RaftRequestTrace, TraceStep } from "../../contract/state.ts";
 
 /** Maximum traces. The oldest are evicted first. */
 const WAYS_MAX = 1024;
@@ -24,7 +24,7 @@ interface Way {
   index: number;
   term: number;
   /** by step, host and peer; only the first report counts */
-  readonly steps: Map<string, WayStep>;
+  readonly steps: Map<string, TraceStep>;
 }
 
 /** A watch response: these keys changed, up to this revision. */
@@ -35,7 +35,7 @@ interface Notice {
 }
 
 /** The order of steps that have the same timestamp. */
-const ORDER: readonly WayStep["step"][] = [
+const ORDER: readonly TraceStep["step"][] = [
   "received",
   "proposed",
   "appended",
@@ -51,10 +51,10 @@ const ORDER: readonly WayStep["step"][] = [
   "failed",
 ];
 
-function inOrder(steps: WayStep[]): WayStep[] {
+function inOrder(steps: TraceStep[]): TraceStep[] {
   // a follower appends an entry after it has arrived, whereas the leader appends it before sending it
   const followers = new Set(steps.filter(({ step }) => step === "arrived").map(({ host }) => host));
-  const rank = ({ step, host }: WayStep): number =>
+  const rank = ({ step, host }: TraceStep): number =>
     step === "appended" && followers.has(host) ? ORDER.indexOf("arrived") + 0.5 : ORDER.indexOf(step);
   return steps.sort((a, b) => a.at - b.at || rank(a) - rank(b));
 }
@@ -65,7 +65,7 @@ type Passing = Exclude<
 >;
 
 /** Whether the record can contribute to a request trace. */
-export function isPassing(record: ProbeRecord): record is Passing {
+export function isTraceRecord(record: ProbeRecord): record is Passing {
   return OF_THE_WAY[record.kind];
 }
 
@@ -85,7 +85,7 @@ const OF_THE_WAY: Readonly<Record<ProbeRecord["kind"], boolean>> = {
   watching: false,
 };
 
-export class RequestWays {
+export class RaftRequestTraces {
   /** in the order first seen */
   private readonly ways: Way[] = [];
   private readonly byRequest = new Map<string, Way>();
@@ -126,7 +126,7 @@ export class RequestWays {
    * The trace of the entry that created this revision by writing this key (printable). Members report revisions only
    * per batch of entries, so this is null if the entry is ambiguous.
    */
-  ofRevision(revision: number, key: string): RequestWay | null {
+  ofRevision(revision: number, key: string): RaftRequestTrace | null {
     const above = this.marks.findIndex((mark) => mark.revision >= revision);
     const below = this.marks[above - 1];
     if (above < 1 || below === undefined) return null;
@@ -149,7 +149,7 @@ export class RequestWays {
     if (this.notices.length > NOTICES_MAX) this.notices.shift();
   }
 
-  private told(way: Way): RequestWay {
+  private told(way: Way): RaftRequestTrace {
     const { request, operation, key, index, term } = way;
     const steps = [...way.steps.values()];
     const notice = this.noticeOf(way);
@@ -166,13 +166,13 @@ export class RequestWays {
   }
 
   /** The trace of the entry at this index and term, in chronological order; null if it was not seen. */
-  of(index: number, term: number): RequestWay | null {
+  of(index: number, term: number): RaftRequestTrace | null {
     const way = this.byIndex.get(index)?.find((one) => one.term === term);
     return way === undefined ? null : this.told(way);
   }
 
   /** The traces of the last `count` appended requests, at most. */
-  latest(count: number): readonly RequestWay[] {
+  latest(count: number): readonly RaftRequestTrace[] {
     return this.ways
       .filter((way) => way.index > 0)
       .slice(-count)
@@ -284,7 +284,7 @@ export class RequestWays {
   }
 
   /** Returns false if the step was already recorded. */
-  private note(way: Way, step: WayStep): boolean {
+  private note(way: Way, step: TraceStep): boolean {
     const key = `${step.step} ${step.host} ${step.peer}`;
     if (way.steps.has(key)) return false;
     if (way.steps.size < STEPS_MAX) way.steps.set(key, step);

@@ -2,10 +2,10 @@
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import type { Observation } from "./observation.ts";
-import { PartNotes, STEADY_MS } from "./part-notes.ts";
+import { ComponentEvents, STEADY_MS } from "./part-notes.ts";
 
-export class ServiceNews {
-  private readonly notes = new PartNotes();
+export class ServiceReporter {
+  private readonly notes = new ComponentEvents();
   private soon: Timer | undefined;
   private steady: Timer | undefined;
   private ended = false;

@@ -4,7 +4,7 @@ import { ChangeFeed } from "./change-feed.ts";
 import type { ChangesFrame } from "../../contract/host.ts";
 import type { Change } from "../../contract/protocol.ts";
 import { type LabState, LOG_WINDOW, type MemberView, type RaftView } from "../../contract/state.ts";
-import { RequestWays } from "./request-ways.ts";
+import { RaftRequestTraces } from "./request-ways.ts";
 import { Telemetry } from "./telemetry.ts";
 import { ManualClock } from "../testing/manual-clock.ts";
 import { Timeline } from "./timeline.ts";
@@ -33,7 +33,7 @@ function make() {
       hostOf: (id) => (id === "8e9e05c52164694d" ? "m1" : undefined),
       shownOn: (host, text) => text.replace(`/labs/a/hosts/${host}`, ""),
     }),
-    new RequestWays(),
+    new RaftRequestTraces(),
     { accept: () => undefined },
     clock,
     {

@@ -14,9 +14,9 @@ import type {
 } from "../../base/probe/records.ts";
 import type { ChangeFeed } from "./change-feed.ts";
 import type { LogEntryView, RaftView } from "../../contract/state.ts";
-import type { Mail } from "../faults/mail.ts";
+import type { StepMode } from "../faults/mail.ts";
 import { MessagePairs } from "./message-pairs.ts";
-import { isPassing, type RequestWays } from "./request-ways.ts";
+import { isTraceRecord, type RaftRequestTraces } from "./request-ways.ts";
 import type { Timeline } from "./timeline.ts";
 
 export interface TelemetryEvents {
@@ -37,8 +37,8 @@ export class Telemetry {
   constructor(
     private readonly feed: ChangeFeed,
     private readonly timeline: Timeline,
-    private readonly ways: RequestWays,
-    private readonly mail: Pick<Mail, "accept">,
+    private readonly ways: RaftRequestTraces,
+    private readonly mail: Pick<StepMode, "accept">,
     private readonly clock: Clock,
     private readonly events: TelemetryEvents,
   ) {}
@@ -55,7 +55,7 @@ export class Telemetry {
     let state: StateRecord | undefined;
     let progress: Parameters<TelemetryEvents["onProgress"]>[1] | undefined;
     for (const record of word.records) {
-      if (isPassing(record)) this.ways.accept(host, this.ids.get(host) ?? "", record);
+      if (isTraceRecord(record)) this.ways.accept(host, this.ids.get(host) ?? "", record);
       if (record.kind === "entry") entries.push(entryView(record));
       else {
         if (record.kind === "truncation") this.append(host, entries);

@@ -8,7 +8,7 @@ import { WATCHING_EVERY_MS } from "../../contract/recording.ts";
 /** Snapshot files are searched for on every third poll. */
 const SNAPSHOTS_EVERY = 3;
 
-export class Glances {
+export class BackgroundPoller {
   private timer: Timer | undefined;
   private count = 0;
 

@@ -11,7 +11,7 @@ import {
   WatchResponse as WatchResponses,
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { type Event, Event as Events, KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { KeyBook } from "../../contract/key-book.ts";
+import { KeyChangeLog } from "../../contract/key-book.ts";
 import { KeyFollower } from "./key-follower.ts";
 
 /** The part of a store that a follower uses. It can be restored, and its connection can fail. */
@@ -93,7 +93,7 @@ describe("following all keys", () => {
   afterEach(() => follower?.end());
 
   function follow(store: Store) {
-    const book = new KeyBook(900_000);
+    const book = new KeyChangeLog(900_000);
     const told: (readonly string[])[] = [];
     follower = new KeyFollower({
       client: () => store.client,

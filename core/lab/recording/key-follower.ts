@@ -8,7 +8,7 @@ import type { Clock } from "../../base/platform/clock.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { Event } from "../../base/proto/gen/mvccpb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
-import { type KeyBook, type KeyStep, KEPT_VALUE_BYTES } from "../../contract/key-book.ts";
+import { type KeyChangeLog, type KeyVersion, RECORDED_VALUE_BYTES_MAX } from "../../contract/key-book.ts";
 import { rangePages } from "../keys/range-pages.ts";
 import { holdsSecret } from "./secrets.ts";
 
@@ -32,12 +32,12 @@ const BREATH_MS = 2;
 export interface KeyFollowerOptions {
   readonly client: () => Client;
   readonly clock: Clock;
-  readonly book: KeyBook;
+  readonly book: KeyChangeLog;
   /** `keys` are base64; empty if any key may have changed */
   readonly onKeys: (revision: number, keys: readonly string[]) => void;
 }
 
-function stepOf(event: Event, at: number): KeyStep {
+function stepOf(event: Event, at: number): KeyVersion {
   const kv = event.kv!;
   if (event.type === EVENT_DELETE)
     return { at, revision: kv.modRevision, createRevision: 0, version: 0, lease: "", valueBytes: 0, value: null };
@@ -50,14 +50,14 @@ function factsOf({
   version,
   lease,
   value,
-}: NonNullable<Event["kv"]>): Omit<KeyStep, "at" | "valueBytes"> {
+}: NonNullable<Event["kv"]>): Omit<KeyVersion, "at" | "valueBytes"> {
   return {
     revision: modRevision,
     createRevision,
     version,
     lease: lease === 0n ? "" : idHex(lease),
     // a copy, because a slice would keep a large network buffer alive
-    value: value.length <= KEPT_VALUE_BYTES && !holdsSecret(value) ? value.toString("base64") : null,
+    value: value.length <= RECORDED_VALUE_BYTES_MAX && !holdsSecret(value) ? value.toString("base64") : null,
   };
 }
 
@@ -233,8 +233,8 @@ export class KeyFollower {
     }
   }
 
-  private async rowsAt(revision: number, at: number): Promise<Map<string, KeyStep>> {
-    const rows = new Map<string, KeyStep>();
+  private async rowsAt(revision: number, at: number): Promise<Map<string, KeyVersion>> {
+    const rows = new Map<string, KeyVersion>();
     for await (const { answer, keysOnly } of rangePages(this.options.client(), {
       start: ZERO,
       end: ZERO,

@@ -4,7 +4,7 @@
  */
 import { crc32 } from "node:zlib";
 import { CommandError } from "../../contract/host.ts";
-import type { KeyBook } from "../../contract/key-book.ts";
+import type { KeyChangeLog } from "../../contract/key-book.ts";
 import type { Commands } from "../../contract/protocol.ts";
 import { wrapMember } from "../../contract/recording-pack.ts";
 import type { KnownSize } from "../keys/key-list.ts";
@@ -19,7 +19,7 @@ type Reply<K extends keyof Commands> = Commands[K]["reply"];
 
 export class PastKeys {
   constructor(
-    private readonly book: KeyBook,
+    private readonly book: KeyChangeLog,
     /** absent for a recording file, which has no store */
     private readonly store?: Pick<Keys, "list" | "get" | "history">,
   ) {}

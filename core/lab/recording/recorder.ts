@@ -9,7 +9,7 @@ import { type ChangesFrame, CommandError } from "../../contract/host.ts";
 import type { Change } from "../../contract/protocol.ts";
 import { wrapMember } from "../../contract/recording-pack.ts";
 import {
-  type Answers,
+  type RecordedReplies,
   NO_VIEWS,
   type RecordedChange,
   RECORDING_BYTES_MAX,
@@ -40,7 +40,7 @@ export interface RecorderOptions {
   /** returns the state: initially, and after each frame */
   readonly state: () => LabState;
   /** returns the current traces and samples; if absent, they are not recorded */
-  readonly answers?: () => Answers;
+  readonly answers?: () => RecordedReplies;
   /** raw deflate (RFC 1951); a rejection loses only that segment */
   readonly deflate: (bytes: Buffer) => Promise<Buffer>;
   readonly bytesMax?: number;

@@ -4,8 +4,8 @@
  */
 import { open } from "node:fs/promises";
 import { basename } from "node:path";
-import { type ChangesFrame, CommandError, type LabHost } from "../../contract/host.ts";
-import { KeyBook } from "../../contract/key-book.ts";
+import { type ChangesFrame, CommandError, type LabBackend } from "../../contract/host.ts";
+import { KeyChangeLog } from "../../contract/key-book.ts";
 import type { CommandName, Commands } from "../../contract/protocol.ts";
 import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../../contract/recording-file.ts";
 import { RecordingError } from "../../contract/recording-pack.ts";
@@ -13,7 +13,7 @@ import type { LabState } from "../../contract/state.ts";
 import { PastKeys } from "./past-keys.ts";
 
 /** @throws RecordingError, or a system error if the file cannot be read */
-export async function openRecordingFile(path: string): Promise<RecordingHost> {
+export async function openRecordingFile(path: string): Promise<RecordingBackend> {
   const file = await open(path, "r");
   try {
     const { size } = await file.stat();
@@ -21,19 +21,19 @@ export async function openRecordingFile(path: string): Promise<RecordingHost> {
       throw new RecordingError(basename(path), 0, `at most ${FILE_BYTES_MAX} bytes`, String(size));
     const bytes = new Uint8Array(size);
     const { bytesRead } = await file.read(bytes, 0, size, 0);
-    return new RecordingHost(await openRecording(bytes.subarray(0, bytesRead), basename(path)));
+    return new RecordingBackend(await openRecording(bytes.subarray(0, bytesRead), basename(path)));
   } finally {
     await file.close();
   }
 }
 
-export class RecordingHost implements LabHost {
+export class RecordingBackend implements LabBackend {
   private readonly state: LabState;
   private readonly keys: PastKeys;
 
   constructor(readonly recording: OpenedRecording) {
     const { state } = recording.keys[0]!;
-    this.keys = new PastKeys(recording.book ?? new KeyBook(0));
+    this.keys = new PastKeys(recording.book ?? new KeyChangeLog(0));
     this.state = { ...state, lab: { ...state.lab, recording: { ...recording.facts, file: recording.file } } };
   }
 

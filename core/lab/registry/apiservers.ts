@@ -11,7 +11,7 @@ import type {
   StreamFact,
   SentEventFact,
 } from "../../base/probe/apiserver-channel.ts";
-import { keptRequests } from "../../contract/kube-commands.ts";
+import { retainedRequests } from "../../contract/kube-commands.ts";
 import type { ApiserverView, KubeRequest } from "../../contract/kubernetes.ts";
 
 const HEARD_MAX = 6000;
@@ -20,8 +20,8 @@ const TOLD_MAX = 6000;
 const ENDED_MAX = 40;
 const STREAMS_MAX = 600;
 
-export type Heard = Pick<EtcdEventFact, "at" | "key" | "revision"> & { readonly host: string };
-export type Told = Pick<SentEventFact, "at" | "stream" | "revision"> & { readonly host: string } & Pick<
+export type WatchCacheUpdate = Pick<EtcdEventFact, "at" | "key" | "revision"> & { readonly host: string };
+export type WatchDelivery = Pick<SentEventFact, "at" | "stream" | "revision"> & { readonly host: string } & Pick<
     StreamFact,
     "from" | "agent" | "command"
   >;
@@ -43,8 +43,8 @@ export class Apiservers {
   private lives = 0;
   /** in order of completion */
   requests: readonly KubeRequest[] = [];
-  readonly heard: Heard[] = [];
-  readonly told: Told[] = [];
+  readonly heard: WatchCacheUpdate[] = [];
+  readonly told: WatchDelivery[] = [];
 
   constructor(private readonly now: () => number) {}
 
@@ -73,7 +73,7 @@ export class Apiservers {
       if (record.kind === "request") requests.push({ ...record, host, life: server.life });
       else this.acceptOne(server, record);
     }
-    if (requests.length > 0) this.requests = keptRequests(this.requests, requests);
+    if (requests.length > 0) this.requests = retainedRequests(this.requests, requests);
     return requests;
   }
 

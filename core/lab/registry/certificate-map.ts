@@ -6,7 +6,7 @@ import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { namesAt } from "../../base/platform/node/in-the-way.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import type { CertificateUse, HeldCertificate } from "../../contract/kubernetes.ts";
+import type { CertificateUse, HostCertificate } from "../../contract/kubernetes.ts";
 
 const K = "/etc/kubernetes";
 const ETCD = "/etc/etcd/pki";
@@ -39,7 +39,7 @@ const FOLDERS = [K, ETCD, "/root/.kube"];
 /** Parents come before their subdirectories. */
 const INNER_FOLDERS = [`${K}/pki`, `${K}/pki/etcd`];
 
-export function certificateMap(files: HostFiles): HeldCertificate[] {
+export function certificateMap(files: HostFiles): HostCertificate[] {
   const found = Object.entries(PLACES).flatMap(([use, paths]) =>
     paths.flatMap((path) => {
       const held = heldAt(files, path);

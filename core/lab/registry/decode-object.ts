@@ -12,7 +12,7 @@ import {
   type StoredForm,
   VALUE_BYTES_MAX,
 } from "../../contract/kubernetes.ts";
-import type { Places } from "./places.ts";
+import type { KeyLayout } from "./places.ts";
 
 const ENCRYPTED = "k8s:enc:";
 const PROTOBUF = "k8s\0";
@@ -39,7 +39,7 @@ interface Read {
 }
 
 /** Never throws: a problem is reported in the summary. */
-export function readObject(kv: KeyValue, places: Places, decode: (typeof Schema)["decodeStored"]): Read {
+export function readObject(kv: KeyValue, places: KeyLayout, decode: (typeof Schema)["decodeStored"]): Read {
   const key = kv.key.toString("utf8");
   const place = places.of(key) ?? { resource: "", namespace: "", name: key };
   const sealed = sealOf(kv.value);

@@ -11,7 +11,7 @@ import {
   requestName,
   type WrittenRevision,
 } from "../../contract/kubernetes.ts";
-import type { Heard, Told } from "./apiservers.ts";
+import type { WatchCacheUpdate, WatchDelivery } from "./apiservers.ts";
 
 const FOLLOWED_MAX = 250;
 /** Requests that start more than this many ms after the command are not attributed to it. */
@@ -22,8 +22,8 @@ const SLACK_MS = 5;
 export interface Records {
   /** all requests, in order of completion */
   readonly requests: readonly KubeRequest[];
-  readonly heard: readonly Heard[];
-  readonly told: readonly Told[];
+  readonly heard: readonly WatchCacheUpdate[];
+  readonly told: readonly WatchDelivery[];
   /** the entry that created a revision by writing a key */
   entryOf(revision: number, key: string): WrittenRevision["entry"];
 }

@@ -12,7 +12,7 @@ import {
 } from "../../contract/kubernetes.ts";
 import { rangePages } from "../keys/range-pages.ts";
 import { detailOf, readObject } from "./decode-object.ts";
-import { Places } from "./places.ts";
+import { KeyLayout } from "./places.ts";
 
 const CALL_MS = 5000;
 const PAGE = 5000;
@@ -27,7 +27,7 @@ type Schema = Awaited<ReturnType<typeof loadSchema>>;
 
 export class Objects {
   private loading: Promise<Schema> | undefined;
-  private places: Places | undefined;
+  private places: KeyLayout | undefined;
 
   /** @param answer converts failed calls into errors for the UI @param root such as /registry */
   constructor(
@@ -121,9 +121,9 @@ export class Objects {
     return this.answer(this.client().range(request, { timeoutMs: CALL_MS }));
   }
 
-  private async known(): Promise<Places> {
+  private async known(): Promise<KeyLayout> {
     const { RESOURCES } = await this.schema();
-    if (this.places?.root !== this.root()) this.places = new Places(this.root(), RESOURCES);
+    if (this.places?.root !== this.root()) this.places = new KeyLayout(this.root(), RESOURCES);
     return this.places;
   }
 

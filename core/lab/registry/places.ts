@@ -1,12 +1,12 @@
 /**
  * Splits a key under /registry into resource, namespace and name. The storage prefixes are in core/kubernetes/schema.
  */
-import type { RegistryPlace } from "../../contract/kubernetes.ts";
+import type { RegistryLocation } from "../../contract/kubernetes.ts";
 import type { RESOURCES } from "../../kubernetes/schema/index.ts";
 
 type Known = Pick<(typeof RESOURCES)[number], "kind" | "namespaced" | "storagePrefix">;
 
-export class Places {
+export class KeyLayout {
   private readonly byPrefix: ReadonlyMap<string, Known>;
 
   /** @param root such as /registry */
@@ -29,7 +29,7 @@ export class Places {
   }
 
   /** undefined if the key is not under the root, or is not an object */
-  of(key: string): RegistryPlace | undefined {
+  of(key: string): RegistryLocation | undefined {
     const prefix = `${this.root}/`;
     if (!key.startsWith(prefix)) return undefined;
     const parts = key.slice(prefix.length).split("/");

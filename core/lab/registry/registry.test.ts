@@ -5,13 +5,13 @@ import type { EtcdOperation, RequestFact, StreamFact } from "../../base/probe/ap
 import { commandsOf } from "../../contract/kube-commands.ts";
 import type { KubeRequest } from "../../contract/kubernetes.ts";
 import { checkArgs } from "../../contract/check.ts";
-import { RequestWays } from "../observation/request-ways.ts";
+import { RaftRequestTraces } from "../observation/request-ways.ts";
 import { Apiservers } from "./apiservers.ts";
 import { detailOf, readObject } from "./decode-object.ts";
 import { follow } from "./follow.ts";
-import { Places } from "./places.ts";
+import { KeyLayout } from "./places.ts";
 
-const places = new Places("/registry", RESOURCES);
+const places = new KeyLayout("/registry", RESOURCES);
 const kvOf = (key: string, value: Buffer, modRevision = 7): KeyValue =>
   KeyValue.create({ key: Buffer.from(key), value, createRevision: 3, modRevision, version: 2 });
 const read = (key: string, value: Buffer) => readObject(kvOf(key, value), places, decodeStored);
@@ -433,8 +433,8 @@ describe("what an API server told", () => {
 });
 
 describe("the entry of a revision", () => {
-  const ways = (): RequestWays => {
-    const made = new RequestWays();
+  const ways = (): RaftRequestTraces => {
+    const made = new RaftRequestTraces();
     for (const [index, key] of [
       [11, "/a"],
       [12, "/b"],

@@ -3,12 +3,12 @@ import type { Client } from "../../etcd/client/index.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
 import type { ApiserverView, KubernetesCommands, KubeRequest, WrittenRevision } from "../../contract/kubernetes.ts";
-import type { RequestWay } from "../../contract/state.ts";
+import type { RaftRequestTrace } from "../../contract/state.ts";
 import { Apiservers } from "./apiservers.ts";
 import { follow } from "./follow.ts";
 import { Objects } from "./objects.ts";
-import type { Note } from "../observation/observation.ts";
-import { NodeNotes } from "../observation/part-notes.ts";
+import type { TimelineNote } from "../observation/observation.ts";
+import { NodeEvents } from "../observation/part-notes.ts";
 
 /** Updates are batched for this long before they are sent to the UI. */
 const GATHER_MS = 150;
@@ -19,15 +19,15 @@ export interface RegistryOptions {
   readonly clock: Clock;
   readonly client: () => Client;
   readonly answer: <T>(call: Promise<T>) => Promise<T>;
-  readonly wayOfRevision: (revision: number, key: string) => RequestWay | null;
-  readonly onNote: (note: Note) => void;
+  readonly wayOfRevision: (revision: number, key: string) => RaftRequestTrace | null;
+  readonly onNote: (note: TimelineNote) => void;
   readonly onChange: (apiservers: readonly ApiserverView[], requests: readonly KubeRequest[]) => void;
 }
 
 export class Registry {
   readonly objects: Objects;
   private readonly servers: Apiservers;
-  private readonly nodeNotes = new NodeNotes();
+  private readonly nodeNotes = new NodeEvents();
   private looking = false;
   private timer: Timer | undefined;
   private requests: KubeRequest[] = [];

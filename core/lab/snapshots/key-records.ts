@@ -19,7 +19,7 @@ const ENTRIES_PER_TURN = 1000;
 const BYTES_PER_TURN = 4 * 1024 * 1024;
 
 /** Yields entries in batches, and lets the event loop run between them. */
-export async function* inTurns<T extends { readonly value: Buffer }>(entries: Iterable<T>): AsyncGenerator<T[]> {
+export async function* inBatches<T extends { readonly value: Buffer }>(entries: Iterable<T>): AsyncGenerator<T[]> {
   let batch: T[] = [];
   let bytes = 0;
   for (const entry of entries) {
@@ -35,7 +35,7 @@ export async function* inTurns<T extends { readonly value: Buffer }>(entries: It
 
 /** @throws UnreadableRecord if an intact page contains an invalid revision or key-value pair */
 export async function* keyRecords(transaction: Transaction): AsyncGenerator<KeyRecord[]> {
-  for await (const batch of inTurns(transaction.bucket(Buffer.from("key"))?.entries() ?? [])) {
+  for await (const batch of inBatches(transaction.bucket(Buffer.from("key"))?.entries() ?? [])) {
     yield batch.map(({ key, value }) => {
       const kv = read(key, value);
       return {

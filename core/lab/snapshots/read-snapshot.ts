@@ -16,8 +16,8 @@ import { decodeSnapFile } from "../../etcd/snap/snap-file.ts";
 import type { Damage } from "../../contract/damage.ts";
 import type { SnapshotReport, SnapshotView } from "../../contract/snapshots.ts";
 import { damageOf } from "../library/damage.ts";
-import { NeverStill } from "../disk/stable-read.ts";
-import { inTurns, keyRecords } from "./key-records.ts";
+import { UnstableReadError } from "../disk/stable-read.ts";
+import { inBatches, keyRecords } from "./key-records.ts";
 
 export type SnapshotReading = Pick<SnapshotView, "digest" | "report" | "damage">;
 
@@ -65,7 +65,7 @@ export async function readDatabase(real: string, shown: string): Promise<Snapsho
     const reading = await readSnapshot(real, shown);
     if (before === (await stateOf(real))) return reading;
   }
-  throw new NeverStill();
+  throw new UnstableReadError();
 }
 
 /** The database's current transaction ID; -1 if neither meta page is valid. */
@@ -171,7 +171,7 @@ async function report(transaction: Transaction): Promise<SnapshotReport> {
   let hash = 0;
   for (const { key: name } of transaction.root.entries()) {
     hash = crc32c(name, hash);
-    for await (const batch of inTurns(transaction.bucket(name)?.entries() ?? [])) {
+    for await (const batch of inBatches(transaction.bucket(name)?.entries() ?? [])) {
       for (const { key, value } of batch) hash = crc32c(value, crc32c(key, hash));
     }
   }

@@ -4,7 +4,7 @@ import type { ShellHost } from "../../userland/world.ts";
 
 const OUTPUT_CHARS_MAX = 64 * 1024;
 
-export interface ProgramEnd {
+export interface ProgramResult {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
@@ -15,7 +15,7 @@ export async function runProgram(
   argv: readonly string[],
   host: ShellHost,
   signal: AbortSignal,
-): Promise<ProgramEnd> {
+): Promise<ProgramResult> {
   const said = { stdout: "", stderr: "" };
   const output = (name: keyof typeof said): ProgramOutput => ({
     write: (data) => void (said[name] = (said[name] + data.toString()).slice(-OUTPUT_CHARS_MAX)),

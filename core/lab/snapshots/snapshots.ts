@@ -13,14 +13,14 @@ import { CommandError } from "../../contract/host.ts";
 import type { Commands } from "../../contract/protocol.ts";
 import type { DifferenceKind, SideValue, SnapshotDiff, SnapshotSide, SnapshotView } from "../../contract/snapshots.ts";
 import { damageOf } from "../library/damage.ts";
-import { NeverStill } from "../disk/stable-read.ts";
+import { UnstableReadError } from "../disk/stable-read.ts";
 import { accessFlags } from "../../hosts/host-access.ts";
 import type { SimulatedHost } from "../../hosts/lab-host.ts";
 import { type Comparison, compare, type Difference, rowOf } from "./comparison.ts";
 import { type FoundFile, SnapshotFinder } from "./find-snapshots.ts";
 import { fileKeys, fileValue, type KeyAt, type KeyState, liveKeys, TooManyKeys } from "./key-state.ts";
 import { readDatabase, readRaftSnapshot, readSnapshot, type SnapshotReading } from "./read-snapshot.ts";
-import { type ProgramEnd, runProgram } from "./run-program.ts";
+import { type ProgramResult, runProgram } from "./run-program.ts";
 
 export interface SnapshotsOptions {
   readonly hosts: () => readonly SimulatedHost[];
@@ -110,7 +110,7 @@ export class Snapshots {
     if (etcdctl === undefined) throw new CommandError("failed", "this lab has no etcdctl");
     const user = this.options.user();
     const credentials = user === undefined ? [] : ["--user", `${user.name}:${user.password}`];
-    const run = (...words: string[]): Promise<ProgramEnd> =>
+    const run = (...words: string[]): Promise<ProgramResult> =>
       runProgram(
         etcdctl,
         [...words, "--endpoints", machine.clientUrl, ...accessFlags(machine.access), ...credentials],
@@ -250,7 +250,7 @@ export class Snapshots {
     try {
       known.reading = await read(file.real, path);
     } catch (error) {
-      if (error instanceof NeverStill) {
+      if (error instanceof UnstableReadError) {
         known.reading = undefined;
         throw new CommandError("failed", error.message, { cause: error });
       }

@@ -2,10 +2,10 @@
 import type { Clock } from "../../base/platform/clock.ts";
 import type { ProcessState, RaftView, TimelineEvent } from "../../contract/state.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
-import type { Mail } from "../faults/mail.ts";
-import type { Lookouts } from "../observation/lookouts.ts";
+import type { StepMode } from "../faults/mail.ts";
+import type { ViewSubscriptions } from "../observation/lookouts.ts";
 import type { Observation } from "../observation/observation.ts";
-import type { ServiceNews } from "../observation/service-news.ts";
+import type { ServiceReporter } from "../observation/service-news.ts";
 import { Telemetry } from "../observation/telemetry.ts";
 import type { Registry } from "../registry/registry.ts";
 import type { HostListener, LabHosts } from "./lab-hosts.ts";
@@ -15,15 +15,15 @@ interface EventTargets {
   readonly clock: Clock;
   readonly hosts: LabHosts;
   readonly seen: Observation;
-  readonly mail: Mail;
+  readonly mail: StepMode;
   readonly faults: LabFaults;
   readonly registry: Registry;
-  readonly subscriptions: Lookouts;
-  readonly services: ServiceNews;
+  readonly subscriptions: ViewSubscriptions;
+  readonly services: ServiceReporter;
   readonly keeper: StateKeeper;
 }
 
-export function hostNews(parts: EventTargets): HostListener {
+export function routeHostEvents(parts: EventTargets): HostListener {
   const { seen, mail, faults, registry, services, keeper } = parts;
   const telemetry = memberTelemetry(parts);
   return {

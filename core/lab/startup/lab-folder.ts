@@ -2,7 +2,7 @@
 import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { type AddressPlan, blockOf, type HostAddress, planAddresses, planPorts } from "../../hosts/addresses.ts";
-import { type LabShape, PLAIN_SHAPE, settledShape, shapeProblem } from "../../contract/labs.ts";
+import { type LabShape, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../contract/labs.ts";
 import { AddressMove } from "../library/address-move.ts";
 import { repairLinks } from "../library/host-links.ts";
 import { type LabFile, lockLab, readLabFile, shapeOf, writeLabFile } from "../library/lab-file.ts";
@@ -12,7 +12,7 @@ import type { LabOptions } from "./lab-options.ts";
 /** Maximum past addresses that a lab remembers: nine hosts times a hundred moves. */
 const PAST_MAX = 900;
 
-export class LabFolder {
+export class LabDirectory {
   readonly shape: LabShape;
   /** the move from the addresses that the lab had when it was last open; undefined for a new lab */
   readonly move: AddressMove | undefined;
@@ -33,9 +33,9 @@ export class LabFolder {
   }
 
   /** @throws LabDirectoryError if the directory is in use or cannot be read */
-  static async take(options: LabOptions): Promise<LabFolder> {
+  static async take(options: LabOptions): Promise<LabDirectory> {
     const { folder, clock } = options;
-    const wanted = settledShape(options.shape ?? { ...PLAIN_SHAPE, voters: options.members });
+    const wanted = normalizeShape(options.shape ?? { ...PLAIN_SHAPE, voters: options.members });
     const problem = shapeProblem(wanted);
     if (problem !== "") throw new RangeError(problem);
     const unlock = lockLab(folder);
@@ -75,7 +75,7 @@ export class LabFolder {
       };
       if (opened !== undefined && !moveOf(opened, plan.hosts).isNone)
         writeLabFile(folder, { ...opened, moving: [...(opened.moving ?? []), ...plan.hosts] });
-      return new LabFolder(folder, file, plan, opened, unlock);
+      return new LabDirectory(folder, file, plan, opened, unlock);
     } catch (error) {
       plan?.release();
       unlock();

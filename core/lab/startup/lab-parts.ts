@@ -5,50 +5,50 @@
 import { renewCertificates } from "../../hosts/certificate-renewal.ts";
 import { HostChannel } from "../../hosts/host-channel.ts";
 import type { ShellWorld } from "../../userland/world.ts";
-import type { CommandedParts } from "../commands.ts";
-import { KeyBook } from "../../contract/key-book.ts";
+import type { CommandContext } from "../commands.ts";
+import { KeyChangeLog } from "../../contract/key-book.ts";
 import { LAB_USERS } from "../../contract/labs.ts";
 import { RECORDING_MS_MAX } from "../../contract/recording.ts";
 import { DataDir } from "../disk/data-dir.ts";
 import { FileFaults, type ReplacedFile } from "../faults/file-faults.ts";
 import { LabFaults } from "../faults/lab-faults.ts";
-import { Mail } from "../faults/mail.ts";
+import { StepMode } from "../faults/mail.ts";
 import { Keys } from "../keys/keys.ts";
 import { LabTerminals } from "../lab-terminals.ts";
-import { Founding } from "../library/founding.ts";
+import { ClusterBootstrap } from "../library/founding.ts";
 import { MemberLogs } from "../member-page/member-logs.ts";
-import { Lookouts } from "../observation/lookouts.ts";
+import { ViewSubscriptions } from "../observation/lookouts.ts";
 import { Observation } from "../observation/observation.ts";
-import { ServiceNews } from "../observation/service-news.ts";
-import { Glances } from "../recording/glances.ts";
+import { ServiceReporter } from "../observation/service-news.ts";
+import { BackgroundPoller } from "../recording/glances.ts";
 import { KeyFollower } from "../recording/key-follower.ts";
 import { PastKeys } from "../recording/past-keys.ts";
 import { ExpiredCertificates } from "../registry/certificate-map.ts";
 import { Registry } from "../registry/registry.ts";
 import { Snapshots } from "../snapshots/snapshots.ts";
-import { hostNews } from "./host-news.ts";
-import type { LabFolder } from "./lab-folder.ts";
+import { routeHostEvents } from "./host-news.ts";
+import type { LabDirectory } from "./lab-folder.ts";
 import { LabHosts } from "./lab-hosts.ts";
 import type { LabOptions } from "./lab-options.ts";
 import { shellWorld } from "./shell-world.ts";
 import { StateKeeper } from "./state-keeper.ts";
 
-export interface LabParts extends CommandedParts {
+export interface LabParts extends CommandContext {
   readonly hosts: LabHosts;
   readonly follower: KeyFollower;
-  readonly poller: Glances;
-  readonly services: ServiceNews;
+  readonly poller: BackgroundPoller;
+  readonly services: ServiceReporter;
   readonly world: ShellWorld;
   readonly keeper: StateKeeper;
   /** undefined: there is nothing to do once a leader is elected */
-  readonly bootstrap: Founding | undefined;
+  readonly bootstrap: ClusterBootstrap | undefined;
 }
 
 type Watched = Pick<LabParts, "hosts" | "seen" | "disk"> & { readonly countExpired: () => void };
 type Breakable = Pick<LabParts, "mail" | "faults">;
 type Readers = Pick<LabParts, "keys" | "follower" | "pastKeys" | "registry" | "logs" | "snapshots">;
 
-export function assemble(options: LabOptions, folder: LabFolder): LabParts {
+export function assemble(options: LabOptions, folder: LabDirectory): LabParts {
   const { clock } = options;
   const { shape, plan, move, lacksParts, file } = folder;
   const fileFaults = new FileFaults(options.folder, () => clock.now());
@@ -76,9 +76,9 @@ export function assemble(options: LabOptions, folder: LabFolder): LabParts {
   if (shape.auth) readers.keys.assume({ name: "root", password: LAB_USERS.root });
   const { subscriptions, poller } = attend(options, watched, readers);
   const world: ShellWorld = shellWorld(options, hosts, faults, mail, readers.keys);
-  const services = new ServiceNews(hosts.all, seen, clock);
+  const services = new ServiceReporter(hosts.all, seen, clock);
   hosts.listen(
-    hostNews({ clock, hosts, seen, mail, faults, registry: readers.registry, subscriptions, services, keeper }),
+    routeHostEvents({ clock, hosts, seen, mail, faults, registry: readers.registry, subscriptions, services, keeper }),
   );
   for (const host of hosts.all) seen.feed.member(host.view());
   services.tellSoon();
@@ -121,7 +121,7 @@ function makeBreakable(
   faultsChanged: () => void,
 ): Breakable {
   const names = hosts.all.map((host) => host.name);
-  const mail = new Mail({
+  const mail = new StepMode({
     hosts: names,
     send: (host, word) => hosts.machine(host).member.send(word),
     onChange: (view) => seen.feed.setMail(view),
@@ -163,7 +163,7 @@ function makeReaders({ clock, programs }: LabOptions, { hosts, seen }: Watched):
   const { feed, ways } = seen;
   const keys = new Keys(hosts.all.map((host) => (options) => new HostChannel(host, options)));
   const client = () => keys.connection;
-  const book = new KeyBook(RECORDING_MS_MAX);
+  const book = new KeyChangeLog(RECORDING_MS_MAX);
   const follower = new KeyFollower({
     client,
     clock,
@@ -204,13 +204,13 @@ function attend(
   const tellOfWatchers = (on: boolean): void => {
     for (const host of hosts.all) host.member.send({ type: "watching", on });
   };
-  const subscriptions = new Lookouts((topic, host, on) => {
+  const subscriptions = new ViewSubscriptions((topic, host, on) => {
     if (topic === "watching") tellOfWatchers(on);
     else if (topic === "snapshots") snapshots.look(on);
     else if (topic === "kubernetes") registry.look(on);
     else logs.follow(hosts.machine(host), on);
   });
-  const poller = new Glances(clock, {
+  const poller = new BackgroundPoller(clock, {
     watching() {
       if (subscriptions.isLooking("watching")) return;
       // a member reports its watchers and leases as soon as reporting is turned on, and one report is enough
@@ -225,15 +225,15 @@ function attend(
 
 function bootstrapOf(
   { clock }: LabOptions,
-  folder: LabFolder,
+  folder: LabDirectory,
   { hosts, seen }: Watched,
   keys: Keys,
   world: ShellWorld,
-): Founding | undefined {
+): ClusterBootstrap | undefined {
   const { voters, learners, auth, flavour } = folder.shape;
   if (folder.file.founded === true || !(learners > 0 || auth || (flavour === "kubeadm" && voters > 0)))
     return undefined;
-  return new Founding({
+  return new ClusterBootstrap({
     voters: hosts.all.slice(0, voters),
     learners: hosts.all.slice(voters, voters + learners),
     auth,

@@ -1,8 +1,8 @@
 /** The view of the lab that its hosts' shells get. */
 import type { ShellWorld } from "../../userland/world.ts";
-import { letterWords } from "../../contract/letter-words.ts";
+import { heldMessageText } from "../../contract/letter-words.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
-import type { Mail } from "../faults/mail.ts";
+import type { StepMode } from "../faults/mail.ts";
 import type { Keys } from "../keys/keys.ts";
 import type { LabHosts } from "./lab-hosts.ts";
 import type { LabOptions } from "./lab-options.ts";
@@ -11,7 +11,7 @@ export function shellWorld(
   { programs, onCommand }: LabOptions,
   hosts: LabHosts,
   faults: LabFaults,
-  mail: Mail,
+  mail: StepMode,
   keys: Keys,
 ): ShellWorld {
   return {
@@ -25,7 +25,7 @@ export function shellWorld(
       letters: () =>
         mail.view().letters.map((letter) => ({
           id: letter.id,
-          text: `${letter.from} to ${hosts.ofMember(letter.to) ?? letter.to}: ${letterWords(letter)}`,
+          text: `${letter.from} to ${hosts.ofMember(letter.to) ?? letter.to}: ${heldMessageText(letter)}`,
         })),
       settle: (ids, fate) => mail.settle(ids, fate),
       ticks: (host, count) => faults.ticks(host, count),

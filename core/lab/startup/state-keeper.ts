@@ -10,7 +10,7 @@ import { CommandError } from "../../contract/host.ts";
 import type { StoredFault } from "../faults/fault-board.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
-import { LabFolderError } from "../library/lab-file.ts";
+import { LabDirectoryError } from "../library/lab-file.ts";
 import type { LabHosts } from "./lab-hosts.ts";
 import { type HostState, readState, STATE_FILE, type StoredState, writeState } from "./state-file.ts";
 
@@ -55,7 +55,7 @@ export class StateKeeper {
       faults.restore(this.stored.faults.filter(({ kind }) => kind !== "paused"));
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      throw new LabFolderError("lab-unreadable", `${join(folder, STATE_FILE)} cannot be read: ${error.message}`);
+      throw new LabDirectoryError("lab-unreadable", `${join(folder, STATE_FILE)} cannot be read: ${error.message}`);
     }
     const readdressed = (text: string): string =>
       text.replace(/\d+(\.\d+){3}/g, (address) => move?.addressFor(address) ?? address);

@@ -6,13 +6,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { WebSocket } from "ws";
-import type { ChangesFrame, LabHost } from "../../contract/host.ts";
+import type { ChangesFrame, LabBackend } from "../../contract/host.ts";
 import { CommandError } from "../../contract/host.ts";
-import { WINDOW_FRAME_BYTES_MAX } from "../../contract/check.ts";
-import type { Change, HostFrame } from "../../contract/protocol.ts";
+import { UI_FRAME_BYTES_MAX } from "../../contract/check.ts";
+import type { Change, BackendFrame } from "../../contract/protocol.ts";
 import type { LabState } from "../../contract/state.ts";
-import { serveWindow } from "./serve-window.ts";
-import type { ServedWindow } from "./serve-window.ts";
+import { serveUi } from "./serve-window.ts";
+import type { UiServer } from "./serve-window.ts";
 import { SocketWindow } from "./socket-window.ts";
 
 const emptyState: LabState = {
@@ -26,7 +26,7 @@ const emptyState: LabState = {
   terminals: [],
 };
 
-class FakeHost implements LabHost {
+class FakeHost implements LabBackend {
   seq = 5;
   readonly listeners = new Set<(frame: ChangesFrame) => void>();
   readonly executed: [string, unknown][] = [];
@@ -54,7 +54,7 @@ class FakeHost implements LabHost {
 
 let folder: string;
 let host: FakeHost;
-let served: ServedWindow;
+let served: UiServer;
 
 beforeEach(async () => {
   folder = await mkdtemp(join(tmpdir(), "quorum-lab-window-"));
@@ -63,7 +63,7 @@ beforeEach(async () => {
   await writeFile(join(folder, "dist", "index.html"), '<meta property="csp-nonce" nonce="__CSP_NONCE__">');
   await writeFile(join(folder, "dist", "assets", "app.js"), "1");
   host = new FakeHost();
-  served = await serveWindow({ host, folder: join(folder, "dist"), port: 0 });
+  served = await serveUi({ host, folder: join(folder, "dist"), port: 0 });
 });
 
 afterEach(async () => {
@@ -92,7 +92,7 @@ function get(path: string, headers: Record<string, string> = {}, method = "GET")
 
 interface Opened {
   readonly socket: WebSocket;
-  next(): Promise<HostFrame>;
+  next(): Promise<BackendFrame>;
   closed: Promise<number>;
 }
 
@@ -106,10 +106,10 @@ function open(options: { token?: string; origin?: string | null; host?: string; 
       ...(options.host === undefined ? {} : { headers: { Host: options.host } }),
     },
   );
-  const frames: HostFrame[] = [];
-  const waiting: ((frame: HostFrame) => void)[] = [];
+  const frames: BackendFrame[] = [];
+  const waiting: ((frame: BackendFrame) => void)[] = [];
   socket.on("message", (data) => {
-    const frame = JSON.parse(String(data)) as HostFrame;
+    const frame = JSON.parse(String(data)) as BackendFrame;
     const waiter = waiting.shift();
     if (waiter === undefined) frames.push(frame);
     else waiter(frame);
@@ -312,7 +312,7 @@ describe("the contract's socket", () => {
   test("a frame over the limit, or one that is not JSON, closes the socket and leaves nothing behind", async () => {
     const big = open();
     await big.next();
-    big.socket.send("x".repeat(WINDOW_FRAME_BYTES_MAX + 1));
+    big.socket.send("x".repeat(UI_FRAME_BYTES_MAX + 1));
     expect(await big.closed).toBe(1009);
     const broken = open();
     await broken.next();
@@ -343,6 +343,6 @@ describe("the contract's socket", () => {
   });
 
   test("a folder that was not built is refused with what to do", async () => {
-    await expect(serveWindow({ host, folder, port: 0 })).rejects.toThrow("npm run build");
+    await expect(serveUi({ host, folder, port: 0 })).rejects.toThrow("npm run build");
   });
 });

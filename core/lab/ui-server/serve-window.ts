@@ -8,15 +8,15 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Duplex } from "node:stream";
 import { WebSocketServer } from "ws";
-import { WINDOW_FRAME_BYTES_MAX } from "../../contract/check.ts";
-import type { LabHost, LabHosts } from "../../contract/host.ts";
+import { UI_FRAME_BYTES_MAX } from "../../contract/check.ts";
+import type { LabBackend, MultiLabBackend } from "../../contract/host.ts";
 import { hostAllowed, newToken, originAllowed, safeHeaders, SUBPROTOCOL, tokenGiven } from "./guard.ts";
 import { SocketWindow } from "./socket-window.ts";
-import { answerOf, StaticFiles } from "./static-files.ts";
-import type { WindowSettings } from "./window-settings.ts";
+import { responseBody, StaticFiles } from "./static-files.ts";
+import type { UiSettingsFile } from "./window-settings.ts";
 
-export interface ServeWindowOptions {
-  readonly host: LabHost | LabHosts;
+export interface ServeUiOptions {
+  readonly host: LabBackend | MultiLabBackend;
   /** the built UI: dist/window */
   readonly folder: string;
   /** 0 picks a free port */
@@ -24,12 +24,12 @@ export interface ServeWindowOptions {
   /** generated at every start unless given */
   readonly token?: string;
   /** where the UI settings are stored; absent: each browser stores its own */
-  readonly settings?: WindowSettings;
+  readonly settings?: UiSettingsFile;
   /** maximum concurrent windows; further ones are rejected */
   readonly windowsMax?: number;
 }
 
-export interface ServedWindow {
+export interface UiServer {
   /** what a user opens: http://127.0.0.1:PORT/#TOKEN */
   readonly url: string;
   readonly port: number;
@@ -44,7 +44,7 @@ function refuseUpgrade(socket: Duplex, status: string): void {
   socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
 }
 
-export async function serveWindow(options: ServeWindowOptions): Promise<ServedWindow> {
+export async function serveUi(options: ServeUiOptions): Promise<UiServer> {
   const files = await StaticFiles.read(options.folder);
   const token = options.token ?? newToken();
   const windowsMax = options.windowsMax ?? 16;
@@ -64,7 +64,7 @@ export async function serveWindow(options: ServeWindowOptions): Promise<ServedWi
     if (request.method !== "GET" && request.method !== "HEAD") return refuse(405, "Only GET and HEAD are allowed.");
     const file = files.find(request.url ?? "");
     if (file === undefined) return refuse(404, "No such file.");
-    const body = answerOf(file, nonce, options.settings?.text);
+    const body = responseBody(file, nonce, options.settings?.text);
     response.writeHead(200, {
       ...headers,
       "Content-Type": file.type,
@@ -77,7 +77,7 @@ export async function serveWindow(options: ServeWindowOptions): Promise<ServedWi
   const server = createServer({ maxHeaderSize: 16 * 1024, requestTimeout: 10_000, headersTimeout: 10_000 }, answer);
   const sockets = new WebSocketServer({
     noServer: true,
-    maxPayload: WINDOW_FRAME_BYTES_MAX,
+    maxPayload: UI_FRAME_BYTES_MAX,
     perMessageDeflate: false,
     handleProtocols: () => SUBPROTOCOL,
   });

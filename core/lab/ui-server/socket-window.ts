@@ -3,14 +3,14 @@
  * server), and a window that stops reading is disconnected. It then reconnects and gets a new snapshot.
  */
 import type { RawData, WebSocket } from "ws";
-import type { LabHost, LabHosts } from "../../contract/host.ts";
-import type { HostFrame } from "../../contract/protocol.ts";
+import type { LabBackend, MultiLabBackend } from "../../contract/host.ts";
+import type { BackendFrame } from "../../contract/protocol.ts";
 import { WindowSession } from "./window-session.ts";
-import type { WindowSettings } from "./window-settings.ts";
+import type { UiSettingsFile } from "./window-settings.ts";
 
 interface Served {
-  readonly host: LabHost | LabHosts;
-  readonly settings?: WindowSettings;
+  readonly host: LabBackend | MultiLabBackend;
+  readonly settings?: UiSettingsFile;
 }
 
 /** Buffered bytes above which the window counts as not reading. */
@@ -80,7 +80,7 @@ export class SocketWindow {
     void this.#session.receive(value);
   }
 
-  #send(frame: HostFrame): void {
+  #send(frame: BackendFrame): void {
     if (this.#gone || this.#socket.readyState !== this.#socket.OPEN) return;
     if (this.#socket.bufferedAmount > UNREAD_BYTES_MAX) {
       this.#end();

@@ -64,7 +64,7 @@ export class StaticFiles {
 }
 
 /** The response body for a file. The page gets this response's nonce and the UI settings. */
-export function answerOf(file: StaticFile, nonce: string, settings = ""): Buffer {
+export function responseBody(file: StaticFile, nonce: string, settings = ""): Buffer {
   if (!file.type.startsWith("text/html")) return file.body;
   const attribute = settings.replace(/[&"'<>]/g, (character) => `&#${character.charCodeAt(0)};`);
   const page = file.body.toString("utf8").replaceAll(NONCE_PLACEHOLDER, nonce);

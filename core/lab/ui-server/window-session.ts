@@ -4,15 +4,15 @@
  */
 import { checkFrame } from "../../contract/check.ts";
 import { CommandError } from "../../contract/host.ts";
-import type { LabHost, LabHosts, WindowHost } from "../../contract/host.ts";
-import type { CommandName, Commands, HostFrame } from "../../contract/protocol.ts";
-import type { WindowSettings } from "./window-settings.ts";
+import type { LabBackend, MultiLabBackend, WindowBackend } from "../../contract/host.ts";
+import type { CommandName, Commands, BackendFrame } from "../../contract/protocol.ts";
+import type { UiSettingsFile } from "./window-settings.ts";
 
 /** Maximum commands in flight per window. Further ones are rejected as "busy". */
 const COMMANDS_IN_FLIGHT_MAX = 128;
 
 type Look = Commands["view.look"]["args"];
-type ReplyFrame = Extract<HostFrame, { type: "reply" }>;
+type ReplyFrame = Extract<BackendFrame, { type: "reply" }>;
 
 function failure(id: number, error: unknown): ReplyFrame {
   if (error instanceof Error) {
@@ -30,11 +30,11 @@ function failure(id: number, error: unknown): ReplyFrame {
 let sessions = 0;
 
 export class WindowSession {
-  readonly #host: LabHost;
+  readonly #host: LabBackend;
   /** set if the backend has several labs */
-  readonly #window: WindowHost | undefined;
-  readonly #send: (frame: HostFrame) => void;
-  readonly #settings: WindowSettings | undefined;
+  readonly #window: WindowBackend | undefined;
+  readonly #send: (frame: BackendFrame) => void;
+  readonly #settings: UiSettingsFile | undefined;
   /** the sequence number of the last frame or snapshot sent */
   #sent = -1;
   #inFlight = 0;
@@ -45,7 +45,7 @@ export class WindowSession {
   #stop: () => void = () => undefined;
 
   /** @param send sends one frame to the window; must not throw */
-  constructor(host: LabHost | LabHosts, send: (frame: HostFrame) => void, settings?: WindowSettings) {
+  constructor(host: LabBackend | MultiLabBackend, send: (frame: BackendFrame) => void, settings?: UiSettingsFile) {
     this.#window = "forWindow" in host ? host.forWindow() : undefined;
     this.#host = "forWindow" in host ? this.#window! : host;
     this.#send = send;

@@ -2,14 +2,14 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { WindowSettings } from "./window-settings.ts";
+import { UiSettingsFile } from "./window-settings.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-settings-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 it("settings of a later release are refused by name, and stay as they are", () => {
   const file = join(folder, "later.json");
-  const settings = new WindowSettings(file);
+  const settings = new UiSettingsFile(file);
   settings.keep('{"version":2}');
   expect(settings.text).toBe("");
   expect(() => settings.keep('{"version":1}')).toThrow(
@@ -19,13 +19,13 @@ it("settings of a later release are refused by name, and stay as they are", () =
 });
 
 it("settings that an editor has saved with a byte order mark are read without it", () => {
-  const settings = new WindowSettings(join(folder, "edited.json"));
+  const settings = new UiSettingsFile(join(folder, "edited.json"));
   settings.keep('\ufeff{"version":1}');
   expect(settings.text).toBe('{"version":1}');
 });
 
 it.each(["{", "null", "{}"])("settings that read %s are replaced", (text) => {
-  const settings = new WindowSettings(join(folder, "window.json"));
+  const settings = new UiSettingsFile(join(folder, "window.json"));
   settings.keep(text);
   settings.keep('{"version":1}');
   expect(settings.text).toBe('{"version":1}');

@@ -10,7 +10,7 @@ import { laterFormat } from "../../contract/later-format.ts";
 
 const VERSION = 1;
 
-export class WindowSettings {
+export class UiSettingsFile {
   constructor(private readonly file: string) {}
 
   /** "" if nothing has been stored, or if the file is rejected */

@@ -6,9 +6,9 @@
     type LabShape,
     type LabTemplate,
     nameProblem,
-    settledShape,
+    normalizeShape,
     shapeProblem,
-    usualEtcd,
+    defaultEtcd,
   } from "../../../core/contract/labs.ts";
   import Segments from "../../parts/Segments.svelte";
   import { lab, labs, screen } from "../../state/app.ts";
@@ -131,7 +131,7 @@
         ] as const}
         value={shape.flavour}
         onchange={(flavour) =>
-          (shape = settledShape({ ...shape, flavour, etcd: flavour === "kubeadm" ? usualEtcd(flavour) : shape.etcd }))}
+          (shape = normalizeShape({ ...shape, flavour, etcd: flavour === "kubeadm" ? defaultEtcd(flavour) : shape.etcd }))}
       />
     </div>
   </div>

@@ -1,6 +1,6 @@
 <!-- Switches this window to another lab, and asks whether the current lab keeps running. -->
 <script lang="ts">
-  import type { LabSummary, LeftLab } from "../../../core/contract/labs.ts";
+  import type { LabSummary, PreviousLabAction } from "../../../core/contract/labs.ts";
   import Segments from "../../parts/Segments.svelte";
   import { labs } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
@@ -8,7 +8,7 @@
 
   const { about, onback }: { about: LabSummary; onback: () => void } = $props();
   const t = text.labs;
-  let left = $state<LeftLab>("runs");
+  let left = $state<PreviousLabAction>("runs");
   const shown = $derived(labs.shown);
   const others = $derived(
     labs.all.filter((one) => one.state === "running" && !one.shown && one.id !== about.id).length,

@@ -1,6 +1,6 @@
 <!-- Asks for an exam's number of tasks, level and topic. -->
 <script lang="ts">
-  import { DRILL_TOPICS, type ExamWish } from "../../../core/contract/drills.ts";
+  import { DRILL_TOPICS, type ExamSettings } from "../../../core/contract/drills.ts";
   import { act } from "../../act.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import Segments from "../../parts/Segments.svelte";
@@ -12,7 +12,7 @@
   const numbers = (...all: number[]) => all.map((one) => [String(one), String(one)] as const);
   let tasks = $state("5");
   let level = $state("3");
-  let topic = $state<ExamWish["topic"]>("");
+  let topic = $state<ExamSettings["topic"]>("");
   const fitting = $derived(
     drills.all.filter((one) => one.examined && one.level <= Number(level) && (topic === "" || one.topic === topic))
       .length,

@@ -1,6 +1,6 @@
 <!-- One host's certificates, grouped by CA, with their purpose and expiry date. -->
 <script lang="ts">
-  import type { HeldCertificate } from "../../../core/contract/kubernetes.ts";
+  import type { HostCertificate } from "../../../core/contract/kubernetes.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { lab, screen } from "../../state/app.ts";
@@ -12,7 +12,7 @@
   const DAY_MS = 86_400_000;
   const SOON_DAYS = 30;
   let chosen = $state("");
-  let held = $state.raw<readonly HeldCertificate[]>();
+  let held = $state.raw<readonly HostCertificate[]>();
   let failure = $state("");
   const host = $derived(chosen || (lab.members[0]?.host ?? ""));
   const groups = $derived(
@@ -35,7 +35,7 @@
   });
 </script>
 
-{#snippet end({ endsAt }: HeldCertificate)}
+{#snippet end({ endsAt }: HostCertificate)}
   {@const days = endsAt === null ? -1 : (endsAt - screen.now) / DAY_MS}
   <span class="nowrap" class:bad={days < 0} class:warn={days >= 0 && days < SOON_DAYS}>
     {endsAt === null ? t.unreadable : t.ends(new Date(endsAt).toISOString().slice(0, 10), days)}

@@ -1,10 +1,10 @@
 /** The state of the Kubernetes view: resources, objects, API servers, commands and the selected command's trace. */
 import {
   commandsOf,
-  isByHand,
+  isUserRequest,
   isHeartbeat,
-  isHousekeeping,
-  keptRequests,
+  isDiscoveryRequest,
+  retainedRequests,
 } from "../../../core/contract/kube-commands.ts";
 import type {
   ApiserverView,
@@ -71,12 +71,12 @@ class KubernetesStore {
 
   readonly commands = $derived(
     commandsOf(
-      this.requests.filter((request) => !isHeartbeat(request) && (this.everybody || isByHand(request))),
-    ).filter((one) => one.requests.some((request) => !isHousekeeping(request))),
+      this.requests.filter((request) => !isHeartbeat(request) && (this.everybody || isUserRequest(request))),
+    ).filter((one) => one.requests.some((request) => !isDiscoveryRequest(request))),
   );
   readonly commandShown = $derived(
     this.commands.find((one) => one.id === this.command) ??
-      this.commands.find((one) => isByHand(one.main)) ??
+      this.commands.find((one) => isUserRequest(one.main)) ??
       this.commands[0],
   );
   /** Null until the trace has been loaded. */
@@ -103,7 +103,7 @@ class KubernetesStore {
     lab.on("kubernetes", ({ apiservers, requests }) => {
       this.servers = inOrder(apiservers);
       if (requests.length === 0) return;
-      this.requests = keptRequests(this.requests, requests);
+      this.requests = retainedRequests(this.requests, requests);
       const now = requests.at(-1)?.at ?? 0;
       if (now - (this.commandShown?.at ?? now) < GROWS_MS) this.#followSoon();
     });

@@ -2,8 +2,8 @@
   Step mode: the held Raft messages, oldest first, to deliver or drop, and buttons that advance the members' timers.
 -->
 <script lang="ts">
-  import { letterWords } from "../../../core/contract/letter-words.ts";
-  import type { WaitingLetter } from "../../../core/contract/state.ts";
+  import { heldMessageText } from "../../../core/contract/letter-words.ts";
+  import type { HeldMessageView } from "../../../core/contract/state.ts";
   import { act } from "../../act.ts";
   import { isLive } from "../../derive/member-look.ts";
   import TermChip from "../../parts/TermChip.svelte";
@@ -21,7 +21,7 @@
   const letters = $derived(lab.mail.letters.filter((letter) => !decided.has(letter.id)));
   const live = $derived(lab.members.filter((member) => member.raft?.stepping === true && isLive(member)));
 
-  const wayOf = (letter: WaitingLetter): string => `${letter.from} → ${lab.hostOf(letter.to) || letter.to}`;
+  const wayOf = (letter: HeldMessageView): string => `${letter.from} → ${lab.hostOf(letter.to) || letter.to}`;
 
   function decide(what: string, ids: readonly string[], fate: "delivered" | "dropped"): void {
     const waiting = new Set(lab.mail.letters.map((letter) => letter.id));
@@ -31,7 +31,7 @@
     });
   }
 
-  function settle(letter: WaitingLetter, fate: "delivered" | "dropped"): void {
+  function settle(letter: HeldMessageView, fate: "delivered" | "dropped"): void {
     const at = letters.findIndex((one) => one.id === letter.id);
     chosen = (letters[at + 1] ?? letters[at - 1])?.id ?? "";
     decide(fate === "delivered" ? t.go : t.lose, [letter.id], fate);
@@ -107,12 +107,12 @@
         <span class="term-of">
           {#if letter.term > 0}<TermChip term={letter.term} />{/if}
         </span>
-        <span class="words cut" title={letterWords(letter)}>{letterWords(letter)}</span>
+        <span class="words cut" title={heldMessageText(letter)}>{heldMessageText(letter)}</span>
         <button
           class="btn"
           tabindex="-1"
           disabled={!lab.connected}
-          aria-label="{t.go}: {wayOf(letter)}, {letterWords(letter)}"
+          aria-label="{t.go}: {wayOf(letter)}, {heldMessageText(letter)}"
           onclick={() => settle(letter, "delivered")}
         >
           {t.go}
@@ -121,7 +121,7 @@
           class="btn quiet"
           tabindex="-1"
           disabled={!lab.connected}
-          aria-label="{t.lose}: {wayOf(letter)}, {letterWords(letter)}"
+          aria-label="{t.lose}: {wayOf(letter)}, {heldMessageText(letter)}"
           onclick={() => settle(letter, "dropped")}
         >
           {t.lose}

@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { expiredCopy } from "../../../base/tls/expired-copy.ts";
 import { KUBE_PKI } from "../../../hosts/apiserver/kubernetes-pki.ts";
-import { type Damage, existing } from "./damage.ts";
+import { type DamagePlanner, existing } from "./damage.ts";
 
-export const damage: Damage = (host, now) => {
+export const damage: DamagePlanner = (host, now) => {
   const read = (path: string): Buffer => readFileSync(existing(host, path));
   const instead = expiredCopy(read(KUBE_PKI.apiserverCert), read(KUBE_PKI.ca), read(KUBE_PKI.caKey), new Date(now));
   return {

@@ -3,9 +3,9 @@ import { posix } from "node:path";
 import type { FileRegion } from "../../../contract/file-faults.ts";
 import { kindOf } from "../../disk/data-dir.ts";
 import { WalRecords } from "../../disk/wal-records.ts";
-import { readAt, weakSpot } from "../../disk/weak-spots.ts";
+import { readAt, findDamageTarget } from "../../disk/weak-spots.ts";
 import type { SimulatedHost } from "../../../hosts/lab-host.ts";
-import { existing, type Wound } from "./damage.ts";
+import { existing, type DamagePlan } from "./damage.ts";
 
 /** This many bytes before the flipped bit must be unchanged for the undo to apply. */
 const BEFORE_BYTES = 24;
@@ -18,10 +18,10 @@ export interface Flip {
 }
 
 /** @throws the same errors as a DamagePlanner */
-export async function flipBit(host: SimulatedHost, { file, region, offset, bit }: Flip): Promise<Wound> {
+export async function flipBit(host: SimulatedHost, { file, region, offset, bit }: Flip): Promise<DamagePlan> {
   const shown = posix.join(host.dataDirectory(), file);
   const real = existing(host, shown);
-  const spot = await weakSpot({ real, shown, kind: kindOf(file), region, offset }, new WalRecords());
+  const spot = await findDamageTarget({ real, shown, kind: kindOf(file), region, offset }, new WalRecords());
   const from = Math.max(0, spot.offset - BEFORE_BYTES);
   const before = readAt(real, from, spot.offset - from + 1);
   const after = Buffer.from(before);

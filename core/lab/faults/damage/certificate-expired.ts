@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { expiredCopy } from "../../../base/tls/expired-copy.ts";
 import { CommandError } from "../../../contract/host.ts";
-import { type Damage, existing } from "./damage.ts";
+import { type DamagePlanner, existing } from "./damage.ts";
 
-export const damage: Damage = (host, now) => {
+export const damage: DamagePlanner = (host, now) => {
   const files = host.member.certificates;
   if (typeof files === "string") throw new CommandError("failed", files);
   const [authority, key] = [files.authority, files.authorityKey].map((path) => readFileSync(existing(host, path)));

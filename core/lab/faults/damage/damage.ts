@@ -7,7 +7,7 @@ import { CommandError } from "../../../contract/host.ts";
 import type { SimulatedHost } from "../../../hosts/lab-host.ts";
 
 /** One change to a file. `real` is its path on the user's computer. */
-export type Change =
+export type FileChange =
   | {
       readonly how: "bytes";
       readonly real: string;
@@ -18,10 +18,10 @@ export type Change =
   /** moved away, and replaced with `instead` if that is given */
   | { readonly how: "moved"; readonly real: string; readonly instead?: Buffer };
 
-export interface Wound {
+export interface DamagePlan {
   /** describes the fault while it is active */
   readonly text: string;
-  readonly changes: readonly Change[];
+  readonly changes: readonly FileChange[];
 }
 
 /**
@@ -29,7 +29,7 @@ export interface Wound {
  * @param now wall ms
  * @throws CommandError "failed"; the errors of the format readers
  */
-export type Damage = (host: SimulatedHost, now: number) => Wound | Promise<Wound>;
+export type DamagePlanner = (host: SimulatedHost, now: number) => DamagePlan | Promise<DamagePlan>;
 
 /** @throws CommandError if the host has no such file */
 export function existing(host: SimulatedHost, shown: string): string {

@@ -4,9 +4,9 @@ import { posix } from "node:path";
 import { CommandError } from "../../../contract/host.ts";
 import { WalRecords } from "../../disk/wal-records.ts";
 import { lastWrite, readAt } from "../../disk/weak-spots.ts";
-import { type Damage, existing } from "./damage.ts";
+import { type DamagePlanner, existing } from "./damage.ts";
 
-export const damage: Damage = async (host) => {
+export const damage: DamagePlanner = async (host) => {
   if (host.member.runs)
     throw new CommandError("failed", `stop or kill etcd on ${host.name} first: only a crash tears a write`);
   const below = posix.join(host.dataDirectory(), "member/wal");
