@@ -9,8 +9,8 @@ import { app, BrowserWindow, dialog } from "electron";
 import type { LabBackend, MultiLabBackend } from "../core/contract/host.ts";
 import { surviveUncaughtErrors } from "../core/base/platform/node/own-faults.ts";
 import { nameSources } from "../core/base/platform/node/source-stack.ts";
-import { dataFolder, windowSettings } from "../core/cli/folders.ts";
-import { openDesk, type OpenedDesk, type StartOptions } from "../core/cli/open-desk.ts";
+import { userDataDirectory, windowSettings } from "../core/cli/folders.ts";
+import { openManager, type OpenedManager, type StartOptions } from "../core/cli/open-desk.ts";
 import { kindOfFile, openRecordingFile, spawnNodeMember } from "../core/lab/index.ts";
 import type { LabManager } from "../core/lab/index.ts";
 import { adoptChromiumFiles, chromiumDirectory } from "./chromium-data.ts";
@@ -31,7 +31,7 @@ const dist = app.isPackaged ? process.resourcesPath : dirname(here);
 const CLOSE_MS = 10_000;
 const settings = windowSettings();
 
-let opened: OpenedDesk | null = null;
+let opened: OpenedManager | null = null;
 let closing: Promise<void> | null = null;
 
 function closeLab(): Promise<void> {
@@ -45,7 +45,7 @@ function closeLab(): Promise<void> {
 /** Opened on first use: a recording does not need it. */
 async function labManager(options: StartOptions): Promise<LabManager> {
   if (opened !== null) return opened.desk;
-  opened = await openDesk(options, app.getVersion(), {
+  opened = await openManager(options, app.getVersion(), {
     etcdProgram: join(dist, "bin", "etcd"),
     drillsFolder: join(dist, "drills"),
     spawnMember: spawnNodeMember,
@@ -137,7 +137,7 @@ const first: Launch = { argv: process.argv, cwd: process.cwd() };
 
 // Set before the single-instance lock is requested, because the lock is a file in this directory.
 const defaultUserData = app.getPath("userData");
-const userData = chromiumDirectory(defaultUserData, dataFolder());
+const userData = chromiumDirectory(defaultUserData, userDataDirectory());
 if (userData !== defaultUserData) {
   mkdirSync(userData, { recursive: true, mode: 0o700 });
   app.setPath("userData", userData);

@@ -3,7 +3,7 @@
  * own.
  */
 import { fileURLToPath } from "node:url";
-import { plainWords } from "../core/cli/arguments.ts";
+import { positionalArguments } from "../core/cli/arguments.ts";
 import { type PublishedPort, readPublishedPort } from "../core/lab/published-ports.ts";
 
 export interface AppOptions {
@@ -40,7 +40,7 @@ export function programFor(
   const args = argv[0] === "--no-sandbox" ? argv.slice(1) : argv;
   const [first = "", ...rest] = args;
   if (TOOLS.has(first)) return { name: first, args: rest };
-  const [argument = "start"] = plainWords(args);
+  const [argument = "start"] = positionalArguments(args);
   const opens = WINDOW_VERBS.has(argument) || (!TERMINAL_VERBS.has(argument) && exists(pathOf(argument)));
   return opens && !args.some((arg) => TERMINAL_OPTION.test(arg)) ? undefined : { name: "quorum-lab", args };
 }
@@ -61,7 +61,7 @@ export function readOptions(argv: readonly string[], own: number): AppOptions {
     return port;
   });
   const members = Number(valueOf("--members") ?? DEFAULT_MEMBERS);
-  const named = plainWords(argv)
+  const named = positionalArguments(argv)
     .slice(own)
     .filter((argument, at) => at > 0 || !WINDOW_VERBS.has(argument));
   return {

@@ -6,7 +6,7 @@ import { isOpen, wasLocked } from "../lab/library/lab-file.ts";
 
 const PREFIX = "quorum-lab-for-tests-";
 
-export function clusterFolder(): string {
+export function clusterDirectory(): string {
   const place = tmpdir();
   for (const name of readdirSync(place)) if (name.startsWith(PREFIX)) clearDead(join(place, name));
   return mkdtempSync(join(place, PREFIX));

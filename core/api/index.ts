@@ -4,7 +4,7 @@ import { nodeClock } from "../base/platform/node/clock.ts";
 import { createLab, PLAIN_SHAPE, spawnNodeMember } from "../lab/index.ts";
 import { etcdProgram } from "../cli/folders.ts";
 import type { StartCluster } from "./contract.ts";
-import { clusterFolder } from "./cluster-folder.ts";
+import { clusterDirectory } from "./cluster-folder.ts";
 import { LabCluster } from "./lab-cluster.ts";
 
 export const startCluster: StartCluster = async ({
@@ -13,7 +13,7 @@ export const startCluster: StartCluster = async ({
   kubernetes = false,
   compatibleWith: etcd = PLAIN_SHAPE.etcd,
 } = {}) => {
-  const folder = clusterFolder();
+  const folder = clusterDirectory();
   try {
     const lab = await createLab({
       folder,

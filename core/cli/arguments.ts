@@ -144,7 +144,7 @@ function parse(argv: readonly string[]) {
 }
 
 /** The positional arguments, even among options that this program does not know. */
-export function plainWords(argv: readonly string[]): string[] {
+export function positionalArguments(argv: readonly string[]): string[] {
   return parseArgs({ args: [...argv], options: OPTIONS, strict: false }).positionals;
 }
 

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { UiSettingsFile } from "../lab/ui-server/window-settings.ts";
 
 /** This program's per-user data directory, by the convention of the operating system. */
-export function dataFolder(): string {
+export function userDataDirectory(): string {
   const { env, platform } = process;
   const base =
     platform === "darwin"
@@ -16,27 +16,27 @@ export function dataFolder(): string {
   return join(base, "quorum-lab");
 }
 
-export function defaultLabFolder(): string {
-  return join(dataFolder(), "lab");
+export function defaultLabDirectory(): string {
+  return join(userDataDirectory(), "lab");
 }
 
 /** The library of labs. */
-export function libraryFolder(): string {
-  return join(dataFolder(), "labs");
+export function libraryDirectory(): string {
+  return join(userDataDirectory(), "labs");
 }
 
 /** The default directory for saved labs, next to the library. */
-export function savedFolder(library: string | undefined): string {
-  return join(dirname(resolve(library ?? libraryFolder())), "saved-labs");
+export function savedLabsDirectory(library: string | undefined): string {
+  return join(dirname(resolve(library ?? libraryDirectory())), "saved-labs");
 }
 
 /** The dist directory, found from the bundled program in dist/lib. */
-function distFolder(): string {
+function distDirectory(): string {
   return dirname(dirname(fileURLToPath(import.meta.url)));
 }
 
 export function etcdProgram(): string {
-  return join(distFolder(), "bin", "etcd");
+  return join(distDirectory(), "bin", "etcd");
 }
 
 /** KUBE_APISERVER names a program that a lab's hosts run instead of our API server, such as the real one. */
@@ -46,23 +46,23 @@ export function otherApiserver(): { readonly kubeApiserverProgram?: string } {
 }
 
 /** The built-in drills, which the build copies to dist. */
-export function drillsFolder(): string {
-  return join(distFolder(), "drills");
+export function builtInDrillsDirectory(): string {
+  return join(distDirectory(), "drills");
 }
 
 /** The learner's progress file. */
-export function drillsRecord(): string {
-  return join(dataFolder(), "drills.json");
+export function progressFile(): string {
+  return join(userDataDirectory(), "drills.json");
 }
 
 /** The user's UI preferences. */
 export function windowSettings(): UiSettingsFile {
-  const settings = new UiSettingsFile(join(dataFolder(), "window.json"));
+  const settings = new UiSettingsFile(join(userDataDirectory(), "window.json"));
   if (settings.refusal !== "")
     process.stderr.write(`quorum-lab: ${settings.refusal}. The UI opens with default settings.\n`);
   return settings;
 }
 
-export function windowFolder(): string {
-  return join(distFolder(), "window");
+export function uiDirectory(): string {
+  return join(distDirectory(), "window");
 }

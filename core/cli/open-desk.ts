@@ -12,11 +12,11 @@ import {
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import type { ServeArguments } from "./arguments.ts";
-import { defaultLabFolder, drillsRecord, libraryFolder, otherApiserver } from "./folders.ts";
+import { defaultLabDirectory, progressFile, libraryDirectory, otherApiserver } from "./folders.ts";
 import { openCatalogue } from "./run-lab.ts";
-import { labFolder } from "./which-lab.ts";
+import { resolveLabDirectory } from "./which-lab.ts";
 
-export interface DeskParts {
+export interface ManagerParts {
   /** The program that members run. The API server is in the same directory. */
   readonly etcdProgram: string;
   /** The built-in drills. */
@@ -30,7 +30,7 @@ export interface StartOptions extends Pick<ServeArguments, "lab" | "library" | "
   readonly cwd?: string;
 }
 
-export interface OpenedDesk {
+export interface OpenedManager {
   readonly desk: LabManager;
   /**
    * Applies the options of a later start of the desktop app: starts the lab that they name and publishes its ports.
@@ -46,15 +46,15 @@ function refuseChange(option: string, given: string | undefined, inUse: string):
 }
 
 /** Creates the lab manager with its first lab, which is not started yet. @throws LabDirectoryError */
-export async function openDesk(
+export async function openManager(
   args: StartOptions,
   version: string,
-  { etcdProgram, drillsFolder, spawnMember }: DeskParts,
-): Promise<OpenedDesk> {
+  { etcdProgram, drillsFolder, spawnMember }: ManagerParts,
+): Promise<OpenedManager> {
   const catalogue = openCatalogue(args.library, version);
   const every = { version, clock: nodeClock, spawnMember, etcdProgram, programs: withInstalledPrograms() };
   const directoryOf = ({ lab, cwd }: StartOptions): string =>
-    lab === undefined ? defaultLabFolder() : labFolder(lab, catalogue, cwd);
+    lab === undefined ? defaultLabDirectory() : resolveLabDirectory(lab, catalogue, cwd);
   const first = directoryOf(args);
   // by directory: ports that were published for one lab must not open on another
   const requested = new Map<string, { readonly members: number; readonly published: PublishedPort[] }>();
@@ -73,13 +73,13 @@ export async function openDesk(
   // Loaded on demand, to keep startup fast.
   const drills: DrillBackendFactory = async (door) =>
     (await import("../drills/service/index.ts")).createDrillManager(
-      { folder: args.drills ?? drillsFolder, record: drillsRecord(), lab: every },
+      { folder: args.drills ?? drillsFolder, record: progressFile(), lab: every },
       door,
     );
   const desk = await LabManager.begin({ catalogue, open, drills }, first);
 
   async function applyLaterStart(later: StartOptions): Promise<string | undefined> {
-    refuseChange("--labs", later.library, args.library ?? libraryFolder());
+    refuseChange("--labs", later.library, args.library ?? libraryDirectory());
     refuseChange("--drills", later.drills, args.drills ?? drillsFolder);
     if (later.lab === undefined && later.published.length === 0) return undefined;
     const directory = directoryOf(later);

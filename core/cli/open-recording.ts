@@ -3,7 +3,7 @@ import { RecordingError } from "../contract/recording-pack.ts";
 import { serveUi } from "../lab/ui-server/serve-window.ts";
 import { openRecordingFile, type RecordingBackend } from "../lab/recording/recording-host.ts";
 import type { OpenArguments } from "./arguments.ts";
-import { windowFolder, windowSettings } from "./folders.ts";
+import { uiDirectory, windowSettings } from "./folders.ts";
 import { openBrowser } from "./open-browser.ts";
 import { plainLine } from "./plain-line.ts";
 
@@ -20,7 +20,7 @@ export async function openRecordingInWindow(args: OpenArguments, signal: AbortSi
     return 1;
   }
   const { facts, segments } = host.recording;
-  const served = await serveUi({ host, folder: windowFolder(), port: args.port, settings: windowSettings() });
+  const served = await serveUi({ host, folder: uiDirectory(), port: args.port, settings: windowSettings() });
   try {
     process.stdout.write(`Quorum Lab: ${served.url}\n`);
     process.stdout.write(

@@ -30,17 +30,17 @@ import { withInstalledPrograms } from "../userland/programs.ts";
 import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
 import { TerminalSession } from "../userland/terminal-session.ts";
 import type { DrillArguments } from "./arguments.ts";
-import { drillsFolder, drillsRecord, etcdProgram } from "./folders.ts";
+import { builtInDrillsDirectory, progressFile, etcdProgram } from "./folders.ts";
 
 export const SEEDS = 1_000_000;
 
 /** @returns 0, or 1 if a drill was not passed or a drill directory is invalid */
 export function runDrill(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
-  return inWords(() => perform(args, version, signal));
+  return reportingErrors(() => perform(args, version, signal));
 }
 
 /** Prints an expected drill error as one line, and returns exit code 1. */
-export async function inWords(action: () => Promise<number> | number): Promise<number> {
+export async function reportingErrors(action: () => Promise<number> | number): Promise<number> {
   try {
     return await action();
   } catch (error) {
@@ -57,7 +57,7 @@ export async function inWords(action: () => Promise<number> | number): Promise<n
 }
 
 function perform(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> | number {
-  const library = new DrillLibrary(args.library ?? drillsFolder());
+  const library = new DrillLibrary(args.library ?? builtInDrillsDirectory());
   switch (args.verb) {
     case "list":
       return list(library, args.json);
@@ -82,7 +82,7 @@ function perform(args: DrillArguments, version: string, signal: AbortSignal): Pr
   }
 }
 
-const progress = () => readProgress(drillsRecord(), userInfo().username);
+const progress = () => readProgress(progressFile(), userInfo().username);
 
 function list(library: DrillLibrary, json: boolean): number {
   const known = progress();
@@ -166,10 +166,10 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
   return withDrill({ library, name, seed, version }, signal, async (drill) => {
     const report =
       args.solution === undefined && process.stdin.isTTY === true
-        ? await byHand(drill, signal)
-        : await byScript(drill, args, signal);
+        ? await runInteractively(drill, signal)
+        : await runSolutionScript(drill, args, signal);
     if (report === undefined) return 130;
-    if (args.solution === undefined) saveAttempt(drillsRecord(), userInfo().username, report);
+    if (args.solution === undefined) saveAttempt(progressFile(), userInfo().username, report);
     if (args.report !== undefined) writeFileSync(args.report, page(report, args.report));
     process.stdout.write(args.json ? `${JSON.stringify(report)}\n` : `\n${toMarkdown(report)}`);
     return report.passed ? 0 : 1;
@@ -213,7 +213,7 @@ function page(report: Report, file: string): string {
 }
 
 /** Runs a solution: one of the drill's own by name, a file, or standard input. */
-export async function byScript(
+export async function runSolutionScript(
   drill: DrillRun,
   args: Pick<DrillArguments, "solution" | "json">,
   signal: AbortSignal,
@@ -241,7 +241,7 @@ export async function byScript(
 }
 
 /** Attaches this terminal to a shell on the drill's host, until `drill finish` or until the shell exits. */
-export async function byHand(drill: DrillRun, signal: AbortSignal): Promise<Report | undefined> {
+export async function runInteractively(drill: DrillRun, signal: AbortSignal): Promise<Report | undefined> {
   const { stdin, stdout } = process;
   stdout.write(
     `\n${taskText(drill)}\n${drill.isExam ? "Submit the task with drill finish" : "In this shell, use drill check, drill hint and drill finish"}. Run drill to show the task again.\n\n`,

@@ -5,16 +5,16 @@ import { DrillLibrary, Exam, saveAttempt } from "../drills/index.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import type { ExamView } from "../contract/drills.ts";
 import type { ExamArguments } from "./arguments.ts";
-import { drillsFolder, drillsRecord } from "./folders.ts";
-import { byHand, byScript, inWords, SEEDS, withDrill } from "./run-drill.ts";
+import { builtInDrillsDirectory, progressFile } from "./folders.ts";
+import { runInteractively, runSolutionScript, reportingErrors, SEEDS, withDrill } from "./run-drill.ts";
 
 /** @returns 0 if the exam is passed */
 export function runExam(args: ExamArguments, version: string, signal: AbortSignal): Promise<number> {
-  return inWords(async () => {
+  return reportingErrors(async () => {
     const { solution, json } = args;
     if (solution === undefined && process.stdin.isTTY !== true)
       throw new RangeError("an exam needs a terminal; to run one without, use --solution reference");
-    const library = new DrillLibrary(args.library ?? drillsFolder());
+    const library = new DrillLibrary(args.library ?? builtInDrillsDirectory());
     const exam = new Exam(library.readAll().drills, { ...args.wish, seed: args.wish.seed || randomInt(1, SEEDS) });
     const say = (text: string): void => void (json || process.stdout.write(text));
     say(
@@ -35,10 +35,10 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
           drill.finish().catch(() => undefined);
         });
         const report = await (
-          solution === undefined ? byHand(drill, signal) : byScript(drill, { solution, json }, signal)
+          solution === undefined ? runInteractively(drill, signal) : runSolutionScript(drill, { solution, json }, signal)
         ).finally(() => timer.cancel());
         exam.end(endedAt ?? nodeClock.now(), report);
-        if (report !== undefined && solution === undefined) saveAttempt(drillsRecord(), userInfo().username, report);
+        if (report !== undefined && solution === undefined) saveAttempt(progressFile(), userInfo().username, report);
       });
       if (signal.aborted) return 130;
     }

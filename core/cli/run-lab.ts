@@ -7,12 +7,12 @@ import { LabCatalog, type LabEntry, LabDirectoryError } from "../lab/index.ts";
 import { ARCHIVE_EXTENSION } from "../lab/library/archive.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
-import { libraryFolder, savedFolder } from "./folders.ts";
+import { libraryDirectory, savedLabsDirectory } from "./folders.ts";
 
 export function openCatalogue(library: string | undefined, version: string): LabCatalog {
   return new LabCatalog({
-    folder: library ?? libraryFolder(),
-    saved: savedFolder(library),
+    folder: library ?? libraryDirectory(),
+    saved: savedLabsDirectory(library),
     version,
     now: () => Date.now(),
   });

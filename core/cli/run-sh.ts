@@ -12,7 +12,7 @@ import { type ShArguments, UsageError } from "./arguments.ts";
 import { etcdProgram, otherApiserver } from "./folders.ts";
 import { processTerminal } from "./process-terminal.ts";
 import { openCatalogue } from "./run-lab.ts";
-import { labFolder } from "./which-lab.ts";
+import { resolveLabDirectory } from "./which-lab.ts";
 
 const LEADER_WAIT_MS = 30_000;
 /** The shorter wait for a lab that was closed without a quorum. */
@@ -27,7 +27,7 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
   const folder =
     args.lab === undefined || catalogue === undefined
       ? mkdtempSync(join(tmpdir(), "quorum-lab-"))
-      : labFolder(args.lab, catalogue);
+      : resolveLabDirectory(args.lab, catalogue);
   const terminal = processTerminal();
   try {
     if (!fresh && !hasLab(folder))

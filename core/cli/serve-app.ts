@@ -3,15 +3,15 @@ import { surviveUncaughtErrors } from "../base/platform/node/own-faults.ts";
 import { serveUi } from "../lab/ui-server/serve-window.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import type { ServeArguments } from "./arguments.ts";
-import { drillsFolder, etcdProgram, windowFolder, windowSettings } from "./folders.ts";
+import { builtInDrillsDirectory, etcdProgram, uiDirectory, windowSettings } from "./folders.ts";
 import { openBrowser } from "./open-browser.ts";
-import { openDesk } from "./open-desk.ts";
+import { openManager } from "./open-desk.ts";
 
 /** @returns 0, or 1 if an internal error occurred */
 export async function serveApp(args: ServeArguments, version: string, signal: AbortSignal): Promise<number> {
-  const { desk } = await openDesk(args, version, {
+  const { desk } = await openManager(args, version, {
     etcdProgram: etcdProgram(),
-    drillsFolder: drillsFolder(),
+    drillsFolder: builtInDrillsDirectory(),
     spawnMember: spawnNodeMember,
   });
   const lab = desk.first;
@@ -26,7 +26,7 @@ export async function serveApp(args: ServeArguments, version: string, signal: Ab
     // Serve the UI first, so that the browser starts while the members do.
     const served = await serveUi({
       host: desk,
-      folder: windowFolder(),
+      folder: uiDirectory(),
       port: args.port,
       settings: windowSettings(),
     });

@@ -9,7 +9,7 @@ import { type LabCatalog, LabDirectoryError } from "../lab/index.ts";
  * @returns the lab's directory
  * @throws LabDirectoryError if several labs have that name
  */
-export function labFolder(given: string, catalogue: LabCatalog, cwd = "."): string {
+export function resolveLabDirectory(given: string, catalogue: LabCatalog, cwd = "."): string {
   if (/[\\/]/.test(given) || given === "." || given === ".." || existsSync(resolve(cwd, given, "lab.json")))
     return resolve(cwd, given);
   try {

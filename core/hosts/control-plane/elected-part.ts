@@ -18,7 +18,7 @@ import { Leader } from "../../kubernetes/controllers/leader.ts";
 import { manage, type ManagerOptions } from "../../kubernetes/controllers/manager.ts";
 import { RemoteApiAccess } from "../../kubernetes/controllers/outer-door.ts";
 import { SCHEDULED, Scheduler } from "../../kubernetes/controllers/scheduling/scheduler.ts";
-import { parseDuration } from "../../programs/go/duration.ts";
+import { parseDurationNs } from "../../programs/go/duration.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { Klog } from "../kubelet/klog.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
@@ -171,7 +171,7 @@ export class ElectedComponent implements RunningService {
       }
     };
     const ms = (flag: string, usual: string): number =>
-      parsed(flag, () => parseDuration(flags.get(flag) ?? usual) / 1e6);
+      parsed(flag, () => parseDurationNs(flags.get(flag) ?? usual) / 1e6);
     for (const flag of ["client-ca-file", "requestheader-client-ca-file"]) file(flag);
     const accountKey = file("service-account-private-key-file");
     const [cert, key] = [file("cluster-signing-cert-file"), file("cluster-signing-key-file")];

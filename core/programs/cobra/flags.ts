@@ -3,7 +3,7 @@
  * interleaved until `--`. Error messages are pflag's, because scripts and etcd's own tests match them.
  */
 import { addAll } from "../../base/platform/long-lists.ts";
-import { formatDuration, parseDuration } from "../go/duration.ts";
+import { formatDuration, parseDurationNs } from "../go/duration.ts";
 
 export type FlagKind = "bool" | "string" | "strings" | "int" | "uint" | "float" | "duration";
 
@@ -69,7 +69,7 @@ function parseValue(kind: FlagKind, text: string): Value {
       return value;
     }
     case "duration":
-      return parseDuration(text);
+      return parseDurationNs(text);
   }
 }
 
@@ -217,7 +217,7 @@ export function defaultText(flag: FlagDefinition): string {
     case "strings":
       return `[${flag.default}]`;
     case "duration":
-      return formatDuration(parseDuration(flag.default));
+      return formatDuration(parseDurationNs(flag.default));
     case "bool":
     case "int":
     case "uint":

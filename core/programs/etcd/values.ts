@@ -4,7 +4,7 @@ import {
   checkUrl,
   parseInitialCluster as parseMembers,
 } from "../../etcd/membership/initial-cluster.ts";
-import { parseDuration } from "../go/duration.ts";
+import { parseDurationNs } from "../go/duration.ts";
 
 /** A value that a flag does not take. The message is what Go or etcd says about it. */
 export class ValueError extends Error {
@@ -14,7 +14,7 @@ export class ValueError extends Error {
 /** A duration flag such as "1h30m", "300ms" or "0". Go's flag package hides the reason of a parse error. */
 export function durationFlagMs(text: string): number {
   try {
-    return parseDuration(text) / 1e6;
+    return parseDurationNs(text) / 1e6;
   } catch {
     throw new ValueError("parse error");
   }

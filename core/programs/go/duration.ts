@@ -12,7 +12,7 @@ const UNITS: Readonly<Record<string, number>> = {
 };
 
 /** @throws Error with Go's text: `time: invalid duration "x"` and its kin */
-export function parseDuration(text: string): number {
+export function parseDurationNs(text: string): number {
   const match = /^([+-]?)(.*)$/.exec(text)!;
   let rest = match[2]!;
   if (rest === "0") return 0;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { formatDuration, parseDuration } from "./duration.ts";
+import { formatDuration, parseDurationNs } from "./duration.ts";
 import { goQuote, goUnquote } from "./quote.ts";
 import { asciiTable, humanBytes, tabwrite } from "./text.ts";
 
@@ -14,7 +14,7 @@ describe("durations", () => {
     ["-1us", -1e3, "-1µs"],
     ["0", 0, "0s"],
   ])("%s", (text, nanoseconds, printed) => {
-    expect(parseDuration(text)).toBe(nanoseconds);
+    expect(parseDurationNs(text)).toBe(nanoseconds);
     expect(formatDuration(nanoseconds)).toBe(printed);
   });
   test.each([
@@ -22,7 +22,7 @@ describe("durations", () => {
     ["5", 'time: missing unit in duration "5"'],
     ["5x", 'time: unknown unit "x" in duration "5x"'],
   ])("%j is refused in Go's words", (text, message) => {
-    expect(() => parseDuration(text)).toThrow(message);
+    expect(() => parseDurationNs(text)).toThrow(message);
   });
 });
 

@@ -13,7 +13,7 @@ import type { KubeletCredentials } from "../../kubernetes/server/kubelet-door.ts
 import type { ServiceAccountKeys } from "../../kubernetes/server/service-account-tokens.ts";
 import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
 import { noTls, readPair, readTlsFile, type TlsInfo } from "../../base/tls/tls-info.ts";
-import { parseDuration } from "../go/duration.ts";
+import { parseDurationNs } from "../go/duration.ts";
 import { type EtcdOverrides, parseOverrides } from "./etcd-overrides.ts";
 import { FlagError, type FlagName, type FlagValues, isTrue } from "./flags.ts";
 import { pluginsOf } from "./admission.ts";
@@ -173,7 +173,7 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
 /** ms */
 function duration(flags: FlagValues, name: FlagName): number {
   try {
-    return parseDuration(flags[name]) / 1e6;
+    return parseDurationNs(flags[name]) / 1e6;
   } catch (error) {
     throw new FlagError(`invalid argument "${flags[name]}" for "--${name}" flag: ${(error as Error).message}`, {
       cause: error,

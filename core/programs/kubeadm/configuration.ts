@@ -1,7 +1,7 @@
 /** kubeadm's cluster and node configuration (kubeadm.k8s.io/v1beta4), with its defaults. Pure. */
 import { KUBERNETES_VERSION, kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
 import type { JsonMap } from "../../kubernetes/server/kube-object.ts";
-import { parseDuration } from "../go/duration.ts";
+import { parseDurationNs } from "../go/duration.ts";
 
 export const API_VERSION = "kubeadm.k8s.io/v1beta4";
 export const KUBERNETES_DIRECTORY = "/etc/kubernetes";
@@ -141,7 +141,7 @@ export function defaultNode(name: string, address: string): NodeConfiguration {
   };
 }
 
-export const durationMs = (text: string): number => parseDuration(text) / 1e6;
+export const durationMs = (text: string): number => parseDurationNs(text) / 1e6;
 
 export const localServer = ({ address, port }: NodeConfiguration): string => `https://${address}:${port}`;
 

@@ -1,7 +1,7 @@
 /** `ETCDCTL_API=2 etcdctl`: the commands of etcd 3.4 (etcdctl/ctlv2). Global flags must precede the command. */
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { TlsError, noTls, readTlsFile } from "../../../base/tls/tls-info.ts";
-import { parseDuration } from "../../go/duration.ts";
+import { parseDurationNs } from "../../go/duration.ts";
 import { askPassword } from "../../password-prompt.ts";
 import type { Program, ProgramIo } from "../../program.ts";
 import { versionIn } from "../../../base/platform/etcd-versions.ts";
@@ -130,7 +130,7 @@ async function connect(global: V2Flags, io: ProgramIo, sync: boolean): Promise<V
   const client = new V2Client(
     endpoints,
     io,
-    parseDuration(global.values.get("timeout") ?? "2s") / 1e6,
+    parseDurationNs(global.values.get("timeout") ?? "2s") / 1e6,
     dialerOf(global, io),
     await credentialsOf(global, io),
     debug,
@@ -265,7 +265,7 @@ export const etcdctlV2: Program = async (io) => {
 
 function checkDuration(name: string, text: string): void {
   try {
-    parseDuration(text);
+    parseDurationNs(text);
   } catch (error) {
     throw new V2FlagError(`invalid value ${JSON.stringify(text)} for flag -${name}: parse error`, { cause: error });
   }

@@ -3,7 +3,7 @@
  */
 import { isAbsolute, posix } from "node:path";
 import type { FlagSet } from "../../cobra/flags.ts";
-import { parseDuration } from "../../go/duration.ts";
+import { parseDurationNs } from "../../go/duration.ts";
 import type { ProgramIo } from "../../program.ts";
 import { KubectlError } from "../failures.ts";
 import { type Json, textOf } from "../objects/json.ts";
@@ -93,7 +93,7 @@ export function targetOf(io: ProgramIo, config: Kubeconfig, flags: FlagSet): Tar
 
 function duration(text: string): number {
   try {
-    return /^\d+$/.test(text) ? Number(text) * 1000 : parseDuration(text) / 1e6;
+    return /^\d+$/.test(text) ? Number(text) * 1000 : parseDurationNs(text) / 1e6;
   } catch (error) {
     throw new KubectlError(
       `Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h): ${(error as Error).message}`,

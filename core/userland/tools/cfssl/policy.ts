@@ -1,6 +1,6 @@
 /** cfssl's signing policy: the expiry and usages of a certificate, by profile name. */
 import type { KEY_USAGE } from "../../../base/tls/extensions.ts";
-import { parseDuration } from "../../../programs/go/duration.ts";
+import { parseDurationNs } from "../../../programs/go/duration.ts";
 import {
   UnmarshalError,
   type ValueOf,
@@ -101,7 +101,7 @@ export const hasUsage = (profile: Profile): boolean => keyUsagesOf(profile).leng
 /** @param duration "" is none. @throws CfsslError */
 export function millisecondsOf(duration: string): number {
   try {
-    return duration === "" ? 0 : parseDuration(duration) / 1e6;
+    return duration === "" ? 0 : parseDurationNs(duration) / 1e6;
   } catch (error) {
     throw new CfsslError((error as Error).message);
   }
