@@ -4,7 +4,7 @@ import { storedName } from "../base/platform/node/file-names.ts";
 import type { ProgramIo } from "./program.ts";
 
 /** @returns the real path */
-export function ownPath(io: ProgramIo, name: string): string {
+export function entryPath(io: ProgramIo, name: string): string {
   const base = posix.basename(name);
   return base === "" || base === "." || base === ".."
     ? io.path(name)

@@ -2,9 +2,9 @@
 import type { ProgramIo } from "./program.ts";
 import { existsSync } from "../base/platform/permissions/fs.ts";
 
-export const TRUSTED_AUTHORITIES = "/etc/ssl/certs/ca-certificates.crt";
+export const SYSTEM_CA_BUNDLE = "/etc/ssl/certs/ca-certificates.crt";
 
 /** That file as a host sees it; undefined where nobody made it. */
-export function trustedAuthorities(io: ProgramIo): string | undefined {
-  return existsSync(io.path(TRUSTED_AUTHORITIES)) ? TRUSTED_AUTHORITIES : undefined;
+export function systemCaBundle(io: ProgramIo): string | undefined {
+  return existsSync(io.path(SYSTEM_CA_BUNDLE)) ? SYSTEM_CA_BUNDLE : undefined;
 }

@@ -5,7 +5,7 @@ import type { ProgramIo } from "./program.ts";
 import { lstatSync } from "../base/platform/permissions/fs.ts";
 
 /** @returns the real path of `name`, with links followed in its folders alone */
-export function unfollowed(io: Pick<ProgramIo, "cwd" | "path">, name: string): string {
+export function noFollowPath(io: Pick<ProgramIo, "cwd" | "path">, name: string): string {
   if (name === "") return io.path(name);
   const whole = posix.resolve(io.cwd, name);
   const own = join(io.path(posix.dirname(whole)), storedName(posix.basename(whole)));

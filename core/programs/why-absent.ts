@@ -4,7 +4,7 @@
 import { statSync } from "../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "./program.ts";
 
-export function whyAbsent(io: Pick<ProgramIo, "path">, name: string): string {
+export function missingFileReason(io: Pick<ProgramIo, "path">, name: string): string {
   try {
     statSync(io.path(name));
   } catch (error) {

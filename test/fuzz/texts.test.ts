@@ -9,8 +9,8 @@ import { afterAll, describe, it } from "vitest";
 import { FlagError, parseFlags } from "../../core/programs/etcd/flag-set.ts";
 import { FlagValues, settingsOf } from "../../core/programs/etcd/settings.ts";
 import { readConfigFile } from "../../core/programs/etcd/sources.ts";
-import { splitWords } from "../../core/programs/etcdctl/commands/arguments.ts";
-import { opFromWords } from "../../core/programs/etcdctl/commands/kv-requests.ts";
+import { splitArguments } from "../../core/programs/etcdctl/commands/arguments.ts";
+import { opFromArguments } from "../../core/programs/etcdctl/commands/kv-requests.ts";
 import { parseCompare } from "../../core/programs/etcdctl/commands/txn.ts";
 import { commandsOf, readSource } from "../../core/userland/shell/syntax.ts";
 import { CASES, fuzz, FUZZ_TIMEOUT_MS } from "./mutate.ts";
@@ -73,7 +73,7 @@ describe("etcdctl's transactions", () => {
         "del a --from-key",
         "put k 'single' \\x",
       ].map((text) => Buffer.from(text)),
-      (input) => opFromWords(splitWords(input.toString())),
+      (input) => opFromArguments(splitArguments(input.toString())),
       isOurs,
     ),
   );

@@ -12,7 +12,7 @@ import type { FlagSet } from "../cobra/flags.ts";
 import { printAll } from "../print-all.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
-import { failure, objectIn, written } from "./values.ts";
+import { failure, objectIn, formatStoredValue } from "./values.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
 
 /** Of each list that `analyze` prints. */
@@ -136,7 +136,7 @@ function versioned(root: Bucket, flags: FlagSet, io: ProgramIo): readonly (Buffe
   const found = pairs.findLast(({ version }) => (wanted === "" ? version > 0 : String(version) === wanted));
   if (found === undefined) throw failure(`key not found: ${key}`);
   if (found.value.length === 0) throw failure("0 byte value");
-  return flags.bool("raw") ? [found.value, "\n"] : [written(found.value, flags.string("output"), io)];
+  return flags.bool("raw") ? [found.value, "\n"] : [formatStoredValue(found.value, flags.string("output"), io)];
 }
 
 export function extract(root: Bucket, flags: FlagSet, io: ProgramIo): Iterable<Buffer | string> {

@@ -10,7 +10,7 @@ import { cobraHelp, cobraUsage } from "../cobra/usage.ts";
 import { goFileError } from "../go/file-error.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { analyze, checksum, extract, FIELD_NAMES, inDatabase } from "./database.ts";
-import { failure, objectIn, written } from "./values.ts";
+import { failure, objectIn, formatStoredValue } from "./values.ts";
 import { parseObjectYaml } from "../../kubernetes/server/yaml-object.ts";
 
 /** @param names "file f": with its one letter */
@@ -52,7 +52,7 @@ async function decode(flags: FlagSet, io: ProgramIo): Promise<void> {
   io.stdout.write(
     flags.bool("meta-only")
       ? `TypeMeta.APIVersion: ${object.apiVersion}\nTypeMeta.Kind: ${object.kind}\n`
-      : written(data, flags.string("output"), io),
+      : formatStoredValue(data, flags.string("output"), io),
   );
 }
 

@@ -21,7 +21,7 @@ function storedIn(data: Buffer): Buffer {
 export const objectIn = (data: Buffer): KubeObject => decodeStored(storedIn(data));
 
 /** Names on stderr the fields that the output lacks. @throws ExitError, DecodeError */
-export function written(data: Buffer, format: string, io: ProgramIo): string {
+export function formatStoredValue(data: Buffer, format: string, io: ProgramIo): string {
   const object = objectIn(data);
   if (format === "proto") throw failure("the lab's auger writes yaml and json only");
   if (format !== "yaml" && format !== "json") throw failure(`unrecognized 'out' flag value: ${format}`);

@@ -6,7 +6,7 @@ import { statSync } from "../../base/platform/permissions/fs.ts";
 import { atLeast, type Command } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
-import { failure, reading } from "./source.ts";
+import { failure, withReadTransaction } from "./source.ts";
 
 interface Item {
   /** the buckets that it is in */
@@ -59,7 +59,7 @@ export const compactCommand: Command = {
   ],
   required: ["output"],
   refuses: atLeast(1),
-  run: reading(async ({ root, path }, flags, io) => {
+  run: withReadTransaction(async ({ root, path }, flags, io) => {
     if (flags.string("output") === "") throw failure("output file required");
     const output = io.path(flags.string("output"));
     const target = await whenUnlocked(io, () =>

@@ -5,7 +5,7 @@ import { atLeast, type Command, exactlyOne } from "../cobra/command.ts";
 import { goQuote } from "../go/quote.ts";
 import { printAll } from "../print-all.ts";
 import { bytesOf, formatFlag, lineOf } from "./formats.ts";
-import { failure, reading } from "./source.ts";
+import { failure, withReadTransaction } from "./source.ts";
 
 function bucketAt(root: Bucket, names: readonly string[]): Bucket {
   const found = names.reduce<Bucket | undefined>((outer, name) => outer?.bucket(Buffer.from(name)), root);
@@ -38,14 +38,14 @@ export const contentCommands: readonly Command[] = [
     use: "buckets <bbolt-file>",
     short: "Lists the buckets",
     refuses: exactlyOne,
-    run: reading(({ root }, _flags, io) => printAll(io, keyLines(root, "bytes"))),
+    run: withReadTransaction(({ root }, _flags, io) => printAll(io, keyLines(root, "bytes"))),
   },
   {
     use: "keys <bbolt-file> <buckets>",
     short: "Lists the keys of a bucket",
     flags: [{ ...formatFlag("format"), shorthand: "f" }],
     refuses: atLeast(2),
-    run: reading(({ root }, flags, io) =>
+    run: withReadTransaction(({ root }, flags, io) =>
       printAll(io, keyLines(bucketAt(root, flags.args.slice(1)), flags.string("format"))),
     ),
   },
@@ -62,7 +62,7 @@ export const contentCommands: readonly Command[] = [
       },
     ],
     refuses: atLeast(3),
-    run: reading(({ root }, flags, io) => {
+    run: withReadTransaction(({ root }, flags, io) => {
       const key = bytesOf(flags.args.at(-1)!, flags.string("parse-format"));
       if (key.length === 0) throw failure("key is required: key required");
       const value = bucketAt(root, flags.args.slice(1, -1)).get(key);
@@ -75,19 +75,19 @@ export const contentCommands: readonly Command[] = [
     use: "inspect <bbolt-file>",
     short: "Counts the keys in each bucket",
     refuses: exactlyOne,
-    run: reading(({ root }, _flags, io) => io.stdout.write(`${JSON.stringify(structureOf("root", root), null, 4)}\n`)),
+    run: withReadTransaction(({ root }, _flags, io) => io.stdout.write(`${JSON.stringify(structureOf("root", root), null, 4)}\n`)),
   },
   {
     use: "info <bbolt-file>",
     short: "Prints the page size",
     refuses: exactlyOne,
-    run: reading(({ pageSize }, _flags, io) => io.stdout.write(`Page Size: ${pageSize}\n`)),
+    run: withReadTransaction(({ pageSize }, _flags, io) => io.stdout.write(`Page Size: ${pageSize}\n`)),
   },
   {
     use: "check <bbolt-file>",
     short: "Checks the integrity of pages and the order of keys",
     refuses: exactlyOne,
-    run: reading((_transaction, flags, io, database) => {
+    run: withReadTransaction((_transaction, flags, io, database) => {
       const problems = problemsOf(database).map((problem) => `${problem.replaceAll(database.path, flags.args[0]!)}\n`);
       io.stdout.write(problems.length === 0 ? "OK\n" : `${problems.join("")}${problems.length} errors found\n`);
       if (problems.length > 0) throw failure("invalid value");

@@ -7,7 +7,7 @@ import { compactCommand } from "./compact.ts";
 import { contentCommands } from "./contents.ts";
 import { pageCommands } from "./pages.ts";
 import { statsCommand } from "./stats.ts";
-import { notHere } from "./source.ts";
+import { unsupportedBboltCommand } from "./source.ts";
 import { surgeryCommand } from "./surgery.ts";
 
 const tree: Command = {
@@ -20,7 +20,7 @@ const tree: Command = {
     statsCommand,
     compactCommand,
     surgeryCommand,
-    ...["bench", "dump", "page-item"].map(notHere),
+    ...["bench", "dump", "page-item"].map(unsupportedBboltCommand),
     completionCommand(() => tree),
     {
       use: "version",

@@ -10,7 +10,7 @@ import { goQuote, isGoPrintable } from "../go/quote.ts";
 import { printAll } from "../print-all.ts";
 import { formatFlag, lineOf } from "./formats.ts";
 import { PageFile } from "./page-file.ts";
-import { failure, onFile, reading } from "./source.ts";
+import { failure, onFile, withReadTransaction } from "./source.ts";
 
 type Text = Buffer | string;
 
@@ -109,7 +109,7 @@ export const pageCommands: readonly Command[] = [
     use: "pages <bbolt-file>",
     short: "Lists the pages with their types and item counts",
     refuses: exactlyOne,
-    run: reading(async (_transaction, _flags, io, database) =>
+    run: withReadTransaction(async (_transaction, _flags, io, database) =>
       printAll(io, tableOf(database, await freePagesOf(database))),
     ),
   },

@@ -14,7 +14,7 @@ import { whenUnlocked } from "../when-unlocked.ts";
 export const failure = (message: string): ExitError => new ExitError(Exit.Error, message);
 
 /** A command that the real tool has. */
-export function notHere(name: string): Command {
+export function unsupportedBboltCommand(name: string): Command {
   return {
     use: name,
     short: "",
@@ -44,7 +44,7 @@ export function onFile(
 }
 
 /** The same with its last commit. It waits for a member that has the file. */
-export function reading(
+export function withReadTransaction(
   read: (transaction: Transaction, flags: FlagSet, io: ProgramIo, database: Database) => Promise<void> | void,
 ): NonNullable<Command["run"]> {
   return onFile(async (path, flags, io) => {

@@ -3,7 +3,7 @@ import { decodeBucketHeader } from "../../etcd/bbolt/bucket.ts";
 import { BUCKET_FLAG, DEEPEST_TREE, type Page, PAGE_HEADER_BYTES } from "../../etcd/bbolt/page.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import type { Command } from "../cobra/command.ts";
-import { failure, reading } from "./source.ts";
+import { failure, withReadTransaction } from "./source.ts";
 
 function usedBytes(page: Page): number {
   const last = page.count - 1;
@@ -92,5 +92,5 @@ export const statsCommand: Command = {
   short: "Prints page, key and byte counts for all buckets, or for those with the prefix given as the second argument",
   refuses: ({ length }) =>
     length === 1 || length === 2 ? undefined : `accepts between 1 and 2 arg(s), received ${length}`,
-  run: reading((transaction, flags, io) => io.stdout.write(new Census(transaction, flags.args[1] ?? "").text())),
+  run: withReadTransaction((transaction, flags, io) => io.stdout.write(new Census(transaction, flags.args[1] ?? "").text())),
 };

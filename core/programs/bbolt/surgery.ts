@@ -11,7 +11,7 @@ import { type Command, exactlyOne } from "../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../cobra/flags.ts";
 import { goQuote } from "../go/quote.ts";
 import { PageFile } from "./page-file.ts";
-import { failure, notHere, onFile } from "./source.ts";
+import { failure, unsupportedBboltCommand, onFile } from "./source.ts";
 
 interface Outcome {
   /** each goes where its header says */
@@ -147,6 +147,6 @@ export const surgeryCommand: Command = {
     copyPage,
     clearPage,
     { use: "freelist <subcommand>", short: "Discards or rebuilds the freelist", commands: [abandon, rebuild] },
-    ...["clear-page-elements", "meta"].map(notHere),
+    ...["clear-page-elements", "meta"].map(unsupportedBboltCommand),
   ],
 };

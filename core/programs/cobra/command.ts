@@ -101,7 +101,7 @@ export function findCommand(root: Command, argv: readonly string[]): { path: Com
       ...(command.inherited ?? []),
       ...(command === current ? (command.flags ?? []) : []),
     ]);
-    const at = firstWord(rest, known);
+    const at = firstPositionalIndex(rest, known);
     if (at < 0) break;
     const child = findChild(current, rest[at]!, root.wholeNames === true);
     if (child === undefined) break;
@@ -115,7 +115,7 @@ export function findCommand(root: Command, argv: readonly string[]): { path: Com
  * Index of the first argument that is neither a flag nor a flag's value; -1 where there is none before `--`. A flag that is not known
  * here (of a command that still has to be found) is taken to have a value, as cobra takes it: `etcdctl --consistency s get a`.
  */
-export function firstWord(argv: readonly string[], flags: readonly FlagDefinition[]): number {
+export function firstPositionalIndex(argv: readonly string[], flags: readonly FlagDefinition[]): number {
   for (let index = 0; index < argv.length; index++) {
     const arg = argv[index]!;
     if (arg === "--") return -1;

@@ -22,7 +22,7 @@ import { goQuote } from "../go/quote.ts";
 import { printAll } from "../print-all.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
-import { ending, failing, fatal } from "./fatal.ts";
+import { runToExitCode, withFatalErrors, fatal } from "./fatal.ts";
 import { pairLine } from "./pairs.ts";
 
 /** The database that the first argument names, itself or by its data-dir. */
@@ -47,7 +47,7 @@ async function reading(
   read: (root: Bucket) => Promise<void> | void,
 ): Promise<void> {
   const open = (): Promise<Database> => Database.open(nodeDisk, io.path(name), { readOnly: true, shared: true });
-  const database = await failing("failed to open bolt DB ", () =>
+  const database = await withFatalErrors("failed to open bolt DB ", () =>
     whenUnlocked(io, open, { limitMs: timeoutMs || Number.POSITIVE_INFINITY }).catch((error: unknown) => {
       throw error instanceof DiskError && error.code === "EWOULDBLOCK"
         ? fatal("failed to open bolt DB timeout")
@@ -109,7 +109,7 @@ const command = (
   use: use.replace("FILE", "[data dir or db file path]"),
   short,
   flags,
-  run: (given, io) => ending(io, () => work(given, io)),
+  run: (given, io) => runToExitCode(io, () => work(given, io)),
 });
 
 const tree: Command = {

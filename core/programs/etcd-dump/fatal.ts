@@ -14,7 +14,7 @@ export function log(io: ProgramIo, message: string): void {
 }
 
 /** @param lead stands before what is wrong with a file. @throws ExitError */
-export async function failing<T>(lead: string, work: () => Promise<T>): Promise<T> {
+export async function withFatalErrors<T>(lead: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
@@ -29,9 +29,9 @@ export async function failing<T>(lead: string, work: () => Promise<T>): Promise<
 }
 
 /** @returns the exit code */
-export async function ending(io: ProgramIo, work: () => Promise<void>): Promise<number> {
+export async function runToExitCode(io: ProgramIo, work: () => Promise<void>): Promise<number> {
   try {
-    await failing("", work);
+    await withFatalErrors("", work);
     return Exit.Success;
   } catch (error) {
     if (!(error instanceof ExitError)) throw error;

@@ -14,7 +14,7 @@ import { Metadata } from "../../base/proto/gen/v2pb.ts";
 import { printAll } from "../print-all.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { describeEntry, ENTRY_TYPES, recordLine } from "./entries.ts";
-import { ending, failing, fatal, log } from "./fatal.ts";
+import { runToExitCode, withFatalErrors, fatal, log } from "./fatal.ts";
 
 const ALL_TYPES = "Normal,ConfigChange";
 
@@ -80,11 +80,11 @@ async function beginning(
     io.stdout.write(`Start dumping log entries from index ${start}.\n`);
     const index = Math.max(0, Number(start) - 1);
     // the log refuses another term where it knows of a snapshot there
-    const recorded = await failing("Failed reading WAL: ", () => validSnapshotEntries(nodeDisk, wal));
+    const recorded = await withFatalErrors("Failed reading WAL: ", () => validSnapshotEntries(nodeDisk, wal));
     return recorded.find((one) => one.index === index) ?? { index, term: 0 };
   }
   const found = (
-    await failing("Failed loading snapshot: ", () =>
+    await withFatalErrors("Failed loading snapshot: ", () =>
       snapshotIn(posix.join(dataDir, "member/snap"), flags.get("start-snap"), io),
     )
   )?.metadata;
@@ -111,7 +111,7 @@ function* entryLines(entries: readonly Entry[], wanted: string): Iterable<string
 
 async function dumpEntries(dataDir: string, wal: string, flags: Flags, io: ProgramIo): Promise<void> {
   const after = await beginning(dataDir, wal, flags, io);
-  const { metadata, hardState, entries } = await failing("Failed reading WAL: ", () => readWal(nodeDisk, wal, after));
+  const { metadata, hardState, entries } = await withFatalErrors("Failed reading WAL: ", () => readWal(nodeDisk, wal, after));
   const { nodeID, clusterID } = Metadata.decode(metadata ?? Buffer.alloc(0));
   const { term, commit, vote } = hardState;
   io.stdout.write(
@@ -158,7 +158,7 @@ export const etcdDumpLogs: Program = async (io) => {
     return given === "" ? 0 : 2;
   }
   const { flags, words } = given;
-  return ending(io, async () => {
+  return runToExitCode(io, async () => {
     const [dataDir] = words;
     if (dataDir === undefined || words.length > 1)
       throw fatal(`Must provide data-dir argument (got [${words.join(" ")}])`);
@@ -168,6 +168,6 @@ export const etcdDumpLogs: Program = async (io) => {
     if (flags.get("raw") !== "true") return dumpEntries(dataDir, wal, flags, io);
     if (flags.has("start-snap") || flags.has("entry-type"))
       throw fatal("Flags --entry-type, --stream-decoder, --entrytype not supported in the RAW mode.");
-    return failing("Error: Reading failed: ", () => dumpRecords(wal, Number(flags.get("start-index") ?? 0), io));
+    return withFatalErrors("Error: Reading failed: ", () => dumpRecords(wal, Number(flags.get("start-index") ?? 0), io));
   });
 };

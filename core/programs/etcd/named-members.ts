@@ -33,12 +33,12 @@ function isInitialized({ dataDir, walDir }: MemberOptions): boolean {
 type Names = ReadonlyMap<string, readonly string[]>;
 
 /** @returns empty for a member that has been here before. @throws BootstrapError */
-export async function namedMembers(settings: Settings, resolver: SrvResolver, log: ZapLog): Promise<Names> {
-  return isInitialized(settings.member) ? new Map() : nameMembers(settings, resolver, log);
+export async function initialMembersIfNew(settings: Settings, resolver: SrvResolver, log: ZapLog): Promise<Names> {
+  return isInitialized(settings.member) ? new Map() : resolveInitialMembers(settings, resolver, log);
 }
 
 /** The same, whatever stands in the data folder. @throws BootstrapError */
-export async function nameMembers(
+export async function resolveInitialMembers(
   { member, initialCluster, discovery }: Settings,
   resolver: SrvResolver,
   log: ZapLog,

@@ -15,7 +15,7 @@ import { LevelPanic, logSettings } from "./log-settings.ts";
 import { removedFlags } from "./removed-flags.ts";
 import { FlagValues, type Settings, SettingsError, UNSET_ADVERTISE, settingsOf, versionOf } from "./settings.ts";
 import { SelfSignedError } from "./self-signed-files.ts";
-import { ConfigFileExit, ConflictError, type Note, type Source, addEnvironment, readConfigFile } from "./sources.ts";
+import { ConfigFileExit, ConflictError, type DeferredLogEntry, type Source, addEnvironment, readConfigFile } from "./sources.ts";
 import { helpText, USAGE } from "./usage.ts";
 import { parseBool, ValueError } from "./values.ts";
 import { readdirSync } from "../../base/platform/permissions/fs.ts";
@@ -67,7 +67,7 @@ function fatal(log: ZapLog, message: string, fields: Readonly<Record<string, unk
   process.exit(1);
 }
 
-function tell(log: ZapLog, notes: readonly Note[]): void {
+function tell(log: ZapLog, notes: readonly DeferredLogEntry[]): void {
   for (const { level, message, fields } of notes) log[level](message, fields);
 }
 

@@ -19,11 +19,11 @@ import { type RunningMember, startMember } from "../../etcd/server/start-member.
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { warnOfLimits } from "./limit-warnings.ts";
 import type { ZapLog } from "./log.ts";
-import { discoverWith, nameMembers, namedMembers } from "./named-members.ts";
+import { discoverWith, resolveInitialMembers, initialMembersIfNew } from "./named-members.ts";
 import { notifySystemd } from "./notify-systemd.ts";
 import type { Settings } from "./settings.ts";
 import { systemResolver } from "./srv-discovery.ts";
-import { prepareClientTls, preparePeerTls, tellClientTls } from "./tls-settings.ts";
+import { prepareClientTls, preparePeerTls, logClientTls } from "./tls-settings.ts";
 import { TraceExporter } from "./trace-exporter.ts";
 import { addressOf, printDuration } from "./values.ts";
 import { loggingRefusals, registerOwnUrls } from "./stored-peers.ts";
@@ -72,13 +72,13 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
     bound = await bindClients(listening);
     if (settings.failure !== undefined) throw settings.failure;
     registerOwnUrls(options, addressBook);
-    options = { ...options, initialCluster: await namedMembers(settings, systemResolver(addressBook), log) };
+    options = { ...options, initialCluster: await initialMembersIfNew(settings, systemResolver(addressBook), log) };
     tellSettings({ ...settings, member: options }, log);
     warnOfLimits(options, log);
     const random = { float: Math.random, below: (bound: number) => Math.floor(Math.random() * bound) };
     const naming = {
       discover: discoverWith(settings, addressBook, log, stop),
-      nameMembers: () => nameMembers(settings, systemResolver(addressBook), log),
+      nameMembers: () => resolveInitialMembers(settings, systemResolver(addressBook), log),
     };
     running = await startMember(options, {
       disk: nodeDisk,
@@ -141,7 +141,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       standing.end,
     ]);
     if (first === "ready") {
-      tellClientTls(clientTls, settings.tls.cipherSuites, log);
+      logClientTls(clientTls, settings.tls.cipherSuites, log);
       clients.release();
       log.info("ready to serve client requests");
       await notifySystemd(process.env, log);

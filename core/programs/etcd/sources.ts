@@ -12,7 +12,7 @@ import { readErrorText } from "../../base/platform/system-words.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** Something to tell once a logger stands. */
-export interface Note {
+export interface DeferredLogEntry {
   readonly level: "info" | "warn";
   readonly message: string;
   readonly fields: LogFields;
@@ -30,7 +30,7 @@ export class ConflictError extends Error {
 
 export interface Source {
   readonly values: ReadonlyMap<string, string>;
-  readonly notes: readonly Note[];
+  readonly notes: readonly DeferredLogEntry[];
 }
 
 function variableOf(flag: string): string {
@@ -43,7 +43,7 @@ export function addEnvironment(
   env: Readonly<Record<string, string | undefined>>,
 ): Source {
   const values = new Map(given);
-  const notes: Note[] = [];
+  const notes: DeferredLogEntry[] = [];
   const used = new Set<string>();
   if (env.ETCD_VERSION !== undefined && env.ETCD_VERSION !== "") {
     notes.push({
@@ -221,7 +221,7 @@ export async function readConfigFile(path: string): Promise<Source> {
     );
   }
   const values = new Map<string, string>();
-  const notes: Note[] = [];
+  const notes: DeferredLogEntry[] = [];
   const unknown = (setting: string): void =>
     void notes.push({
       level: "warn",

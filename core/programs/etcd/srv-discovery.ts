@@ -34,7 +34,7 @@ export function systemResolver(book: AddressBook): SrvResolver {
   };
 }
 
-export interface SrvQuestion {
+export interface SrvPeerQuery {
   readonly domain: string;
   /** `--discovery-srv-name`; "": none */
   readonly serviceName: string;
@@ -49,7 +49,7 @@ export class SrvError extends Error {
 }
 
 /** @returns `name=url` of each member. @throws SrvError */
-export async function clusterFromSrv(question: SrvQuestion, resolver: SrvResolver, log: ZapLog): Promise<string[]> {
+export async function clusterFromSrv(question: SrvPeerQuery, resolver: SrvResolver, log: ZapLog): Promise<string[]> {
   const suffix = question.serviceName === "" ? "" : `-${question.serviceName}`;
   const found: string[] = [];
   const failures: string[] = [];
@@ -84,7 +84,7 @@ export async function clusterFromSrv(question: SrvQuestion, resolver: SrvResolve
 }
 
 async function membersOf(
-  question: SrvQuestion,
+  question: SrvPeerQuery,
   scheme: string,
   service: string,
   resolver: SrvResolver,

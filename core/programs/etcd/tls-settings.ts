@@ -102,7 +102,7 @@ export function prepareClientTls(
   return prepare(settings.client, settings.clientAuto, "client", settings.selfSignedYears, listenUrls, dataDir, log);
 }
 
-export function tellClientTls(info: TlsInfo, cipherSuites: readonly string[], log: ZapLog): void {
+export function logClientTls(info: TlsInfo, cipherSuites: readonly string[], log: ZapLog): void {
   if (!isEmpty(info))
     log.info("starting with client TLS", { "tls-info": describe(info), "cipher-suites": cipherSuites });
 }

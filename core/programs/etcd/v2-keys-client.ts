@@ -29,7 +29,7 @@ export interface V2Node {
   readonly modifiedIndex: number;
 }
 
-export interface V2Answer {
+export interface V2KeysResponse {
   readonly node: V2Node;
   /** X-Etcd-Index; 0: none */
   readonly index: number;
@@ -97,7 +97,7 @@ export class V2KeysClient {
   constructor(private readonly options: V2KeysOptions) {}
 
   /** @throws V2Unreachable, V2KeyError, V2NotEtcd; Error "context deadline exceeded" */
-  async get(key: string): Promise<V2Answer> {
+  async get(key: string): Promise<V2KeysResponse> {
     const parameters = { quorum: "false", recursive: "false", sorted: "false" };
     const answer = await this.inTime((signal) => this.ask("GET", key, parameters, undefined, signal)).catch(
       unreachable,
@@ -106,7 +106,7 @@ export class V2KeysClient {
   }
 
   /** Made once: what fails is not tried again. @throws V2KeyError with NODE_EXISTS where it is there already */
-  async create(key: string, value: string): Promise<V2Answer> {
+  async create(key: string, value: string): Promise<V2KeysResponse> {
     const body = new URLSearchParams({ value }).toString();
     const answer = await this.inTime((signal) => this.ask("PUT", key, { prevExist: "false" }, body, signal));
     if (answer.status >= 500) throw new Error(serverErrorText(answer.status, this.options.endpoint));
@@ -114,7 +114,7 @@ export class V2KeysClient {
   }
 
   /** Waits for a change, however long that takes. @param after an index; changes behind it count. 0: from now on */
-  async next(key: string, after: number, recursive: boolean): Promise<V2Answer> {
+  async next(key: string, after: number, recursive: boolean): Promise<V2KeysResponse> {
     const parameters = { recursive: String(recursive), wait: "true", waitIndex: String(after > 0 ? after + 1 : 0) };
     for (;;) {
       const answer = leading(
@@ -307,7 +307,7 @@ export function printEndpoint(endpoint: URL): string {
 }
 
 /** @throws V2KeyError, V2NotEtcd */
-function read({ status, headers, body }: RawAnswer): V2Answer {
+function read({ status, headers, body }: RawAnswer): V2KeysResponse {
   let json: unknown;
   try {
     json = JSON.parse(body);

@@ -34,7 +34,7 @@ export class Session {
   }
 
   private async keep(): Promise<void> {
-    const renewals = keepLease(this.client.channel, this.lease, firstAnswerMs(this.connection.flags), this.stop.signal);
+    const renewals = keepLease(this.client.channel, this.lease, firstKeepAliveTimeoutMs(this.connection.flags), this.stop.signal);
     while ((await renewals.next()).done !== true) await this.connection.io.job?.continued();
   }
 
@@ -45,7 +45,7 @@ export class Session {
 }
 
 /** A place in the queue under a prefix. */
-export class Place {
+export class QueueEntry {
   readonly key: Buffer;
   private readonly prefix: Buffer;
   /** when the key was created; 0: not queued */
@@ -155,7 +155,7 @@ export class Place {
 }
 
 /** How long the first answer to a keep-alive may take, as in etcd's client. */
-export function firstAnswerMs(flags: ConnectionFlags): number {
+export function firstKeepAliveTimeoutMs(flags: ConnectionFlags): number {
   return flags.durationMs("dial-timeout") + 1000;
 }
 

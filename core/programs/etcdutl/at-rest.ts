@@ -11,7 +11,7 @@ import { databaseOf, walOf } from "./paths.ts";
  * A real etcd that defragments itself lets its database go for a moment. Its log it keeps: so that is asked too.
  * @throws DiskError EWOULDBLOCK when a member runs
  */
-export async function openAtRest(dataDir: string): Promise<Backend> {
+export async function openOfflineBackend(dataDir: string): Promise<Backend> {
   const backend = await openBackend(nodeDisk, nodeClock, databaseOf(dataDir));
   try {
     const wal = walOf(dataDir);

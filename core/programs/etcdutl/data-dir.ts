@@ -12,11 +12,11 @@ import { formatDuration } from "../go/duration.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
-import { openAtRest } from "./at-rest.ts";
-import { reported } from "./failure.ts";
+import { openOfflineBackend } from "./at-rest.ts";
+import { withExitErrors } from "./failure.ts";
 import { migrateCommand } from "./migrate.ts";
 import { databaseOf, existing } from "./paths.ts";
-import { consoleLog, patienceOf } from "./globals.ts";
+import { consoleLog, lockTimeoutOf } from "./globals.ts";
 
 /** How long a lock is waited for before it is told, ms. */
 const TOLD_AFTER_MS = 1000;
@@ -28,7 +28,7 @@ async function openWaiting(io: ProgramIo, dataDir: string, shown: string, flags:
     io.stderr.write(
       `waiting for etcd to close and release its lock on ${JSON.stringify(shown)}. To defrag a running etcd instance, use \`etcdctl defrag\` instead.\n`,
     );
-  return whenUnlocked(io, () => openAtRest(dataDir), { ...patienceOf(flags), late: { afterMs: TOLD_AFTER_MS, tell } });
+  return whenUnlocked(io, () => openOfflineBackend(dataDir), { ...lockTimeoutOf(flags), late: { afterMs: TOLD_AFTER_MS, tell } });
 }
 
 /** Hashing needs no leases: nothing is attached and nothing can expire. */
@@ -57,7 +57,7 @@ const defrag: Command = {
   required: ["data-dir"],
   async run(flags, io) {
     const dataDir = flags.string("data-dir");
-    await reported(
+    await withExitErrors(
       async () => {
         const backend = await openWaiting(io, io.path(dataDir), databaseOf(dataDir), flags);
         try {
@@ -90,10 +90,10 @@ const hashkv: Command = {
   refuses: exactlyOne,
   flags: [{ name: "rev", kind: "int", default: "0", usage: "maximum revision to hash (default: latest revision)" }],
   async run(flags, io) {
-    const answer = await reported(async () => {
+    const answer = await withExitErrors(async () => {
       const path = io.path(flags.args[0]!);
       await existing(path, flags.args[0]!);
-      const backend = await whenUnlocked(io, () => openBackend(nodeDisk, nodeClock, path), patienceOf(flags));
+      const backend = await whenUnlocked(io, () => openBackend(nodeDisk, nodeClock, path), lockTimeoutOf(flags));
       try {
         const store = await openStore({ backend, clock: nodeClock, leases: unattached });
         try {

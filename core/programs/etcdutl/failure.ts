@@ -12,7 +12,7 @@ import { DiskError } from "../../base/platform/disk.ts";
 import { Exit, ExitError } from "../cobra/command.ts";
 import { SnapshotError } from "./restore-member.ts";
 
-export async function reported<T>(action: () => Promise<T>, prefix?: (message: string) => string): Promise<T> {
+export async function withExitErrors<T>(action: () => Promise<T>, prefix?: (message: string) => string): Promise<T> {
   try {
     return await action();
   } catch (error) {

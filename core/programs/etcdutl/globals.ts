@@ -46,6 +46,6 @@ export function inheritedFlags(version: string): readonly FlagDefinition[] {
 }
 
 /** How long a database that another program has is waited for. */
-export function patienceOf(flags: FlagSet): { readonly limitMs: number } {
+export function lockTimeoutOf(flags: FlagSet): { readonly limitMs: number } {
   return { limitMs: flags.durationMs("timeout") || Number.POSITIVE_INFINITY };
 }

@@ -12,10 +12,10 @@ import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
 import { requestOf } from "./backup/log.ts";
-import { openAtRest } from "./at-rest.ts";
-import { reported } from "./failure.ts";
+import { openOfflineBackend } from "./at-rest.ts";
+import { withExitErrors } from "./failure.ts";
 import { databaseOf, existing, walOf } from "./paths.ts";
-import { consoleLog, patienceOf } from "./globals.ts";
+import { consoleLog, lockTimeoutOf } from "./globals.ts";
 
 interface Version {
   readonly major: number;
@@ -67,11 +67,11 @@ function detect(backend: Backend, io: ProgramIo): Version {
 
 /** The version that the log behind the last snapshot needs; undefined: any. */
 async function neededByLog(dataDir: string): Promise<Version | undefined> {
-  const recorded = await reported(
+  const recorded = await withExitErrors(
     () => validSnapshotEntries(nodeDisk, walOf(dataDir)),
     (message) => `failed to get the lastest snapshot: ${message}`,
   );
-  const { entries } = await reported(
+  const { entries } = await withExitErrors(
     () => readWal(nodeDisk, walOf(dataDir), furthestSnapshot(recorded) ?? { index: 0, term: 0 }),
     (message) => `failed to read wal: ${message}`,
   );
@@ -163,9 +163,9 @@ export const migrateCommand: Command = {
   async run(flags, io) {
     const target = targetOf(flags.string("target-version"));
     const dataDir = io.path(flags.string("data-dir"));
-    await reported(async () => {
+    await withExitErrors(async () => {
       await existing(databaseOf(dataDir), databaseOf(flags.string("data-dir")));
-      const backend = await whenUnlocked(io, () => openAtRest(dataDir), patienceOf(flags));
+      const backend = await whenUnlocked(io, () => openOfflineBackend(dataDir), lockTimeoutOf(flags));
       try {
         await migrate(backend, dataDir, target, flags.bool("force"), io);
       } finally {

@@ -46,7 +46,7 @@ export interface RestorePlan {
 }
 
 /** Told what is done, as it is done. */
-export type Say = (message: string, fields?: Readonly<Record<string, unknown>>) => void;
+export type ProgressLog = (message: string, fields?: Readonly<Record<string, unknown>>) => void;
 
 const number64 = (value: number): Buffer => {
   const bytes = Buffer.alloc(8);
@@ -122,7 +122,7 @@ export async function lastRevision(disk: Disk, path: string): Promise<number> {
 }
 
 /** New members in the database, and the marks of a log of n entries. */
-async function rewriteDatabase(disk: Disk, clock: Clock, plan: RestorePlan, path: string, say: Say): Promise<void> {
+async function rewriteDatabase(disk: Disk, clock: Clock, plan: RestorePlan, path: string, say: ProgressLog): Promise<void> {
   say("Trimming membership information from the backend...");
   const latest = plan.bump > 0 ? await lastRevision(disk, path) : 0;
   const backend = await openBackend(disk, clock, path);
@@ -189,7 +189,7 @@ async function writeLog(disk: Disk, plan: RestorePlan): Promise<void> {
 }
 
 /** @throws SnapshotError, or DiskError */
-export async function restoreMember(disk: Disk, clock: Clock, plan: RestorePlan, say: Say): Promise<void> {
+export async function restoreMember(disk: Disk, clock: Clock, plan: RestorePlan, say: ProgressLog): Promise<void> {
   await disk.makeDirectory(plan.snapDir);
   const database = join(plan.snapDir, "db");
   await copyDatabase(disk, plan, database);

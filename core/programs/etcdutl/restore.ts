@@ -14,7 +14,7 @@ import { readErrorText } from "../../base/platform/system-words.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
-import { reported } from "./failure.ts";
+import { withExitErrors } from "./failure.ts";
 import { snapOf, walOf } from "./paths.ts";
 import { DIGEST_BYTES, restoreMember, type RestorePlan } from "./restore-member.ts";
 import { consoleLog } from "./globals.ts";
@@ -167,7 +167,7 @@ export const restoreCommand: Command = {
     },
   ],
   async run(flags, io) {
-    await reported(async () => {
+    await withExitErrors(async () => {
       const plan = planOf(flags, io);
       const shown = flags.string("data-dir") || `${plan.name}.etcd`;
       await mustBeAbsentOrEmpty(plan.dataDir, shown);

@@ -8,8 +8,8 @@ import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
-import { reported } from "./failure.ts";
-import { patienceOf } from "./globals.ts";
+import { withExitErrors } from "./failure.ts";
+import { lockTimeoutOf } from "./globals.ts";
 
 export interface SnapshotStatus {
   readonly hash: number;
@@ -83,10 +83,10 @@ export const statusCommand: Command = {
   long: "Checks the integrity of a snapshot file, then prints its hash, revision, number of live keys, size and storage version.",
   async run(flags, io) {
     if (flags.args.length !== 1) throw new ExitError(Exit.BadArgs, "snapshot status requires exactly one argument");
-    const status = await reported(async () => {
+    const status = await withExitErrors(async () => {
       const path = io.path(flags.args[0]!);
       await existing(path, flags.args[0]!);
-      return whenUnlocked(io, () => snapshotStatus(path, true), patienceOf(flags));
+      return whenUnlocked(io, () => snapshotStatus(path, true), lockTimeoutOf(flags));
     });
     io.stdout.write(print(status, flags.string("write-out")));
     return Exit.Success;

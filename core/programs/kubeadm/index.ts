@@ -3,7 +3,7 @@
  * `files` has what it writes on a host, `cluster` what it writes to the cluster, and `commands` the command line.
  */
 import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
-import { type Command, commandName, findCommand, firstWord } from "../cobra/command.ts";
+import { type Command, commandName, findCommand, firstPositionalIndex } from "../cobra/command.ts";
 import { FlagError, FlagSet } from "../cobra/flags.ts";
 import { cobraUsage } from "../cobra/usage.ts";
 import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
@@ -58,7 +58,7 @@ export const kubeadm: Program = async (io) => {
   const flags = new FlagSet([...root.inherited!, ...(command.flags ?? [])]);
   const words = path.slice(1).map(commandName).join(" ");
   try {
-    const absent = unsupportedCommand(`${words} ${rest[firstWord(rest, root.inherited!)] ?? ""}`.trim());
+    const absent = unsupportedCommand(`${words} ${rest[firstPositionalIndex(rest, root.inherited!)] ?? ""}`.trim());
     if (absent !== undefined) throw absent;
     const { help } = flags.parse(rest);
     const foreign = command.flags?.find(({ name, hidden }) => hidden === true && flags.changed(name));

@@ -2,7 +2,7 @@
  * kubectl's command tree: lookup, flags, help and error output. It works like cobra, with kubectl's messages for
  * unknown commands and flags.
  */
-import { firstWord } from "../cobra/command.ts";
+import { firstPositionalIndex } from "../cobra/command.ts";
 import { type FlagDefinition, FlagError, FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
 import { Exit, failureText, KubectlError, needsRealKubectl } from "./failures.ts";
@@ -83,7 +83,7 @@ function find(root: KubectlCommand, argv: readonly string[]): { path: KubectlCom
   let rest = [...argv];
   for (;;) {
     const current = path.at(-1)!;
-    const index = firstWord(rest, [...GLOBAL, ...(current.flags ?? [])]);
+    const index = firstPositionalIndex(rest, [...GLOBAL, ...(current.flags ?? [])]);
     const child =
       index < 0
         ? undefined

@@ -2,7 +2,7 @@
  * The cobra-style command line of `etcd gateway` and `etcd grpc-proxy` (etcd server/etcdmain/main.go). Each has one
  * subcommand, `start`.
  */
-import { firstWord } from "../../cobra/command.ts";
+import { firstPositionalIndex } from "../../cobra/command.ts";
 import { defaultText, type FlagDefinition, FlagError, FlagSet } from "../../cobra/flags.ts";
 
 /** It cannot start, or not go on: the message on stderr, and exit code 1. */
@@ -43,7 +43,7 @@ function helpOf({ name, short, startShort }: ProxyCommand): string {
 /** @param argv what follows the command's name. @returns exit code */
 export async function runProxyCommand(command: ProxyCommand, argv: readonly string[]): Promise<number> {
   // the sub-command's flags may stand before it
-  const at = firstWord(argv, []);
+  const at = firstPositionalIndex(argv, []);
   if (argv[at] !== "start") {
     const word = argv[0];
     const unknown = word?.startsWith("-") === true && word !== "--help" && word !== "-h";

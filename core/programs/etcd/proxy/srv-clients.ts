@@ -10,7 +10,7 @@ import type { ZapLog } from "../log.ts";
 import type { SrvRecord, SrvResolver } from "../srv-discovery.ts";
 import { ProxyFailure } from "./proxy-command.ts";
 
-export interface SrvQuestion {
+export interface SrvClientQuery {
   /** "": nothing is asked */
   readonly domain: string;
   readonly serviceName: string;
@@ -29,7 +29,7 @@ const DIAL_MS = 5000;
 
 /** @returns none where no domain is given, or none of its endpoints can be used. @throws ProxyFailure in Go's words */
 export async function srvClients(
-  question: SrvQuestion,
+  question: SrvClientQuery,
   resolver: Pick<SrvResolver, "srv">,
   book: AddressBook,
   log: ZapLog,
@@ -59,7 +59,7 @@ export async function srvClients(
   return good;
 }
 
-async function lookup({ domain, serviceName }: SrvQuestion, resolver: Pick<SrvResolver, "srv">): Promise<SrvClient[]> {
+async function lookup({ domain, serviceName }: SrvClientQuery, resolver: Pick<SrvResolver, "srv">): Promise<SrvClient[]> {
   const suffix = serviceName === "" ? "" : `-${serviceName}`;
   const found: SrvClient[] = [];
   const failures: string[] = [];

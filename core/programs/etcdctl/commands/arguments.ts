@@ -5,7 +5,7 @@ import { goUnquote } from "../../go/quote.ts";
 import type { ProgramIo } from "../../program.ts";
 import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 
-export const bad = (message: string): ExitError => new ExitError(Exit.BadArgs, message);
+export const badArguments = (message: string): ExitError => new ExitError(Exit.BadArgs, message);
 
 /** Key and range end of a command with --prefix and --from-key; an empty key there means "from the first". */
 export function keyRange(
@@ -70,7 +70,7 @@ export async function* readLines(io: ProgramIo): AsyncGenerator<string> {
 }
 
 /** Words of a line as etcdctl cuts them: "..." with Go's escapes, '...' as it stands, and anything else between spaces. */
-export function splitWords(line: string): string[] {
+export function splitArguments(line: string): string[] {
   return [...line.matchAll(/"(?:[^"\\]|\\.)*"|'[^']*'|[^'"\s]\S*[^'"\s]?/g)].map(([word]) => {
     if (word.startsWith("'")) return word.slice(1, -1);
     if (!word.startsWith('"')) return word;

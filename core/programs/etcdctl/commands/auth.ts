@@ -4,8 +4,8 @@ import { AuthService } from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit } from "../../cobra/command.ts";
 import { connected } from "../connection.ts";
 import { authStatus } from "../printers/auth.ts";
-import { printAnswer } from "../printers/index.ts";
-import { bad } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { badArguments } from "./arguments.ts";
 
 const noRootRole = new EtcdError("RootRoleNotExist").message;
 
@@ -14,7 +14,7 @@ const enable: Command = {
   use: "enable",
   short: "Enables authentication",
   run(flags, io) {
-    if (flags.args.length !== 0) throw bad("auth enable command does not accept any arguments");
+    if (flags.args.length !== 0) throw badArguments("auth enable command does not accept any arguments");
     return connected(flags, io, async ({ client, ask }) => {
       await ask(async (options) => {
         for (;;) {
@@ -37,7 +37,7 @@ const disable: Command = {
   use: "disable",
   short: "Disables authentication",
   run(flags, io) {
-    if (flags.args.length !== 0) throw bad("auth disable command does not accept any arguments");
+    if (flags.args.length !== 0) throw badArguments("auth disable command does not accept any arguments");
     return connected(flags, io, async ({ client, ask }) => {
       await ask((options) => client.call(AuthService.AuthDisable, {}, options));
       io.stdout.write("Authentication Disabled\n");
@@ -50,9 +50,9 @@ const status: Command = {
   use: "status",
   short: "Returns authentication status",
   run(flags, io) {
-    if (flags.args.length !== 0) throw bad("auth status command does not accept any arguments");
+    if (flags.args.length !== 0) throw badArguments("auth status command does not accept any arguments");
     return connected(flags, io, async ({ client, ask }) => {
-      printAnswer(authStatus(await ask((options) => client.call(AuthService.AuthStatus, {}, options))), flags, io);
+      printResult(authStatus(await ask((options) => client.call(AuthService.AuthStatus, {}, options))), flags, io);
       return Exit.Success;
     });
   },

@@ -8,9 +8,9 @@ import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { type Connection, connected } from "../connection.ts";
-import { printAnswer } from "../printers/index.ts";
-import { Place, Session, watchKey } from "../session.ts";
-import { bad } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { QueueEntry, Session, watchKey } from "../session.ts";
+import { badArguments } from "./arguments.ts";
 import { untilAborted } from "./until-aborted.ts";
 
 /** Seconds that a session lives without being renewed, as in etcd's client. */
@@ -20,10 +20,10 @@ async function campaign(connection: Connection, flags: FlagSet, name: string, pr
   const { io } = connection;
   const session = await Session.open(connection, SESSION_SECONDS);
   try {
-    const place = new Place(session, name);
+    const place = new QueueEntry(session, name);
     await place.take(proposal, connection.lasting());
     const response = await connection.askLong((options) => connection.client.range({ key: place.key }, options));
-    printAnswer({ kind: "get", response }, flags, io);
+    printResult({ kind: "get", response }, flags, io);
     if (!(await Promise.race([untilAborted(io.signal).then(() => true), session.done.then(() => false)])))
       throw new ExitError(Exit.Error, "elect: session expired");
     await place.leave();
@@ -39,7 +39,7 @@ async function observe(connection: Connection, flags: FlagSet, name: string): Pr
   const prefix = Buffer.from(`${name}/`);
   const lasting = connection.lasting();
   const say = (header: pb.ResponseHeader | undefined, pair: KeyValue): void =>
-    printAnswer({ kind: "get", response: pb.RangeResponse.create({ header, kvs: [pair] }) }, flags, io);
+    printResult({ kind: "get", response: pb.RangeResponse.create({ header, kvs: [pair] }) }, flags, io);
   const firstPut = async (
     from: number,
   ): Promise<{ header: pb.ResponseHeader | undefined; pair: KeyValue } | undefined> => {
@@ -89,10 +89,10 @@ export const electCommand: Command = {
   run(flags, io) {
     const [name, proposal, ...more] = flags.args;
     if (name === undefined || more.length > 0)
-      throw bad("elect takes one election name argument and an optional proposal argument");
+      throw badArguments("elect takes one election name argument and an optional proposal argument");
     const listen = flags.bool("listen");
-    if (proposal === undefined && !listen) throw bad("no proposal argument but -l not set");
-    if (proposal !== undefined && listen) throw bad("proposal given but -l is set");
+    if (proposal === undefined && !listen) throw badArguments("no proposal argument but -l not set");
+    if (proposal !== undefined && listen) throw badArguments("proposal given but -l is set");
     return connected(
       flags,
       io,

@@ -3,7 +3,7 @@ import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { formatDuration } from "../../go/duration.ts";
 import { type Connection, connected } from "../connection.ts";
-import { type EndpointHealth, printAnswer } from "../printers/index.ts";
+import { type EndpointHealth, printResult } from "../printers/index.ts";
 import { memberRefusal } from "../../../base/platform/stored-addresses.ts";
 
 /** @param cluster all that the member list knows, not those of --endpoints */
@@ -66,7 +66,7 @@ const health: Command = {
           list.push(await healthOf(connection, endpoint)),
         ),
       );
-      if (!simple) printAnswer({ kind: "endpoint-health", list }, flags, io);
+      if (!simple) printResult({ kind: "endpoint-health", list }, flags, io);
       else
         for (const { endpoint, error, took } of list) {
           if (error === "")
@@ -116,7 +116,7 @@ const status: Command = {
         const answer: pb.StatusResponse = await connection.ask((options) => client.status(options));
         return { endpoint, status: answer };
       });
-      printAnswer({ kind: "endpoint-status", list: found }, flags, io);
+      printResult({ kind: "endpoint-status", list: found }, flags, io);
       return failure !== undefined ? Exit.Error : Exit.Success;
     }),
 };
@@ -134,7 +134,7 @@ const hashkv: Command = {
         );
         return { endpoint, hash };
       });
-      printAnswer({ kind: "endpoint-hashkv", list: found }, flags, io);
+      printResult({ kind: "endpoint-hashkv", list: found }, flags, io);
       if (failure !== undefined) throw failure;
       return Exit.Success;
     }),

@@ -2,7 +2,7 @@
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type FlagDefinition, FlagSet } from "../../cobra/flags.ts";
 import { Exit, ExitError } from "../../cobra/command.ts";
-import { bad, hexId, keyRange } from "./arguments.ts";
+import { badArguments, hexId, keyRange } from "./arguments.ts";
 
 export const getFlags: readonly FlagDefinition[] = [
   { name: "consistency", kind: "string", default: "l", usage: "Linearizable(l) or Serializable(s)" },
@@ -78,14 +78,14 @@ function sortOf(flags: FlagSet): { sortOrder: number; sortTarget: number } {
 /** @throws ExitError in etcdctl's words */
 export function getRequest(flags: FlagSet): pb.RangeRequest {
   const { args } = flags;
-  if (args.length === 0) throw bad("get command needs one argument as key and an optional argument as range_end");
+  if (args.length === 0) throw badArguments("get command needs one argument as key and an optional argument as range_end");
   const prefix = flags.bool("prefix");
   const fromKey = flags.bool("from-key");
-  if (prefix && fromKey) throw bad(BOTH);
+  if (prefix && fromKey) throw badArguments(BOTH);
   if (flags.bool("keys-only") && flags.bool("count-only"))
-    throw bad("`--keys-only` and `--count-only` cannot be set at the same time, choose one");
+    throw badArguments("`--keys-only` and `--count-only` cannot be set at the same time, choose one");
   const serializable = isSerializable(flags.string("consistency"));
-  if (args.length > 1 && (prefix || fromKey)) throw bad(TOO_MANY);
+  if (args.length > 1 && (prefix || fromKey)) throw badArguments(TOO_MANY);
   for (const [name, call] of [
     ["mod", "Mod"],
     ["create", "Create"],
@@ -113,15 +113,15 @@ export function getRequest(flags: FlagSet): pb.RangeRequest {
 /** @param readValue asked for the value when it is not an argument */
 export async function putRequest(flags: FlagSet, readValue: () => Promise<Buffer>): Promise<pb.PutRequest> {
   const { args } = flags;
-  if (args.length === 0) throw bad("put command needs 1 argument and input from stdin or 2 arguments");
+  if (args.length === 0) throw badArguments("put command needs 1 argument and input from stdin or 2 arguments");
   if (flags.bool("ignore-value") && args.length > 1)
-    throw bad("put command needs only 1 argument when 'ignore-value' is set");
+    throw badArguments("put command needs only 1 argument when 'ignore-value' is set");
   let value: Buffer = Buffer.alloc(0);
   if (!flags.bool("ignore-value")) {
     if (args[1] !== undefined) value = Buffer.from(args[1]);
     else {
       value = await readValue();
-      if (value.length === 0) throw bad("put command needs 1 argument and input from stdin or 2 arguments");
+      if (value.length === 0) throw badArguments("put command needs 1 argument and input from stdin or 2 arguments");
     }
   }
   return pb.PutRequest.create({
@@ -137,11 +137,11 @@ export async function putRequest(flags: FlagSet, readValue: () => Promise<Buffer
 export function delRequest(flags: FlagSet): pb.DeleteRangeRequest {
   const { args } = flags;
   if (args.length === 0 || args.length > 2)
-    throw bad("del command needs one argument as key and an optional argument as range_end");
+    throw badArguments("del command needs one argument as key and an optional argument as range_end");
   const prefix = flags.bool("prefix");
   const fromKey = flags.bool("from-key");
-  if (prefix && fromKey) throw bad(BOTH);
-  if (args.length > 1 && (prefix || fromKey)) throw bad(TOO_MANY);
+  if (prefix && fromKey) throw badArguments(BOTH);
+  if (args.length > 1 && (prefix || fromKey)) throw badArguments(TOO_MANY);
   return pb.DeleteRangeRequest.create({
     ...keyRange(args[0]!, args[1], prefix ? "prefix" : fromKey ? "from-key" : "plain"),
     prevKv: flags.bool("prev-kv"),
@@ -149,7 +149,7 @@ export function delRequest(flags: FlagSet): pb.DeleteRangeRequest {
 }
 
 /** Parses one line of a txn: a whole get, put or del command. */
-export async function opFromWords(words: readonly string[]): Promise<pb.RequestOp> {
+export async function opFromArguments(words: readonly string[]): Promise<pb.RequestOp> {
   const [name, ...rest] = words;
   const parsed = (definitions: readonly FlagDefinition[]): FlagSet => {
     const flags = new FlagSet(definitions);

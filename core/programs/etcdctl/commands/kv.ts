@@ -1,8 +1,8 @@
 /** get, put, del, compaction. */
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { connected } from "../connection.ts";
-import { printAnswer } from "../printers/index.ts";
-import { bad, decimal, readAll } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { badArguments, decimal, readAll } from "./arguments.ts";
 import { delFlags, delRequest, getFlags, getRequest, putFlags, putRequest } from "./kv-requests.ts";
 
 const get: Command = {
@@ -17,10 +17,10 @@ const get: Command = {
         flags.bool("stream") ? client.rangeStreamed(request, options) : client.range(request, options),
       );
       const format = flags.string("write-out");
-      if (flags.bool("count-only") && format !== "fields") throw bad("--count-only is only for `--write-out=fields`");
+      if (flags.bool("count-only") && format !== "fields") throw badArguments("--count-only is only for `--write-out=fields`");
       if (flags.bool("print-value-only") && format !== "simple")
-        throw bad("print-value-only is only for `--write-out=simple`");
-      printAnswer({ kind: "get", response, valueOnly: flags.bool("print-value-only") }, flags, io);
+        throw badArguments("print-value-only is only for `--write-out=simple`");
+      printResult({ kind: "get", response, valueOnly: flags.bool("print-value-only") }, flags, io);
       return Exit.Success;
     });
   },
@@ -34,7 +34,7 @@ const put: Command = {
   async run(flags, io) {
     const request = await putRequest(flags, () => readAll(io));
     return connected(flags, io, async (connection) => {
-      printAnswer(
+      printResult(
         { kind: "put", response: await connection.ask((options) => connection.client.put(request, options)) },
         flags,
         io,
@@ -64,7 +64,7 @@ const del: Command = {
       if (io.signal.aborted) throw new ExitError(Exit.Error, "context canceled");
     }
     return connected(flags, io, async (connection) => {
-      printAnswer(
+      printResult(
         { kind: "del", response: await connection.ask((options) => connection.client.deleteRange(request, options)) },
         flags,
         io,
@@ -87,7 +87,7 @@ const compaction: Command = {
     },
   ],
   run(flags, io) {
-    if (flags.args.length !== 1) throw bad("compaction command needs 1 argument");
+    if (flags.args.length !== 1) throw badArguments("compaction command needs 1 argument");
     const revision = decimal(flags.args[0]!);
     return connected(flags, io, async (connection) => {
       const request = { revision, physical: flags.bool("physical") };

@@ -6,9 +6,9 @@ import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import type { ProgramIo } from "../../program.ts";
 import { type Connection, connected } from "../connection.ts";
-import { printAnswer } from "../printers/index.ts";
-import { firstAnswerMs } from "../session.ts";
-import { bad, decimal, hexId } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { firstKeepAliveTimeoutMs } from "../session.ts";
+import { badArguments, decimal, hexId } from "./arguments.ts";
 
 const leaseId = (text: string): bigint => hexId(text, "bad lease ID arg", "ParseInt");
 
@@ -16,7 +16,7 @@ const grant: Command = {
   use: "grant <ttl>",
   short: "Creates leases",
   run(flags, io) {
-    if (flags.args.length !== 1) throw bad("lease grant command needs TTL argument");
+    if (flags.args.length !== 1) throw badArguments("lease grant command needs TTL argument");
     const TTL = decimal(flags.args[0]!, "bad TTL");
     return connected(flags, io, async (connection) => {
       let response: pb.LeaseGrantResponse;
@@ -27,7 +27,7 @@ const grant: Command = {
           throw new ExitError(error.exitCode, `failed to grant lease (${error.message})`, { cause: error });
         throw error;
       }
-      printAnswer({ kind: "grant", response }, flags, io);
+      printResult({ kind: "grant", response }, flags, io);
       return Exit.Success;
     });
   },
@@ -37,11 +37,11 @@ const revoke: Command = {
   use: "revoke <leaseID>",
   short: "Revokes leases",
   run(flags, io) {
-    if (flags.args.length !== 1) throw bad("lease revoke command needs 1 argument");
+    if (flags.args.length !== 1) throw badArguments("lease revoke command needs 1 argument");
     const ID = leaseId(flags.args[0]!);
     return connected(flags, io, async (connection) => {
       try {
-        printAnswer(
+        printResult(
           {
             kind: "revoke",
             id: ID,
@@ -65,7 +65,7 @@ const timetolive: Command = {
   short: "Get lease information",
   flags: [{ name: "keys", kind: "bool", default: "false", usage: "Get keys attached to this lease" }],
   run(flags, io) {
-    if (flags.args.length !== 1) throw bad("lease timetolive command needs lease ID as argument");
+    if (flags.args.length !== 1) throw badArguments("lease timetolive command needs lease ID as argument");
     const ID = leaseId(flags.args[0]!);
     const keys = flags.bool("keys");
     return connected(flags, io, async (connection) => {
@@ -73,7 +73,7 @@ const timetolive: Command = {
         (options) => connection.client.leaseTimeToLive({ ID, keys }, options),
         Exit.BadConnection,
       );
-      printAnswer({ kind: "time-to-live", keys, response }, flags, io);
+      printResult({ kind: "time-to-live", keys, response }, flags, io);
       return Exit.Success;
     });
   },
@@ -84,7 +84,7 @@ const list: Command = {
   short: "List all active leases",
   run: (flags, io) =>
     connected(flags, io, async (connection) => {
-      printAnswer(
+      printResult(
         {
           kind: "leases",
           response: await connection.askLong((options) => connection.client.leaseLeases(options), Exit.BadConnection),
@@ -102,13 +102,13 @@ async function keepOnce(connection: Connection, ID: bigint, flags: FlagSet, io: 
     Exit.BadConnection,
   );
   if (response.TTL <= 0) throw new ExitError(Exit.BadConnection, new EtcdError("LeaseNotFound").message);
-  printAnswer({ kind: "keep-alive", response }, flags, io);
+  printResult({ kind: "keep-alive", response }, flags, io);
   return Exit.Success;
 }
 
 async function keep(connection: Connection, ID: bigint, flags: FlagSet, io: ProgramIo): Promise<number> {
-  for await (const response of keepLease(connection.client.channel, ID, firstAnswerMs(flags), io.signal)) {
-    printAnswer({ kind: "keep-alive", response }, flags, io);
+  for await (const response of keepLease(connection.client.channel, ID, firstKeepAliveTimeoutMs(flags), io.signal)) {
+    printResult({ kind: "keep-alive", response }, flags, io);
     await io.job?.continued();
   }
   if (io.signal.aborted) throw new ExitError(Exit.BadConnection, "context canceled");
@@ -129,7 +129,7 @@ const keepAlive: Command = {
     },
   ],
   run(flags, io) {
-    if (flags.args.length !== 1) throw bad("lease keep-alive command needs lease ID as argument");
+    if (flags.args.length !== 1) throw badArguments("lease keep-alive command needs lease ID as argument");
     const ID = leaseId(flags.args[0]!);
     return connected(flags, io, (connection) => (flags.bool("once") ? keepOnce : keep)(connection, ID, flags, io));
   },

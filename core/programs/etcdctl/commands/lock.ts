@@ -2,9 +2,9 @@
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { runChild } from "../child.ts";
 import { connected } from "../connection.ts";
-import { printAnswer } from "../printers/index.ts";
-import { Place, Session } from "../session.ts";
-import { bad } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { QueueEntry, Session } from "../session.ts";
+import { badArguments } from "./arguments.ts";
 import { untilAborted } from "./until-aborted.ts";
 
 export const lockCommand: Command = {
@@ -14,14 +14,14 @@ export const lockCommand: Command = {
   flags: [{ name: "ttl", kind: "int", default: "10", usage: "timeout for session" }],
   run(flags, io) {
     const [name, ...command] = flags.args;
-    if (name === undefined) throw bad("lock takes a lock name argument and an optional command to execute");
+    if (name === undefined) throw badArguments("lock takes a lock name argument and an optional command to execute");
     return connected(
       flags,
       io,
       async (connection) => {
         const session = await Session.open(connection, flags.int("ttl") > 0 ? flags.int("ttl") : 60);
         try {
-          const place = new Place(session, name);
+          const place = new QueueEntry(session, name);
           const revision = await place.take("", connection.lasting());
           if (command.length > 0) {
             const code = await runChild(io, command, {
@@ -33,7 +33,7 @@ export const lockCommand: Command = {
           }
           const response = await connection.askLong((options) => connection.client.range({ key: place.key }, options));
           if (response.kvs.length === 0) throw new ExitError(Exit.Error, "lock lost on init");
-          printAnswer({ kind: "get", response }, flags, io);
+          printResult({ kind: "get", response }, flags, io);
           if (await Promise.race([untilAborted(io.signal).then(() => true), session.done.then(() => false)])) {
             await place.leave();
             return Exit.Success;

@@ -4,12 +4,12 @@ import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { formatDuration } from "../../go/duration.ts";
 import { connected } from "../connection.ts";
-import { printAnswer } from "../printers/index.ts";
-import { bad, parseHex } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { badArguments, parseHex } from "./arguments.ts";
 import { endpointsOf } from "./endpoint.ts";
 
 function refusingArguments(name: string, flags: FlagSet): undefined {
-  if (flags.args.length > 0) throw bad(`alarm ${name} command accepts no arguments`);
+  if (flags.args.length > 0) throw badArguments(`alarm ${name} command accepts no arguments`);
   return undefined;
 }
 
@@ -19,7 +19,7 @@ const alarmList: Command = {
   run: (flags, io) =>
     refusingArguments("list", flags) ??
     connected(flags, io, async (connection) => {
-      printAnswer(
+      printResult(
         {
           kind: "alarm",
           response: await connection.ask((options) =>
@@ -50,7 +50,7 @@ const alarmDisarm: Command = {
         );
         response.alarms.push(...answer.alarms);
       }
-      printAnswer({ kind: "alarm", response }, flags, io);
+      printResult({ kind: "alarm", response }, flags, io);
       return Exit.Success;
     }),
 };
@@ -99,7 +99,7 @@ function transferee(text: string): bigint {
   try {
     return parseHex(text, "ParseUint");
   } catch (error) {
-    throw bad((error as Error).message);
+    throw badArguments((error as Error).message);
   }
 }
 
@@ -107,7 +107,7 @@ const moveLeader: Command = {
   use: "move-leader <transferee-member-id>",
   short: "Transfers leadership to another etcd cluster member.",
   run(flags, io) {
-    if (flags.args.length !== 1) throw bad("move-leader command needs 1 argument");
+    if (flags.args.length !== 1) throw badArguments("move-leader command needs 1 argument");
     const target = transferee(flags.args[0]!);
     return connected(flags, io, async (connection) => {
       for (const endpoint of connection.endpoints) {
@@ -116,10 +116,10 @@ const moveLeader: Command = {
         const self = status.header?.memberId ?? 0n;
         if (status.leader !== self) continue;
         const response = await connection.ask((options) => client.moveLeader(target, options));
-        printAnswer({ kind: "move-leader", leader: self, target, response }, flags, io);
+        printResult({ kind: "move-leader", leader: self, target, response }, flags, io);
         return Exit.Success;
       }
-      throw bad(`no leader endpoint given at [${connection.endpoints.join(" ")}]`);
+      throw badArguments(`no leader endpoint given at [${connection.endpoints.join(" ")}]`);
     });
   },
 };
@@ -130,15 +130,15 @@ function downgradeCommand(action: "validate" | "enable" | "cancel", short: strin
     short,
     run(flags, io) {
       const version = flags.args[0] ?? "";
-      if (action !== "cancel" && flags.args.length < 1) throw bad("TARGET_VERSION not provided");
-      if (action !== "cancel" && flags.args.length > 1) throw bad("too many arguments");
-      if (action !== "cancel" && version === "") throw bad("target version not provided");
+      if (action !== "cancel" && flags.args.length < 1) throw badArguments("TARGET_VERSION not provided");
+      if (action !== "cancel" && flags.args.length > 1) throw badArguments("too many arguments");
+      if (action !== "cancel" && version === "") throw badArguments("target version not provided");
       const code = { validate: 0, enable: 1, cancel: 2 }[action];
       return connected(flags, io, async (connection) => {
         const response = await connection.ask((options) =>
           connection.client.call(pb.MaintenanceService.Downgrade, { action: code, version }, options),
         );
-        printAnswer({ kind: "downgrade", action, response }, flags, io);
+        printResult({ kind: "downgrade", action, response }, flags, io);
         return Exit.Success;
       });
     },

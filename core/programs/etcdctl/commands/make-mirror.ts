@@ -5,7 +5,7 @@ import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { type Connection, connected, type ConnectionFlags } from "../connection.ts";
 import { watchKey } from "../session.ts";
-import { bad } from "./arguments.ts";
+import { badArguments } from "./arguments.ts";
 
 /** Keys read at once, as etcd's syncer does. */
 const BATCH = 1000;
@@ -192,9 +192,9 @@ export const makeMirrorCommand: Command = {
   ],
   run(flags, io) {
     const [destination, ...more] = flags.args;
-    if (destination === undefined || more.length > 0) throw bad("make-mirror takes one destination argument");
+    if (destination === undefined || more.length > 0) throw badArguments("make-mirror takes one destination argument");
     if (flags.bool("no-dest-prefix") && flags.string("dest-prefix") !== "")
-      throw bad("`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one");
+      throw badArguments("`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one");
     return connected(flags, io, (source) =>
       source.beside(destinationFlags(flags, destination), "Destination Password: ", async (other) => {
         const mirror = new Mirror(flags, source, other);

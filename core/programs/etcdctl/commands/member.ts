@@ -4,8 +4,8 @@ import { InitialClusterError, parseUrls } from "../../../etcd/membership/initial
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import type { FlagDefinition } from "../../cobra/flags.ts";
 import { connected } from "../connection.ts";
-import { printAnswer } from "../printers/index.ts";
-import { bad, hexId } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { badArguments, hexId } from "./arguments.ts";
 import { isSerializable } from "./kv-requests.ts";
 
 const peerUrls: FlagDefinition = {
@@ -26,7 +26,7 @@ function checkUrls(urls: readonly string[]): void {
 }
 
 const memberId = (args: readonly string[]): bigint => {
-  if (args.length !== 1) throw bad("member ID is not provided");
+  if (args.length !== 1) throw badArguments("member ID is not provided");
   return hexId(args[0]!, "bad member ID arg", "ParseUint");
 };
 
@@ -39,14 +39,14 @@ const add: Command = {
   ],
   run(flags, io) {
     const { args } = flags;
-    if (args.length < 1) throw bad("member name not provided");
+    if (args.length < 1) throw badArguments("member name not provided");
     if (args.length > 1) {
       const meant = args
         .filter((word) => word.toLowerCase().startsWith("http"))
         .map((word) => `, did you mean --peer-urls=${word}`);
-      throw bad(`too many arguments${meant.join("")}`);
+      throw badArguments(`too many arguments${meant.join("")}`);
     }
-    if (flags.string("peer-urls") === "") throw bad("member peer urls not provided");
+    if (flags.string("peer-urls") === "") throw badArguments("member peer urls not provided");
     const urls = flags.string("peer-urls").split(",");
     return connected(flags, io, async (connection) => {
       checkUrls(urls);
@@ -57,7 +57,7 @@ const add: Command = {
           options,
         ),
       );
-      printAnswer({ kind: "member-add", name: args[0]!, peerUrls: flags.string("peer-urls"), response }, flags, io);
+      printResult({ kind: "member-add", name: args[0]!, peerUrls: flags.string("peer-urls"), response }, flags, io);
       return Exit.Success;
     });
   },
@@ -69,7 +69,7 @@ const remove: Command = {
   run(flags, io) {
     const ID = memberId(flags.args);
     return connected(flags, io, async (connection) => {
-      printAnswer(
+      printResult(
         {
           kind: "member-remove",
           id: ID,
@@ -91,11 +91,11 @@ const update: Command = {
   flags: [{ ...peerUrls, usage: "comma separated peer URLs for the updated member." }],
   run(flags, io) {
     const ID = memberId(flags.args);
-    if (flags.string("peer-urls") === "") throw bad("member peer urls not provided");
+    if (flags.string("peer-urls") === "") throw badArguments("member peer urls not provided");
     const peerURLs = flags.string("peer-urls").split(",");
     return connected(flags, io, async (connection) => {
       checkUrls(peerURLs);
-      printAnswer(
+      printResult(
         {
           kind: "member-update",
           id: ID,
@@ -118,7 +118,7 @@ const promote: Command = {
   run(flags, io) {
     const ID = memberId(flags.args);
     return connected(flags, io, async (connection) => {
-      printAnswer(
+      printResult(
         {
           kind: "member-promote",
           id: ID,
@@ -145,7 +145,7 @@ const list: Command = {
       const response = await connection.ask((options) =>
         connection.client.memberList({ linearizable: !serializable }, options),
       );
-      printAnswer({ kind: "member-list", response }, flags, io);
+      printResult({ kind: "member-list", response }, flags, io);
       return Exit.Success;
     });
   },

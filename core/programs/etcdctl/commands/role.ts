@@ -13,8 +13,8 @@ import {
   roleGot,
   rolesListed,
 } from "../printers/auth.ts";
-import { printAnswer } from "../printers/index.ts";
-import { bad } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { badArguments } from "./arguments.ts";
 
 const noBytes = Buffer.alloc(0);
 const lowest = Buffer.from([0]);
@@ -24,12 +24,12 @@ function permissionRange(flags: FlagSet, args: readonly string[]): { readonly ke
   const prefix = flags.bool("prefix");
   const fromKey = flags.bool("from-key");
   const key = Buffer.from(args[0]!);
-  if (prefix && fromKey && args.length === 1) throw bad("--from-key and --prefix flags are mutually exclusive");
+  if (prefix && fromKey && args.length === 1) throw badArguments("--from-key and --prefix flags are mutually exclusive");
   // the empty key stands for the lowest there is, and its prefix for all keys
   if (key.length === 0) return { key: lowest, rangeEnd: prefix || fromKey ? lowest : noBytes };
   if (args.length === 1) return { key, rangeEnd: prefix ? prefixEnd(key) : fromKey ? lowest : noBytes };
-  if (prefix) throw bad("unexpected endkey argument with --prefix flag");
-  if (fromKey) throw bad("unexpected endkey argument with --from-key flag");
+  if (prefix) throw badArguments("unexpected endkey argument with --prefix flag");
+  if (fromKey) throw badArguments("unexpected endkey argument with --from-key flag");
   return { key, rangeEnd: Buffer.from(args[1]!) };
 }
 
@@ -50,9 +50,9 @@ const add: Command = {
   short: "Adds a new role",
   run(flags, io) {
     const [name] = flags.args;
-    if (name === undefined || flags.args.length !== 1) throw bad("role add command requires role name as its argument");
+    if (name === undefined || flags.args.length !== 1) throw badArguments("role add command requires role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(
+      printResult(
         roleAdded(name, await askLong((options) => client.call(AuthService.RoleAdd, { name }, options))),
         flags,
         io,
@@ -68,9 +68,9 @@ const remove: Command = {
   run(flags, io) {
     const [role] = flags.args;
     if (role === undefined || flags.args.length !== 1)
-      throw bad("role delete command requires role name as its argument");
+      throw badArguments("role delete command requires role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(
+      printResult(
         roleDeleted(role, await askLong((options) => client.call(AuthService.RoleDelete, { role }, options))),
         flags,
         io,
@@ -85,9 +85,9 @@ const get: Command = {
   short: "Gets detailed information of a role",
   run(flags, io) {
     const [role] = flags.args;
-    if (role === undefined || flags.args.length !== 1) throw bad("role get command requires role name as its argument");
+    if (role === undefined || flags.args.length !== 1) throw badArguments("role get command requires role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(
+      printResult(
         roleGot(role, await askLong((options) => client.call(AuthService.RoleGet, { role }, options))),
         flags,
         io,
@@ -101,9 +101,9 @@ const list: Command = {
   use: "list",
   short: "Lists all roles",
   run(flags, io) {
-    if (flags.args.length !== 0) throw bad("role list command requires no arguments");
+    if (flags.args.length !== 0) throw badArguments("role list command requires no arguments");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(rolesListed(await askLong((options) => client.call(AuthService.RoleList, {}, options))), flags, io);
+      printResult(rolesListed(await askLong((options) => client.call(AuthService.RoleList, {}, options))), flags, io);
       return Exit.Success;
     });
   },
@@ -116,16 +116,16 @@ const grantPermission: Command = {
   run(flags, io) {
     const [name, type, ...keys] = flags.args;
     if (name === undefined || type === undefined || keys.length < 1) {
-      throw bad("role grant command requires role name, permission type, and key [endkey] as its argument");
+      throw badArguments("role grant command requires role name, permission type, and key [endkey] as its argument");
     }
     const permType = Permission_Type[type.toUpperCase() as keyof typeof Permission_Type] as number | undefined;
-    if (permType === undefined) throw bad(`invalid permission type: ${type}`);
+    if (permType === undefined) throw badArguments(`invalid permission type: ${type}`);
     const range = permissionRange(flags, keys);
     return connected(flags, io, async ({ client, askLong }) => {
       const response = await askLong((options) =>
         client.call(AuthService.RoleGrantPermission, { name, perm: { permType, ...range } }, options),
       );
-      printAnswer(permissionGranted(name, response), flags, io);
+      printResult(permissionGranted(name, response), flags, io);
       return Exit.Success;
     });
   },
@@ -138,13 +138,13 @@ const revokePermission: Command = {
   run(flags, io) {
     const [role, ...keys] = flags.args;
     if (role === undefined || keys.length < 1)
-      throw bad("role revoke-permission command requires role name and key [endkey] as its argument");
+      throw badArguments("role revoke-permission command requires role name and key [endkey] as its argument");
     const { key, rangeEnd } = permissionRange(flags, keys);
     return connected(flags, io, async ({ client, askLong }) => {
       const response = await askLong((options) =>
         client.call(AuthService.RoleRevokePermission, { role, key, rangeEnd }, options),
       );
-      printAnswer(permissionRevoked(role, keys[0]!, rangeEnd, response), flags, io);
+      printResult(permissionRevoked(role, keys[0]!, rangeEnd, response), flags, io);
       return Exit.Success;
     });
   },

@@ -7,12 +7,12 @@ import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { Code, goStatusText, StatusError } from "../../../base/proto/errors.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { humanBytes } from "../../go/text.ts";
-import { ownPath } from "../../own-path.ts";
+import { entryPath } from "../../own-path.ts";
 import type { ProgramIo } from "../../program.ts";
 import { clientLogText, connected } from "../connection.ts";
 import { logLine } from "../globals.ts";
 import { SnapshotDownload } from "../snapshot-download.ts";
-import { bad } from "./arguments.ts";
+import { badArguments } from "./arguments.ts";
 import { constants, lstatSync, open, rename, rm } from "../../../base/platform/permissions/fs.ts";
 
 const EXAMPLE = `# Save a snapshot of the local member, with a timestamp in the file name
@@ -26,7 +26,7 @@ const save: Command = {
   short: "Stores an etcd node backend snapshot to a given file",
   example: EXAMPLE,
   run(flags, io) {
-    if (flags.args.length !== 1) throw bad("snapshot save expects one argument <filename>");
+    if (flags.args.length !== 1) throw badArguments("snapshot save expects one argument <filename>");
     const name = flags.args[0]!;
     return connected(flags, io, async (connection) => {
       if (connection.endpoints.length !== 1)
@@ -116,7 +116,7 @@ async function worded<T>(say: (words: string) => string, action: () => T | Promi
 
 /** As Go's rename: a link of that name is replaced, and the older snapshot to which it leads is left alone. */
 async function giveName(io: ProgramIo, part: string, name: string): Promise<void> {
-  const own = ownPath(io, name);
+  const own = entryPath(io, name);
   const there = lstatSync(own, { throwIfNoEntry: false });
   // a name with a slash at its end is a folder, or the part could not have been made in it
   if (name.endsWith("/") || there?.isDirectory() === true) throw new Error("file exists");

@@ -5,9 +5,9 @@ import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { goQuote, goUnquote } from "../../go/quote.ts";
 import { connected } from "../connection.ts";
-import { printAnswer } from "../printers/index.ts";
-import { bad, decimal, parseHex, readLines, splitWords } from "./arguments.ts";
-import { opFromWords } from "./kv-requests.ts";
+import { printResult } from "../printers/index.ts";
+import { badArguments, decimal, parseHex, readLines, splitArguments } from "./arguments.ts";
+import { opFromArguments } from "./kv-requests.ts";
 
 const RESULTS: Readonly<Record<string, number>> = {
   "=": pb.Compare_CompareResult.EQUAL,
@@ -93,10 +93,10 @@ async function block<T>(
 }
 
 async function requestOf(line: string): Promise<pb.RequestOp> {
-  const words = splitWords(line);
+  const words = splitArguments(line);
   if (words.length < 2) throw new Error(`invalid txn compare request: ${line}`);
   try {
-    return await opFromWords(words);
+    return await opFromArguments(words);
   } catch (error) {
     if (error instanceof ExitError) throw error;
     throw new Error(`invalid txn request: ${line}`, { cause: error });
@@ -122,7 +122,7 @@ export const txnCommand: Command = {
     },
   ],
   run(flags, io) {
-    if (flags.args.length !== 0) throw bad("txn command does not accept argument");
+    if (flags.args.length !== 0) throw badArguments("txn command does not accept argument");
     return connected(flags, io, async (connection) => {
       const lines = readLines(io)[Symbol.asyncIterator]();
       const prompt = (text: string): void => {
@@ -135,7 +135,7 @@ export const txnCommand: Command = {
       prompt("failure requests (get, put, del):");
       const failure = await block(lines, requestOf, asExit);
       const response = await connection.ask((options) => connection.client.txn({ compare, success, failure }, options));
-      printAnswer({ kind: "txn", response }, flags, io);
+      printResult({ kind: "txn", response }, flags, io);
       return Exit.Success;
     });
   },

@@ -14,19 +14,19 @@ import {
   userGot,
   usersListed,
 } from "../printers/auth.ts";
-import { printAnswer } from "../printers/index.ts";
-import { bad } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { badArguments } from "./arguments.ts";
 
 /** Asked for twice. @throws ExitError 128 */
 async function newPassword(io: ProgramIo, name: string): Promise<string> {
   const ask = (prompt: string): Promise<string> =>
     askPassword(io, prompt).catch((error: Error) => {
-      throw error.message === "EOF" ? bad(`failed to ask password: ${error.message}`) : error;
+      throw error.message === "EOF" ? badArguments(`failed to ask password: ${error.message}`) : error;
     });
   const password = await ask(`Password of ${name}: `);
-  if (password === "") throw bad("empty password");
+  if (password === "") throw badArguments("empty password");
   if ((await ask(`Type password of ${name} again for confirmation: `)) !== password)
-    throw bad("given passwords are different");
+    throw badArguments("given passwords are different");
   return password;
 }
 
@@ -56,7 +56,7 @@ const add: Command = {
   ],
   async run(flags, io) {
     const { args } = flags;
-    if (args.length !== 1) throw bad("user add command requires user name as its argument");
+    if (args.length !== 1) throw badArguments("user add command requires user name as its argument");
     const given = args[0]!;
     const noPassword = flags.bool("no-password");
     let name = given;
@@ -67,14 +67,14 @@ const add: Command = {
       else if (colon >= 0) {
         name = given.slice(0, colon);
         password = given.slice(colon + 1);
-        if (name === "") throw bad("empty user name is not allowed");
+        if (name === "") throw badArguments("empty user name is not allowed");
       } else password = flags.bool("interactive") ? await newPassword(io, given) : await passwordFromStdin(io);
     }
     return connected(flags, io, async ({ client, askLong }) => {
       const response = await askLong((options) =>
         client.call(AuthService.UserAdd, { name, password, options: { noPassword } }, options),
       );
-      printAnswer(userAdded(name, response), flags, io);
+      printResult(userAdded(name, response), flags, io);
       return Exit.Success;
     });
   },
@@ -86,9 +86,9 @@ const remove: Command = {
   run(flags, io) {
     const [name] = flags.args;
     if (name === undefined || flags.args.length !== 1)
-      throw bad("user delete command requires user name as its argument");
+      throw badArguments("user delete command requires user name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(
+      printResult(
         userDeleted(name, await askLong((options) => client.call(AuthService.UserDelete, { name }, options))),
         flags,
         io,
@@ -104,17 +104,17 @@ const get: Command = {
   flags: [{ name: "detail", kind: "bool", default: "false", usage: "Show permissions of roles granted to the user" }],
   run(flags, io) {
     const [name] = flags.args;
-    if (name === undefined || flags.args.length !== 1) throw bad("user get command requires user name as its argument");
+    if (name === undefined || flags.args.length !== 1) throw badArguments("user get command requires user name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
       const response = await askLong((options) => client.call(AuthService.UserGet, { name }, options));
       if (!flags.bool("detail")) {
-        printAnswer(userGot(name, response), flags, io);
+        printResult(userGot(name, response), flags, io);
         return Exit.Success;
       }
       io.stdout.write(`User: ${name}\n`);
       for (const role of response.roles) {
         io.stdout.write("\n");
-        printAnswer(
+        printResult(
           roleGot(role, await askLong((options) => client.call(AuthService.RoleGet, { role }, options))),
           flags,
           io,
@@ -129,9 +129,9 @@ const list: Command = {
   use: "list",
   short: "Lists all users",
   run(flags, io) {
-    if (flags.args.length !== 0) throw bad("user list command requires no arguments");
+    if (flags.args.length !== 0) throw badArguments("user list command requires no arguments");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(usersListed(await askLong((options) => client.call(AuthService.UserList, {}, options))), flags, io);
+      printResult(usersListed(await askLong((options) => client.call(AuthService.UserList, {}, options))), flags, io);
       return Exit.Success;
     });
   },
@@ -151,10 +151,10 @@ const changePassword: Command = {
   async run(flags, io) {
     const [name] = flags.args;
     if (name === undefined || flags.args.length !== 1)
-      throw bad("user passwd command requires user name as its argument");
+      throw badArguments("user passwd command requires user name as its argument");
     const password = flags.bool("interactive") ? await newPassword(io, name) : await passwordFromStdin(io);
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(
+      printResult(
         passwordChanged(
           await askLong((options) => client.call(AuthService.UserChangePassword, { name, password }, options)),
         ),
@@ -172,9 +172,9 @@ const grantRole: Command = {
   run(flags, io) {
     const [user, role] = flags.args;
     if (user === undefined || role === undefined || flags.args.length !== 2)
-      throw bad("user grant command requires user name and role name as its argument");
+      throw badArguments("user grant command requires user name and role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(
+      printResult(
         roleGranted(
           user,
           role,
@@ -194,9 +194,9 @@ const revokeRole: Command = {
   run(flags, io) {
     const [name, role] = flags.args;
     if (name === undefined || role === undefined || flags.args.length !== 2)
-      throw bad("user revoke-role requires user name and role name as its argument");
+      throw badArguments("user revoke-role requires user name and role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
-      printAnswer(
+      printResult(
         roleRevoked(
           name,
           role,

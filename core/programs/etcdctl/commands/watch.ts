@@ -8,8 +8,8 @@ import { goQuote } from "../../go/quote.ts";
 import type { ProgramIo } from "../../program.ts";
 import { runChild } from "../child.ts";
 import { type Connection, connected } from "../connection.ts";
-import { printAnswer } from "../printers/index.ts";
-import { bad, keyRange, readLines, splitWords } from "./arguments.ts";
+import { printResult } from "../printers/index.ts";
+import { badArguments, keyRange, readLines, splitArguments } from "./arguments.ts";
 import { untilAborted } from "./until-aborted.ts";
 
 const watchFlags: readonly FlagDefinition[] = [
@@ -33,35 +33,35 @@ const watchFlags: readonly FlagDefinition[] = [
 /** A watch ends rather than wait for a member that has no leader. */
 const METADATA = { hasleader: "true" };
 
-export interface WatchWords {
+export interface WatchArguments {
   readonly key: string;
   readonly end: string | undefined;
   readonly command: readonly string[];
 }
 
 /** Key, end and child command of a watch line; the environment may give key and end. @throws ExitError 128 */
-function watchArguments(flags: FlagSet, env: Readonly<Record<string, string | undefined>>): WatchWords {
+function watchArguments(flags: FlagSet, env: Readonly<Record<string, string | undefined>>): WatchArguments {
   const before = flags.dashIndex < 0 ? flags.args : flags.args.slice(0, flags.dashIndex);
   const command = flags.dashIndex < 0 ? [] : flags.args.slice(flags.dashIndex);
   if (flags.dashIndex >= 0 && command.length === 0)
-    throw bad("bad number of arguments (found separator --, but no commands)");
+    throw badArguments("bad number of arguments (found separator --, but no commands)");
   const key = env.ETCDCTL_WATCH_KEY ?? "";
   const end = env.ETCDCTL_WATCH_RANGE_END ?? "";
   if (key === "" && end !== "")
-    throw bad(`ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${JSON.stringify(end)}`);
-  if (key !== "" && before.length > 0) throw bad("bad number of arguments (found conflicting environment key)");
+    throw badArguments(`ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${JSON.stringify(end)}`);
+  if (key !== "" && before.length > 0) throw badArguments("bad number of arguments (found conflicting environment key)");
   const words = key === "" ? before : [key, ...(end === "" ? [] : [end])];
-  if (words[0] === undefined) throw bad("bad number of arguments");
+  if (words[0] === undefined) throw badArguments("bad number of arguments");
   // words beyond the second one mean nothing to etcdctl, and then the second means nothing either
   return { key: words[0], end: words.length === 2 ? words[1] : undefined, command };
 }
 
 /** @throws ExitError 128 */
-function checkRange(flags: FlagSet, { end }: WatchWords): void {
-  if (end !== undefined && flags.bool("prefix")) throw bad("`range_end` and `--prefix` are mutually exclusive");
+function checkRange(flags: FlagSet, { end }: WatchArguments): void {
+  if (end !== undefined && flags.bool("prefix")) throw badArguments("`range_end` and `--prefix` are mutually exclusive");
 }
 
-function requestOf(flags: FlagSet, { key, end }: WatchWords): Partial<pb.WatchCreateRequest> {
+function requestOf(flags: FlagSet, { key, end }: WatchArguments): Partial<pb.WatchCreateRequest> {
   return {
     ...keyRange(key, end, flags.bool("prefix") ? "prefix" : "plain"),
     startRevision: flags.int("rev"),
@@ -112,7 +112,7 @@ class Output implements WatchListener {
     if (created) return;
     // a progress notification is a line of its own in every format
     if (events.length === 0) this.io.stdout.write(`progress notify: ${header?.revision ?? 0}\n`);
-    printAnswer({ kind: "watch", response }, this.flags, this.io);
+    printResult({ kind: "watch", response }, this.flags, this.io);
     if (this.command.length === 0) return;
     try {
       await this.run(response);
@@ -127,7 +127,7 @@ class Output implements WatchListener {
 
   private ended(reason: string, response: pb.WatchResponse): void {
     this.io.stderr.write(`watch was canceled (${reason})\n`);
-    printAnswer({ kind: "watch", response }, this.flags, this.io);
+    printResult({ kind: "watch", response }, this.flags, this.io);
     this.end();
   }
 
@@ -157,10 +157,10 @@ class Output implements WatchListener {
 async function interactive(
   watches: Watches,
   io: ProgramIo,
-  watch: (flags: FlagSet, words: WatchWords) => void,
+  watch: (flags: FlagSet, words: WatchArguments) => void,
 ): Promise<never> {
   for await (const line of readLines(io)) {
-    const words = splitWords(line.trim());
+    const words = splitArguments(line.trim());
     if (words.length === 0) {
       io.stderr.write(`Invalid command: ${line} (watch and progress supported)\n`);
       continue;
@@ -181,7 +181,7 @@ async function interactive(
     try {
       own.parse(words.slice(1));
     } catch (error) {
-      if (error instanceof FlagError) throw bad(error.message);
+      if (error instanceof FlagError) throw badArguments(error.message);
       throw error;
     }
     const parsed = watchArguments(own, io.env);
@@ -201,13 +201,13 @@ async function run(
   connection: Connection,
   flags: FlagSet,
   io: ProgramIo,
-  words: WatchWords | undefined,
+  words: WatchArguments | undefined,
 ): Promise<never> {
   const watches = new Watches(connection.client.channel);
   const stopped = untilAborted(io.signal).then((): never => {
     throw new ExitError(Exit.Interrupted, "context canceled");
   });
-  const begin = (own: FlagSet, given: WatchWords): Promise<void> => {
+  const begin = (own: FlagSet, given: WatchArguments): Promise<void> => {
     const output = new Output(flags, io, given.command);
     watches.watch(requestOf(own, given), METADATA, output);
     return output.over;

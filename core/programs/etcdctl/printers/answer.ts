@@ -9,7 +9,7 @@ export interface EndpointHealth {
   readonly error: string;
 }
 
-export type Answer =
+export type PrintableResult =
   | { readonly kind: "get"; readonly response: pb.RangeResponse; readonly valueOnly?: boolean }
   | { readonly kind: "put"; readonly response: pb.PutResponse }
   | { readonly kind: "del"; readonly response: pb.DeleteRangeResponse }

@@ -4,7 +4,7 @@ import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import type { Codec } from "../../../base/proto/wire.ts";
 import { goQuote } from "../../go/quote.ts";
-import type { Answer } from "./answer.ts";
+import type { PrintableResult } from "./answer.ts";
 
 type Headed = { readonly header: pb.ResponseHeader | undefined };
 
@@ -14,11 +14,11 @@ function answer<T extends Headed>(
   response: T,
   simple: Buffer | string,
   fields: readonly string[] | undefined,
-): Answer {
+): PrintableResult {
   return { kind: "auth", codec: codec as unknown as Codec<Headed>, response, simple: Buffer.from(simple), fields };
 }
 
-export const authStatus = (response: pb.AuthStatusResponse): Answer =>
+export const authStatus = (response: pb.AuthStatusResponse): PrintableResult =>
   answer(
     pb.AuthStatusResponse,
     response,
@@ -26,35 +26,35 @@ export const authStatus = (response: pb.AuthStatusResponse): Answer =>
     undefined,
   );
 
-export const userAdded = (user: string, response: pb.AuthUserAddResponse): Answer =>
+export const userAdded = (user: string, response: pb.AuthUserAddResponse): PrintableResult =>
   answer(pb.AuthUserAddResponse, response, `User ${user} created\n`, []);
-export const userDeleted = (user: string, response: pb.AuthUserDeleteResponse): Answer =>
+export const userDeleted = (user: string, response: pb.AuthUserDeleteResponse): PrintableResult =>
   answer(pb.AuthUserDeleteResponse, response, `User ${user} deleted\n`, []);
-export const userGot = (user: string, response: pb.AuthUserGetResponse): Answer =>
+export const userGot = (user: string, response: pb.AuthUserGetResponse): PrintableResult =>
   answer(
     pb.AuthUserGetResponse,
     response,
     `User: ${user}\nRoles:${response.roles.map((role) => ` ${role}`).join("")}\n`,
     undefined,
   );
-export const usersListed = (response: pb.AuthUserListResponse): Answer =>
+export const usersListed = (response: pb.AuthUserListResponse): PrintableResult =>
   answer(pb.AuthUserListResponse, response, response.users.map((user) => `${user}\n`).join(""), undefined);
-export const passwordChanged = (response: pb.AuthUserChangePasswordResponse): Answer =>
+export const passwordChanged = (response: pb.AuthUserChangePasswordResponse): PrintableResult =>
   answer(pb.AuthUserChangePasswordResponse, response, "Password updated\n", []);
-export const roleGranted = (user: string, role: string, response: pb.AuthUserGrantRoleResponse): Answer =>
+export const roleGranted = (user: string, role: string, response: pb.AuthUserGrantRoleResponse): PrintableResult =>
   answer(pb.AuthUserGrantRoleResponse, response, `Role ${role} is granted to user ${user}\n`, []);
-export const roleRevoked = (user: string, role: string, response: pb.AuthUserRevokeRoleResponse): Answer =>
+export const roleRevoked = (user: string, role: string, response: pb.AuthUserRevokeRoleResponse): PrintableResult =>
   answer(pb.AuthUserRevokeRoleResponse, response, `Role ${role} is revoked from user ${user}\n`, []);
 
-export const roleAdded = (role: string, response: pb.AuthRoleAddResponse): Answer =>
+export const roleAdded = (role: string, response: pb.AuthRoleAddResponse): PrintableResult =>
   answer(pb.AuthRoleAddResponse, response, `Role ${role} created\n`, []);
-export const roleDeleted = (role: string, response: pb.AuthRoleDeleteResponse): Answer =>
+export const roleDeleted = (role: string, response: pb.AuthRoleDeleteResponse): PrintableResult =>
   answer(pb.AuthRoleDeleteResponse, response, `Role ${role} deleted\n`, []);
-export const rolesListed = (response: pb.AuthRoleListResponse): Answer =>
+export const rolesListed = (response: pb.AuthRoleListResponse): PrintableResult =>
   answer(pb.AuthRoleListResponse, response, response.roles.map((role) => `${role}\n`).join(""), [
     `"Roles" :${response.roles.map((role) => ` ${goQuote(Buffer.from(role))}`).join("")}`,
   ]);
-export const permissionGranted = (role: string, response: pb.AuthRoleGrantPermissionResponse): Answer =>
+export const permissionGranted = (role: string, response: pb.AuthRoleGrantPermissionResponse): PrintableResult =>
   answer(pb.AuthRoleGrantPermissionResponse, response, `Role ${role} updated\n`, []);
 
 export function permissionRevoked(
@@ -62,7 +62,7 @@ export function permissionRevoked(
   key: string,
   rangeEnd: Buffer,
   response: pb.AuthRoleRevokePermissionResponse,
-): Answer {
+): PrintableResult {
   const what =
     rangeEnd.length === 0
       ? `key ${key}`
@@ -77,7 +77,7 @@ export function permissionRevoked(
   );
 }
 
-export function roleGot(role: string, response: pb.AuthRoleGetResponse): Answer {
+export function roleGot(role: string, response: pb.AuthRoleGetResponse): PrintableResult {
   const lines: Buffer[] = [Buffer.from(`Role ${role}\n`)];
   // servers before 3.6 say nothing about root
   const all = role === "root" && response.perm.length === 0 ? [Buffer.from("\t[, <open ended>\n")] : undefined;

@@ -3,9 +3,9 @@ import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { ExitError } from "../../cobra/command.ts";
 import { goQuote } from "../../go/quote.ts";
-import type { Answer, PrintOptions } from "./answer.ts";
+import type { PrintableResult, PrintOptions } from "./answer.ts";
 
-export function printFields(answer: Answer, options: PrintOptions): Buffer {
+export function printFields(answer: PrintableResult, options: PrintOptions): Buffer {
   const lines: string[] = [];
   const put = (name: string, value: string | number | bigint | boolean): void =>
     void lines.push(`"${name}" : ${String(value)}`);

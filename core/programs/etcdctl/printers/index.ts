@@ -4,7 +4,7 @@ import type { FlagSet } from "../../cobra/flags.ts";
 import { ExitError } from "../../cobra/command.ts";
 import { asciiTable } from "../../go/text.ts";
 import type { ProgramIo } from "../../program.ts";
-import type { Answer } from "./answer.ts";
+import type { PrintableResult } from "./answer.ts";
 import { printFields } from "./fields.ts";
 import { printJson } from "./json.ts";
 import {
@@ -19,9 +19,9 @@ import {
 } from "./rows.ts";
 import { printSimple } from "./simple.ts";
 
-export type { Answer, EndpointHealth } from "./answer.ts";
+export type { PrintableResult, EndpointHealth } from "./answer.ts";
 
-function printTable(answer: Answer): Buffer {
+function printTable(answer: PrintableResult): Buffer {
   switch (answer.kind) {
     case "member-list":
       return Buffer.from(asciiTable(memberHeader, memberRows(answer.response)));
@@ -53,7 +53,7 @@ const codecs = {
 } as const;
 
 /** Raw bytes of the response, without a newline. */
-function printProtobuf(answer: Answer): Buffer {
+function printProtobuf(answer: PrintableResult): Buffer {
   if (answer.kind === "watch")
     return pb.WatchResponse.encode({ ...answer.response, watchId: 0, cancelReason: "", fragment: false });
   // etcd's client has types of its own for leases, of which protobuf sees the header alone
@@ -72,7 +72,7 @@ function printProtobuf(answer: Answer): Buffer {
   throw new ExitError(4, "protobuf not supported as output format");
 }
 
-export function printAnswer(answer: Answer, flags: FlagSet, io: ProgramIo): void {
+export function printResult(answer: PrintableResult, flags: FlagSet, io: ProgramIo): void {
   const options = { hex: flags.bool("hex") };
   switch (flags.string("write-out")) {
     case "json":

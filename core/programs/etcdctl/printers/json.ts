@@ -5,7 +5,7 @@
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { Event } from "../../../base/proto/gen/mvccpb.ts";
 import type { Codec, FieldInfo } from "../../../base/proto/wire.ts";
-import type { Answer, PrintOptions } from "./answer.ts";
+import type { PrintableResult, PrintOptions } from "./answer.ts";
 
 function goString(text: string): string {
   return JSON.stringify(text).replace(
@@ -72,7 +72,7 @@ function bytesList(list: readonly Buffer[]): string {
   return list.length === 0 ? "null" : `[${list.map((bytes) => `"${bytes.toString("base64")}"`).join(",")}]`;
 }
 
-function text(answer: Answer, options: PrintOptions): string {
+function text(answer: PrintableResult, options: PrintOptions): string {
   switch (answer.kind) {
     case "get":
       return json(pb.RangeResponse, answer.response);
@@ -143,6 +143,6 @@ function text(answer: Answer, options: PrintOptions): string {
   }
 }
 
-export function printJson(answer: Answer, options: PrintOptions): Buffer {
+export function printJson(answer: PrintableResult, options: PrintOptions): Buffer {
   return Buffer.from(`${text(answer, options)}\n`);
 }

@@ -2,7 +2,7 @@
 import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { endpointHashRows, endpointStatusRows, memberRows } from "./rows.ts";
-import type { Answer, PrintOptions } from "./answer.ts";
+import type { PrintableResult, PrintOptions } from "./answer.ts";
 
 const id16 = (id: bigint): string => BigInt.asUintN(64, id).toString(16).padStart(16);
 const lease16 = (id: bigint): string => BigInt.asUintN(64, id).toString(16).padStart(16, "0");
@@ -74,7 +74,7 @@ function memberAdd(page: Page, name: string, peerUrls: string, response: pb.Memb
   page.line('ETCD_INITIAL_CLUSTER_STATE="existing"');
 }
 
-export function printSimple(answer: Answer, options: PrintOptions): Buffer {
+export function printSimple(answer: PrintableResult, options: PrintOptions): Buffer {
   const page = new Page(options.hex);
   switch (answer.kind) {
     case "get":

@@ -10,7 +10,7 @@ import { byText, isPlainObject, type Json, textAt } from "../objects/json.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { goErrnoText, readErrorText } from "../../../base/platform/system-words.ts";
-import { whyAbsent } from "../../why-absent.ts";
+import { missingFileReason } from "../../why-absent.ts";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 
 export interface Named {
@@ -166,6 +166,6 @@ export function readKubeconfig(io: ProgramIo, explicit: string, toWrite = false)
         : [posix.join(io.env["HOME"] ?? "/root", ".kube/config")];
   const shown = new Map(typed.map((name) => [io.path(name), name]));
   if (explicit !== "" && !toWrite && !existsSync(io.path(explicit)))
-    throw new KubectlError(`stat ${explicit}: ${whyAbsent(io, explicit).toLowerCase()}`);
+    throw new KubectlError(`stat ${explicit}: ${missingFileReason(io, explicit).toLowerCase()}`);
   return new Kubeconfig([...shown.keys()], shown);
 }

@@ -1,5 +1,5 @@
 /** Translates a command line from a lab host for the installed kubectl. */
-import { firstWord } from "../../cobra/command.ts";
+import { firstPositionalIndex } from "../../cobra/command.ts";
 import { FlagError, FlagSet } from "../../cobra/flags.ts";
 import type { ProgramIo } from "../../program.ts";
 import { GLOBAL } from "../global-flags.ts";
@@ -37,7 +37,7 @@ const SWITCH =
 
 /** @throws NotHandedOver; KubectlError for what is wrong with the kubeconfig */
 export function delegateCommand(io: ProgramIo): DelegatedCommand {
-  const at = firstWord(io.argv, GLOBAL);
+  const at = firstPositionalIndex(io.argv, GLOBAL);
   const verb = io.argv[at] ?? "";
   if (!VERBS.has(verb) || io.argv.includes("edit-last-applied")) throw new CannotDelegateError(verb);
   const files = new DelegatedFiles(io);

@@ -9,7 +9,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { containerOf, execInContainer } from "../container-exec.ts";
 import { terminalOf } from "../shared/streams.ts";
-import { firstWord } from "../../../programs/cobra/command.ts";
+import { firstPositionalIndex } from "../../../programs/cobra/command.ts";
 import { FlagError, FlagSet } from "../../../programs/cobra/flags.ts";
 import { EXEC_FLAGS, givenGlobalFlags, GLOBAL, unsupportedFlag } from "../../../programs/kubectl/global-flags.ts";
 
@@ -22,7 +22,7 @@ const CONNECTING =
 function commandStart(argv: readonly string[]): number {
   let at = -1;
   for (let count = 0; count < 3; count++) {
-    const next = firstWord(argv.slice(at + 1), FLAGS);
+    const next = firstPositionalIndex(argv.slice(at + 1), FLAGS);
     if (next < 0) return argv.length;
     at += next + 1;
   }
@@ -36,7 +36,7 @@ const kubectl: ShellCommand = async (io, shell) => {
     io.stderr.write(`${text}\n`);
     return 1;
   };
-  if (argv[firstWord(argv, FLAGS)] !== "exec")
+  if (argv[firstPositionalIndex(argv, FLAGS)] !== "exec")
     return (
       run?.(io) ??
       fail("The connection to the server 127.0.0.1:6443 was refused - did you specify the right host or port?")

@@ -1,6 +1,6 @@
 /** update-ca-certificates: collects the CAs that a host trusts into the bundle that its programs read. */
 import { basename } from "node:path";
-import { TRUSTED_AUTHORITIES } from "../../../programs/trusted-authorities.ts";
+import { SYSTEM_CA_BUNDLE } from "../../../programs/trusted-authorities.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import {
   existsSync,
@@ -26,7 +26,7 @@ const updateCaCertificates: ShellCommand = (io) => {
   const texts = wanted.map((name) => readFileSync(io.path(`${SOURCE}/${name}`), "latin1"));
   for (const [at, name] of names.entries()) writeFileSync(io.path(`${TARGET}/${name}`), texts[at]!);
   for (const name of gone) rmSync(io.path(`${TARGET}/${name}`));
-  writeFileSync(io.path(TRUSTED_AUTHORITIES), texts.join(""));
+  writeFileSync(io.path(SYSTEM_CA_BUNDLE), texts.join(""));
   const added = names.filter((name) => !before.includes(name)).length;
   io.stdout.write(
     `${added} added, ${gone.length} removed; done.\nRunning hooks in /etc/ca-certificates/update.d...\ndone.\n`,

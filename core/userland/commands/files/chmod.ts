@@ -7,7 +7,7 @@ import { ownStat, statOf } from "../shared/file-lookup.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { chmodSync, lstatSync, readdirSync } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const octal = (mode: number): string => mode.toString(8).padStart(4, "0");
 
@@ -20,7 +20,7 @@ function change(call: Tool, name: string, mode: string | number): void {
       call.fail(
         isLink
           ? `cannot operate on dangling symlink ${quoted(name)}`
-          : `cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`,
+          : `cannot access ${quoted(name)}: ${missingFileReason(call.io, name)}`,
       );
     call.code = 1;
     return;
@@ -57,7 +57,7 @@ function chmod(call: Tool): void {
     throw new Refusal(`invalid mode: ‘${mode}’`, true);
   const known = model === undefined ? undefined : statOf(call.io, model);
   if (model !== undefined && known === undefined)
-    throw new Refusal(`failed to get attributes of ${quoted(model)}: ${whyAbsent(call.io, model)}`);
+    throw new Refusal(`failed to get attributes of ${quoted(model)}: ${missingFileReason(call.io, model)}`);
   for (const file of files) change(call, file, mode ?? known!.mode & 0o7777);
 }
 

@@ -4,10 +4,10 @@ import { fileError } from "../../../base/platform/system-words.ts";
 import type { Database } from "../../accounts.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { quoted } from "../shared/quoted.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 /** -1: it stays as it is */
 export interface Ids {
@@ -43,7 +43,7 @@ function wanted(call: Tool): Ids {
   if (model !== undefined) {
     const stats = statOf(call.io, model);
     if (stats === undefined)
-      throw new Refusal(`failed to get attributes of ${quoted(model)}: ${whyAbsent(call.io, model)}`);
+      throw new Refusal(`failed to get attributes of ${quoted(model)}: ${missingFileReason(call.io, model)}`);
     return { uid: call.name === "chgrp" ? -1 : stats.uid, gid: stats.gid };
   }
   call.operand(1);
@@ -66,7 +66,7 @@ function change(call: Tool, name: string, ids: Ids, follows: boolean): void {
     ].join(":");
   let step = "cannot access";
   try {
-    const path = follows ? io.path(name) : ownPath(io, name);
+    const path = follows ? io.path(name) : entryPath(io, name);
     const before = lstatSync(path);
     step = "cannot read directory";
     if (call.has("R") && before.isDirectory())

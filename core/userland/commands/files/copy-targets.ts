@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { isFolder, ownStat, statOf } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { Refusal, type Tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { renameSync, type Stats } from "../../../base/platform/permissions/fs.ts";
@@ -72,6 +72,6 @@ export function keepBackup(call: Tool, to: string): string {
   while (ownStat(call.io, `${to}.~${number}~`) !== undefined) number++;
   const numbered = /^(numbered|t)$/.test(how) || (/^(existing|nil)$/.test(how) && number > 1);
   const name = numbered ? `${to}.~${number}~` : to + (call.value("S") ?? call.io.env["SIMPLE_BACKUP_SUFFIX"] ?? "~");
-  renameSync(ownPath(call.io, to), ownPath(call.io, name));
+  renameSync(entryPath(call.io, to), entryPath(call.io, name));
   return ` (backup: ${quoted(name)})`;
 }

@@ -8,7 +8,7 @@ import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { makeFolder, maskOf } from "../shared/umask.ts";
 import { isFolder, ownStat, statOf, targetFor, targetOf } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { keepBackup, mayReplace, TARGET_OPTIONS, type Way, waysOf } from "./copy-targets.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
@@ -26,7 +26,7 @@ import {
   utimesSync,
   writeFileSync,
 } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const SPEC =
   `a,archive d H L,dereference P,no-dereference p preserve:: no-preserve: r,R,recursive l,link s,symbolic-link parents x,one-file-system ` +
@@ -116,12 +116,12 @@ class Copying {
     const { io, shell } = call;
     // a link that is there is written through, unless another link takes its place
     const isOwn = source.isSymbolicLink() || ["l", "s", "remove-destination"].some((one) => call.has(one));
-    const target = isOwn ? ownPath(io, to) : io.path(to);
+    const target = isOwn ? entryPath(io, to) : io.path(to);
     if (isOwn && replaces) rmSync(target, { force: true });
     if (call.has("s")) return symlinkSync(targetFor(shell.host, from), target);
-    if (call.has("l")) return linkSync(this.follows(true) ? io.path(from) : ownPath(io, from), target);
+    if (call.has("l")) return linkSync(this.follows(true) ? io.path(from) : entryPath(io, from), target);
     if (source.isSymbolicLink())
-      return symlinkSync(targetFor(shell.host, targetOf(shell.host, ownPath(io, from))), target);
+      return symlinkSync(targetFor(shell.host, targetOf(shell.host, entryPath(io, from))), target);
     copyFileSync(io.path(from), target, constants.COPYFILE_FICLONE);
     if (this.keeps.owner) keepOwner(target, source);
     if (this.keeps.mode) chmodSync(target, source.mode & 0o7777);
@@ -161,7 +161,7 @@ class Copying {
     const { fileSystem } = call.shell;
     const path = fileSystem.resolvePath(call.io.cwd, from);
     if (isFile || !/^\/(dev|bin|usr\/bin)\/./.test(path) || !(await fileSystem.exists(path)))
-      return call.fail(`cannot stat ${quoted(from)}: ${isFile ? "Not a directory" : whyAbsent(call.io, from)}`);
+      return call.fail(`cannot stat ${quoted(from)}: ${isFile ? "Not a directory" : missingFileReason(call.io, from)}`);
     const { mode } = await fileSystem.stat(path);
     writeFileSync(call.io.path(to), path === "/dev/null" ? "" : await fileSystem.readFileBuffer(path), { mode });
     if (call.has("v")) call.io.stdout.write(`${quoted(from)} -> ${quoted(to)}\n`);

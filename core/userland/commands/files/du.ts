@@ -7,7 +7,7 @@ import { bytesOf, shortSize } from "../shared/sizes.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { readdirSync } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const SPEC =
   "a,all apparent-size b,bytes B,block-size: c,total d,max-depth: D,dereference-args H h,human-readable si k m L,dereference P,no-dereference l,count-links S,separate-dirs s,summarize t,threshold: x,one-file-system 0,null exclude: ";
@@ -58,7 +58,7 @@ class Usage {
     const follows = call.has("L") || (level === 0 && (call.has("D") || call.has("H")));
     const stats = follows ? statOf(call.io, name) : ownStat(call.io, name);
     if (stats === undefined) {
-      if (level === 0) call.fail(`cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`);
+      if (level === 0) call.fail(`cannot access ${quoted(name)}: ${missingFileReason(call.io, name)}`);
       return 0;
     }
     if (this.excluded.some((one) => one.test(name) || one.test(name.slice(name.lastIndexOf("/") + 1)))) return 0;

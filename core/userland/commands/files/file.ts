@@ -3,7 +3,7 @@ import { largest } from "../../../base/platform/long-lists.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { ownStat, statOf, targetOf } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 
 interface Kind {
@@ -97,7 +97,7 @@ async function file(call: Tool): Promise<void> {
       void io.stdout.write(`${start}${isType ? one.type + (call.has("i") ? `; charset=${charset}` : "") : one.text}\n`);
     if (stats?.isDirectory() === true) say(kind("directory", "inode/directory"), "binary");
     else if (stats?.isSymbolicLink() === true) {
-      const target = targetOf(call.shell.host, ownPath(io, name));
+      const target = targetOf(call.shell.host, entryPath(io, name));
       say(
         kind(`${statOf(io, name) === undefined ? "broken " : ""}symbolic link to ${target}`, "inode/symlink"),
         "binary",

@@ -6,7 +6,7 @@ import { begun, GzipError, headerOf, isPacked, packed, TRAILER_BYTES, unpacked }
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf, isStandardInput } from "../../tools/text/input.ts";
-import { unfollowed } from "../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../programs/unfollowed.ts";
 import {
   chmodSync,
   createWriteStream,
@@ -98,7 +98,7 @@ class Gzip {
       const look = (): Stats | undefined =>
         follows
           ? statSync(io.path(name), { throwIfNoEntry: false })
-          : lstatSync(unfollowed(io, name), { throwIfNoEntry: false });
+          : lstatSync(noFollowPath(io, name), { throwIfNoEntry: false });
       // `gunzip f` means f.gz where there is no f
       if (this.unpacks && this.plainName(name) === undefined && look() === undefined) name += this.suffix;
       const stats = look();
@@ -232,7 +232,7 @@ class Gzip {
     keepOwner(to, stats);
     chmodSync(to, stats.mode & 0o7777);
     utimesSync(to, stats.atime, stats.mtime);
-    if (!options.has("keep")) rmSync(unfollowed(io, name));
+    if (!options.has("keep")) rmSync(noFollowPath(io, name));
     this.tell(`${name}:\t${ratio(sizes)} -- ${options.has("keep") ? "created" : "replaced with"} ${target}\n`);
   }
 

@@ -5,7 +5,7 @@ import type { Commands } from "../command.ts";
 import { makeFolder } from "../shared/umask.ts";
 import { changedMode } from "../shared/modes.ts";
 import { isFolder, ownStat, statOf } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { keepBackup, waysOf, type Way } from "./copy-targets.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
@@ -19,7 +19,7 @@ import {
   writeFileSync,
 } from "../../../base/platform/permissions/fs.ts";
 import { type Ids, idsOf } from "./chown.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const USUAL_MODE = "755";
 
@@ -42,7 +42,7 @@ async function file(call: Tool, { from, to }: Way, mode: number, { uid, gid }: I
   // the programs of /usr/bin are no files of the tree
   const laidOver = source === undefined ? await call.bytes(from).catch(() => undefined) : undefined;
   if (source === undefined && laidOver === undefined)
-    return call.fail(`cannot stat ${quoted(from)}: ${whyAbsent(call.io, from)}`);
+    return call.fail(`cannot stat ${quoted(from)}: ${missingFileReason(call.io, from)}`);
   if (source?.isDirectory() === true) return call.fail(`omitting directory ${quoted(from)}`);
   if (source !== undefined && ownStat(io, to)?.ino === source.ino)
     return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
@@ -50,12 +50,12 @@ async function file(call: Tool, { from, to }: Way, mode: number, { uid, gid }: I
   try {
     // a new file takes the place of the old one, which may run
     const isOld = ownStat(io, to) !== undefined;
-    rmSync(ownPath(io, to), { force: true });
-    if (laidOver === undefined) copyFileSync(io.path(from), ownPath(io, to));
-    else writeFileSync(ownPath(io, to), laidOver);
-    chmodSync(ownPath(io, to), mode);
-    chownSync(ownPath(io, to), uid, gid);
-    if (call.has("p") && source !== undefined) utimesSync(ownPath(io, to), source.atime, source.mtime);
+    rmSync(entryPath(io, to), { force: true });
+    if (laidOver === undefined) copyFileSync(io.path(from), entryPath(io, to));
+    else writeFileSync(entryPath(io, to), laidOver);
+    chmodSync(entryPath(io, to), mode);
+    chownSync(entryPath(io, to), uid, gid);
+    if (call.has("p") && source !== undefined) utimesSync(entryPath(io, to), source.atime, source.mtime);
     if (call.has("v"))
       io.stdout.write(`${isOld ? `removed ${quoted(to)}\n` : ""}${quoted(from)} -> ${quoted(to)}${kept}\n`);
   } catch (error) {

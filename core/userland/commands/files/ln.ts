@@ -3,12 +3,12 @@ import { posix } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { isFolder, ownStat, targetFor } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { agreed, keepBackup, TARGET_OPTIONS, waysOf, type Way } from "./copy-targets.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { linkSync, realpathSync, rmSync, symlinkSync } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 /** The way from the link's folder to its target. */
 function relative(call: Tool, target: string, link: string): string {
@@ -23,7 +23,7 @@ async function one(call: Tool, { from, to }: Way): Promise<void> {
   const kind = symbolic ? "symbolic link" : "hard link";
   const source = ownStat(io, from);
   if (!symbolic && source === undefined)
-    return call.fail(`failed to access ${quoted(from)}: ${whyAbsent(call.io, from)}`);
+    return call.fail(`failed to access ${quoted(from)}: ${missingFileReason(call.io, from)}`);
   if (!symbolic && source?.isDirectory() === true) return call.fail(`${from}: hard link not allowed for directory`);
   const there = ownStat(io, to);
   let kept = "";
@@ -32,13 +32,13 @@ async function one(call: Tool, { from, to }: Way): Promise<void> {
     if (!symbolic && source?.ino === there.ino) return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
     if (call.last("f", "i") === "i" && !(await agreed(io, `ln: replace ${quoted(to)}? `))) return;
     kept = keepBackup(call, to);
-    if (kept === "" && (call.has("f") || call.has("i"))) rmSync(ownPath(io, to));
+    if (kept === "" && (call.has("f") || call.has("i"))) rmSync(entryPath(io, to));
   }
   const target = symbolic && call.has("r") ? relative(call, from, to) : from;
   const arrow = symbolic ? "->" : "=>";
   try {
-    if (symbolic) symlinkSync(targetFor(call.shell.host, target), ownPath(io, to));
-    else linkSync(call.has("L") ? io.path(from) : ownPath(io, from), ownPath(io, to));
+    if (symbolic) symlinkSync(targetFor(call.shell.host, target), entryPath(io, to));
+    else linkSync(call.has("L") ? io.path(from) : entryPath(io, from), entryPath(io, to));
     if (call.has("v")) io.stdout.write(`${quoted(to)} ${arrow} ${quoted(target)}${kept}\n`);
   } catch (error) {
     const why = (error as NodeJS.ErrnoException).code === "EEXIST" ? "File exists" : fileError(error);

@@ -2,7 +2,7 @@
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { type Tool, tool } from "../shared/tool.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const NO_MOUNTPOINT = 32;
 
@@ -10,7 +10,7 @@ function mountpoint(call: Tool): number {
   const { io, shell } = call;
   const name = call.operand(0);
   if (statOf(io, name) === undefined) {
-    if (!call.has("q")) call.fail(`${name}: ${whyAbsent(io, name)}`);
+    if (!call.has("q")) call.fail(`${name}: ${missingFileReason(io, name)}`);
     return 1;
   }
   const is = shell.fileSystem.resolvePath(io.cwd, name) === "/";

@@ -6,12 +6,12 @@ import { sep } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { ownStat } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { keepBackup, mayReplace, TARGET_OPTIONS, waysOf, type Way } from "./copy-targets.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { cpSync, renameSync, rmSync } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 /** A mounted folder of a container may lie on another file system. */
 function move(from: string, to: string): void {
@@ -27,8 +27,8 @@ function move(from: string, to: string): void {
 async function one(call: Tool, { from, to }: Way): Promise<void> {
   const { io } = call;
   const [source, there] = [ownStat(io, from), ownStat(io, to)];
-  if (source === undefined) return call.fail(`cannot stat ${quoted(from)}: ${whyAbsent(call.io, from)}`);
-  const [own, target] = [ownPath(io, from), ownPath(io, to)];
+  if (source === undefined) return call.fail(`cannot stat ${quoted(from)}: ${missingFileReason(call.io, from)}`);
+  const [own, target] = [entryPath(io, from), entryPath(io, to)];
   if (
     own === target ||
     (there !== undefined && !source.isDirectory() && source.ino === there.ino && source.dev === there.dev)

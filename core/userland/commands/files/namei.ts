@@ -8,7 +8,7 @@ import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { letters } from "../shared/modes.ts";
 import { targetOf } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 
 const LINKS_MAX = 20;
@@ -27,7 +27,7 @@ function walk(call: Tool, path: string, from: string, depth: number, steps: Step
   for (const name of [...(path.startsWith("/") ? ["/"] : []), ...path.split("/").filter(Boolean)]) {
     const own: string = posix.resolve(at, name);
     try {
-      const real = ownPath(call.io, own);
+      const real = entryPath(call.io, own);
       const stats = lstatSync(real);
       const target = stats.isSymbolicLink() ? targetOf(call.shell.host, real) : undefined;
       const mode = target === undefined ? `${stats.isDirectory() ? "d" : "-"}${letters(stats.mode)}` : "lrwxrwxrwx";

@@ -2,12 +2,12 @@
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { ownStat } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { agreed } from "./copy-targets.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { readdirSync, rmdirSync, type Stats, unlinkSync } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const kindOf = (stats: Stats): string =>
   stats.isDirectory()
@@ -25,10 +25,10 @@ async function remove(call: Tool, name: string): Promise<void> {
     call.last("f", "i", "I") === "i" ||
     (call.last("f", "interactive") === "interactive" && /^(always|yes)?$/.test(call.value("interactive") ?? ""));
   if (stats === undefined) {
-    if (!call.has("f")) call.fail(`cannot remove ${quoted(name)}: ${whyAbsent(call.io, name)}`);
+    if (!call.has("f")) call.fail(`cannot remove ${quoted(name)}: ${missingFileReason(call.io, name)}`);
     return;
   }
-  const path = ownPath(io, name);
+  const path = entryPath(io, name);
   const told = (what: string): void => void (call.has("v") && io.stdout.write(`removed ${what}${quoted(name)}\n`));
   try {
     if (!stats.isDirectory()) {

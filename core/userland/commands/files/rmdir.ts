@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { rmdirSync } from "../../../base/platform/permissions/fs.ts";
@@ -13,7 +13,7 @@ function rmdir(call: Tool): void {
     for (let name = word; name !== "." && name !== "/"; name = posix.dirname(name)) {
       try {
         if (call.has("v")) call.io.stdout.write(`rmdir: removing directory, ${quoted(name)}\n`);
-        rmdirSync(ownPath(call.io, name));
+        rmdirSync(entryPath(call.io, name));
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
         if (code !== "ENOTEMPTY" || !call.has("ignore-fail-on-non-empty"))

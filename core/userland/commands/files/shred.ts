@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import { chmodSync, open, unlinkSync } from "../../../base/platform/permissions/fs.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { named } from "../shared/quoted.ts";
 import { bytesOf } from "../shared/sizes.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
@@ -45,7 +45,7 @@ function remove(call: Tool, name: string): void {
   const tell = (about: string, what: string): void =>
     void (call.has("v") && call.io.stderr.write(`shred: ${named(about)}: ${what}\n`));
   tell(name, "removing");
-  unlinkSync(ownPath(call.io, name));
+  unlinkSync(entryPath(call.io, name));
   // GNU's wipes the name by ever shorter ones; a host's folder keeps no trace of it anyway
   const { length } = call.value("remove") === "unlink" ? "" : posix.basename(name);
   const wiped = (zeros: number): string => name.slice(0, -length) + "0".repeat(zeros);

@@ -7,7 +7,7 @@ import { ownStat, statOf } from "../shared/file-lookup.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import type { FileInfo } from "../../host-file-system.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 /** "%Ln" is ours: the name and where it leads, without quotes. */
 const WHOLE = `  File: %Ln
@@ -179,7 +179,7 @@ async function stat(call: Tool): Promise<void> {
     const known = await (follow ? shell.fileSystem.stat(path) : shell.fileSystem.lstat(path)).catch(() => undefined);
     if (known === undefined)
       call.fail(
-        `cannot ${call.has("f") ? "read file system information for" : "statx"} ${quoted(name)}: ${whyAbsent(call.io, name)}`,
+        `cannot ${call.has("f") ? "read file system information for" : "statx"} ${quoted(name)}: ${missingFileReason(call.io, name)}`,
       );
     else if (call.has("f")) io.stdout.write(formatted(format, ofDisk(call, name)));
     else {

@@ -4,11 +4,11 @@ import type { Commands } from "../command.ts";
 import { timeOf } from "../system/date.ts";
 import { openMade } from "../shared/umask.ts";
 import { ownStat, statOf } from "../shared/file-lookup.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { closeSync, lutimesSync, utimesSync } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 /** [[CC]YY]MMDDhhmm[.ss], in UTC as everywhere in a lab */
 function stampOf(text: string): Date | undefined {
@@ -30,7 +30,7 @@ function timesOf(call: Tool): { readonly atime: Date; readonly mtime: Date } {
   const [date, stamp, reference] = [call.value("d"), call.value("t"), call.value("r")];
   const model = reference === undefined ? undefined : statOf(call.io, reference);
   if (reference !== undefined && model === undefined)
-    throw new Refusal(`failed to get attributes of '${reference}': ${whyAbsent(call.io, reference)}`);
+    throw new Refusal(`failed to get attributes of '${reference}': ${missingFileReason(call.io, reference)}`);
   // with a file beside it, a date counts from that file's time
   const base = model?.mtime ?? new Date();
   const at = date !== undefined ? timeOf(date, base) : stamp !== undefined ? stampOf(stamp) : base;
@@ -53,7 +53,7 @@ function touch(call: Tool): void {
       }
       const before = call.has("h") ? ownStat(io, name)! : statOf(io, name)!;
       const times = [onlyChange ? before.atime : atime, onlyUse ? before.mtime : mtime] as const;
-      if (call.has("h")) lutimesSync(ownPath(io, name), ...times);
+      if (call.has("h")) lutimesSync(entryPath(io, name), ...times);
       else utimesSync(io.path(name), ...times);
     } catch (error) {
       call.fail(`cannot touch ${quoted(name)}: ${fileError(error)}`);

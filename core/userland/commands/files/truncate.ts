@@ -7,7 +7,7 @@ import { bytesOf } from "../shared/sizes.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { truncateSync } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 /** `10K`, `+5`, `-5`, `<5` (at most), `>5` (at least), `/5` and `%5` (a multiple, below or above) */
 const CHANGED: Readonly<Record<string, (before: number, size: number) => number>> = {
@@ -31,7 +31,7 @@ function truncate(call: Tool): void {
   if (size === undefined) throw new Refusal(`Invalid number: ‘${given!}’`);
   const known = model === undefined ? undefined : statOf(io, model);
   if (model !== undefined && known === undefined)
-    throw new Refusal(`cannot stat ${quoted(model)}: ${whyAbsent(io, model)}`);
+    throw new Refusal(`cannot stat ${quoted(model)}: ${missingFileReason(io, model)}`);
   for (const name of call.words) {
     const before = statOf(io, name)?.size;
     if (before === undefined && call.has("c")) continue;

@@ -1,7 +1,7 @@
 /** unlink: removes one file. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { unlinkSync } from "../../../base/platform/permissions/fs.ts";
@@ -10,7 +10,7 @@ function unlink(call: Tool): void {
   const name = call.operand(0);
   call.noMoreThan(1);
   try {
-    unlinkSync(ownPath(call.io, name));
+    unlinkSync(entryPath(call.io, name));
   } catch (error) {
     call.fail(`cannot unlink ${quoted(name)}: ${fileError(error)}`);
   }

@@ -17,7 +17,7 @@ import {
   symlinkSync,
 } from "../../../base/platform/permissions/fs.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const OPTIONS = "P: i: o: l: F: r p q C v 3";
 
@@ -48,7 +48,7 @@ const scp: ShellCommand = (io, shell) => {
 function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): boolean {
   const recursive = options.has("r");
   if (!existsSync(source.real)) {
-    io.stderr.write(`scp: ${source.path}: ${whyAbsent({ path: () => source.real }, source.path)}\n`);
+    io.stderr.write(`scp: ${source.path}: ${missingFileReason({ path: () => source.real }, source.path)}\n`);
     return false;
   }
   if (isFolder(source.real) && !recursive) {

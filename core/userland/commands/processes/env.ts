@@ -5,7 +5,7 @@ import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { quoted } from "../shared/quoted.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const SPEC = "+i,ignore-environment u,unset: C,chdir: S,split-string: 0,null";
 const PIECE = /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|\$\{(\w+)\}/gs;
@@ -35,7 +35,7 @@ function folderOf({ io }: Tool, folder: string | undefined): string {
   const found = statOf(io, folder);
   if (found?.isDirectory() === true) return posix.resolve(io.cwd, folder);
   throw new Refusal(
-    `cannot change directory to ${quoted(folder)}: ${found === undefined ? whyAbsent(io, folder) : "Not a directory"}`,
+    `cannot change directory to ${quoted(folder)}: ${found === undefined ? missingFileReason(io, folder) : "Not a directory"}`,
   );
 }
 

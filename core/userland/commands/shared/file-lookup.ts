@@ -1,13 +1,13 @@
 /** File lookups for the file commands, including those that examine a symbolic link itself rather than its target. */
 import { linksAreFiles } from "../../../base/platform/node/links.ts";
-import { ownPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/own-path.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../../world.ts";
 import { lstatSync, type Stats, readlinkSync, statSync } from "../../../base/platform/permissions/fs.ts";
 
 /** @returns undefined where there is nothing */
 export function ownStat(io: ProgramIo, name: string): Stats | undefined {
-  return seen(() => lstatSync(ownPath(io, name), { throwIfNoEntry: false }));
+  return seen(() => lstatSync(entryPath(io, name), { throwIfNoEntry: false }));
 }
 
 /** What the name leads to. */

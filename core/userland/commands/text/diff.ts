@@ -13,7 +13,7 @@ import { isFolder, statOf } from "../shared/file-lookup.ts";
 import { Columns } from "./diff-columns.ts";
 import { Refusal, type Tool, tool } from "../shared/tool.ts";
 import { readdirSync } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const SPEC =
   "u U,unified: c C,context: q,brief s,report-identical-files r,recursive N,new-file i,ignore-case w,ignore-all-space b,ignore-space-change " +
@@ -200,7 +200,7 @@ class Comparison {
       (name) => name !== "-" && statOf(io, name) === undefined && !name.startsWith("/dev/"),
     );
     if (missing.length > 0 && (!call.has("N") || missing.length === 2)) {
-      for (const name of missing) call.fail(`${name}: ${whyAbsent(io, name)}`);
+      for (const name of missing) call.fail(`${name}: ${missingFileReason(io, name)}`);
       return 2;
     }
     const [isFolderA, isFolderB] = [a !== "-" && isFolder(io, a), b !== "-" && isFolder(io, b)];

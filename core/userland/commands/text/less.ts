@@ -2,13 +2,13 @@
 import { page } from "../../editors/pager.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { existsSync, readFileSync } from "../../../base/platform/permissions/fs.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const less: ShellCommand = async (io, shell) => {
   const files = io.argv.filter((word) => !word.startsWith("-") && !word.startsWith("+"));
   const missing = files.find((file) => !existsSync(io.path(file)));
   if (missing !== undefined) {
-    io.stderr.write(`${missing}: ${whyAbsent(io, missing)}\n`);
+    io.stderr.write(`${missing}: ${missingFileReason(io, missing)}\n`);
     return 1;
   }
   const parts: Buffer[] = files.map((file) => readFileSync(io.path(file)));

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "../../../base/platform/permissions/fs.
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Backend, dial } from "./backend.ts";
 import { backendOf, type Proxy, readConfiguration } from "./configuration.ts";
-import { whyAbsent } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const TLS_HANDSHAKE = 0x16;
 const answer = (status: string, text: string): string =>
@@ -25,7 +25,7 @@ export async function haproxy(io: ProgramIo, onListening: (ports: readonly numbe
   const file = io.argv[io.argv.indexOf("-f") + 1];
   if (!io.argv.includes("-f") || file === undefined) return fail("Usage : haproxy [-f <cfgfile>] [ -c ] [ -v ]");
   if (!existsSync(io.path(file)))
-    return fail(`Cannot open configuration file/directory ${file} : ${whyAbsent(io, file)}`);
+    return fail(`Cannot open configuration file/directory ${file} : ${missingFileReason(io, file)}`);
   const { proxies, alerts } = readConfiguration(readFileSync(io.path(file), "utf8"), file);
   if (alerts.length > 0)
     return fail(...alerts.map((one) => `config : ${one}`), "config : Fatal errors found in configuration.");

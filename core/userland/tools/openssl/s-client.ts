@@ -4,7 +4,7 @@ import { connect, type TLSSocket } from "node:tls";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { issuerText, subjectText } from "./name-text.ts";
 import { OpensslError, readOpenssl } from "./options.ts";
-import { trustedAuthorities } from "../../../programs/trusted-authorities.ts";
+import { systemCaBundle } from "../../../programs/trusted-authorities.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import { PURPOSE, SELF_SIGNED, chainProblem, peerChain, presentedChain } from "../../../base/tls/chain-problem.ts";
@@ -33,7 +33,7 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
   if (host === "") throw new OpensslError(`s_client: -connect argument or target parameter malformed or ambiguous`);
   const place = io.addressBook.resolve({ host, port: Number(port) });
   const file = (name: string): Buffer | undefined => {
-    const path = options.value(name) ?? (name === "CAfile" ? trustedAuthorities(io) : undefined);
+    const path = options.value(name) ?? (name === "CAfile" ? systemCaBundle(io) : undefined);
     if (path === undefined) return undefined;
     try {
       return readFileSync(io.path(path));

@@ -1,7 +1,7 @@
 /** openssl verify: verifies certificates. */
 import { X509Certificate } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { TRUSTED_AUTHORITIES, trustedAuthorities } from "../../../programs/trusted-authorities.ts";
+import { SYSTEM_CA_BUNDLE, systemCaBundle } from "../../../programs/trusted-authorities.ts";
 import { type Chain, type Trust, chainOf } from "./chain.ts";
 import { loadText, openInput, pemBlocks } from "./files.ts";
 import { certificateIn } from "./issue.ts";
@@ -16,7 +16,7 @@ async function certificatesIn(io: ProgramIo, files: readonly string[]): Promise<
   for (const file of files) {
     try {
       const blocks = pemBlocks((await openInput(io, file)).toString("latin1"), "CERTIFICATE|TRUSTED CERTIFICATE");
-      if (blocks.length === 0 && file !== TRUSTED_AUTHORITIES) throw new OpensslError("no certificate found");
+      if (blocks.length === 0 && file !== SYSTEM_CA_BUNDLE) throw new OpensslError("no certificate found");
       found.push(...blocks.map((block) => new X509Certificate(block)));
     } catch {
       // not there, or damaged: openssl says the same of both
@@ -46,7 +46,7 @@ export async function verify(io: ProgramIo, argv: readonly string[]): Promise<nu
     "CAfile trusted untrusted purpose verify_hostname verify_ip",
     "verbose partial_chain show_chain",
   );
-  const always = options.has("trusted") ? undefined : trustedAuthorities(io);
+  const always = options.has("trusted") ? undefined : systemCaBundle(io);
   const trust: Trust = {
     purpose: purposeOf(options.value("purpose")),
     trusted: await certificatesIn(io, [

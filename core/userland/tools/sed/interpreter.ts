@@ -13,7 +13,7 @@ import { type Substitution, substituted } from "./substitution.ts";
 import { visible } from "./visible.ts";
 import { dirname, posix } from "node:path";
 import { storedPath } from "../../../base/platform/node/file-names.ts";
-import { unfollowed } from "../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../programs/unfollowed.ts";
 
 /** After so many jumps others get their turn: a script may go round for ever. */
 const JUMPS_AT_ONCE = 10_000;
@@ -134,10 +134,10 @@ export class Machine implements Current {
     this.finishFile();
     if (this.options.inPlace !== undefined) {
       const path = this.io.path(name);
-      const own = this.options.followsLinks ? path : unfollowed(this.io, name);
+      const own = this.options.followsLinks ? path : noFollowPath(this.io, name);
       const beside = (other: string): string =>
         other.includes("/")
-          ? unfollowed(this.io, posix.join(posix.dirname(name), other))
+          ? noFollowPath(this.io, posix.join(posix.dirname(name), other))
           : storedPath(dirname(own), other);
       this.edited = new EditedFile(path, own, beside, this.options.end);
     }

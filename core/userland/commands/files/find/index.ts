@@ -9,7 +9,7 @@ import { formatted } from "./format.ts";
 import { Accounts } from "../../../accounts.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
 import type { FileInfo } from "../../../host-file-system.ts";
-import { whyAbsent } from "../../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../../programs/why-absent.ts";
 import { explained, section } from "../../shared/help.ts";
 
 /** Most arguments of one command of `-exec ... +`. */
@@ -126,7 +126,7 @@ const find: ShellCommand = async (io, shell) => {
     for (const start of starts.length > 0 ? starts : ["."]) {
       const whole = fs.resolvePath(io.cwd, start);
       const info = await look(whole);
-      if (info === undefined) complain(`‘${start}’: ${whyAbsent(io, start)}`);
+      if (info === undefined) complain(`‘${start}’: ${missingFileReason(io, start)}`);
       else if (!ended) await visit(expression, { path: start, start, depth: 0, info, whole });
     }
   } catch (error) {

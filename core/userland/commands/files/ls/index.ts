@@ -8,7 +8,7 @@ import { type Entry, entryOf, ordered } from "./entry.ts";
 import { blocksOf, longList, sizeText } from "./long.ts";
 import { quoted } from "../../shared/quoted.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
-import { whyAbsent } from "../../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../../programs/why-absent.ts";
 
 const SPEC =
   "a,all A,almost-all B,ignore-backups C c color:: d,directory F,classify:: f full-time G,no-group g h,human-readable si H I,ignore: hide: i,inode k,kibibytes " +
@@ -114,7 +114,7 @@ async function ls(call: Tool): Promise<number> {
     const isOwn = (call.has("l") || call.has("d") || call.has("F")) && !name.endsWith("/");
     const entry = await entryOf(call, name, path, call.has("L") || call.has("H") || (!isOwn && isFolder(io, name)));
     if (entry === undefined) {
-      call.fail(`cannot access ${quoted(name)}: ${whyAbsent(call.io, name)}`);
+      call.fail(`cannot access ${quoted(name)}: ${missingFileReason(call.io, name)}`);
     } else if (name.endsWith("/") && !entry.info.isDirectory && !isFolder(io, name))
       call.fail(`cannot access ${quoted(name)}: Not a directory`);
     else if (entry.info.isDirectory && !call.has("d")) folders.push(entry);

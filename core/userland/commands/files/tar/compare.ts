@@ -1,12 +1,12 @@
 /** tar -d: compares an archive member with the file on the host. */
 import { fileError } from "../../../../base/platform/system-words.ts";
 import type { TarEntry } from "../../../tar-archive.ts";
-import { unfollowed } from "../../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../../programs/unfollowed.ts";
 import { type Run, within } from "./run.ts";
 import { lstatSync, readlinkSync, open } from "../../../../base/platform/permissions/fs.ts";
 
 export async function compare(run: Run, entry: TarEntry, data: AsyncIterable<Buffer>): Promise<void> {
-  const real = unfollowed(run.io, within(run.asked.folder, entry.path));
+  const real = noFollowPath(run.io, within(run.asked.folder, entry.path));
   try {
     for (const difference of await differences(run, entry, data, real)) {
       run.io.stdout.write(`${entry.path}: ${difference}\n`);

@@ -8,7 +8,7 @@ import { zoneOf } from "../../../tools/dates/zones.ts";
 import { isPacked, packed } from "../../../gzip-stream.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
 import { type AddEntry, readTar, type TarEntry, type TarOwner, writeTar } from "../../../tar-archive.ts";
-import { unfollowed } from "../../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../../programs/unfollowed.ts";
 import type { Member } from "./arguments.ts";
 import { Fatal, isExcluded, type Run, within } from "./run.ts";
 import {
@@ -148,7 +148,7 @@ class Packer {
     for (const member of members) {
       const name = member.name.replace(/(?<=[^/])\/+$/, "");
       if (name === "") this.run.fail(": Cannot stat: No such file or directory");
-      else await this.one(unfollowed(this.run.io, within(member.folder, name)), name, member, add);
+      else await this.one(noFollowPath(this.run.io, within(member.folder, name)), name, member, add);
     }
   }
 

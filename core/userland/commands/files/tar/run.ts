@@ -7,7 +7,7 @@ import { zoneOf } from "../../../tools/dates/zones.ts";
 import { matches } from "../../../tools/text/patterns.ts";
 import type { TarEntry, TarOwner } from "../../../tar-archive.ts";
 import type { HostFiles } from "../../../world.ts";
-import { unfollowed } from "../../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../../programs/unfollowed.ts";
 import type { Arguments } from "./arguments.ts";
 import { transformOf } from "./transform.ts";
 import { Accounts } from "../../../accounts.ts";
@@ -49,7 +49,7 @@ export class Run {
   targetStored(target: string): string {
     // by the tree, as a masked unit leads to /dev/null and not to what stands in for it
     return target.startsWith("/") && !linksAreFiles
-      ? unfollowed({ cwd: "/", path: (name) => this.files.real(name) }, target)
+      ? noFollowPath({ cwd: "/", path: (name) => this.files.real(name) }, target)
       : target;
   }
 

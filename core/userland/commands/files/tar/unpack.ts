@@ -4,7 +4,7 @@ import { begun, GzipError, isPacked, unpacked } from "../../../gzip-stream.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
 import { isPattern, matches } from "../../../tools/text/patterns.ts";
 import { ArchiveError, CutArchiveError, readTar, type TarEntry } from "../../../tar-archive.ts";
-import { unfollowed } from "../../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../../programs/unfollowed.ts";
 import type { Member } from "./arguments.ts";
 import { compare } from "./compare.ts";
 import { Fatal, isExcluded, ROOT, type Run, within } from "./run.ts";
@@ -166,7 +166,7 @@ class Extraction {
       }
       return;
     }
-    const real = unfollowed(io, within(asked.folder, name));
+    const real = noFollowPath(io, within(asked.folder, name));
     const before = lstatSync(real, { throwIfNoEntry: false });
     const keeps = asked.has("keep-old-files");
     try {
@@ -201,7 +201,7 @@ class Extraction {
     const { io, asked } = this.run;
     if (entry.kind === "link") return symlinkSync(this.run.targetStored(entry.target), real);
     if (entry.kind === "twin")
-      return linkSync(unfollowed(io, within(asked.folder, this.stripped(this.run.memberName(entry.target)))), real);
+      return linkSync(noFollowPath(io, within(asked.folder, this.stripped(this.run.memberName(entry.target)))), real);
     const target = await open(real, "w", 0o600);
     try {
       for await (const piece of data) await target.write(piece);

@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import { closeSync, mkdirSync } from "../../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { writeWhole } from "../../../tools/text/write-all.ts";
-import { trustedAuthorities } from "../../../../programs/trusted-authorities.ts";
+import { systemCaBundle } from "../../../../programs/trusted-authorities.ts";
 import { type EtcdSubstitute, releaseAt } from "../../../web/releases.ts";
 import { send, WebError } from "../../../web/request.ts";
 import { openMade } from "../../shared/umask.ts";
@@ -123,7 +123,7 @@ async function followed(
         headers:
           url.origin === first.origin ? headers : headers.filter(([name]) => !/^(authorization|cookie)$/i.test(name)),
         body,
-        ca: file("cacert", trustedAuthorities(io)),
+        ca: file("cacert", systemCaBundle(io)),
         cert: file("cert"),
         key: file("key"),
         insecure: options.has("insecure"),
