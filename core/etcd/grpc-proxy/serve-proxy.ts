@@ -9,7 +9,7 @@ import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { ClusterService, RangeRequest } from "../../base/proto/gen/etcdserverpb.ts";
 import { type HostAddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
 import { routesOf } from "../rpc/grpc/route.ts";
-import { Carrier } from "../rpc/grpc/carrier.ts";
+import { GrpcServer } from "../rpc/grpc/carrier.ts";
 import type { KeepaliveLimits } from "../rpc/grpc/ping-guard.ts";
 import { bindClients, bindMetrics, type ClientListener } from "../rpc/client-listeners.ts";
 import { Http1Server } from "../rpc/http/http1-server.ts";
@@ -105,7 +105,7 @@ class Proxy implements RunningProxy {
   private readonly https: Http1Server[] = [];
   private readonly closing: { close(): void }[] = [];
   private readonly stopping = new AbortController();
-  private grpcServer: Carrier | undefined;
+  private grpcServer: GrpcServer | undefined;
 
   constructor(private readonly options: ProxyOptions) {}
 
@@ -168,7 +168,7 @@ class Proxy implements RunningProxy {
       log,
     });
     const routes = routesOf(options.logPayloads ? withPayloadLog(table, log) : table);
-    const grpcServer = new Carrier(routes, {
+    const grpcServer = new GrpcServer(routes, {
       limits: {
         receiveBytesMax: RECEIVE_BYTES_MAX,
         sendBytesMax: SEND_BYTES_MAX,

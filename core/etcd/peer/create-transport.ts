@@ -6,9 +6,9 @@ import type { DropReason } from "./link-events.ts";
 import { LinkShaper } from "./link-faults.ts";
 import { noteDrop, type PeerContext } from "./peer-context.ts";
 import { PeerAgents } from "./peer-request.ts";
-import { PeerRequests } from "./peer-requests.ts";
+import { PeerRequestHandlers } from "./peer-requests.ts";
 import { RemoteOnly, RemotePeer } from "./remote-peer.ts";
-import { Tally } from "./tally.ts";
+import { PeerMetrics } from "./tally.ts";
 import type { DatabaseSource, LinkFaults, PeerCounters, Transport, TransportOptions } from "./transport.ts";
 
 /**
@@ -26,13 +26,13 @@ class HttpTransport implements Transport {
   /** shapers for incoming messages */
   private readonly incoming = new Map<bigint, LinkShaper>();
   private readonly context: PeerContext;
-  private readonly requests: PeerRequests;
+  private readonly requests: PeerRequestHandlers;
   private stopped = false;
 
   constructor(private readonly options: TransportOptions) {
     this.context = {
       options,
-      tally: new Tally(),
+      tally: new PeerMetrics(),
       agents: new PeerAgents(options),
       outgoing: (id) => this.shapers.get(id),
       isCut: (id) => this.isCut(id),
@@ -43,7 +43,7 @@ class HttpTransport implements Transport {
       },
       observe: options.observe,
     };
-    this.requests = new PeerRequests(this.context, {
+    this.requests = new PeerRequestHandlers(this.context, {
       hasPeer: (id) => this.peers.has(id),
       attach: (id, channel, response) => this.peers.get(id)?.writers[channel].attach(response),
       met: (id, urls, version) => {

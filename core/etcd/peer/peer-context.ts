@@ -2,7 +2,7 @@
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 import type { LinkShaper } from "./link-faults.ts";
 import type { DropReason, LinkEvent } from "./link-events.ts";
-import type { Tally } from "./tally.ts";
+import type { PeerMetrics } from "./tally.ts";
 import type { PeerAgents } from "./peer-request.ts";
 import type { TransportOptions } from "./transport.ts";
 
@@ -26,7 +26,7 @@ export type Channel = "message" | "msgapp" | "pipeline" | "snapshot";
 
 export interface PeerContext {
   readonly options: TransportOptions;
-  readonly tally: Tally;
+  readonly tally: PeerMetrics;
   readonly agents: PeerAgents;
   /** undefined if no fault was ever set on messages to this peer */
   outgoing(id: bigint): LinkShaper | undefined;

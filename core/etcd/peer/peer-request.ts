@@ -124,14 +124,14 @@ function limitDial(context: PeerContext, request: ClientRequest): void {
   request.once("close", stop);
 }
 
-export interface PostAnswer {
+export interface PostResponse {
   readonly status: number;
   readonly statusText: string;
   readonly body: string;
 }
 
 /** Reads a whole response. @param limit body bytes to keep */
-export function readAnswer(response: IncomingMessage, limit = 64 * 1024): Promise<PostAnswer> {
+export function readResponse(response: IncomingMessage, limit = 64 * 1024): Promise<PostResponse> {
   return new Promise((resolve, reject) => {
     const chunks: Buffer[] = [];
     let bytes = 0;
@@ -158,7 +158,7 @@ export function readAnswer(response: IncomingMessage, limit = 64 * 1024): Promis
 const FOR_ANOTHER = "cannot process message to mismatch member";
 
 /** @throws PeerError unless the POST was accepted. 403 means that this member was removed. */
-export function checkPostAnswer(answer: PostAnswer, url: URL, path: string): void {
+export function checkPostResponse(answer: PostResponse, url: URL, path: string): void {
   if (answer.status === 204) return;
   if (answer.status === 403 && !answer.body.includes(FOR_ANOTHER)) throw new PeerError("peer.removed", REMOVED_TEXT);
   if (answer.status === 412) throw preconditionError(answer.body);

@@ -17,7 +17,7 @@ export interface StreamHost {
   met(id: bigint, urls: readonly string[], version: string | undefined): void;
 }
 
-export class PeerRequests {
+export class PeerRequestHandlers {
   constructor(
     private readonly context: PeerContext,
     private readonly host: StreamHost,

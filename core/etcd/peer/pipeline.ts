@@ -6,11 +6,11 @@ import type { ClientRequest } from "node:http";
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
 import { noteDrop, type PeerContext, PIPELINE_CONNECTIONS, PIPELINE_QUEUE_MAX } from "./peer-context.ts";
 import {
-  checkPostAnswer,
+  checkPostResponse,
   openRequest,
   PeerError,
-  type PostAnswer,
-  readAnswer,
+  type PostResponse,
+  readResponse,
   requestErrorText,
 } from "./peer-request.ts";
 import type { PeerStatus } from "./peer-status.ts";
@@ -66,7 +66,7 @@ export class Pipeline {
     try {
       // proposals never use a pooled connection: a retry after the peer has accepted one would append it twice
       const answer = await this.exchange(url, body, message.type !== MessageType.MsgProp);
-      checkPostAnswer(answer, url, "/raft");
+      checkPostResponse(answer, url, "/raft");
       return body.length;
     } catch (error) {
       this.picker.unreachable(url);
@@ -75,7 +75,7 @@ export class Pipeline {
   }
 
   /** The peer may have closed a pooled connection. Like Go, this retries once on a new one. */
-  private async exchange(url: URL, body: Buffer, pooled: boolean): Promise<PostAnswer> {
+  private async exchange(url: URL, body: Buffer, pooled: boolean): Promise<PostResponse> {
     const request = openRequest(
       this.context,
       url,
@@ -86,8 +86,8 @@ export class Pipeline {
     );
     this.requests.add(request);
     try {
-      return await new Promise<PostAnswer>((resolve, reject) => {
-        request.once("response", (response) => readAnswer(response).then(resolve, reject));
+      return await new Promise<PostResponse>((resolve, reject) => {
+        request.once("response", (response) => readResponse(response).then(resolve, reject));
         request.once("error", reject);
         request.end(body);
       });

@@ -2,7 +2,7 @@
 import type { Timer } from "../../base/platform/clock.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { PeerContext } from "./peer-context.ts";
-import { openRequest, PeerError, readAnswer, requestErrorText } from "./peer-request.ts";
+import { openRequest, PeerError, readResponse, requestErrorText } from "./peer-request.ts";
 import type { UrlPicker } from "./url-picker.ts";
 
 const INTERVAL_MS = 4000;
@@ -43,7 +43,7 @@ export class Prober {
     const limit = clock.after(INTERVAL_MS, () => request.destroy(new PeerError("peer.timeout", "i/o timeout")));
     try {
       const answer = await new Promise<string>((resolve, reject) => {
-        request.once("response", (response) => readAnswer(response).then(({ body }) => resolve(body), reject));
+        request.once("response", (response) => readResponse(response).then(({ body }) => resolve(body), reject));
         request.once("error", reject);
         request.end();
       });

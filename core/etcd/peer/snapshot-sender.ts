@@ -5,11 +5,11 @@ import { idHex } from "../../base/proto/id-hex.ts";
 import { encodeMessageFrame } from "./message-frames.ts";
 import { noteDrop, type PeerContext, STREAM_TIMEOUT_MS } from "./peer-context.ts";
 import {
-  checkPostAnswer,
+  checkPostResponse,
   openRequest,
   PeerError,
-  type PostAnswer,
-  readAnswer,
+  type PostResponse,
+  readResponse,
   requestErrorText,
 } from "./peer-request.ts";
 import type { PeerStatus } from "./peer-status.ts";
@@ -72,7 +72,7 @@ export class SnapshotSender {
       const answered = this.answer(request);
       // the peer may reject the request while the body is being sent; then the rest is not sent
       const answer = await Promise.race([answered, this.body(request, message, database).then(() => answered)]);
-      checkPostAnswer(answer, url, path);
+      checkPostResponse(answer, url, path);
     } catch (error) {
       this.picker.unreachable(url);
       throw error;
@@ -82,9 +82,9 @@ export class SnapshotSender {
     }
   }
 
-  private answer(request: ClientRequest): Promise<PostAnswer> {
+  private answer(request: ClientRequest): Promise<PostResponse> {
     const { clock } = this.context.options;
-    const answered = new Promise<PostAnswer>((resolve, reject) => {
+    const answered = new Promise<PostResponse>((resolve, reject) => {
       request.once("error", reject);
       const closed = (): void => reject(new PeerError("peer.short", "connection closed"));
       request.once("close", closed);
@@ -93,7 +93,7 @@ export class SnapshotSender {
         const limit = clock.after(STREAM_TIMEOUT_MS, () =>
           response.destroy(new PeerError("peer.timeout", "i/o timeout")),
         );
-        readAnswer(response)
+        readResponse(response)
           .then(resolve, reject)
           .finally(() => limit.cancel());
       });

@@ -14,7 +14,7 @@ import {
   openRequest,
   PeerError,
   preconditionError,
-  readAnswer,
+  readResponse,
   REMOVED_TEXT,
   requestErrorText,
 } from "./peer-request.ts";
@@ -114,7 +114,7 @@ export class StreamReader {
 
   private async refused(response: IncomingMessage): Promise<Error> {
     const { options } = this.context;
-    const answer = await readAnswer(response);
+    const answer = await readResponse(response);
     switch (answer.status) {
       case 410:
         options.raft.onRemoved();

@@ -9,7 +9,7 @@ type Counted = {
   ]: PeerCounters[K];
 };
 
-export class Tally {
+export class PeerMetrics {
   private readonly names = new Map<bigint, string>();
   readonly counters = {
     sentBytes: new Map<string, number>(),

@@ -91,11 +91,11 @@ export interface TransportOptions {
    */
   readonly readableBy?: (message: Message, version: string | undefined) => Message | undefined;
   /** can hold each outgoing message in step mode; see `post` in create-transport.ts */
-  readonly stepQueue?: MailRoom;
+  readonly stepQueue?: StepQueue;
 }
 
 /** Holds outgoing messages in step mode until the user delivers or drops them. */
-export interface MailRoom {
+export interface StepQueue {
   /** @returns true if the queue keeps the message and later calls `deliver` or `drop`; false: send it now */
   hold(message: Message, deliver: () => void, drop: () => void): boolean;
 }

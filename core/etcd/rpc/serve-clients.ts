@@ -20,7 +20,7 @@ import {
 } from "./client-listeners.ts";
 import { newGateway } from "./gateway/gateway.ts";
 import { addGateway } from "./gateway/over-http.ts";
-import { Carrier } from "./grpc/carrier.ts";
+import { GrpcServer } from "./grpc/carrier.ts";
 import { headerTrace } from "./grpc/header-trace.ts";
 import { addHealth } from "./http/health.ts";
 import { Http1Server } from "./http/http1-server.ts";
@@ -29,7 +29,7 @@ import { addDebugVars, addVersion } from "./http/version.ts";
 import { HandlingTimes } from "./metrics/handling-times.ts";
 import { addMetrics, type MetricSources, Scrapes } from "./metrics/metrics.ts";
 import { WatchTimes } from "./metrics/watch-times.ts";
-import type { CarrierLimits, ServiceTable } from "./service.ts";
+import type { GrpcLimits, ServiceTable } from "./service.ts";
 import { RequestStats } from "./request-stats.ts";
 import { ServiceBuilder } from "./service-builder.ts";
 import { addAuth } from "./services/auth.ts";
@@ -110,7 +110,7 @@ export interface ClientService {
 /** @throws a system error if an address cannot be bound; all listeners are closed then */
 export async function serveClients(server: EtcdServer, options: ServeOptions): Promise<ClientService> {
   const log = options.log ?? silentLog;
-  const limits: CarrierLimits = {
+  const limits: GrpcLimits = {
     receiveBytesMax: (options.maxRequestBytes ?? MAX_REQUEST_BYTES) + MESSAGE_OVERHEAD_BYTES,
     sendBytesMax: SEND_BYTES_MAX,
     concurrentStreamsMax: options.maxConcurrentStreams ?? 4294967295,
@@ -120,7 +120,7 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
   const handling = options.metrics === "extensive" ? new HandlingTimes() : undefined;
   const table = options.traced?.(builder.table) ?? builder.table;
   const routes = routesOf(handling?.measure(table) ?? table);
-  const grpcServer = new Carrier(routes, {
+  const grpcServer = new GrpcServer(routes, {
     limits,
     keepalive: options.keepalive ?? { minTimeMs: 5000, intervalMs: 7_200_000, timeoutMs: 20_000 },
     onConnectionError: (error, peer) =>
@@ -201,7 +201,7 @@ export async function serveClients(server: EtcdServer, options: ServeOptions): P
 function buildServices(
   server: EtcdServer,
   options: ServeOptions,
-  limits: CarrierLimits,
+  limits: GrpcLimits,
   watchTimes: WatchTimes,
 ): ServiceBuilder {
   const log = options.log ?? silentLog;
@@ -230,7 +230,7 @@ function buildServices(
 function addPages(
   http: Http1Server,
   sources: MetricSources,
-  limits: CarrierLimits,
+  limits: GrpcLimits,
   options: ServeOptions,
   log: Log,
 ): void {

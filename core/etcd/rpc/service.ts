@@ -51,7 +51,7 @@ export type Handler =
 export type ServiceTable = ReadonlyMap<string, Handler>;
 
 /** Limits that the transport enforces. */
-export interface CarrierLimits {
+export interface GrpcLimits {
   /** largest message received, bytes; etcd: max-request-bytes + 512 KiB */
   readonly receiveBytesMax: number;
   /** largest message sent, bytes */

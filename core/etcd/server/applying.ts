@@ -22,7 +22,7 @@ import type { Log } from "./log.ts";
 import type { Proposals } from "./proposals.ts";
 import { IndexWaiters } from "./signals.ts";
 
-export interface ApplyingParts {
+export interface ApplyLoopParts {
   readonly applier: Applier;
   readonly alarms: AlarmStore;
   readonly cluster: Cluster;
@@ -43,7 +43,7 @@ export interface ApplyingParts {
   readonly hashPassword: (password: string) => Promise<string>;
 }
 
-export interface ApplyingListener {
+export interface ApplyLoopListener {
   /** the empty entry with which a leader begins its term */
   onFirstEntryOfTerm(): void;
   onBatch(index: number): void;
@@ -57,7 +57,7 @@ export interface ApplyingListener {
 /** Longest time to apply entries without yielding to the event loop, ms. */
 const STRETCH_MS = 8;
 
-export class Applying {
+export class ApplyLoop {
   index: number;
   term: number;
   confState: ConfState;
@@ -74,7 +74,7 @@ export class Applying {
    *   those are replayed from the snapshot on
    */
   constructor(
-    private readonly parts: ApplyingParts,
+    private readonly parts: ApplyLoopParts,
     start: { readonly index: number; readonly term: number; readonly confState: ConfState; readonly legacy: boolean },
   ) {
     this.index = start.index;
@@ -85,10 +85,10 @@ export class Applying {
   }
 
   private readonly legacy: boolean;
-  private listener!: ApplyingListener;
+  private listener!: ApplyLoopListener;
 
   /** Must be called before anything is applied. */
-  listen(listener: ApplyingListener): void {
+  listen(listener: ApplyLoopListener): void {
     this.listener = listener;
   }
 

@@ -14,7 +14,7 @@ const RETRY_MS = 50;
  * @param isFinal which errors are not retried; default: every EtcdError
  * @throws EtcdError the final error; on timeout, NoLeader if no leader is known and Timeout otherwise; Stopped
  */
-export async function askLeader<T>(
+export async function forwardToLeader<T>(
   { options, clock, log, state, status, transport }: MemberParts,
   ask: (url: string, timeoutMs: number) => Promise<T>,
   isFinal: (error: EtcdError) => boolean = () => true,

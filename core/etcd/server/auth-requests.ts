@@ -5,7 +5,7 @@ import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
 import { InternalAuthenticateRequest } from "../../base/proto/gen/internalpb.ts";
 import type { AuthCalls, RequestContext } from "./api.ts";
-import { throughRaft } from "./kv-requests.ts";
+import { proposeAndWait } from "./kv-requests.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { isSince37 } from "../../base/platform/etcd-versions.ts";
 import { requestTimeoutMs } from "./options.ts";
@@ -140,7 +140,7 @@ export class AuthRequests implements AuthCalls {
   }
 
   private propose<T extends ApplyResponse>(request: Partial<InternalRaftRequest>, context: RequestContext): Promise<T> {
-    return throughRaft<T>(this.parts, request, context);
+    return proposeAndWait<T>(this.parts, request, context);
   }
 
   /**

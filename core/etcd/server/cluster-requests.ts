@@ -6,7 +6,7 @@ import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { ConfChange, ConfChangeType } from "../../base/proto/gen/raftpb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { RequestContext } from "./api.ts";
-import { askLeader } from "./ask-leader.ts";
+import { forwardToLeader } from "./ask-leader.ts";
 import type { Log } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { staysHealthyWithOneMore, staysHealthyWithout } from "./quorum-checks.ts";
@@ -171,7 +171,7 @@ export class ClusterRequests {
 
   private async promoteThere(id: bigint, token: string | undefined): Promise<void> {
     const { calls, applying, status } = this.parts;
-    await askLeader(
+    await forwardToLeader(
       this.parts,
       (url, timeoutMs) => calls.promote(url, id, token, timeoutMs),
       ({ reason }) => ["LearnerNotReady", "MemberNotFound", "MemberNotLearner"].includes(reason),

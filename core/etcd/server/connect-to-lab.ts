@@ -3,13 +3,13 @@ import type { LabChannel } from "../../base/probe/channel.ts";
 import type { MemberFaults } from "../../base/probe/faults.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import { metersRecord, watchingRecord } from "./gauge-records.ts";
-import type { SteppedMailRoom } from "./mail-room.ts";
+import type { MemberStepQueue } from "./mail-room.ts";
 import type { MemberParts } from "./member-parts.ts";
 import type { StartupContext } from "./startup-context.ts";
 import { stateRecord } from "./state-record.ts";
 
 /** Does nothing for a member that runs outside a lab. */
-export function connectToLab(context: StartupContext, parts: MemberParts, stepQueue: SteppedMailRoom): void {
+export function connectToLab(context: StartupContext, parts: MemberParts, stepQueue: MemberStepQueue): void {
   const { channel } = context.environment;
   if (channel === undefined) return;
   const { telemetry, loop, memberId, clusterId } = parts;
@@ -29,7 +29,7 @@ function handleMessages(
   channel: LabChannel,
   context: StartupContext,
   parts: MemberParts,
-  stepQueue: SteppedMailRoom,
+  stepQueue: MemberStepQueue,
 ): void {
   const { telemetry, loop } = parts;
   channel.onWord((message) => {

@@ -8,7 +8,7 @@ import type { OpenStorage } from "./open-storage.ts";
 import { requestTimeoutMs } from "./options.ts";
 import { proposeClusterVersion } from "./publishing.ts";
 import { raiseAlarm } from "./raise-alarm.ts";
-import type { Beginning } from "./restarting.ts";
+import type { RecoveryPoint } from "./restarting.ts";
 import { migrateSchema } from "./schema-version.ts";
 import { Snapshots } from "./snapshots.ts";
 import type { StartupContext } from "./startup-context.ts";
@@ -17,7 +17,7 @@ import { VersionMonitor } from "./version-monitor.ts";
 export function createSnapshots(
   { disk, backendOptions }: StartupContext,
   { files, wal }: OpenStorage,
-  { storage }: Beginning,
+  { storage }: RecoveryPoint,
   { options, clock, log, telemetry, meters, status, state, loop, transport, applying }: MemberParts,
 ): Snapshots {
   return new Snapshots(

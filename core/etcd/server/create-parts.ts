@@ -1,6 +1,6 @@
 /** Creates the components that serve requests (proposals, the apply loop, linearizable reads) as `MemberParts`. */
 import type { ApplyResult } from "../apply/applier.ts";
-import { Applying } from "./applying.ts";
+import { ApplyLoop } from "./applying.ts";
 import { AuthGate } from "./auth-gate.ts";
 import { Leadership } from "./leadership.ts";
 import type { MemberParts } from "./member-parts.ts";
@@ -11,7 +11,7 @@ import { PeerCalls } from "./peer-calls.ts";
 import { Proposals } from "./proposals.ts";
 import { ReadIndex } from "./read-index.ts";
 import { RequestIds } from "./request-ids.ts";
-import type { Beginning } from "./restarting.ts";
+import type { RecoveryPoint } from "./restarting.ts";
 import type { StartupContext } from "./startup-context.ts";
 import { timeoutReason } from "./timeout-reason.ts";
 
@@ -20,7 +20,7 @@ type CoreParts = Pick<MemberParts, "status" | "state" | "loop" | "transport">;
 export function createParts(
   context: StartupContext,
   { memberId, clusterId }: OpenStorage,
-  recovery: Beginning,
+  recovery: RecoveryPoint,
   core: CoreParts,
 ): MemberParts {
   const { options, environment, clock, log, telemetry, meters, remote } = context;
@@ -53,7 +53,7 @@ export function createParts(
 /** The two refer to each other: applying an entry answers its proposal, and proposals are limited by the apply lag. */
 function createWritePath(
   { options, clock, log, telemetry, meters, soon }: StartupContext,
-  { appliedIndex, confState, legacy }: Beginning,
+  { appliedIndex, confState, legacy }: RecoveryPoint,
   { status, state, loop, transport, ids, passwords }: CoreParts & Pick<MemberParts, "ids" | "passwords">,
 ): Pick<MemberParts, "proposals" | "applying"> {
   const proposals = new Proposals<ApplyResult>({
@@ -67,7 +67,7 @@ function createWritePath(
     gap: () => status.committed - applying.index,
     timeoutError: (begun) => timeoutReason({ status, options, state, transport }, begun),
   });
-  const applying: Applying = new Applying(
+  const applying: ApplyLoop = new ApplyLoop(
     {
       applier: state.applier,
       alarms: state.alarms,

@@ -1,16 +1,16 @@
 /** Creates a member's peer transport and connects it to the Raft loop. */
 import { createTransport } from "../peer/create-transport.ts";
-import type { MailRoom, RaftSink, Transport } from "../peer/transport.ts";
+import type { StepQueue, RaftSink, Transport } from "../peer/transport.ts";
 import { readableBy } from "./entry-forms.ts";
 import { type Log, peerLog } from "./log.ts";
 import type { MemberParts } from "./member-parts.ts";
 import type { OpenStorage } from "./open-storage.ts";
 import { MIN_CLUSTER_VERSION } from "./options.ts";
 import type { StartupContext } from "./startup-context.ts";
-import { refuseStrangers } from "./strangers.ts";
+import { checkSenderAndRecipient } from "./strangers.ts";
 
 interface TransportParts extends Pick<MemberParts, "status" | "state" | "loop"> {
-  readonly stepQueue: MailRoom;
+  readonly stepQueue: StepQueue;
   /** called when a snapshot transfer has succeeded or failed */
   readonly onSnapshotSent: (ok: boolean) => void;
 }
@@ -56,7 +56,7 @@ export function addPeers({ transport, state, memberId }: MemberParts, { first }:
 function raftSink({ status, state, loop, onSnapshotSent }: TransportParts, log: Log): RaftSink {
   return {
     process(message) {
-      refuseStrangers(message, status.memberId, state.cluster, log);
+      checkSenderAndRecipient(message, status.memberId, state.cluster, log);
       loop.step(message);
     },
     isIdRemoved: (id) => state.cluster.isRemoved(id),

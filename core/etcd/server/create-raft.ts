@@ -5,13 +5,13 @@ import type { Log } from "./log.ts";
 import type { OpenStorage } from "./open-storage.ts";
 import { electionTicks } from "./options.ts";
 import { RaftLoop } from "./raft-loop.ts";
-import type { Beginning } from "./restarting.ts";
+import type { RecoveryPoint } from "./restarting.ts";
 import type { StartupContext } from "./startup-context.ts";
 
 export function createRaft(
   { options, environment, clock, log, soon }: StartupContext,
   { wal, memberId, first }: OpenStorage,
-  { storage, entries, hardState, appliedIndex }: Beginning,
+  { storage, entries, hardState, appliedIndex }: RecoveryPoint,
   limits: { readonly maxSizePerMsg: number; readonly maxInflightMsgs: number },
 ): { readonly node: RawNode; readonly loop: RaftLoop } {
   storage.append(entries);

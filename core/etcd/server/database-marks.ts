@@ -16,6 +16,6 @@ export function consistentTermOf(backend: Backend): number | undefined {
 }
 
 /** Keys that may differ between members with the same data. Database hashes exclude them. */
-export function isMembersOwn(bucket: string, key: Buffer): boolean {
+export function isMemberLocalKey(bucket: string, key: Buffer): boolean {
   return bucket === "meta" && ["consistent_index", "term", "storageVersion"].includes(key.toString());
 }

@@ -1,10 +1,10 @@
 /** Tests how a starting member shortens its wait for a leader. */
 import { describe, expect, it } from "vitest";
-import { type FirstWaitParts, shortenFirstWait } from "./first-wait.ts";
+import { type InitialElectionParts, speedUpInitialElection } from "./first-wait.ts";
 
 /** A member's first seconds on a clock that advances only in pauses. Events are recorded as "name@ms". */
 async function firstSeconds(
-  parts: Partial<Omit<FirstWaitParts, "waiting">> & {
+  parts: Partial<Omit<InitialElectionParts, "waiting">> & {
     waiting?: (now: number) => boolean;
     reach?: (id: bigint, now: number) => boolean;
   },
@@ -12,7 +12,7 @@ async function firstSeconds(
   let now = 0;
   const told: string[] = [];
   const { reach = () => true, waiting = () => true, ...others } = parts;
-  await shortenFirstWait({
+  await speedUpInitialElection({
     localId: 1n,
     preVote: true,
     electionTicks: 10,

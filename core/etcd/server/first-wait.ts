@@ -10,7 +10,7 @@ const WINDOW_MS = 5000;
 /** Polling interval, ms. */
 const STEP_MS = 10;
 
-export interface FirstWaitParts {
+export interface InitialElectionParts {
   readonly localId: bigint;
   readonly preVote: boolean;
   readonly electionTicks: number;
@@ -32,7 +32,7 @@ export interface FirstWaitParts {
   advanceTicks(ticks: number): void;
 }
 
-export async function shortenFirstWait(parts: FirstWaitParts): Promise<void> {
+export async function speedUpInitialElection(parts: InitialElectionParts): Promise<void> {
   const begun = parts.now();
   let inReachSince: number | undefined;
   let advanced = false;
@@ -55,7 +55,7 @@ export async function shortenFirstWait(parts: FirstWaitParts): Promise<void> {
 }
 
 /** Whether a quorum is reachable and this member has the smallest ID in it. */
-function campaignsFirst({ localId, voters, inReach }: FirstWaitParts): boolean {
+function campaignsFirst({ localId, voters, inReach }: InitialElectionParts): boolean {
   const all = voters();
   const reached = all.filter((id) => id === localId || inReach(id));
   return (

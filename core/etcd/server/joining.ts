@@ -14,7 +14,7 @@ import {
 import { type Member, formatMember, parseId } from "../membership/member.ts";
 import { type MemberOptions, MIN_CLUSTER_VERSION, requestTimeoutMs } from "./options.ts";
 import type { PeerCalls } from "./peer-calls.ts";
-import { type Remote, RemoteError } from "./remote.ts";
+import { type RemoteClient, RemoteError } from "./remote.ts";
 import { clusterVersionOf, compareVersions, parseVersion, printVersion } from "./semver.ts";
 import { decodeMembers } from "./members-json.ts";
 import { RESOLVE_DEADLINE_MS, type UrlMatchParts, urlMismatch } from "./url-match.ts";
@@ -41,7 +41,7 @@ class DiscoveryError extends BootstrapError {
  */
 export type Discover = (id: bigint, self: string) => Promise<string>;
 
-export interface FirstMembers {
+export interface InitialMembership {
   readonly memberId: bigint;
   readonly clusterId: bigint;
   readonly members: readonly Member[];
@@ -53,7 +53,7 @@ export interface FirstMembers {
 
 export interface JoiningParts extends UrlMatchParts {
   readonly options: MemberOptions;
-  readonly remote: Remote;
+  readonly remote: RemoteClient;
   readonly calls: PeerCalls;
   /** undefined: the flags list the members */
   readonly discover: Discover | undefined;
@@ -65,7 +65,7 @@ const ASK_TIMEOUT_MS = 10_000;
 const BOOTSTRAP_TIMEOUT_MS = 1000;
 
 /** @throws BootstrapError */
-export async function firstMembers(parts: JoiningParts): Promise<FirstMembers> {
+export async function resolveInitialMembership(parts: JoiningParts): Promise<InitialMembership> {
   const { options } = parts;
   const own = options.initialCluster.get(options.name);
   if (own === undefined)
@@ -80,7 +80,7 @@ export async function firstMembers(parts: JoiningParts): Promise<FirstMembers> {
   return options.newCluster ? newCluster(parts) : existingCluster(parts);
 }
 
-async function newCluster(parts: JoiningParts): Promise<FirstMembers> {
+async function newCluster(parts: JoiningParts): Promise<InitialMembership> {
   const { options, log, discover } = parts;
   let members: readonly Member[] = membersOf(options.initialCluster, options.initialClusterToken);
   const { id: memberId } = members.find(({ name }) => name === options.name)!;
@@ -119,7 +119,7 @@ async function discovered(
   return members;
 }
 
-async function existingCluster(parts: JoiningParts): Promise<FirstMembers> {
+async function existingCluster(parts: JoiningParts): Promise<InitialMembership> {
   const { options, log } = parts;
   const wanted = membersOf(options.initialCluster, options.initialClusterToken);
   const running = await askMembers(parts, otherUrls(wanted, options.name), ASK_TIMEOUT_MS, true);

@@ -17,7 +17,7 @@ import { raiseAlarm } from "./raise-alarm.ts";
  * Proposes a request as the calling user and waits until it is applied.
  * @throws EtcdError InvalidAuthToken, or the error from applying the request
  */
-export function throughRaft<T extends ApplyResponse>(
+export function proposeAndWait<T extends ApplyResponse>(
   { gate, proposals }: MemberParts,
   request: Partial<InternalRaftRequest>,
   context: RequestContext,
@@ -84,13 +84,13 @@ export class KvRequests {
     // hot path: not async, and allocates few objects, to limit garbage collection
     const asked = { put: request, txn: undefined, leaseGrant: undefined };
     if (!state.quota.fits(state.backend, asked)) {
-      return checkQuota(this.parts, asked).then(() => throughRaft(this.parts, { put: request }, context));
+      return checkQuota(this.parts, asked).then(() => proposeAndWait(this.parts, { put: request }, context));
     }
-    return throughRaft(this.parts, { put: request }, context);
+    return proposeAndWait(this.parts, { put: request }, context);
   }
 
   deleteRange(request: pb.DeleteRangeRequest, context: RequestContext): Promise<pb.DeleteRangeResponse> {
-    return throughRaft(this.parts, { deleteRange: request }, context);
+    return proposeAndWait(this.parts, { deleteRange: request }, context);
   }
 
   async txn(request: pb.TxnRequest, context: RequestContext): Promise<pb.TxnResponse> {
@@ -107,7 +107,7 @@ export class KvRequests {
       );
     }
     await checkQuota(this.parts, { put: undefined, txn: request, leaseGrant: undefined });
-    return throughRaft(this.parts, { txn: request }, context);
+    return proposeAndWait(this.parts, { txn: request }, context);
   }
 
   async compact(request: pb.CompactionRequest, context: RequestContext): Promise<pb.CompactionResponse> {

@@ -4,7 +4,7 @@ import { idHex } from "../../base/proto/id-hex.ts";
 import type { Log } from "./log.ts";
 import type { RaftLoop } from "./raft-loop.ts";
 import type { ReadIndex } from "./read-index.ts";
-import type { Standing } from "./standing.ts";
+import type { RuntimeStatus } from "./standing.ts";
 
 /** How often to check whether the transferee has become leader, ms. */
 const POLL_MS = 20;
@@ -12,7 +12,7 @@ const POLL_MS = 20;
 export class Leadership {
   constructor(
     private readonly parts: {
-      readonly status: Standing;
+      readonly status: RuntimeStatus;
       readonly loop: RaftLoop;
       readonly reads: ReadIndex;
       readonly clock: Clock;

@@ -5,8 +5,8 @@
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import type { RequestContext } from "./api.ts";
-import { askLeader } from "./ask-leader.ts";
-import { checkQuota, throughRaft } from "./kv-requests.ts";
+import { forwardToLeader } from "./ask-leader.ts";
+import { checkQuota, proposeAndWait } from "./kv-requests.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { NotPrimary } from "./peer-http.ts";
 
@@ -28,12 +28,12 @@ export class LeaseRequests {
     // generated IDs are always positive
     while (ID === 0n) ID = ids.next() & 0x7fff_ffff_ffff_ffffn;
     await gate.requireUser(context);
-    return throughRaft(this.parts, { leaseGrant: { ...request, ID } }, context);
+    return proposeAndWait(this.parts, { leaseGrant: { ...request, ID } }, context);
   }
 
   async revoke(request: pb.LeaseRevokeRequest, context: RequestContext): Promise<pb.LeaseRevokeResponse> {
     await this.parts.gate.requireUser(context);
-    return throughRaft(this.parts, { leaseRevoke: request }, context);
+    return proposeAndWait(this.parts, { leaseRevoke: request }, context);
   }
 
   /** @returns TTL, seconds. @throws EtcdError LeaseNotFound, a timeout */
@@ -51,7 +51,7 @@ export class LeaseRequests {
       }
     }
     if (gate.enabled) await gate.checkRenewal(id, context);
-    return askLeader(this.parts, (url, timeoutMs) => this.parts.calls.renewLease(url, id, timeoutMs));
+    return forwardToLeader(this.parts, (url, timeoutMs) => this.parts.calls.renewLease(url, id, timeoutMs));
   }
 
   /** As the primary lessor. @throws NotPrimary; EtcdError LeaseNotFound */
@@ -86,7 +86,7 @@ export class LeaseRequests {
         throw error;
       }
     }
-    return askLeader(this.parts, (url, timeoutMs) =>
+    return forwardToLeader(this.parts, (url, timeoutMs) =>
       this.parts.calls.leaseTimeToLive(url, request.ID, request.keys, timeoutMs),
     );
   }

@@ -1,12 +1,12 @@
 /** Tests the message queue of step mode. */
 import { describe, expect, it } from "vitest";
 import { Message, MessageType } from "../../base/proto/gen/raftpb.ts";
-import { SteppedMailRoom } from "./mail-room.ts";
+import { MemberStepQueue } from "./mail-room.ts";
 
-function room(): { room: SteppedMailRoom; told: string[]; done: string[]; send: (index: number) => boolean } {
+function room(): { room: MemberStepQueue; told: string[]; done: string[]; send: (index: number) => boolean } {
   const told: string[] = [];
   const done: string[] = [];
-  const stepped = new SteppedMailRoom((id, fate, message) => told.push(`${id} ${fate} ${message.index}`));
+  const stepped = new MemberStepQueue((id, fate, message) => told.push(`${id} ${fate} ${message.index}`));
   const send = (index: number): boolean =>
     stepped.hold(
       Message.create({ type: MessageType.MsgApp, index }),

@@ -3,7 +3,7 @@
  * this looks like a slow network. Held messages are never modified.
  */
 import type { Message } from "../../base/proto/gen/raftpb.ts";
-import type { MailRoom } from "../peer/transport.ts";
+import type { StepQueue } from "../peer/transport.ts";
 import type { HeldMessageFate } from "../../base/probe/records.ts";
 
 /** Capacity. When it is reached the oldest message is dropped, which Raft sees as packet loss. */
@@ -15,7 +15,7 @@ interface Held {
   readonly drop: () => void;
 }
 
-export class SteppedMailRoom implements MailRoom {
+export class MemberStepQueue implements StepQueue {
   private stepping = false;
   private readonly held = new Map<number, Held>();
   private nextId = 1;

@@ -4,11 +4,11 @@ import * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { DowngradeInfoSetRequest } from "../../base/proto/gen/membershippb.ts";
 import { NONE } from "../raft/index.ts";
 import type { DatabaseStream, RequestContext } from "./api.ts";
-import { throughRaft } from "./kv-requests.ts";
+import { proposeAndWait } from "./kv-requests.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { detectSchema } from "./schema-version.ts";
 import { clusterVersionOf, compareVersions, downgradeTargetOf, parseVersion, printVersion } from "./semver.ts";
-import { isMembersOwn } from "./database-marks.ts";
+import { isMemberLocalKey } from "./database-marks.ts";
 import { isSince37, minorOf } from "../../base/platform/etcd-versions.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 
@@ -28,7 +28,7 @@ export class MaintenanceRequests {
           ? "is disarming an alarm that has no member ID"
           : `is disarming the alarm of ${idHex(request.memberID)}`,
       );
-    return throughRaft(this.parts, { alarm: request }, context);
+    return proposeAndWait(this.parts, { alarm: request }, context);
   }
 
   status(): pb.StatusResponse {
@@ -81,7 +81,7 @@ export class MaintenanceRequests {
   async hash(): Promise<pb.HashResponse> {
     const { state, meters, clock } = this.parts;
     const begun = clock.monotonic();
-    const hash = await state.withDatabase((backend) => backend.hash(isMembersOwn));
+    const hash = await state.withDatabase((backend) => backend.hash(isMemberLocalKey));
     meters.store.hash.observe((clock.monotonic() - begun) / 1000);
     return pb.HashResponse.create({ hash });
   }

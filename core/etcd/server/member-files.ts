@@ -29,14 +29,14 @@ class MemberFilesError extends Error {
   readonly code = "server.files";
 }
 
-export interface FolderNames {
+export interface DataDirectoryPaths {
   readonly member: string;
   readonly snap: string;
   readonly wal: string;
   readonly database: string;
 }
 
-function pathsOf(dataDir: string, walDir: string | undefined): FolderNames {
+function pathsOf(dataDir: string, walDir: string | undefined): DataDirectoryPaths {
   const member = join(dataDir, "member");
   return {
     member,
@@ -47,7 +47,7 @@ function pathsOf(dataDir: string, walDir: string | undefined): FolderNames {
 }
 
 export interface OpenFiles {
-  readonly names: FolderNames;
+  readonly names: DataDirectoryPaths;
   readonly snapshotter: Snapshotter;
   readonly backend: Backend;
   readonly haveWal: boolean;
@@ -220,7 +220,7 @@ export async function openReceived(
   disk: Disk,
   clock: Clock,
   snapshotter: Snapshotter,
-  names: FolderNames,
+  names: DataDirectoryPaths,
   at: { readonly index: number },
   options: BackendOptions,
 ): Promise<Backend> {

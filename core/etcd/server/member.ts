@@ -18,16 +18,16 @@ import {
   type Snapshot,
 } from "../../base/proto/gen/raftpb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
-import type { ApplyingListener } from "./applying.ts";
+import type { ApplyLoopListener } from "./applying.ts";
 import { AutoCompactor } from "./auto-compaction.ts";
 import type { CorruptionChecker } from "./corruption.ts";
-import { shortenFirstWait } from "./first-wait.ts";
+import { speedUpInitialElection } from "./first-wait.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { electionTicks, requestTimeoutMs } from "./options.ts";
 import { longestConnected } from "./quorum-checks.ts";
 import { raiseAlarm } from "./raise-alarm.ts";
 import type { RaftLoopListener } from "./raft-loop.ts";
-import { belongs, refuseDowngrade } from "./restarting.ts";
+import { isInConfState, refuseDowngrade } from "./restarting.ts";
 import { isLower } from "./semver.ts";
 import type { Snapshots } from "./snapshots.ts";
 import type { VersionMonitor } from "./version-monitor.ts";
@@ -40,7 +40,7 @@ interface OwnParts extends MemberParts {
   readonly corruption: CorruptionChecker;
 }
 
-export class Member implements RaftLoopListener, ApplyingListener {
+export class Member implements RaftLoopListener, ApplyLoopListener {
   private compactor: AutoCompactor | undefined;
   private ready: (() => void) | undefined;
   /** resolves when the member has published its client URLs to the cluster */
@@ -108,9 +108,9 @@ export class Member implements RaftLoopListener, ApplyingListener {
     corruption.start(options.corruptCheckMs, options.compactHashCheckMs);
     telemetry.timelineEvent("started", status.term, `member ${idHex(memberId)} started`);
     // a removed member exits without waiting for a peer to report the removal
-    if (state.cluster.isRemoved(memberId) && !belongs(memberId, this.parts.applying.confState)) status.leave();
+    if (state.cluster.isRemoved(memberId) && !isInConfState(memberId, this.parts.applying.confState)) status.leave();
     this.campaignAlone();
-    this.shortenFirstWait();
+    this.speedUpInitialElection();
     void publish().then(() => {
       telemetry.timelineEvent("ready", status.term, "is ready to serve clients");
       this.ready?.();
@@ -339,10 +339,10 @@ export class Member implements RaftLoopListener, ApplyingListener {
     loop.campaign();
   }
 
-  private shortenFirstWait(): void {
+  private speedUpInitialElection(): void {
     const { options, transport, loop, clock, state, memberId, status } = this.parts;
     if (!options.initialElectionTickAdvance) return;
-    void shortenFirstWait({
+    void speedUpInitialElection({
       localId: memberId,
       preVote: options.preVote,
       electionTicks: electionTicks(options),

@@ -1,8 +1,8 @@
 /** Opens a member's replicated state on its database, and determines where in the Raft log it resumes. */
 import { checkLearners } from "./joining.ts";
 import type { OpenStorage } from "./open-storage.ts";
-import { type Beginning, forceAlone, refuseForeignDatabase, tellRecovered, whereToGoOn } from "./restarting.ts";
-import type { Standing } from "./standing.ts";
+import { type RecoveryPoint, applyForceNewCluster, refuseForeignDatabase, checkRecoveredCluster, findRecoveryPoint } from "./restarting.ts";
+import type { RuntimeStatus } from "./standing.ts";
 import type { StartupContext } from "./startup-context.ts";
 import { MemberState } from "./state.ts";
 
@@ -10,8 +10,8 @@ import { MemberState } from "./state.ts";
 export async function openState(
   { options, tokens, clock, log, meters }: StartupContext,
   { files, wal, memberId, clusterId, contents, first }: OpenStorage,
-  status: Standing,
-): Promise<{ readonly state: MemberState; readonly recovery: Beginning }> {
+  status: RuntimeStatus,
+): Promise<{ readonly state: MemberState; readonly recovery: RecoveryPoint }> {
   try {
     const identity = { memberId, clusterId };
     const state = await MemberState.open(
@@ -30,10 +30,10 @@ export async function openState(
     // count the reads that etcd makes of its v2 store: to compare its members with the database's, and to check a
     // snapshot for user keys
     meters.v2Tree.read("getRecursive", files.snapshot === undefined ? 1 : 3);
-    const recovery = whereToGoOn(state, files, contents, options.maxLearners, log);
+    const recovery = findRecoveryPoint(state, files, contents, options.maxLearners, log);
     if (contents !== undefined) {
-      if (options.forceNewCluster) await forceAlone(state, recovery, identity, contents, wal, log);
-      tellRecovered(state, identity, recovery.confState, options.version, log);
+      if (options.forceNewCluster) await applyForceNewCluster(state, recovery, identity, contents, wal, log);
+      checkRecoveredCluster(state, identity, recovery.confState, options.version, log);
     } else if (first?.isNew === true) refuseForeignDatabase(state, identity);
     checkLearners(options, state.cluster.members());
     return { state, recovery };

@@ -3,7 +3,7 @@ import { Metadata } from "../../base/proto/gen/v2pb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { WalContents } from "../wal/read-records.ts";
 import { Wal } from "../wal/wal.ts";
-import { BootstrapError, type FirstMembers, type JoiningParts, firstMembers } from "./joining.ts";
+import { BootstrapError, type InitialMembership, type JoiningParts, resolveInitialMembership } from "./joining.ts";
 import type { MemberEnvironment } from "./member-environment.ts";
 import { type OpenFiles, openFiles, openWal } from "./member-files.ts";
 import { PeerCalls } from "./peer-calls.ts";
@@ -17,7 +17,7 @@ export interface OpenStorage {
   /** what the WAL contains; undefined on the first start */
   readonly contents: WalContents | undefined;
   /** undefined on a restart */
-  readonly first: FirstMembers | undefined;
+  readonly first: InitialMembership | undefined;
 }
 
 export async function openStorage(context: StartupContext): Promise<OpenStorage> {
@@ -37,7 +37,7 @@ export async function openStorage(context: StartupContext): Promise<OpenStorage>
         });
       return await repeatInterruptedBootstrap(await reopenWal(context, files), joining, environment.nameMembers);
     }
-    const first = await firstMembers(joining);
+    const first = await resolveInitialMembership(joining);
     const metadata = Metadata.encode({ nodeID: first.memberId, clusterID: first.clusterId });
     const wal = await Wal.create(disk, files.names.wal, metadata, walOptionsOf(context));
     return { files, wal, memberId: first.memberId, clusterId: first.clusterId, contents: undefined, first };
@@ -91,7 +91,7 @@ async function repeatInterruptedBootstrap(
   if (!isEmpty || !options.newCluster || discover !== undefined) return opened;
   try {
     const initialCluster = (await nameMembers?.()) ?? options.initialCluster;
-    const first = await firstMembers({ ...parts, options: { ...options, initialCluster } });
+    const first = await resolveInitialMembership({ ...parts, options: { ...options, initialCluster } });
     // the flags have changed since the first start, so they do not list the original members
     if (first.memberId !== memberId || first.clusterId !== clusterId) return opened;
     return { ...opened, contents: undefined, first };

@@ -10,7 +10,7 @@ import { LeaseInternalRequest, LeaseInternalResponse } from "../../base/proto/ge
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { Log } from "./log.ts";
 import { LEASE_TIMEOUT_TEXT, type PeerHashKv } from "./peer-http.ts";
-import { type Remote, RemoteError } from "./remote.ts";
+import { type RemoteClient, RemoteError } from "./remote.ts";
 
 export interface PeerAddress {
   readonly id: bigint;
@@ -25,7 +25,7 @@ class PeerBusy extends Error {
 
 export class PeerCalls {
   constructor(
-    private readonly remote: Remote,
+    private readonly remote: RemoteClient,
     private readonly clusterId: bigint,
     private readonly log: Log,
     /** whether an injected fault cuts the link to this peer */

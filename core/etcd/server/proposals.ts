@@ -10,7 +10,7 @@ import type { AuthInfo } from "../auth/tokens.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { ConfChange, type Entry, EntryType } from "../../base/proto/gen/raftpb.ts";
 import type { InternalRaftRequest } from "../../base/proto/gen/internalpb.ts";
-import { type Asker, type Proposal, ProposalQueueFull, type RaftLoop } from "./raft-loop.ts";
+import { type Caller, type Proposal, ProposalQueueFull, type RaftLoop } from "./raft-loop.ts";
 import { encodeRequest, kindOf } from "./request-bytes.ts";
 import { type RequestIds, sequenceOf } from "./request-ids.ts";
 import { type Telemetry, describeRequest } from "./telemetry.ts";
@@ -50,7 +50,7 @@ class Waiter<T> implements Proposal {
     readonly entry: Entry,
     /** such as "leaseGrant"; undefined for a configuration change */
     readonly kind: string | undefined,
-    readonly caller: Asker | undefined,
+    readonly caller: Caller | undefined,
     /** monotonic ms */
     readonly begun: number,
     readonly traced: string | undefined,
@@ -90,7 +90,7 @@ export class Proposals<T> {
    * @throws EtcdError TooManyRequests, RequestTooLarge, Stopped or a timeout; StatusError DeadlineExceeded if no leader
    *   was elected in time; RaftError "raft proposal dropped"
    */
-  propose(request: Partial<InternalRaftRequest>, info?: AuthInfo, caller?: Asker): Promise<T> {
+  propose(request: Partial<InternalRaftRequest>, info?: AuthInfo, caller?: Caller): Promise<T> {
     const { parts } = this;
     if (this.stopped || this.loop === undefined) return Promise.reject(new EtcdError("Stopped"));
     const kind = kindOf(request);
@@ -109,7 +109,7 @@ export class Proposals<T> {
   }
 
   /** Only the caller's deadline limits the wait (server.go, configure). */
-  proposeConfChange(change: ConfChange, caller: Asker): Promise<T> {
+  proposeConfChange(change: ConfChange, caller: Caller): Promise<T> {
     const id = this.parts.ids.next();
     return this.enter(
       id,
@@ -164,7 +164,7 @@ export class Proposals<T> {
     data: Buffer,
     kind: string | undefined,
     traced: string | undefined,
-    caller?: Asker,
+    caller?: Caller,
   ): Promise<T> {
     const { loop } = this;
     if (this.stopped || loop === undefined) return Promise.reject(new EtcdError("Stopped"));

@@ -102,7 +102,7 @@ export interface Proposal {
    * The call that waits for it; undefined for the member's internal requests. If the call is canceled while there is no
    * leader, the entry is not proposed (etcd's Propose waits with the call's context).
    */
-  readonly caller: Asker | undefined;
+  readonly caller: Caller | undefined;
   /** Called when Raft rejects the proposal; not when it is merely lost in transit. */
   dropped(error: Error): void;
 }
@@ -117,7 +117,7 @@ class ForwardedProposal implements Proposal {
 }
 
 /** A client's call. The signal may be created lazily, on first access. */
-export interface Asker {
+export interface Caller {
   readonly signal: AbortSignal;
 }
 

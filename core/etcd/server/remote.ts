@@ -11,7 +11,7 @@ import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { noTls } from "../../base/tls/tls-info.ts";
 import { tlsErrorText } from "../../base/tls/tls-words.ts";
 
-export interface RemoteAnswer {
+export interface RemoteResponse {
   readonly status: number;
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
   readonly body: Buffer;
@@ -47,7 +47,7 @@ export interface RemoteParts {
   readonly connect?: Connect | undefined;
 }
 
-export class Remote {
+export class RemoteClient {
   /**
    * Connections are reused, because lease renewals are frequent. Idle ones are closed before Go's five-second timeout.
    */
@@ -71,7 +71,7 @@ export class Remote {
    * @param url a peer URL, "http://host:port"
    * @throws RemoteError
    */
-  async fetch(url: string, path: string, options: RemoteRequest): Promise<RemoteAnswer> {
+  async fetch(url: string, path: string, options: RemoteRequest): Promise<RemoteResponse> {
     const refusal = this.parts.addressBook.stored?.refusal(url);
     if (refusal !== undefined) throw new RemoteError(refusal);
     const target = new URL(path, url);
@@ -82,7 +82,7 @@ export class Remote {
     const address = this.parts.addressBook.resolve({ host, port });
     const headers: Record<string, string> = { host: target.host, ...options.headers };
     if (options.body !== undefined) headers["content-length"] = String(options.body.length);
-    const send = (): Promise<RemoteAnswer> =>
+    const send = (): Promise<RemoteResponse> =>
       this.send(
         {
           ...(unix ? { socketPath: target.host } : { host: address.host, port: address.port }),
@@ -110,7 +110,7 @@ export class Remote {
     }
   }
 
-  private send(target: RequestOptions & SecureTarget, options: RemoteRequest): Promise<RemoteAnswer> {
+  private send(target: RequestOptions & SecureTarget, options: RemoteRequest): Promise<RemoteResponse> {
     return new Promise((resolve, reject) => {
       const call = httpRequest({ ...target, method: options.method ?? "GET" }, (response) => {
         const chunks: Buffer[] = [];

@@ -36,7 +36,7 @@ interface Identity {
   readonly clusterId: bigint;
 }
 
-export interface Beginning {
+export interface RecoveryPoint {
   /** initialized with the snapshot, still without entries */
   readonly storage: MemoryStorage;
   /** entries after the snapshot */
@@ -52,13 +52,13 @@ export interface Beginning {
  * committed, even if the hard state has a lower commit index (which is not synced on its own). A 3.4 database is not
  * authoritative for membership: that comes from the snapshot, and later configuration changes are replayed.
  */
-export function whereToGoOn(
+export function findRecoveryPoint(
   state: MemberState,
   files: OpenFiles,
   contents: WalContents | undefined,
   maxLearners: number,
   log: Log,
-): Beginning {
+): RecoveryPoint {
   const storage = new MemoryStorage();
   if (contents === undefined)
     return {
@@ -133,9 +133,9 @@ function refuseV2Writes(state: MemberState, { type, data }: Entry): void {
 }
 
 /** `--force-new-cluster`: rewrites the tail of the Raft log, in the WAL and in memory. */
-export async function forceAlone(
+export async function applyForceNewCluster(
   state: MemberState,
-  recovery: Beginning,
+  recovery: RecoveryPoint,
   { memberId, clusterId }: Identity,
   contents: WalContents,
   wal: Wal,
@@ -182,7 +182,7 @@ function applySnapshotPromotions({ cluster, backend }: MemberState, data: Buffer
  * @throws BootstrapError if the cluster version is newer than the server version
  * @throws UnknownMember
  */
-export function tellRecovered(
+export function checkRecoveredCluster(
   { cluster }: MemberState,
   { memberId, clusterId }: Identity,
   confState: ConfState,
@@ -208,7 +208,7 @@ export function tellRecovered(
     });
   }
   if (version !== undefined) log.info("set cluster version from store", { "cluster-version": minorOf(version) });
-  if (belongs(memberId, confState) && cluster.member(memberId) === undefined && !cluster.isRemoved(memberId))
+  if (isInConfState(memberId, confState) && cluster.member(memberId) === undefined && !cluster.isRemoved(memberId))
     throw new UnknownMember(memberId, clusterId);
 }
 
@@ -222,7 +222,7 @@ export function refuseForeignDatabase({ cluster, backend }: MemberState, { membe
 }
 
 /** Whether a member is a voter or a learner in the Raft configuration. */
-export function belongs(id: bigint, { voters, learners }: ConfState): boolean {
+export function isInConfState(id: bigint, { voters, learners }: ConfState): boolean {
   return voters.includes(id) || learners.includes(id);
 }
 

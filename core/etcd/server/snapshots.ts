@@ -18,17 +18,17 @@ import { idHex } from "../../base/proto/id-hex.ts";
 import { type MemoryStorage, RaftError } from "../raft/index.ts";
 import type { Snapshotter } from "../snap/snapshotter.ts";
 import type { Wal } from "../wal/wal.ts";
-import type { Applying } from "./applying.ts";
+import type { ApplyLoop } from "./applying.ts";
 import { consistentTermOf } from "./database-marks.ts";
 import type { Log } from "./log.ts";
-import { type FolderNames, openReceived } from "./member-files.ts";
+import { type DataDirectoryPaths, openReceived } from "./member-files.ts";
 import type { MemberState } from "./state.ts";
 import type { Telemetry } from "./telemetry.ts";
 
 export interface SnapshotsParts {
   readonly disk: Disk;
   readonly clock: Clock;
-  readonly names: FolderNames;
+  readonly names: DataDirectoryPaths;
   readonly backendOptions: BackendOptions;
   readonly snapshotter: Snapshotter;
   readonly wal: Wal;
@@ -78,7 +78,7 @@ export class Snapshots {
 
   constructor(
     private readonly parts: SnapshotsParts,
-    private readonly applying: Applying,
+    private readonly applying: ApplyLoop,
     diskIndex: number,
   ) {
     this.diskIndex = diskIndex;

@@ -16,12 +16,12 @@ export class MemberFailure extends Error {
 }
 
 /** Why a member exits without being asked to. */
-export type MemberEnd = { readonly kind: "removed" } | { readonly kind: "failed"; readonly error: Error };
+export type MemberExitReason = { readonly kind: "removed" } | { readonly kind: "failed"; readonly error: Error };
 
 /** Delay before a removed member exits, so that the others still learn that the removal is committed, ms. */
 const LEAVING_MS = 1000;
 
-export class Standing {
+export class RuntimeStatus {
   /** a different leader was elected */
   readonly leaderChanged = new Signal();
   /** a leader committed its first entry */
@@ -37,9 +37,9 @@ export class Standing {
   private readonly stop = new AbortController();
   /** aborted when the member stops */
   readonly stopping: AbortSignal = this.stop.signal;
-  private finish: ((end: MemberEnd) => void) | undefined;
+  private finish: ((end: MemberExitReason) => void) | undefined;
   /** resolves when the member has failed or was removed, and must exit */
-  readonly end: Promise<MemberEnd> = new Promise((resolve) => {
+  readonly end: Promise<MemberExitReason> = new Promise((resolve) => {
     this.finish = resolve;
   });
   private leaving = false;

@@ -11,7 +11,7 @@ import { createParts } from "./create-parts.ts";
 import { addPeers, createPeerTransport } from "./create-peer-transport.ts";
 import { createRaft } from "./create-raft.ts";
 import { MemberServer } from "./etcd-server.ts";
-import { SteppedMailRoom } from "./mail-room.ts";
+import { MemberStepQueue } from "./mail-room.ts";
 import { Member } from "./member.ts";
 import type { MemberEnvironment } from "./member-environment.ts";
 import { openState } from "./open-state.ts";
@@ -19,7 +19,7 @@ import { openStorage } from "./open-storage.ts";
 import type { MemberOptions } from "./options.ts";
 import { memberPeerHttp } from "./peer-host.ts";
 import { publishAttributes } from "./publishing.ts";
-import { Standing } from "./standing.ts";
+import { RuntimeStatus } from "./standing.ts";
 import { createStartupContext } from "./startup-context.ts";
 import type { MemberState } from "./state.ts";
 
@@ -27,7 +27,7 @@ export interface RunningMember {
   /** serves client requests */
   readonly server: MemberServer;
   readonly member: Member;
-  readonly standing: Standing;
+  readonly status: RuntimeStatus;
   readonly state: MemberState;
   /** for inspection only */
   readonly raft: Pick<RawNode, "basicStatus" | "termAt">;
@@ -46,14 +46,14 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
 
   // recover from disk, or bootstrap
   const opened = await openStorage(context);
-  const status = new Standing(opened.memberId, context);
+  const status = new RuntimeStatus(opened.memberId, context);
   const { state, recovery } = await openState(context, opened, status);
   status.take(recovery.hardState);
 
   // create the components
   const limits = { maxSizePerMsg: MAX_SIZE_PER_MSG, maxInflightMsgs: MAX_INFLIGHT_MSGS };
   const { node, loop } = createRaft(context, opened, recovery, limits);
-  const stepQueue = new SteppedMailRoom((id, fate, message) => telemetry.heldMessage(id, fate, message));
+  const stepQueue = new MemberStepQueue((id, fate, message) => telemetry.heldMessage(id, fate, message));
   // the transport and the snapshots refer to each other
   const onSnapshotSent = (ok: boolean): void => snapshots.onSent(ok);
   const transport = createPeerTransport(context, opened, { status, state, loop, stepQueue, onSnapshotSent });
@@ -85,7 +85,7 @@ export async function startMember(options: MemberOptions, environment: MemberEnv
   return {
     server,
     member,
-    standing: parts.status,
+    status: parts.status,
     state,
     raft: node,
     handlePeer(request, response) {

@@ -9,7 +9,7 @@ import { FaultyDisk } from "./faulty-disk.ts";
 import type { Log } from "./log.ts";
 import type { MemberEnvironment } from "./member-environment.ts";
 import type { MemberOptions } from "./options.ts";
-import { Remote } from "./remote.ts";
+import { RemoteClient } from "./remote.ts";
 import { SkewedClock } from "./skewed-clock.ts";
 import { Telemetry } from "./telemetry.ts";
 
@@ -22,7 +22,7 @@ export interface StartupContext {
   readonly disk: FaultyDisk;
   readonly telemetry: Telemetry;
   readonly meters: Meters;
-  readonly remote: Remote;
+  readonly remote: RemoteClient;
   readonly backendOptions: BackendOptions;
   readonly tokens: ReturnType<typeof tokensOf>;
   readonly soon: (run: () => void) => void;
@@ -41,7 +41,7 @@ export function createStartupContext(options: MemberOptions, environment: Member
     // telemetry timestamps ignore injected clock skew
     telemetry: new Telemetry(environment.channel, environment.clock),
     meters,
-    remote: new Remote({ addressBook, clock, dialer, localAddress, connect }),
+    remote: new RemoteClient({ addressBook, clock, dialer, localAddress, connect }),
     backendOptions: {
       meters: meters.disk,
       ...(options.backendBatchIntervalMs > 0 ? { batchIntervalMs: options.backendBatchIntervalMs } : {}),

@@ -16,7 +16,7 @@ class MessageRefused extends Error {
 }
 
 /** @throws MessageRefused */
-export function refuseStrangers(
+export function checkSenderAndRecipient(
   { from, to }: Message,
   memberId: bigint,
   cluster: Pick<Cluster, "isRemoved">,

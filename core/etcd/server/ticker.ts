@@ -7,7 +7,7 @@
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 
-export interface Ticked {
+export interface TickTarget {
   tick(): void;
   /** How many of the next ticks only increment a counter. */
   emptyTicks(): number;
@@ -24,7 +24,7 @@ export class Ticker {
   constructor(
     private readonly clock: Clock,
     private intervalMs: number,
-    private readonly raft: Ticked,
+    private readonly raft: TickTarget,
   ) {
     this.tickedAt = clock.monotonic();
   }

@@ -8,7 +8,7 @@ import { Database } from "../../etcd/bbolt/database.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { openPage, pageFlags, readPageHeader } from "../../etcd/bbolt/page.ts";
 import { isRevision, mainOf } from "../../etcd/mvcc/revision.ts";
-import { isMembersOwn } from "../../etcd/server/database-marks.ts";
+import { isMemberLocalKey } from "../../etcd/server/database-marks.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
 import { DiskError } from "../../base/platform/disk.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
@@ -75,7 +75,7 @@ function hashOf(root: Bucket): number {
   for (const { key: name } of root.entries()) {
     hash = crc32c(name, hash);
     for (const { key, value } of root.bucket(name)?.entries() ?? [])
-      if (!isMembersOwn(name.toString(), key)) hash = crc32c(value, crc32c(key, hash));
+      if (!isMemberLocalKey(name.toString(), key)) hash = crc32c(value, crc32c(key, hash));
   }
   return hash;
 }

@@ -101,7 +101,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
           reason: weak,
         },
       );
-    const { member, server, standing, handlePeer } = running;
+    const { member, server, status: standing, handlePeer } = running;
     // not before the member listens to its lab: words wait for the first who does
     let allEnd = false;
     const hurried = new Promise<void>((resolve) =>

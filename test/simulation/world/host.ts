@@ -94,7 +94,7 @@ export class Host {
   }
 
   get leads(): boolean {
-    return this.up && this.running?.standing.role === "StateLeader";
+    return this.up && this.running?.status.role === "StateLeader";
   }
 
   /** Starts a process. The member becomes available later. */
@@ -150,7 +150,7 @@ export class Host {
         this.running = running;
         serve(http, running.handlePeer);
         this.world.started(this, running.state);
-        void running.standing.end.then((end) => {
+        void running.status.end.then((end) => {
           if (alive()) this.end(end.kind === "removed" ? "removed" : end.error.message);
         });
       },

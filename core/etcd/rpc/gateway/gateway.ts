@@ -9,12 +9,12 @@ import type { MethodInfo } from "../../../base/proto/wire.ts";
 import type { Route, Routes } from "../grpc/route.ts";
 import { statusOf } from "../grpc/exchange.ts";
 import { pathOf } from "../service-builder.ts";
-import type { CarrierLimits } from "../service.ts";
+import type { GrpcLimits } from "../service.ts";
 import { onlyMessageOf, readableMessagesOf } from "./json-body.ts";
 import { callLocally, type LocalCallOptions } from "./local-call.ts";
 import { gatewayMethods } from "./paths.ts";
 import { metadataOf, type RequestHeaders, timeoutOf } from "./request-metadata.ts";
-import { Turns } from "./turns.ts";
+import { CallLimiter } from "./turns.ts";
 
 const HTTP_STATUS: Readonly<Record<Code, number>> = {
   [Code.OK]: 200,
@@ -66,8 +66,8 @@ const CHARACTERS_PER_TURN = 1024 * 1024;
 const JSON_HEADERS = { "Content-Type": "application/json" };
 const CALL_HEADERS = { ...JSON_HEADERS, "Grpc-Metadata-Content-Type": "application/grpc" };
 
-export function newGateway(routes: Routes, limits: CarrierLimits): Gateway {
-  const turns = new Turns(limits.concurrentStreamsMax);
+export function newGateway(routes: Routes, limits: GrpcLimits): Gateway {
+  const turns = new CallLimiter(limits.concurrentStreamsMax);
   return async (request, reply) => {
     const method = gatewayMethods.get(request.path);
     const route = method === undefined ? undefined : routes.get(pathOf(method));
@@ -99,8 +99,8 @@ function statusJson(error: StatusError): string {
 /** A method's route and limits. */
 interface Service {
   readonly route: Route;
-  readonly limits: CarrierLimits;
-  readonly turns: Turns;
+  readonly limits: GrpcLimits;
+  readonly turns: CallLimiter;
 }
 
 async function unary(

@@ -3,7 +3,7 @@ import { Code, StatusError } from "../../../base/proto/errors.ts";
 import { JsonSplitter, JsonError, JsonSyntaxError } from "../../../base/proto/exact-json.ts";
 import { fromJson, ProtoJsonError } from "../../../base/proto/json.ts";
 import type { MethodInfo } from "../../../base/proto/wire.ts";
-import type { CarrierLimits } from "../service.ts";
+import type { GrpcLimits } from "../service.ts";
 
 /** JSON is longer than the protobuf message because of base64, field names and whitespace. */
 const BODY_FACTOR = 2;
@@ -15,7 +15,7 @@ const BODY_FACTOR = 2;
 export async function* messagesOf(
   body: AsyncIterable<string>,
   method: MethodInfo,
-  limits: CarrierLimits,
+  limits: GrpcLimits,
 ): AsyncGenerator<Buffer> {
   const cutter = new JsonSplitter(limits.receiveBytesMax * BODY_FACTOR);
   try {
@@ -43,7 +43,7 @@ export async function* messagesOf(
 export async function* onlyMessageOf(
   body: AsyncIterable<string>,
   method: MethodInfo,
-  limits: CarrierLimits,
+  limits: GrpcLimits,
 ): AsyncGenerator<Buffer> {
   for await (const message of messagesOf(body, method, limits)) {
     yield message;
@@ -59,7 +59,7 @@ export async function* onlyMessageOf(
 export async function* readableMessagesOf(
   body: AsyncIterable<string>,
   method: MethodInfo,
-  limits: CarrierLimits,
+  limits: GrpcLimits,
 ): AsyncGenerator<Buffer> {
   const messages = messagesOf(body, method, limits);
   for (;;) {

@@ -2,7 +2,7 @@
 import { Code, StatusError } from "../../../base/proto/errors.ts";
 import { statusOf } from "../grpc/exchange.ts";
 import type { Route } from "../grpc/route.ts";
-import type { BidirectionalCall, CarrierLimits, Metadata } from "../service.ts";
+import type { BidirectionalCall, GrpcLimits, Metadata } from "../service.ts";
 
 export interface LocalCallOptions {
   readonly path: string;
@@ -12,7 +12,7 @@ export interface LocalCallOptions {
   readonly deadline: number | undefined;
   /** its abort reason is a StatusError if there is a specific cause, such as the deadline */
   readonly signal: AbortSignal;
-  readonly limits: CarrierLimits;
+  readonly limits: GrpcLimits;
   /** the client's messages; one for all but bidirectional calls */
   readonly messages: AsyncIterable<Buffer>;
   /** receives each response message; resolves when it can accept the next */

@@ -3,13 +3,13 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Code } from "../../../base/proto/errors.ts";
 import { type ClientService, serveClients } from "../serve-clients.ts";
 import { MemoryServer } from "../testing/memory-server.ts";
-import { Turns } from "./turns.ts";
+import { CallLimiter } from "./turns.ts";
 
 describe("turns", () => {
   const idle = new AbortController().signal;
 
   it("are given in the order in which they were asked for", async () => {
-    const turns = new Turns(1);
+    const turns = new CallLimiter(1);
     const order: number[] = [];
     expect(turns.begin(idle)).toBeUndefined();
     const waiting = [1, 2].map((number) => turns.begin(idle)!.then(() => order.push(number)));
@@ -23,7 +23,7 @@ describe("turns", () => {
   });
 
   it("are not given to those that have left", async () => {
-    const turns = new Turns(1);
+    const turns = new CallLimiter(1);
     void turns.begin(idle);
     const gone = new AbortController();
     const left = turns.begin(gone.signal)!;

@@ -4,7 +4,7 @@
  */
 import { Code, StatusError } from "../../../base/proto/errors.ts";
 
-export class Turns {
+export class CallLimiter {
   private running = 0;
   /** waiting calls in order; a set, so that a canceled one is removed in constant time */
   private readonly waiting = new Set<() => void>();

@@ -1,10 +1,10 @@
 /** Options of the gRPC server, and the format of client addresses. */
 import type { Duplex } from "node:stream";
-import type { CarrierLimits } from "../service.ts";
+import type { GrpcLimits } from "../service.ts";
 import type { KeepaliveLimits } from "./ping-guard.ts";
 
-export interface CarrierOptions {
-  readonly limits: CarrierLimits;
+export interface GrpcServerOptions {
+  readonly limits: GrpcLimits;
   readonly keepalive: KeepaliveLimits;
   /** called when a connection violates the protocol; meant for a debug log line */
   readonly onConnectionError?: (error: Error, peer: string) => void;

@@ -12,7 +12,7 @@ import { frame } from "../../../base/proto/grpc.ts";
 import type { MethodInfo } from "../../../base/proto/wire.ts";
 import { ClientPort } from "../client-port.ts";
 import { type Handler, SENT_BYTES_WAITING_MAX } from "../service.ts";
-import { Carrier } from "./carrier.ts";
+import { GrpcServer } from "./carrier.ts";
 import { routesOf, type Routes } from "./route.ts";
 
 const RECEIVE_MAX = 1000;
@@ -97,7 +97,7 @@ const handlers: Readonly<Record<string, Handler>> = {
 };
 
 let routes: Routes;
-let carrier: Carrier;
+let carrier: GrpcServer;
 let port: ClientPort;
 let http: ReturnType<typeof createServer>;
 let url: string;
@@ -105,7 +105,7 @@ let url: string;
 beforeEach(async () => {
   seen = { aborted: [], deadline: [], started: 0, sent: 0 };
   routes = routesOf(new Map(Object.entries(handlers).map(([name, handler]) => [`/t.T/${name}`, handler])));
-  carrier = new Carrier(routes, {
+  carrier = new GrpcServer(routes, {
     limits: { receiveBytesMax: RECEIVE_MAX, sendBytesMax: 2147483647, concurrentStreamsMax: 100 },
     keepalive: { minTimeMs: 60_000, intervalMs: 0, timeoutMs: 1000 },
   });

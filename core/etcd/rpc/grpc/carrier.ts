@@ -7,14 +7,14 @@ import type { HeaderList } from "../../../base/h2/header-field.ts";
 import type { RequestHead } from "../../../base/h2/request-head.ts";
 import type { StatusError } from "../../../base/proto/errors.ts";
 import { type Admission, Admissions, isGrpc, type Refusal } from "./admission.ts";
-import type { CarrierOptions, HttpAccept } from "./carrier-options.ts";
+import type { GrpcServerOptions, HttpAccept } from "./carrier-options.ts";
 import type { Routes } from "./route.ts";
 import { type ConnectionOwner, ServerConnection } from "./server-connection.ts";
 
 /** How long calls may take to finish when the member stops, ms. */
 const CLOSE_GRACE_MS = 2000;
 
-export class Carrier implements ConnectionOwner {
+export class GrpcServer implements ConnectionOwner {
   private readonly admissions: Admissions;
   private readonly open = new Set<ServerConnection>();
   private drained: Promise<void> | undefined;
@@ -22,7 +22,7 @@ export class Carrier implements ConnectionOwner {
 
   constructor(
     routes: Routes,
-    readonly options: CarrierOptions,
+    readonly options: GrpcServerOptions,
   ) {
     this.admissions = new Admissions(routes);
   }

@@ -5,7 +5,7 @@
 import { gunzipSync, gzipSync } from "node:zlib";
 import { Code, StatusError } from "../../../base/proto/errors.ts";
 import { Deframer, PREFIX_BYTES } from "../../../base/proto/grpc.ts";
-import type { BidirectionalCall, CarrierLimits, Metadata } from "../service.ts";
+import type { BidirectionalCall, GrpcLimits, Metadata } from "../service.ts";
 import type { Admission } from "./admission.ts";
 import type { Route } from "./route.ts";
 import type { Wire } from "./wire.ts";
@@ -48,7 +48,7 @@ export class Exchange implements BidirectionalCall {
   constructor(
     private readonly wire: Wire,
     private readonly admission: Admission,
-    private readonly limits: CarrierLimits,
+    private readonly limits: GrpcLimits,
     private readonly client: CallingClient,
     private readonly onOver: (exchange: Exchange) => void,
   ) {

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import { ClientPort } from "../client-port.ts";
-import { Carrier } from "./carrier.ts";
+import { GrpcServer } from "./carrier.ts";
 import { headerTrace } from "./header-trace.ts";
 
 afterEach(() => void vi.restoreAllMocks());
@@ -15,7 +15,7 @@ it("GODEBUG=http2debug=2 shows the header fields that a client sent, in Go's lin
     said += String(text);
     return true;
   });
-  const carrier = new Carrier(new Map(), {
+  const carrier = new GrpcServer(new Map(), {
     limits: { receiveBytesMax: 1000, sendBytesMax: 1000, concurrentStreamsMax: 10 },
     keepalive: { minTimeMs: 60_000, intervalMs: 0, timeoutMs: 1000 },
     ...headerTrace({ GODEBUG: "x=1,http2debug=2" }),

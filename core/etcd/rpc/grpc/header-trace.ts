@@ -1,5 +1,5 @@
 /** Imitates the HTTP/2 debug output of Go programs. */
-import type { CarrierOptions } from "./carrier-options.ts";
+import type { GrpcServerOptions } from "./carrier-options.ts";
 
 /**
  * GODEBUG=http2debug=2 writes each received header field to stderr in Go's format. Users and etcd's own tests inspect
@@ -7,7 +7,7 @@ import type { CarrierOptions } from "./carrier-options.ts";
  */
 export function headerTrace(
   environment: Readonly<Record<string, string | undefined>>,
-): Pick<CarrierOptions, "onHeaderField"> {
+): Pick<GrpcServerOptions, "onHeaderField"> {
   if (!(environment["GODEBUG"] ?? "").split(",").includes("http2debug=2")) return {};
   return {
     onHeaderField(name, value) {

@@ -13,7 +13,7 @@ export interface KeepaliveLimits {
 }
 
 /** The monitored connection. */
-export interface Pinged {
+export interface KeepaliveConnection {
   readonly openStreams: number;
   /** whether headers or data were sent since the last call */
   spokeSince(): boolean;
@@ -39,7 +39,7 @@ export class PingGuard {
 
   constructor(
     private readonly limits: KeepaliveLimits,
-    private readonly connection: Pinged,
+    private readonly connection: KeepaliveConnection,
   ) {
     if (limits.intervalMs > 0) this.wait(limits.intervalMs, () => this.check());
   }

@@ -11,9 +11,9 @@ import type { Stream } from "../../../base/h2/stream.ts";
 import type { StatusError } from "../../../base/proto/errors.ts";
 import { verifiedCommonName } from "../../../base/tls/tls-gate.ts";
 import type { Admission, Refusal } from "./admission.ts";
-import { type CarrierOptions, type HttpAccept, peerOf } from "./carrier-options.ts";
+import { type GrpcServerOptions, type HttpAccept, peerOf } from "./carrier-options.ts";
 import { Exchange } from "./exchange.ts";
-import { type Pinged, PingGuard } from "./ping-guard.ts";
+import { type KeepaliveConnection, PingGuard } from "./ping-guard.ts";
 import { GrpcStream, refuseStream } from "./grpc-stream.ts";
 import { bridgeStream } from "./bridged-stream.ts";
 
@@ -34,13 +34,13 @@ const KEEPALIVE_PING = Buffer.alloc(8);
 
 /** The part of the gRPC server that a connection uses. */
 export interface ConnectionOwner {
-  readonly options: CarrierOptions;
+  readonly options: GrpcServerOptions;
   /** admits or rejects a request; undefined: it is not gRPC and goes to the HTTP/1.1 server */
   decide(head: RequestHead, list: HeaderList, http: boolean): Admission | Refusal | undefined;
   closed(connection: ServerConnection): void;
 }
 
-export class ServerConnection implements ConnectionEvents, LinkEvents, Pinged {
+export class ServerConnection implements ConnectionEvents, LinkEvents, KeepaliveConnection {
   readonly peer: string;
   /** from the client certificate */
   readonly commonName: string | undefined;

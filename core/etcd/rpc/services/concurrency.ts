@@ -134,7 +134,7 @@ async function waitForDeletion(
   }
 }
 
-export interface Seen {
+export interface WatchedEvent {
   readonly event: pb.WatchResponse["events"][number];
   /** the store's revision when the event was delivered */
   readonly revision: number;
@@ -145,7 +145,7 @@ export async function* eventsOf(
   server: EtcdServer,
   what: { readonly key: Buffer; readonly rangeEnd: Buffer; readonly startRevision: number },
   context: RequestContext,
-): AsyncGenerator<Seen> {
+): AsyncGenerator<WatchedEvent> {
   await server.gate.checkWatch(what.key, what.rangeEnd, context);
   const stream = server.watchStream(context.client);
   const close = (): void => stream.close();
@@ -168,11 +168,11 @@ export async function* eventsOf(
  * Removes a waiter whose client disconnected or canceled. Runs with the client's permissions, until the member stops.
  */
 export async function leaveQueue(server: EtcdServer, key: Buffer, context: RequestContext): Promise<void> {
-  await server.kv.deleteRange(pb.DeleteRangeRequest.create({ key }), afterwards(server, context));
+  await server.kv.deleteRange(pb.DeleteRangeRequest.create({ key }), detachedContext(server, context));
 }
 
 /** The caller's context, but aborted only when the member stops. */
-export function afterwards(server: EtcdServer, context: RequestContext): RequestContext {
+export function detachedContext(server: EtcdServer, context: RequestContext): RequestContext {
   return Object.create(context, { signal: { value: server.stopping } }) as RequestContext;
 }
 

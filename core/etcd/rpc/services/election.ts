@@ -13,7 +13,7 @@ import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
 import {
-  afterwards,
+  detachedContext,
   asUnknown,
   enqueue,
   eventsOf,
@@ -63,7 +63,7 @@ async function campaign(
     await waitForTurn(server, request.name, waiter.createRevision, context);
   } catch (error) {
     // a candidate that fails for any reason but cancellation stays queued until its lease expires
-    if (context.signal.aborted) await resign(server, leaderKey, afterwards(server, context));
+    if (context.signal.aborted) await resign(server, leaderKey, detachedContext(server, context));
     throw error;
   }
   return fillHeader(server, { header: waiter.header, leader: leaderKey });

@@ -5,7 +5,7 @@ import { WatchResponse } from "../../../base/proto/gen/etcdserverpb.ts";
 import { type Event, Event_EventType, KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import type { EtcdServer } from "../../server/api.ts";
 import { headerAt } from "./header.ts";
-import { WatchBytes } from "./watch-bytes.ts";
+import { WatchEncoder } from "./watch-bytes.ts";
 
 const made = (key: string, modRevision: number, createRevision = modRevision): Event => ({
   type: Event_EventType.PUT,
@@ -45,7 +45,7 @@ describe("answers of watchers as bytes", () => {
     fc.assert(
       fc.property(fc.array(call, { maxLength: 30 }), (calls) => {
         const told = member();
-        const bytes = new WatchBytes(told.server);
+        const bytes = new WatchEncoder(told.server);
         for (const { id, revision, list, prevKv, term, copied } of calls) {
           told.term = term;
           const asked = copied ? [...lists[list]!] : lists[list]!;
@@ -67,14 +67,14 @@ describe("answers of watchers as bytes", () => {
 
   it("earlier values are looked up once for all watchers of an event", () => {
     const told = member();
-    const bytes = new WatchBytes(told.server);
+    const bytes = new WatchEncoder(told.server);
     const events = [made("a", 9, 4)];
     for (let id = 0; id < 100; id++) bytes.encode(id, 9, events, true);
     expect(told.looked).toBe(1);
   });
 
   it("each watcher's bytes are its own", () => {
-    const bytes = new WatchBytes(member().server);
+    const bytes = new WatchEncoder(member().server);
     const events = [made("a", 9)];
     const first = bytes.encode(1, 9, events, false);
     const copy = Buffer.from(first);

@@ -13,7 +13,7 @@ import { headerAt } from "./header.ts";
 const WATCH_ID = 16;
 /** Size limit for the encoded events cached for the next watcher. */
 const KEPT_BYTES_MAX = 256 * 1024;
-export const LOOK_UPS_PER_TURN = 1000;
+export const LOOKUPS_PER_TURN = 1000;
 const NOTHING: Buffer = Buffer.alloc(0);
 
 /** The most recent list of events, and its encoding. */
@@ -25,7 +25,7 @@ interface Kept {
 
 const nothingKept: Kept = { events: [], delivered: [], bytes: NOTHING };
 
-export class WatchBytes {
+export class WatchEncoder {
   private revision = -1;
   private term = -1;
   private head = NOTHING;
@@ -62,7 +62,7 @@ export class WatchBytes {
   /** Adds previous values to more events than can be looked up in one turn of the event loop. */
   async withPreviousInTurns(events: readonly Event[]): Promise<Event[]> {
     const delivered: Event[] = [];
-    for (const event of events) if (delivered.push(this.previous(event)) % LOOK_UPS_PER_TURN === 0) await nextTurn();
+    for (const event of events) if (delivered.push(this.previous(event)) % LOOKUPS_PER_TURN === 0) await nextTurn();
     return delivered;
   }
 

@@ -15,7 +15,7 @@ import type { Event } from "../../../base/proto/gen/mvccpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { WatchTimes } from "../metrics/watch-times.ts";
 import { headerAt } from "./header.ts";
-import { LOOK_UPS_PER_TURN, type WatchBytes } from "./watch-bytes.ts";
+import { LOOKUPS_PER_TURN, type WatchEncoder } from "./watch-bytes.ts";
 
 /** Watch ID of responses that belong to no watcher. */
 const NO_WATCH_ID = -1;
@@ -43,7 +43,7 @@ export class WatchSession {
     private readonly sendBytes: (response: Buffer) => Promise<void> | undefined,
     private readonly burstSent: () => void,
     /** shared by all sessions */
-    private readonly bytes: WatchBytes,
+    private readonly bytes: WatchEncoder,
     private readonly fragmentBytesMax: number,
     private readonly context: RequestContext,
     private readonly times: WatchTimes,
@@ -172,7 +172,7 @@ export class WatchSession {
       watcher.sentEvents = true;
       if (this.progressFor.size > 0) this.progressFor.delete(watchId);
     }
-    if (!watcher.prevKv || events.length <= LOOK_UPS_PER_TURN)
+    if (!watcher.prevKv || events.length <= LOOKUPS_PER_TURN)
       return this.sendEvents(notice, watcher.prevKv, watcher.fragment);
     return this.bytes.withPreviousInTurns(events).then((delivered) => {
       if (this.closed || this.watchers.get(watchId) !== watcher) return undefined;

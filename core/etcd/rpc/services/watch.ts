@@ -4,7 +4,7 @@ import { type WatchRequest, WatchService } from "../../../base/proto/gen/etcdser
 import type { Log } from "../../server/log.ts";
 import type { WatchTimes } from "../metrics/watch-times.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
-import { WatchBytes } from "./watch-bytes.ts";
+import { WatchEncoder } from "./watch-bytes.ts";
 import { WatchSession } from "./watch-session.ts";
 
 export interface WatchLimits {
@@ -19,7 +19,7 @@ const PROGRESS_INTERVAL_MIN_MS = 100;
 
 export function addWatch(builder: ServiceBuilder, limits: WatchLimits, times: WatchTimes, log: Log): void {
   const { server } = builder;
-  const bytes = new WatchBytes(server);
+  const bytes = new WatchEncoder(server);
   const interval = Math.max(limits.progressIntervalMs, PROGRESS_INTERVAL_MIN_MS);
   if (interval > limits.progressIntervalMs)
     log.warn("adjusting watch progress notify interval to minimum period", {
