@@ -3,7 +3,7 @@
  * error.
  */
 import { describe, it } from "vitest";
-import { everything, problemsOf } from "../../core/etcd/bbolt/check.ts";
+import { allPairs, problemsOf } from "../../core/etcd/bbolt/check.ts";
 import { Database } from "../../core/etcd/bbolt/database.ts";
 import { BboltError } from "../../core/etcd/bbolt/errors.ts";
 import { DiskError } from "../../core/base/platform/disk.ts";
@@ -119,7 +119,7 @@ describe("a database file", () => {
             problemsOf(database);
             const reader = database.beginRead();
             try {
-              for (const _pair of everything(reader.root));
+              for (const _pair of allPairs(reader.root));
             } finally {
               reader.rollback();
             }

@@ -10,7 +10,7 @@ import { request } from "node:https";
 import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { type Channel, Client, connectPatiently } from "../../core/etcd/client/index.ts";
+import { type Channel, Client, connectWaitForReady } from "../../core/etcd/client/index.ts";
 import { plainAddressBook } from "../../core/base/platform/address-book.ts";
 import { newPrivateKey } from "../../core/base/tls/authority.ts";
 import { listAt, textAt } from "../../core/kubernetes/server/kube-object.ts";
@@ -139,7 +139,7 @@ for (const [title, program, isOurs] of [
       };
       for (const [name, content] of Object.entries(files)) writeFileSync(join(servers.folder, name), content);
       startMember("data");
-      channel = connectPatiently([`http://127.0.0.1:${client}`], {
+      channel = connectWaitForReady([`http://127.0.0.1:${client}`], {
         addressBook: plainAddressBook,
         dialTimeoutMs: 60_000,
       });

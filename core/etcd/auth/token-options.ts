@@ -12,7 +12,7 @@ export class TokenOptionsError extends Error {
   readonly code = "auth.token_options";
 }
 
-export interface TokenSurroundings {
+export interface TokenProviderOptions {
   readonly clock: Clock;
   /** must be cryptographically secure */
   readonly random: Random;
@@ -29,7 +29,7 @@ const jwtOptions = new Set(["sign-method", "pub-key", "priv-key", "ttl"]);
  * @param text "simple", "jwt,pub-key=..,priv-key=..,sign-method=..,ttl=..", or ""
  * @throws TokenOptionsError
  */
-export function tokensOf(text: string, surroundings: TokenSurroundings): Tokens {
+export function tokensOf(text: string, surroundings: TokenProviderOptions): Tokens {
   const { clock, random, ttlSeconds, log } = surroundings;
   const invalid = (message: string, fields: Readonly<Record<string, unknown>>): TokenOptionsError => {
     log("error", message, fields);
@@ -57,7 +57,7 @@ export function tokensOf(text: string, surroundings: TokenSurroundings): Tokens 
 
 function jwtTokens(
   options: ReadonlyMap<string, string>,
-  { clock, readFile, log }: TokenSurroundings,
+  { clock, readFile, log }: TokenProviderOptions,
   invalid: (message: string, fields: Readonly<Record<string, unknown>>) => TokenOptionsError,
 ): Tokens {
   const given = (name: string): string | undefined => options.get(name) || undefined;

@@ -19,7 +19,7 @@ const BYTES_PER_TURN = 4 * 1024 * 1024;
  * Writes the state that `source` sees to a new file at `path`, in key order, with pages 90% full.
  * @throws BboltError, DiskError; the new file is removed in that case
  */
-export async function copyCompactly(disk: Disk, source: Transaction, path: string): Promise<void> {
+export async function writeDefragmentedCopy(disk: Disk, source: Transaction, path: string): Promise<void> {
   try {
     const target = await Database.open(disk, path, { growth: "doubling", pageSize: source.pageSize, turn: nextTurn });
     try {

@@ -17,7 +17,7 @@ import {
   type KeyValuePair,
   type PairVisitor,
 } from "./backend.ts";
-import { copyCompactly } from "./defragment.ts";
+import { writeDefragmentedCopy } from "./defragment.ts";
 import { hotCopy } from "./hot-copy.ts";
 import { mergedRange } from "./merged-range.ts";
 import { nextTurn } from "../../base/platform/next-turn.ts";
@@ -366,14 +366,14 @@ class BatchingBackend implements Backend {
   private async replaceByCompactCopy(): Promise<void> {
     const temporary = `${dirname(this.path)}/db.tmp.${Math.floor(this.clock.now())}${++this.defragmentations}`;
     const old = this.database;
-    await copyCompactly(this.disk, this.reader, temporary);
+    await writeDefragmentedCopy(this.disk, this.reader, temporary);
     // Nothing has changed yet: a failure here leaves the old file in use.
     const lock = await this.disk.lock(temporary).catch(async (error: unknown) => {
       await this.disk.remove(temporary);
       throw error;
     });
     try {
-      await giveName(this.disk, lock, temporary, this.path);
+      await renameDatabase(this.disk, lock, temporary, this.path);
       this.readFrom(await openDatabase(this.disk, this.path, this.options, lock));
     } catch (error) {
       // The old file may have been unlinked, so anything written to it would be lost.
@@ -416,7 +416,7 @@ class BatchingBackend implements Backend {
  * @param lock on the finished file, acquired beforehand so that a process waiting for `path` cannot get in first;
  *   released if the rename fails
  */
-export async function giveName(disk: Disk, lock: HeldLock, finished: string, path: string): Promise<void> {
+export async function renameDatabase(disk: Disk, lock: HeldLock, finished: string, path: string): Promise<void> {
   try {
     await disk.rename(finished, path);
     await disk.syncDirectory(dirname(path));

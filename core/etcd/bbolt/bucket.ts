@@ -2,9 +2,9 @@
  * Buckets: named sets of key-value pairs. Each is a B+tree whose header is a value in the parent's tree. A bucket with
  * a single small leaf is stored inside that value ("inline"; bbolt bucket.go).
  */
-import { alignedBuffer, compareKeys, setWide, wide, wordsOf } from "./bytes.ts";
+import { alignedBuffer, compareKeys, setUint64, getUint64, wordsOf } from "./bytes.ts";
 import { Cursor, type CursorSource } from "./cursor.ts";
-import { BboltError, damaged } from "./errors.ts";
+import { BboltError, corruptionError } from "./errors.ts";
 import { Item, Node } from "./node.ts";
 import {
   alignedCopy,
@@ -53,13 +53,13 @@ export function decodeBucketHeader(
   offset: number,
 ): BucketHeader & { readonly inline: Page | undefined } {
   const refused = (what: string, expected: string, found: string): BboltError =>
-    damaged("bbolt.page_damaged", path, offset, what, expected, found);
+    corruptionError("bbolt.page_damaged", path, offset, what, expected, found);
   if (value.length < BUCKET_HEADER_BYTES)
     throw refused("a bucket's header is too short", `${BUCKET_HEADER_BYTES} bytes`, `${value.length} bytes`);
   const copy = alignedCopy(value);
   const words = wordsOf(copy);
-  const rootPage = wide(words, 0);
-  const sequence = wide(words, 2);
+  const rootPage = getUint64(words, 0);
+  const sequence = getUint64(words, 2);
   if (sequence === Infinity) throw refused("a bucket's sequence", "less than 2^53", "more");
   if (rootPage !== 0) return { rootPage, sequence, inline: undefined };
   if (copy.length < BUCKET_HEADER_BYTES + PAGE_HEADER_BYTES)
@@ -274,8 +274,8 @@ export class Bucket implements CursorSource {
 
 function writeHeader(value: Buffer, rootPage: number, sequence: number): void {
   const words = wordsOf(value);
-  setWide(words, 0, rootPage);
-  setWide(words, 2, sequence);
+  setUint64(words, 0, rootPage);
+  setUint64(words, 2, sequence);
 }
 
 function inlineValue(sequence: number, root: Node): Buffer {

@@ -4,15 +4,15 @@
  */
 
 /** The largest page or transaction ID that a JavaScript number represents exactly; bbolt never gets near it. */
-export const largestExact = Number.MAX_SAFE_INTEGER;
+export const MAX_EXACT_ID = Number.MAX_SAFE_INTEGER;
 
 /** The u64 in words[at], words[at+1]. Values above 2^53-1 become Infinity, so that every bounds check rejects them. */
-export function wide(words: Uint32Array, at: number): number {
+export function getUint64(words: Uint32Array, at: number): number {
   const high = words[at + 1] as number;
   return high > 0x1fffff ? Infinity : high * 0x1_0000_0000 + (words[at] as number);
 }
 
-export function setWide(words: Uint32Array, at: number, value: number): void {
+export function setUint64(words: Uint32Array, at: number, value: number): void {
   words[at] = value >>> 0;
   words[at + 1] = Math.floor(value / 0x1_0000_0000);
 }

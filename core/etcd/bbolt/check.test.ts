@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
-import { everything, problemsOf } from "./check.ts";
+import { allPairs, problemsOf } from "./check.ts";
 import { Database } from "./database.ts";
 import { encodeFreelist } from "./freelist.ts";
 import { encodeMetaPage } from "./meta.ts";
@@ -104,7 +104,7 @@ describe("check", () => {
     disk.plant("/bent", file);
     const bent = await Database.open(disk, "/bent");
     const reader = bent.beginRead();
-    expect(() => [...everything(reader.root)]).toThrow(/bucket 7a[0-9a-f]+ is out of key order/);
+    expect(() => [...allPairs(reader.root)]).toThrow(/bucket 7a[0-9a-f]+ is out of key order/);
     reader.rollback();
     await bent.close();
   });

@@ -180,7 +180,7 @@ export interface NamedPair {
 }
 
 /** Every pair of a bucket and of those nested in it, for tests and tools. */
-export function* everything(bucket: Bucket, names: readonly Buffer[] = []): IterableIterator<NamedPair> {
+export function* allPairs(bucket: Bucket, names: readonly Buffer[] = []): IterableIterator<NamedPair> {
   for (const { key, value, isBucket } of bucket.entries()) {
     if (!isBucket) {
       yield { names, key, value };
@@ -189,6 +189,6 @@ export function* everything(bucket: Bucket, names: readonly Buffer[] = []): Iter
     const nested = bucket.bucket(key);
     // Iteration found the bucket but a lookup did not: its neighbors are out of order.
     if (nested === undefined) throw new BboltError("bbolt.tree_damaged", `bucket ${hex(key)} is out of key order`);
-    yield* everything(nested, [...names, key]);
+    yield* allPairs(nested, [...names, key]);
   }
 }

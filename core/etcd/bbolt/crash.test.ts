@@ -5,7 +5,7 @@
 import { describe, expect, it } from "vitest";
 import { type Random, seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
-import { everything, type NamedPair, problemsOf } from "./check.ts";
+import { allPairs, type NamedPair, problemsOf } from "./check.ts";
 import { Database, type DatabaseOptions } from "./database.ts";
 import type { Transaction } from "./transaction.ts";
 
@@ -19,7 +19,7 @@ function contentOf(database: Database): string {
 function linesOf(transaction: Transaction): string {
   const line = ({ names, key, value }: NamedPair): string =>
     `${names.join("/")}/${key.toString()}=${value.length}:${value[0] ?? ""}`;
-  return [...everything(transaction.root)].map(line).join("\n");
+  return [...allPairs(transaction.root)].map(line).join("\n");
 }
 
 let expected = "";

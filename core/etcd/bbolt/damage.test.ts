@@ -5,7 +5,7 @@
 import { beforeAll, describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
-import { everything, problemsOf } from "./check.ts";
+import { allPairs, problemsOf } from "./check.ts";
 import { Database } from "./database.ts";
 import { BboltError } from "./errors.ts";
 import { encodeMetaPage } from "./meta.ts";
@@ -19,7 +19,7 @@ let newestMeta: number;
 function contentOf(database: Database): string {
   const reader = database.beginRead();
   try {
-    const pairs = [...everything(reader.root)];
+    const pairs = [...allPairs(reader.root)];
     return pairs
       .map(({ names, key, value }) => `${names.join("/")}/${key.toString()}=${value.toString("hex")}`)
       .join("\n");

@@ -3,10 +3,10 @@
  * Unlike bbolt, it reads pages instead of mapping them, and throws BboltError on corruption instead of panicking.
  */
 import type { Disk, DiskFile, HeldLock } from "../../base/platform/disk.ts";
-import { BboltError, damaged } from "./errors.ts";
+import { BboltError, corruptionError } from "./errors.ts";
 import { decodeFreelist, Freelist, spansOf } from "./freelist.ts";
 import { findMeta } from "./find-meta.ts";
-import { initialize, wasCutOffInTheMaking } from "./initialize.ts";
+import { initialize, needsInitialization } from "./initialize.ts";
 import type { Meta } from "./meta.ts";
 import type { Page } from "./page.ts";
 import { PageStore } from "./page-store.ts";
@@ -83,7 +83,7 @@ export class Database {
       const needed = meta.hwm * meta.pageSize;
       const length = file.size();
       if (length < needed)
-        throw damaged(
+        throw corruptionError(
           "bbolt.truncated",
           path,
           length,
@@ -272,7 +272,7 @@ async function metaOf(file: DiskFile, path: string, options: DatabaseOptions): P
   const pageSize = options.pageSize ?? DEFAULT_PAGE_SIZE;
   if (options.readOnly === true) return findMeta(file, path);
   // Its meta pages may be intact while the pages they refer to are missing.
-  if (await wasCutOffInTheMaking(file, pageSize)) await initialize(file, pageSize);
+  if (await needsInitialization(file, pageSize)) await initialize(file, pageSize);
   return findMeta(file, path);
 }
 

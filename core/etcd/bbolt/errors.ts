@@ -56,7 +56,7 @@ export class BboltError extends Error {
 }
 
 /** Creates a corruption error whose message gives the location, the expected value and the actual value. */
-export function damaged(
+export function corruptionError(
   code: BboltErrorCode,
   path: string,
   offset: number,

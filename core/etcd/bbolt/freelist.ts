@@ -2,8 +2,8 @@
  * Tracks free pages, and pending pages that become free once no reader can see them (bbolt internal/freelist). Free
  * pages are kept as contiguous spans, indexed by length, first page and last page.
  */
-import { alignedBuffer, setWide, wide, wordsOf } from "./bytes.ts";
-import { damaged } from "./errors.ts";
+import { alignedBuffer, setUint64, getUint64, wordsOf } from "./bytes.ts";
+import { corruptionError } from "./errors.ts";
 import { PageSet } from "./page-set.ts";
 import { pageFlags, PAGE_HEADER_BYTES, pageTypeName, readPageHeader, writePageHeader } from "./page.ts";
 
@@ -229,11 +229,11 @@ export function encodeFreelist(id: number, ids: readonly number[], pages: number
   const words = wordsOf(data);
   let at = PAGE_HEADER_BYTES / 4;
   if (long) {
-    setWide(words, at, ids.length);
+    setUint64(words, at, ids.length);
     at += 2;
   }
   for (const free of ids) {
-    setWide(words, at, free);
+    setUint64(words, at, free);
     at += 2;
   }
   return data;
@@ -247,9 +247,9 @@ export function encodeFreelist(id: number, ids: readonly number[], pages: number
 export function decodeFreelist(data: Buffer, id: number, hwm: number, path: string, offset: number): number[] {
   const header = readPageHeader(data);
   if (header.id !== id)
-    throw damaged("bbolt.freelist_damaged", path, offset, `page ${id} has the wrong page ID`, id, header.id);
+    throw corruptionError("bbolt.freelist_damaged", path, offset, `page ${id} has the wrong page ID`, id, header.id);
   if (header.flags !== pageFlags.freelist)
-    throw damaged(
+    throw corruptionError(
       "bbolt.freelist_damaged",
       path,
       offset + 8,
@@ -261,12 +261,12 @@ export function decodeFreelist(data: Buffer, id: number, hwm: number, path: stri
   let at = PAGE_HEADER_BYTES / 4;
   let count = header.count;
   if (count === 0xffff) {
-    count = wide(words, at);
+    count = getUint64(words, at);
     at += 2;
   }
   const room = (words.length - at) / 2;
   if (count > room)
-    throw damaged(
+    throw corruptionError(
       "bbolt.freelist_damaged",
       path,
       offset + 10,
@@ -277,9 +277,9 @@ export function decodeFreelist(data: Buffer, id: number, hwm: number, path: stri
   const ids: number[] = [];
   let previous = 1;
   for (let index = 0; index < count; index++, at += 2) {
-    const free = wide(words, at);
+    const free = getUint64(words, at);
     if (free <= previous || free >= hwm)
-      throw damaged(
+      throw corruptionError(
         "bbolt.freelist_damaged",
         path,
         offset + 4 * at,

@@ -24,7 +24,7 @@ function freshImage(pageSize: number): Buffer {
  * Whether a file is new or a crash interrupted its initialization: it has at most four pages, and every sector either
  * matches a new file or was never written. It holds no data, so it can be initialized again.
  */
-export async function wasCutOffInTheMaking(file: DiskFile, pageSize: number): Promise<boolean> {
+export async function needsInitialization(file: DiskFile, pageSize: number): Promise<boolean> {
   const fresh = freshImage(pageSize);
   const length = file.size();
   if (length > fresh.length) return false;

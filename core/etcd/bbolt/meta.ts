@@ -2,7 +2,7 @@
  * Meta pages (bbolt internal/common/meta.go). There are two, written alternately. The valid one with the higher
  * transaction ID is current.
  */
-import { alignedBuffer, largestExact, setWide, wide, wordsOf } from "./bytes.ts";
+import { alignedBuffer, MAX_EXACT_ID, setUint64, getUint64, wordsOf } from "./bytes.ts";
 import { pageFlags, PAGE_HEADER_BYTES, writePageHeader } from "./page.ts";
 
 const META_MAGIC = 0xed0cdaed;
@@ -45,12 +45,12 @@ export function encodeMetaPage(meta: Meta, pageNumber: number = meta.txid % 2): 
   words[1] = META_VERSION;
   words[2] = meta.pageSize;
   words[3] = 0;
-  setWide(words, 4, meta.root);
-  setWide(words, 6, meta.rootSequence);
+  setUint64(words, 4, meta.root);
+  setUint64(words, 6, meta.rootSequence);
   if (meta.freelist === undefined) words.fill(0xffffffff, 8, 10);
-  else setWide(words, 8, meta.freelist);
-  setWide(words, 10, meta.hwm);
-  setWide(words, 12, meta.txid);
+  else setUint64(words, 8, meta.freelist);
+  setUint64(words, 10, meta.hwm);
+  setUint64(words, 12, meta.txid);
   const sum = fnv1a64(body.subarray(0, 56));
   words[14] = sum.low;
   words[15] = sum.high;
@@ -89,11 +89,11 @@ export function decodeMetaPage(page: Buffer): Meta | BadMeta {
   const stored = !(word(8) === 0xffffffff && word(9) === 0xffffffff);
   const meta: Meta = {
     pageSize: word(2),
-    root: wide(words, 4),
-    rootSequence: wide(words, 6),
-    freelist: stored ? wide(words, 8) : undefined,
-    hwm: wide(words, 10),
-    txid: wide(words, 12),
+    root: getUint64(words, 4),
+    rootSequence: getUint64(words, 6),
+    freelist: stored ? getUint64(words, 8) : undefined,
+    hwm: getUint64(words, 10),
+    txid: getUint64(words, 12),
   };
   return impossible(meta) ?? meta;
 }
@@ -107,12 +107,12 @@ function impossible(meta: Meta): BadMeta | undefined {
   });
   if (meta.pageSize < 1024 || meta.pageSize > 1024 << 14 || (meta.pageSize & (meta.pageSize - 1)) !== 0)
     return bad("a page size that is a power of two from 1024 to 16777216", meta.pageSize);
-  if (meta.hwm < 3 || meta.hwm * meta.pageSize > largestExact) return bad("a sane number of pages", meta.hwm);
+  if (meta.hwm < 3 || meta.hwm * meta.pageSize > MAX_EXACT_ID) return bad("a sane number of pages", meta.hwm);
   if (meta.root < 2 || meta.root >= meta.hwm) return bad(`a root page in 2..${meta.hwm - 1}`, meta.root);
   if (meta.freelist !== undefined && (meta.freelist < 2 || meta.freelist >= meta.hwm))
     return bad(`a freelist page in 2..${meta.hwm - 1}`, meta.freelist);
-  if (meta.txid >= largestExact) return bad("a sane transaction number", meta.txid);
-  if (meta.rootSequence > largestExact) return bad("a sane sequence", meta.rootSequence);
+  if (meta.txid >= MAX_EXACT_ID) return bad("a sane transaction number", meta.txid);
+  if (meta.rootSequence > MAX_EXACT_ID) return bad("a sane sequence", meta.rootSequence);
   return undefined;
 }
 

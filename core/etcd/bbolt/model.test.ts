@@ -7,7 +7,7 @@ import { describe, expect, it } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
 import type { Bucket } from "./bucket.ts";
-import { everything, problemsOf } from "./check.ts";
+import { allPairs, problemsOf } from "./check.ts";
 import { Database, type DatabaseOptions } from "./database.ts";
 import type { Transaction } from "./transaction.ts";
 
@@ -92,7 +92,7 @@ function flat(tree: Tree, prefix = ""): string[] {
 }
 
 function linesOf(transaction: Transaction): string[] {
-  return [...everything(transaction.root)].map(({ names, key: k, value }) => {
+  return [...allPairs(transaction.root)].map(({ names, key: k, value }) => {
     const prefix = names.map((name) => `${name.toString()}/`).join("");
     return `${prefix}${k.toString()}=${value.length}:${value[0] ?? ""}`;
   });

@@ -2,7 +2,7 @@
  * A node is a page that a write transaction has loaded into memory to modify it. It is written to a new page at commit
  * (bbolt node.go). A branch node references its loaded children; there is no other index of nodes.
  */
-import { alignedBuffer, compareRanges, setWide, wordsOf } from "./bytes.ts";
+import { alignedBuffer, compareRanges, setUint64, wordsOf } from "./bytes.ts";
 import { BboltError } from "./errors.ts";
 import {
   type Block,
@@ -210,7 +210,7 @@ export class Node implements Block {
       } else {
         words[word] = position;
         words[word + 1] = keySize;
-        setWide(words, word + 2, item.pgid);
+        setUint64(words, word + 2, item.pgid);
       }
       at += keySize + valueSize;
     }

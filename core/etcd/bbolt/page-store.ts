@@ -5,7 +5,7 @@
  */
 import type { DiskFile } from "../../base/platform/disk.ts";
 import { alignedBuffer } from "./bytes.ts";
-import { damaged } from "./errors.ts";
+import { corruptionError } from "./errors.ts";
 import { openPage, type Page, PAGE_HEADER_BYTES, readPageHeader } from "./page.ts";
 
 export class PageStore {
@@ -85,14 +85,14 @@ export class PageStore {
     if (id >= 2 && id + pages <= hwm) return;
     const found = pages === 1 ? String(id) : `${id}..${id + pages - 1}`;
     const what = "reference to a page outside the database";
-    throw damaged("bbolt.tree_damaged", this.path, id * this.pageSize, what, `2..${hwm - 1}`, found);
+    throw corruptionError("bbolt.tree_damaged", this.path, id * this.pageSize, what, `2..${hwm - 1}`, found);
   }
 
   private fill(target: Buffer, id: number): void {
     const offset = id * this.pageSize;
     const count = this.file.readSync(target, offset);
     if (count < target.length)
-      throw damaged(
+      throw corruptionError(
         "bbolt.truncated",
         this.path,
         offset,

@@ -2,8 +2,8 @@
  * Pages of a bbolt file: the 16-byte header and the elements of branch and leaf pages (bbolt internal/common/page.go).
  * A page is fully validated when it is opened, so code that holds a `Page` needs no further checks.
  */
-import { alignedBuffer, compareRanges, wide, wordsOf } from "./bytes.ts";
-import { type BboltError, damaged } from "./errors.ts";
+import { alignedBuffer, compareRanges, getUint64, wordsOf } from "./bytes.ts";
+import { type BboltError, corruptionError } from "./errors.ts";
 
 export const PAGE_HEADER_BYTES = 16;
 /** Branch and leaf elements have the same size. */
@@ -134,7 +134,7 @@ export class Page implements Block {
   }
 
   pgidAt(index: number): number {
-    return wide(this.words, 4 * index + 6);
+    return getUint64(this.words, 4 * index + 6);
   }
 }
 
@@ -169,7 +169,7 @@ function refused(
   expected: string | number,
   found: string | number,
 ): BboltError {
-  return damaged("bbolt.page_damaged", origin.path, origin.offset + at, what, expected, found);
+  return corruptionError("bbolt.page_damaged", origin.path, origin.offset + at, what, expected, found);
 }
 
 /** Checks that elements are laid out as bbolt writes them: in order, without gaps, inside the page, keys ascending. */

@@ -5,7 +5,7 @@
 import type { DiskFile } from "../../base/platform/disk.ts";
 import { decodeBucketHeader } from "./bucket.ts";
 import { alignedBuffer } from "./bytes.ts";
-import { damaged } from "./errors.ts";
+import { corruptionError } from "./errors.ts";
 import type { Span } from "./freelist.ts";
 import type { Meta } from "./meta.ts";
 import { BUCKET_FLAG, ELEMENT_BYTES, openPage, Page, PAGE_HEADER_BYTES, pageFlags, readPageHeader } from "./page.ts";
@@ -87,7 +87,7 @@ async function visitRun(
   const { pageSize, hwm } = meta;
   const start = level[first] as number;
   if (!(start >= 2 && start < hwm))
-    throw damaged(
+    throw corruptionError(
       "bbolt.tree_damaged",
       path,
       start * pageSize,
@@ -105,7 +105,7 @@ async function visitRun(
   const run = reading.runOf(((level[end - 1] as number) - start + 1) * pageSize);
   const count = await reading.fill(run, start * pageSize);
   if (count < run.length)
-    throw damaged(
+    throw corruptionError(
       "bbolt.truncated",
       path,
       start * pageSize,
@@ -119,7 +119,7 @@ async function visitRun(
     const { overflow } = readPageHeader(run, at);
     if (id + overflow >= hwm) {
       const what = `page ${id} extends beyond the database`;
-      throw damaged(
+      throw corruptionError(
         "bbolt.tree_damaged",
         path,
         id * pageSize + 12,
@@ -136,7 +136,7 @@ async function visitRun(
         if (to <= pageSize) continue;
         const got = from + (await reading.fill(whole.subarray(from, to), id * pageSize + from));
         if (got < to)
-          throw damaged(
+          throw corruptionError(
             "bbolt.truncated",
             path,
             id * pageSize,
@@ -149,7 +149,7 @@ async function visitRun(
     }
     for (let part = id; part <= id + overflow; part++) {
       if (reached.has(part))
-        throw damaged(
+        throw corruptionError(
           "bbolt.tree_damaged",
           path,
           part * pageSize,

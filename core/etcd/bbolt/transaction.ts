@@ -3,7 +3,7 @@
  * reuse of those pages while it is open. There is one write transaction at a time.
  */
 import { Bucket, type BucketPages } from "./bucket.ts";
-import { BboltError, damaged } from "./errors.ts";
+import { BboltError, corruptionError } from "./errors.ts";
 import { encodeFreelist, type Freelist, freelistPages, type Span } from "./freelist.ts";
 import { encodeMetaPage, type Meta } from "./meta.ts";
 import { type Page } from "./page.ts";
@@ -106,7 +106,7 @@ export class Transaction implements BucketPages {
 
   free(id: number, pages: number): void {
     if (this.host.freelist.free(this.txid, id, pages)) return;
-    throw damaged(
+    throw corruptionError(
       "bbolt.tree_damaged",
       this.path,
       id * this.pageSize,

@@ -2,7 +2,7 @@
  * Modifies the B+tree of one bucket in a write transaction: loads pages as nodes, puts and deletes. At commit it merges
  * underfull nodes and writes the loaded ones ("rebalance" and "spill", bbolt node.go).
  */
-import { damaged } from "./errors.ts";
+import { corruptionError } from "./errors.ts";
 import { Item, Node } from "./node.ts";
 import { DEEPEST_TREE, type Page } from "./page.ts";
 
@@ -46,7 +46,7 @@ export function leafFor(root: Node, key: Uint8Array, pages: TreePages): Node {
 
 export function tooDeep(pages: { readonly path: string; readonly pageSize: number }, id: number): Error {
   const what = `the tree at page ${id} contains a cycle`;
-  return damaged("bbolt.tree_damaged", pages.path, id * pages.pageSize, what, `at most ${DEEPEST_TREE} levels`, `more`);
+  return corruptionError("bbolt.tree_damaged", pages.path, id * pages.pageSize, what, `at most ${DEEPEST_TREE} levels`, `more`);
 }
 
 /**
@@ -103,7 +103,7 @@ function mergeInto(parent: Node, left: number, pages: TreePages): void {
   if (target.leaf !== source.leaf) {
     const kind = (node: Node): string => (node.leaf ? "leaf" : "branch");
     const what = `siblings ${target.pgid} and ${source.pgid} are of different types`;
-    throw damaged("bbolt.tree_damaged", pages.path, source.pgid * pages.pageSize, what, kind(target), kind(source));
+    throw corruptionError("bbolt.tree_damaged", pages.path, source.pgid * pages.pageSize, what, kind(target), kind(source));
   }
   for (const item of source.items) target.items.push(item);
   // A merged node is not checked again; the next underfull node is merged into it.

@@ -5,7 +5,7 @@
 import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream } from "./channel.ts";
 import type { Credentials } from "./credentials.ts";
-import { laterStream } from "./later-stream.ts";
+import { deferredStream } from "./later-stream.ts";
 
 /** The maximum number of attempts, as in etcd's client. */
 const ATTEMPTS_MAX = 100;
@@ -50,7 +50,7 @@ export class AuthenticatedChannel implements Channel {
     options: CallOptions = {},
   ): ClientStream<Request, Response> {
     if (!this.credentials.known) return this.inner.stream(method, this.signed(options));
-    return laterStream(options, async (own) => {
+    return deferredStream(options, async (own) => {
       await this.credentials.refresh(own);
       return this.inner.stream(method, this.signed(own));
     });

@@ -8,7 +8,7 @@ import { Code, StatusError } from "../../base/proto/errors.ts";
 import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream, MemberChannel } from "./channel.ts";
 import { ConnectionError } from "./connection-error.ts";
-import { laterStream } from "./later-stream.ts";
+import { deferredStream } from "./later-stream.ts";
 
 /** The head start of the first dial, ms. */
 const HEAD_START_MS = 10;
@@ -94,7 +94,7 @@ export class BalancedChannel implements Channel {
     const channel = this.pick();
     if (channel !== undefined) return channel.stream(method, options);
     const endsAt = options.timeoutMs === undefined ? 0 : performance.now() + options.timeoutMs;
-    return laterStream(options, async (own) => {
+    return deferredStream(options, async (own) => {
       const ready = await this.wait(own, endsAt);
       return ready.stream(
         method,

@@ -4,7 +4,7 @@ import { BalancedChannel } from "./balanced-channel.ts";
 import type { Channel, MemberChannel } from "./channel.ts";
 import type { Credentials } from "./credentials.ts";
 import { type ChannelOptions, Http2Channel } from "./http2-channel.ts";
-import { type FailedTry, RetryingChannel } from "./retrying-channel.ts";
+import { type FailedAttempt, RetryingChannel } from "./retrying-channel.ts";
 
 /** The maximum number of attempts per call in etcd's client. */
 const PATIENT_ATTEMPTS = 100;
@@ -39,10 +39,10 @@ export function connectAmong(channels: readonly MemberChannel[]): SharedChannel 
  * deadline passes, and a repeatable call is attempted up to 100 times.
  * @param onFailure called for each failed attempt
  */
-export function connectPatiently(
+export function connectWaitForReady(
   endpoints: readonly string[],
   options: ChannelOptions = {},
-  onFailure?: (failed: FailedTry) => void,
+  onFailure?: (failed: FailedAttempt) => void,
 ): Channel {
   const balanced = new BalancedChannel(
     endpoints.map((endpoint) => connect(endpoint, options)),
@@ -61,7 +61,7 @@ export type { CallOptions, Channel, ClientStream, MemberChannel } from "./channe
 export type { ChannelOptions } from "./http2-channel.ts";
 export { ConnectionError } from "./connection-error.ts";
 export { Client } from "./client.ts";
-export type { FailedTry } from "./retrying-channel.ts";
+export type { FailedAttempt } from "./retrying-channel.ts";
 export { follow } from "./follow.ts";
 export { keepLease, renewLease } from "./lease-keeper.ts";
 export { type WatchListener, type Watcher, Watches } from "./watches.ts";

@@ -2,7 +2,7 @@
 import type { CallOptions, ClientStream } from "./channel.ts";
 
 /** @param open receives a signal that the stream's `cancel` also aborts; if it fails, `responses` throws its error */
-export function laterStream<Request, Response>(
+export function deferredStream<Request, Response>(
   options: CallOptions,
   open: (options: CallOptions) => Promise<ClientStream<Request, Response>>,
 ): ClientStream<Request, Response> {

@@ -8,8 +8,8 @@ import { MemoryServer } from "../rpc/testing/memory-server.ts";
 import {
   Client,
   ConnectionError,
-  connectPatiently,
-  type FailedTry,
+  connectWaitForReady,
+  type FailedAttempt,
   follow,
   keepLease,
   renewLease,
@@ -62,7 +62,7 @@ const value = (text: string): pb.PutRequest => pb.PutRequest.create({ key, value
 describe("a patient channel", () => {
   it("waits for a member that is not there yet", async () => {
     await service.close();
-    const client = new Client(kept(connectPatiently([address])));
+    const client = new Client(kept(connectWaitForReady([address])));
     const waiting = client.put({ key });
     service = await serveClients(server, { listenUrls: [`http://${address}`] });
     expect((await waiting).header?.revision).toBe(2);
@@ -71,7 +71,7 @@ describe("a patient channel", () => {
   it("spreads calls over all members", async () => {
     const other = await MemoryServer.open();
     const second = await serveClients(other, { listenUrls: ["http://127.0.0.1:0"] });
-    const client = new Client(kept(connectPatiently([address, second.addresses[0]!])));
+    const client = new Client(kept(connectWaitForReady([address, second.addresses[0]!])));
     while (other.revision() === 1 || server.revision() === 1) await client.put({ key });
     const before = [server.revision(), other.revision()];
     for (let count = 0; count < 10; count++) await client.put({ key });
@@ -83,7 +83,7 @@ describe("a patient channel", () => {
   it("waits neither for a dead member nor for one that says nothing", async () => {
     const silent = await silentMember();
     for (let round = 0; round < 6; round++) {
-      const channel = connectPatiently([await deadMember(), silent.address, address]);
+      const channel = connectWaitForReady([await deadMember(), silent.address, address]);
       await new Client(channel).put({ key });
       channel.close();
     }
@@ -92,8 +92,8 @@ describe("a patient channel", () => {
 
   it("says in time that nobody could be reached, and why", async () => {
     const dead = await deadMember();
-    const failed: FailedTry[] = [];
-    const client = new Client(kept(connectPatiently([dead], {}, (each) => failed.push(each))));
+    const failed: FailedAttempt[] = [];
+    const client = new Client(kept(connectWaitForReady([dead], {}, (each) => failed.push(each))));
     const error: unknown = await client.put({ key }, { timeoutMs: 500 }).catch((reason: unknown) => reason);
     expect(error).toMatchObject({ code: Code.DeadlineExceeded, message: "context deadline exceeded" });
     expect((error as Error).cause).toBeInstanceOf(ConnectionError);
@@ -103,7 +103,7 @@ describe("a patient channel", () => {
   });
 
   it("ends a wait when it is told to, or closed", async () => {
-    const channel = kept(connectPatiently([await deadMember()]));
+    const channel = kept(connectWaitForReady([await deadMember()]));
     const stop = new AbortController();
     const waiting = new Client(channel).put({ key }, { signal: stop.signal });
     const stream = channel.stream(pb.WatchService.Watch);
@@ -116,8 +116,8 @@ describe("a patient channel", () => {
 
   it("makes a read again as long as there is time, and a write never", async () => {
     server.leaderId = 0n;
-    const failed: FailedTry[] = [];
-    const client = new Client(kept(connectPatiently([address], {}, (each) => failed.push(each))));
+    const failed: FailedAttempt[] = [];
+    const client = new Client(kept(connectWaitForReady([address], {}, (each) => failed.push(each))));
     const metadata = { hasleader: "true" };
     await expect(client.put({ key }, { metadata })).rejects.toMatchObject({
       message: new EtcdError("NoLeader").message,
@@ -155,9 +155,9 @@ describe("which calls are made again", () => {
 
 describe("a watch", () => {
   it("goes on at the next revision when its member was away, and misses nothing", async () => {
-    const client = new Client(kept(connectPatiently([address])));
+    const client = new Client(kept(connectWaitForReady([address])));
     const heard: string[] = [];
-    const seen = follow(kept(connectPatiently([address])), { key, startRevision: 2 });
+    const seen = follow(kept(connectWaitForReady([address])), { key, startRevision: 2 });
     const next = async (): Promise<void> => {
       const { events } = (await seen.next()).value as pb.WatchResponse;
       heard.push(...events.map(({ kv }) => kv!.value.toString()));
@@ -176,8 +176,8 @@ describe("a watch", () => {
   });
 
   it("is told when what it missed was compacted away", async () => {
-    const client = new Client(kept(connectPatiently([address])));
-    const seen = follow(kept(connectPatiently([address])), { key, startRevision: 2 });
+    const client = new Client(kept(connectWaitForReady([address])));
+    const seen = follow(kept(connectWaitForReady([address])), { key, startRevision: 2 });
     await client.put(value("1"));
     await seen.next();
     await service.close();
@@ -190,14 +190,14 @@ describe("a watch", () => {
 
   it("ends at its signal, while its member is away too", async () => {
     const stop = new AbortController();
-    const seen = follow(kept(connectPatiently([await deadMember()])), { key }, { signal: stop.signal });
+    const seen = follow(kept(connectWaitForReady([await deadMember()])), { key }, { signal: stop.signal });
     const next = seen.next();
     stop.abort();
     expect((await next).done).toBe(true);
   });
 
   it("shares its stream, and progress is told to each", async () => {
-    const watches = kept(new Watches(kept(connectPatiently([address]))));
+    const watches = kept(new Watches(kept(connectWaitForReady([address]))));
     const told: string[] = [];
     let wake = (): void => undefined;
     const watch = (name: string): void =>
@@ -226,9 +226,9 @@ describe("a watch", () => {
 
 describe("a lease", () => {
   it("is kept over a restart of its member, until it is gone", async () => {
-    const client = new Client(kept(connectPatiently([address])));
+    const client = new Client(kept(connectWaitForReady([address])));
     const { ID } = await client.leaseGrant({ TTL: 2 });
-    const renewals = keepLease(kept(connectPatiently([address])), ID, 1000, new AbortController().signal);
+    const renewals = keepLease(kept(connectWaitForReady([address])), ID, 1000, new AbortController().signal);
     expect((await renewals.next()).value).toMatchObject({ ID, TTL: 2 });
     await restart();
     expect((await renewals.next()).value).toMatchObject({ ID, TTL: 2 });
@@ -239,14 +239,14 @@ describe("a lease", () => {
   it("that nobody answers for is given up when its time is over", async () => {
     const silent = await silentMember();
     expect(
-      (await keepLease(kept(connectPatiently([silent.address])), 7n, 40, new AbortController().signal).next()).done,
+      (await keepLease(kept(connectWaitForReady([silent.address])), 7n, 40, new AbortController().signal).next()).done,
     ).toBe(true);
   });
 
   it("is renewed once, by a member that comes later", async () => {
-    const { ID } = await new Client(kept(connectPatiently([address]))).leaseGrant({ TTL: 30 });
+    const { ID } = await new Client(kept(connectWaitForReady([address]))).leaseGrant({ TTL: 30 });
     await service.close();
-    const renewed = renewLease(kept(connectPatiently([address])), ID, new AbortController().signal);
+    const renewed = renewLease(kept(connectWaitForReady([address])), ID, new AbortController().signal);
     service = await serveClients(server, { listenUrls: [`http://${address}`] });
     expect(await renewed).toMatchObject({ ID, TTL: 30 });
   });

@@ -12,7 +12,7 @@ const PAUSE_MS = 25;
 const JITTER = 0.1;
 
 /** A failed attempt, whether or not it will be retried. */
-export interface FailedTry {
+export interface FailedAttempt {
   /** "/etcdserverpb.KV/Put" */
   readonly method: string;
   /** zero-based */
@@ -24,7 +24,7 @@ export interface RetryOptions {
   readonly attemptsMax: number;
   /** the number of members that calls can go to */
   readonly members: number;
-  readonly onFailure?: ((failed: FailedTry) => void) | undefined;
+  readonly onFailure?: ((failed: FailedAttempt) => void) | undefined;
 }
 
 export class RetryingChannel implements Channel {

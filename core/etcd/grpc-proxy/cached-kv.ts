@@ -17,7 +17,7 @@ import {
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
 import type { Kv } from "./kv.ts";
-import { RangeCache, type Ticket } from "./range-cache.ts";
+import { RangeCache, type PendingRange } from "./range-cache.ts";
 
 /** The cache key of a request. The result of a linearizable read also serves serializable ones. */
 function nameOf(request: RangeRequest): string {
@@ -75,7 +75,7 @@ export class CachedKv {
   }
 
   async txn(request: TxnRequest, options: CallOptions): Promise<TxnResponse> {
-    const tickets = new Map<RequestOp, Ticket>();
+    const tickets = new Map<RequestOp, PendingRange>();
     for (const op of [...request.success, ...request.failure])
       if (op.requestRange !== undefined) tickets.set(op, this.cache.ask(op.requestRange));
     try {
@@ -99,7 +99,7 @@ export class CachedKv {
     return response;
   }
 
-  private keep(op: RequestOp, response: ResponseOp | undefined, ticket: Ticket | undefined): void {
+  private keep(op: RequestOp, response: ResponseOp | undefined, ticket: PendingRange | undefined): void {
     if (ticket !== undefined && response?.responseRange !== undefined) {
       // A range response without a header, as in a transaction, must not be served for a standalone Range.
       this.cache.forget(ticket);

@@ -8,7 +8,7 @@ export interface KeyInterval {
   readonly rangeEnd: Buffer;
 }
 
-export class KeySpace {
+export class KeyNamespace {
   private readonly end: Buffer;
 
   constructor(readonly prefix: Buffer) {

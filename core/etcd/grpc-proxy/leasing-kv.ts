@@ -29,9 +29,9 @@ import {
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { Event_EventType, type KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
-import { type KeyInterval, KeySpace } from "./key-space.ts";
+import { type KeyInterval, KeyNamespace } from "./key-space.ts";
 import type { Kv } from "./kv.ts";
-import { answerOf, holds, LEASED_KEYS_MAX, LeasedKeys, nameOf } from "./leased-keys.ts";
+import { rangeResponseOf, holds, LEASED_KEYS_MAX, LeasedKeys, nameOf } from "./leased-keys.ts";
 import type { LeasingSession } from "./leasing-session.ts";
 import type { UpstreamWatches } from "./upstream-watches.ts";
 
@@ -39,7 +39,7 @@ const REVOKE = Buffer.from("REVOKE");
 const RETRY_MS = 100;
 
 export class LeasingKv implements Kv {
-  private readonly records: KeySpace;
+  private readonly records: KeyNamespace;
   private readonly owned: LeasedKeys;
   /** for each key, the function that cancels its watch */
   private readonly following = new Map<string, () => void>();
@@ -53,7 +53,7 @@ export class LeasingKv implements Kv {
     prefix: string,
     private readonly session: Pick<LeasingSession, "lease">,
   ) {
-    this.records = new KeySpace(Buffer.from(prefix));
+    this.records = new KeyNamespace(Buffer.from(prefix));
     this.owned = new LeasedKeys((name) => this.unfollow(name));
   }
 
@@ -83,7 +83,7 @@ export class LeasingKv implements Kv {
     )
       return this.inner.range(request, options);
     for (let leased = this.owned.get(key); leased !== undefined; leased = this.owned.get(key)) {
-      if (leased.writing === undefined && this.lease() !== undefined) return answerOf(leased, request);
+      if (leased.writing === undefined && this.lease() !== undefined) return rangeResponseOf(leased, request);
       if (leased.writing === undefined) break;
       await until(leased.writing, options);
     }
@@ -182,7 +182,7 @@ export class LeasingKv implements Kv {
       this.owned.add(key, { revision: header.revision, header, kv, writing: undefined });
       this.follow(key, header.revision);
     }
-    return { response: answerOf({ header, kv }, request), orphan: owner?.lease === lease };
+    return { response: rangeResponseOf({ header, kv }, request), orphan: owner?.lease === lease };
   }
 
   /** No other call in this proxy may be acquiring the key meanwhile. */
@@ -398,7 +398,7 @@ export class LeasingKv implements Kv {
       .reduce((one, other) => (other.revision > one.revision ? other : one));
     const responses = (succeeded ? request.success : request.failure).map(({ requestRange }) => ({
       ...noResponse,
-      responseRange: { ...answerOf(this.owned.get(requestRange!.key)!, requestRange!), header: undefined },
+      responseRange: { ...rangeResponseOf(this.owned.get(requestRange!.key)!, requestRange!), header: undefined },
     }));
     return { header: { ...newest }, succeeded, responses };
   }

@@ -19,13 +19,13 @@ import type {
   TxnResponse,
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
-import type { KeySpace } from "./key-space.ts";
+import type { KeyNamespace } from "./key-space.ts";
 import { asClientError, type Kv } from "./kv.ts";
 
 export class NamespacedKv implements Kv {
   constructor(
     private readonly inner: Kv,
-    private readonly space: KeySpace,
+    private readonly space: KeyNamespace,
   ) {}
 
   async range(request: RangeRequest, options: CallOptions): Promise<RangeResponse> {

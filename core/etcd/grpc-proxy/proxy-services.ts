@@ -16,10 +16,10 @@ import type { Log } from "../server/log.ts";
 import { forwarded } from "./call-options.ts";
 import { KeepAliveSession } from "./keep-alive-session.ts";
 import type { KeepAlives } from "./keep-alives.ts";
-import type { KeySpace } from "./key-space.ts";
+import type { KeyNamespace } from "./key-space.ts";
 import type { CachedKv } from "./cached-kv.ts";
 import { asClientError, type Kv } from "./kv.ts";
-import type { Roster } from "./roster.ts";
+import type { ProxyRegistry } from "./roster.ts";
 import type { Broadcasts } from "./watch-broadcast.ts";
 import { WatchSession } from "./watch-session.ts";
 
@@ -37,10 +37,10 @@ export interface ProxyParts {
   /** for clients that do not require a leader, and for those that do */
   readonly keepAlives: KeepAlives;
   readonly guardedKeepAlives: KeepAlives;
-  readonly space: KeySpace | undefined;
+  readonly space: KeyNamespace | undefined;
   /** --advertise-client-url; "": MemberList is forwarded to the members */
   readonly advertisedUrl: string;
-  readonly roster: Roster | undefined;
+  readonly roster: ProxyRegistry | undefined;
   readonly log: Log;
 }
 

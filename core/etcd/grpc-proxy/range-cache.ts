@@ -16,7 +16,7 @@ interface Interval {
 }
 
 /** A range request that is in flight. */
-export interface Ticket extends Interval {
+export interface PendingRange extends Interval {
   /** 0: the newest */
   readonly revision: number;
   /** a write overlapped the range while the request was in flight */
@@ -37,7 +37,7 @@ export class RangeCache {
   private readonly points = new Map<string, Set<Entry>>();
   /** multi-key entries without a fixed revision */
   private readonly spans = new Set<Entry>();
-  private readonly underWay = new Set<Ticket>();
+  private readonly underWay = new Set<PendingRange>();
   private bytes = 0;
   private compactedRevision = -1;
 
@@ -59,18 +59,18 @@ export class RangeCache {
   }
 
   /** Registers an in-flight range request. Must be followed by `add` or `forget`. */
-  ask({ key, rangeEnd, revision }: Pick<RangeRequest, "key" | "rangeEnd" | "revision">): Ticket {
+  ask({ key, rangeEnd, revision }: Pick<RangeRequest, "key" | "rangeEnd" | "revision">): PendingRange {
     const ticket = { key: Buffer.from(key), rangeEnd: Buffer.from(rangeEnd), revision, spoiled: false };
     if (revision === 0) this.underWay.add(ticket);
     return ticket;
   }
 
-  forget(ticket: Ticket): void {
+  forget(ticket: PendingRange): void {
     this.underWay.delete(ticket);
   }
 
   /** Caches the response to a registered request. */
-  add(ticket: Ticket, name: string, answer: Buffer): void {
+  add(ticket: PendingRange, name: string, answer: Buffer): void {
     this.underWay.delete(ticket);
     const { key, rangeEnd, revision, spoiled } = ticket;
     const old = this.entries.get(name);

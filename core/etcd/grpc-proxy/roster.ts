@@ -56,7 +56,7 @@ function parseEndpoint(value: Buffer): Endpoint | Error {
   }
 }
 
-export class Roster {
+export class ProxyRegistry {
   private readonly endpoints = new Map<string, Endpoint>();
   private readonly stopping = new AbortController();
 

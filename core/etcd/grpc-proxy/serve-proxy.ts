@@ -19,7 +19,7 @@ import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import type { TlsInfo } from "../../base/tls/tls-info.ts";
 import { CachedKv } from "./cached-kv.ts";
 import { KeepAlives } from "./keep-alives.ts";
-import { KeySpace } from "./key-space.ts";
+import { KeyNamespace } from "./key-space.ts";
 import { type Kv, MemberKv } from "./kv.ts";
 import { LeasingKv } from "./leasing-kv.ts";
 import { LeasingSession } from "./leasing-session.ts";
@@ -29,7 +29,7 @@ import { withPayloadLog } from "./payload-log.ts";
 import { addHealthChecks, addMemberMetrics } from "./proxy-pages.ts";
 import { ProxyMetrics } from "./proxy-metrics.ts";
 import { proxyServices } from "./proxy-services.ts";
-import { Roster } from "./roster.ts";
+import { ProxyRegistry } from "./roster.ts";
 import { Upstream } from "./upstream.ts";
 import { UpstreamWatches } from "./upstream-watches.ts";
 import { Broadcasts } from "./watch-broadcast.ts";
@@ -132,7 +132,7 @@ class Proxy implements RunningProxy {
     const members = await options.members();
     const upstream = this.kept(new Upstream(members.endpoints, members.channel));
     this.autoSync(upstream);
-    const space = options.namespace === "" ? undefined : new KeySpace(Buffer.from(options.namespace));
+    const space = options.namespace === "" ? undefined : new KeyNamespace(Buffer.from(options.namespace));
     const watches = this.kept(new UpstreamWatches(upstream, space));
     const keepAlives = this.kept(new KeepAlives(upstream, {}));
     const kv = await this.leasing(await this.layers(upstream, space), upstream, watches, keepAlives);
@@ -144,7 +144,7 @@ class Proxy implements RunningProxy {
       resolver === undefined
         ? undefined
         : this.kept(
-            new Roster(
+            new ProxyRegistry(
               upstream,
               kv,
               watches,
@@ -245,7 +245,7 @@ class Proxy implements RunningProxy {
     return http;
   }
 
-  private async layers(upstream: Upstream, space: KeySpace | undefined): Promise<Kv> {
+  private async layers(upstream: Upstream, space: KeyNamespace | undefined): Promise<Kv> {
     const { log, ordering } = this.options;
     let kv: Kv = new MemberKv(upstream);
     if (ordering) {

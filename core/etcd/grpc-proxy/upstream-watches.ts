@@ -5,9 +5,9 @@
 import { type Channel, type Watcher, type WatchListener, Watches } from "../client/index.ts";
 import type { WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Event } from "../../base/proto/gen/mvccpb.ts";
-import type { KeySpace } from "./key-space.ts";
+import type { KeyNamespace } from "./key-space.ts";
 
-export interface WatchQuestion {
+export interface UpstreamWatchOptions {
   readonly key: Buffer;
   readonly rangeEnd: Buffer;
   /** 0: from now on */
@@ -22,12 +22,12 @@ export class UpstreamWatches {
   /** @param space the namespace of requests and responses; undefined: none */
   constructor(
     channel: Channel,
-    private readonly space: KeySpace | undefined,
+    private readonly space: KeyNamespace | undefined,
   ) {
     this.watches = new Watches(channel);
   }
 
-  watch({ key, rangeEnd, startRevision, metadata }: WatchQuestion, listener: WatchListener): Watcher {
+  watch({ key, rangeEnd, startRevision, metadata }: UpstreamWatchOptions, listener: WatchListener): Watcher {
     const where = this.space?.inside(key, rangeEnd) ?? { key, rangeEnd };
     const request = { ...where, startRevision, progressNotify: true, prevKv: true };
     return this.watches.watch(request, metadata, {

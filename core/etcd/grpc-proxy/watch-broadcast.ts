@@ -9,7 +9,7 @@ import type { StatusError } from "../../base/proto/errors.ts";
 import { ResponseHeader, WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import { type Event, Event_EventType } from "../../base/proto/gen/mvccpb.ts";
 import { sizeInt, Writer } from "../../base/proto/wire.ts";
-import type { UpstreamWatches, WatchQuestion } from "./upstream-watches.ts";
+import type { UpstreamWatches, UpstreamWatchOptions } from "./upstream-watches.ts";
 
 /** A broadcast with at least this many watchers is not merged into another. */
 const FEW = 5;
@@ -136,7 +136,7 @@ class Group {
 
   constructor(
     private readonly watches: UpstreamWatches,
-    private readonly question: Omit<WatchQuestion, "startRevision">,
+    private readonly question: Omit<UpstreamWatchOptions, "startRevision">,
     private readonly saved: Saved,
     private readonly onEmpty: () => void,
   ) {}

@@ -9,7 +9,7 @@ import { type ConfChangeContext, decodeContext, decodeMember, type Member } from
 import { MembershipError } from "./membership-error.ts";
 
 /** The current and the removed members of the cluster. */
-export interface Roster {
+export interface MemberSet {
   readonly members: ReadonlyMap<bigint, Member>;
   readonly removed: ReadonlySet<bigint>;
 }
@@ -19,7 +19,7 @@ export interface Roster {
  * @throws EtcdError MemberNotFound | MemberExists | PeerUrlExists | MemberNotLearner | TooManyLearners
  * @throws MembershipError if its context cannot be decoded
  */
-export function validateChange({ members, removed }: Roster, change: ConfChange, maxLearners: number): void {
+export function validateChange({ members, removed }: MemberSet, change: ConfChange, maxLearners: number): void {
   const id = change.nodeId;
   if (removed.has(id)) throw new EtcdError("MemberNotFound");
   switch (change.type) {

@@ -3,7 +3,7 @@
  * server/storage/backend.go): selects the snapshot and the database that belongs to it, and rejects inconsistent files.
  */
 import { join } from "node:path";
-import { giveName, openBackend } from "../backend/open-backend.ts";
+import { renameDatabase, openBackend } from "../backend/open-backend.ts";
 import type { Backend, BackendOptions } from "../backend/backend.ts";
 import { decodeV2Snapshot } from "../membership/v2-snapshot.ts";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -200,7 +200,7 @@ async function restoreMovedAside(disk: Disk, path: string): Promise<boolean> {
   const aside = asidePath(path);
   if (!(await disk.exists(aside))) return false;
   const lock = await disk.lock(aside);
-  await giveName(disk, lock, aside, path);
+  await renameDatabase(disk, lock, aside, path);
   await lock.release();
   return true;
 }
@@ -236,7 +236,7 @@ export async function openReceived(
   }
   await raiseIndex(disk, clock, received, at.index, options);
   const lock = await disk.lock(received);
-  await giveName(disk, lock, received, names.database);
+  await renameDatabase(disk, lock, received, names.database);
   return openBackend(disk, clock, names.database, options, lock);
 }
 

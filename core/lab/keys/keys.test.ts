@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { Client, connectPatiently } from "../../etcd/client/index.ts";
+import { Client, connectWaitForReady } from "../../etcd/client/index.ts";
 import { type ClientService, serveClients } from "../../etcd/rpc/serve-clients.ts";
 import { MemoryServer } from "../../etcd/rpc/testing/memory-server.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
@@ -20,7 +20,7 @@ let answers: number[];
 beforeEach(async () => {
   server = await MemoryServer.open();
   service = await serveClients(server, { listenUrls: ["http://127.0.0.1:0"] });
-  client = new Client(connectPatiently(service.addresses));
+  client = new Client(connectWaitForReady(service.addresses));
   answers = [];
   const range = client.range.bind(client);
   vi.spyOn(client, "range").mockImplementation(async (...asked) => {

@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { Database } from "../../etcd/bbolt/database.ts";
-import { BboltError, damaged } from "../../etcd/bbolt/errors.ts";
+import { BboltError, corruptionError } from "../../etcd/bbolt/errors.ts";
 import { findMeta } from "../../etcd/bbolt/find-meta.ts";
 import { reachablePages } from "../../etcd/bbolt/reachability.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
@@ -36,7 +36,7 @@ export async function readSnapshot(real: string, shown: string): Promise<Snapsho
       const meta = await findMeta(file, real);
       const needed = meta.hwm * meta.pageSize;
       if (file.size() < needed)
-        throw damaged(
+        throw corruptionError(
           "bbolt.truncated",
           real,
           file.size(),

@@ -5,10 +5,10 @@ import {
   type Channel,
   type ChannelOptions,
   Client,
-  connectPatiently,
+  connectWaitForReady,
   ConnectionError,
   Credentials,
-  type FailedTry,
+  type FailedAttempt,
   type User,
 } from "../../etcd/client/index.ts";
 import { Code, goErrorText, goStatusText, StatusError } from "../../base/proto/errors.ts";
@@ -91,11 +91,11 @@ export class Connection {
 
   private dial(endpoints: readonly string[], logger = "etcd-client"): Channel {
     const target = `etcd-endpoints://${endpoints[0]!.replace(/^(https?|unixs?):(\/\/)?/, "")}`;
-    return connectPatiently(endpoints, this.options, (failed) => this.tell(logger, target, failed));
+    return connectWaitForReady(endpoints, this.options, (failed) => this.tell(logger, target, failed));
   }
 
   /** The line that etcd's client logs of a call that failed. */
-  private tell(logger: string, target: string, { method, attempt, error }: FailedTry): void {
+  private tell(logger: string, target: string, { method, attempt, error }: FailedAttempt): void {
     if (!this.io.signal.aborted)
       logLine(
         this.io,

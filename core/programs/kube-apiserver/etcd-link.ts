@@ -1,5 +1,5 @@
 /** An API server's link to one etcd cluster: the connection, the store and the compactor. */
-import { Client, connectPatiently, Watches } from "../../etcd/client/index.ts";
+import { Client, connectWaitForReady, Watches } from "../../etcd/client/index.ts";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
@@ -31,7 +31,7 @@ export function linkEtcd(
   trace: StoreTrace,
   log: Log,
 ): EtcdLink {
-  const channel = connectPatiently(servers, {
+  const channel = connectWaitForReady(servers, {
     addressBook,
     dialTimeoutMs: 20_000,
     keepaliveTimeMs: 30_000,

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { KeyIndex } from "./key-index.ts";
-import { LIVES_KEPT } from "./recent-lives.ts";
+import { KEY_CHANGES_KEPT } from "./recent-lives.ts";
 
 const bytes = (text: string): Buffer => Buffer.from(text);
 
@@ -30,7 +30,7 @@ it("counts the keys of every revision, also of those before the changes that it 
   const counts = [0];
   // enough changes per revision that the log is cut in the middle of one
   const changes = 1000;
-  for (let main = 1; main * changes < 4 * LIVES_KEPT; main++) {
+  for (let main = 1; main * changes < 4 * KEY_CHANGES_KEPT; main++) {
     for (let sub = 0; sub < changes; sub++) {
       const key = String((main * 337 + sub * 7) % 2003);
       const dead = living.delete(key);

@@ -7,7 +7,7 @@ import type { RevisionSet } from "../revision.ts";
 import { NONE } from "./arena.ts";
 import { type Drop, type Entry, KeyTable } from "./key-table.ts";
 import { KeyTree } from "./key-tree.ts";
-import { RecentLives } from "./recent-lives.ts";
+import { RecentKeyChanges } from "./recent-lives.ts";
 
 export class KeyIndex {
   /** Use this to read entries. Revisions are added through `record`. */
@@ -15,7 +15,7 @@ export class KeyIndex {
   private readonly tree = new KeyTree(this.table);
   /** exactly the entries that have something to compact */
   private compactable: Entry[] = [];
-  private readonly lives = new RecentLives();
+  private readonly lives = new RecentKeyChanges();
 
   /** the number of keys that currently exist */
   get liveCount(): number {

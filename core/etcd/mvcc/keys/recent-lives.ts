@@ -6,9 +6,9 @@
 import type { Entry } from "./key-table.ts";
 
 /** At least this many changes are kept, and at most twice as many. */
-export const LIVES_KEPT = 8192;
+export const KEY_CHANGES_KEPT = 8192;
 
-export class RecentLives {
+export class RecentKeyChanges {
   private readonly entries: Entry[] = [];
   /** in order; negative for a deletion */
   private readonly revisions: number[] = [];
@@ -16,7 +16,7 @@ export class RecentLives {
   private forgotten = 0;
 
   add(entry: Entry, revision: number, deleted: boolean): void {
-    if (this.entries.length === 2 * LIVES_KEPT) this.forget(LIVES_KEPT);
+    if (this.entries.length === 2 * KEY_CHANGES_KEPT) this.forget(KEY_CHANGES_KEPT);
     this.entries.push(entry);
     this.revisions.push(deleted ? -revision : revision);
   }

@@ -1,5 +1,5 @@
 /** kubeadm's etcd operations: checking health, adding a member as a learner and promoting it, and removing a member. */
-import { Client, connectPatiently } from "../../../etcd/client/index.ts";
+import { Client, connectWaitForReady } from "../../../etcd/client/index.ts";
 import { StatusError } from "../../../base/proto/errors.ts";
 import { ClusterService, MaintenanceService, type Member } from "../../../base/proto/gen/etcdserverpb.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
@@ -41,7 +41,7 @@ async function ask<T>(
             () => hostTime(io),
           ),
         };
-  const channel = connectPatiently(urls, { addressBook: io.addressBook, dialTimeoutMs: CALL_MS, ...tls });
+  const channel = connectWaitForReady(urls, { addressBook: io.addressBook, dialTimeoutMs: CALL_MS, ...tls });
   try {
     return await work(new Client(channel));
   } catch (error) {
