@@ -9,7 +9,7 @@ import { parseArgs } from "node:util";
 import { Figures, printMarkdown, printTable } from "./figures.ts";
 import { growth } from "./growth.ts";
 import { failovers, type Plan, singleMember, snapshots, starts, threeMembers } from "./measures.ts";
-import { hasReal, rival } from "./pair.ts";
+import { hasReal, referenceEtcd } from "./pair.ts";
 import { shellFigures } from "./shell.ts";
 import { hasChromium, windowFigures } from "./window.ts";
 
@@ -79,7 +79,7 @@ for (const name of values.only?.split(",") ?? Object.keys(measures)) {
 }
 const rows = figures.rows();
 console.log(
-  `${availableParallelism()} cores of ${cpus()[0]?.model}, ${type()}, Node ${process.versions.node}, compared with etcd ${rival?.version ?? "(none)"}\n`,
+  `${availableParallelism()} cores of ${cpus()[0]?.model}, ${type()}, Node ${process.versions.node}, compared with etcd ${referenceEtcd?.version ?? "(none)"}\n`,
 );
 (values.markdown ? printMarkdown : printTable)(rows);
 if (values.json !== undefined) writeFileSync(values.json, `${JSON.stringify(rows, undefined, 2)}\n`);

@@ -10,7 +10,7 @@ import { get, keyOf, put, rangeOf, VALUE } from "./calls.ts";
 import { fanOut } from "./fan-out.ts";
 import { type Figures, mean, median } from "./figures.ts";
 import { type Call, generate } from "./generator.ts";
-import { firstWrite, follows, kinds, leaderOf, pause, programOf, rival, type Side, withBoth } from "./pair.ts";
+import { firstWrite, waitUntilFollowing, kinds, leaderOf, pause, programOf, referenceEtcd, type Side, withBoth } from "./pair.ts";
 import { cpuSeconds, residentMegabytes } from "./process-figures.ts";
 
 const run = promisify(execFile);
@@ -248,7 +248,7 @@ export async function failovers(figures: Figures, plan: Plan): Promise<void> {
           took - (firstCandidate(cluster, since) - since),
         );
         await leader.start(cluster.initialCluster, "existing");
-        await follows(leader);
+        await waitUntilFollowing(leader);
         await pause(300);
       }
     }
@@ -272,7 +272,7 @@ export async function snapshots(figures: Figures, plan: Plan): Promise<void> {
       for (const { real, cluster } of inTurn(sides, round)) {
         const file = join(cluster.folder, "bench.db");
         const target = join(cluster.folder, "restored");
-        const [ctl, utl] = real ? [rival!.etcdctl, rival!.etcdutl] : [dist("etcdctl"), dist("etcdutl")];
+        const [ctl, utl] = real ? [referenceEtcd!.etcdctl, referenceEtcd!.etcdutl] : [dist("etcdctl"), dist("etcdutl")];
         const timed = async (command: readonly string[]): Promise<number> => {
           const started = performance.now();
           await run(command[0]!, command.slice(1), { env: { ...process.env, ETCDCTL_API: "3" } });

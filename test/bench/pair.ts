@@ -11,12 +11,12 @@ const installed =
     ? undefined
     : { version: "installed", etcd: realEtcd, etcdctl: realEtcdctl, etcdutl: realEtcdctl };
 /** The real etcd to compare with: the newest that is installed, or the one that REAL_ETCD names. */
-export const rival = [...pinnedReleases.filter(isBuilt), installed].find(
+export const referenceEtcd = [...pinnedReleases.filter(isBuilt), installed].find(
   (one) => one?.version === (process.env.REAL_ETCD ?? one?.version),
 );
-export const hasReal = rival !== undefined;
+export const hasReal = referenceEtcd !== undefined;
 /** The program, in the form that the member harness expects. */
-export const programOf = (real: boolean): string | false => real && rival!.etcd;
+export const programOf = (real: boolean): string | false => real && referenceEtcd!.etcd;
 /** false: ours, true: real etcd */
 export const kinds: readonly boolean[] = hasReal ? [false, true] : [false];
 
@@ -103,7 +103,7 @@ async function statusOf(url: string): Promise<GatewayStatus | undefined> {
 }
 
 /** Waits until a restarted member knows a leader. */
-export async function follows(member: MemberProcess, timeoutMs = 20_000): Promise<void> {
+export async function waitUntilFollowing(member: MemberProcess, timeoutMs = 20_000): Promise<void> {
   const deadline = performance.now() + timeoutMs;
   for (;;) {
     const leader = (await statusOf(member.clientUrl))?.leader;

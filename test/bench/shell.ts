@@ -13,7 +13,7 @@ import { createLab, spawnNodeMember } from "../../core/lab/index.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { ourEtcd } from "../peers/harness/programs.ts";
-import { hasReal, rival } from "./pair.ts";
+import { hasReal, referenceEtcd } from "./pair.ts";
 
 /** each line, and how many times it is run per round */
 const LINES: readonly (readonly [line: string, times: number])[] = [
@@ -39,7 +39,7 @@ async function timed(type: Type, line: string, times: number): Promise<number> {
 
 /** A bash that reads commands from a pipe and signals when each has finished. */
 function realBash(endpoint: string): { readonly type: Type; readonly end: () => void } {
-  const PATH = [...(rival === undefined ? [] : [dirname(rival.etcdctl)]), process.env.PATH].join(delimiter);
+  const PATH = [...(referenceEtcd === undefined ? [] : [dirname(referenceEtcd.etcdctl)]), process.env.PATH].join(delimiter);
   const bash = spawn("bash", ["--norc"], {
     stdio: ["pipe", "pipe", "ignore"],
     env: { ...process.env, PATH, ETCDCTL_ENDPOINTS: endpoint },

@@ -8,7 +8,7 @@ import { keyOf, VALUE } from "./calls.ts";
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-export function share(values: readonly number[], part: number): number {
+export function percentile(values: readonly number[], part: number): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? Number.NaN;
 }
@@ -108,7 +108,7 @@ export async function rendererLoad(page: Page, run: () => Promise<unknown>): Pro
 }
 
 /** The compressed size of the built UI, in kB. */
-export function packedWindow(folder: string): number {
+export function compressedUiSize(folder: string): number {
   const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((one) => one.isFile());
   return files.reduce((sum, one) => sum + gzipSync(readFileSync(join(one.parentPath, one.name))).length, 0) / 1000;
 }

@@ -15,7 +15,7 @@ import { VALUE } from "./calls.ts";
 import { type Figures, median } from "./figures.ts";
 import { residentMegabytes } from "./process-figures.ts";
 import { telemetryCost } from "./telemetry-cost.ts";
-import { agesOfEntries, frameTimes, packedWindow, rendererLoad, share, SteadyPuts } from "./window-measures.ts";
+import { agesOfEntries, frameTimes, compressedUiSize, rendererLoad, percentile, SteadyPuts } from "./window-measures.ts";
 
 const project = fileURLToPath(new URL("../../", import.meta.url));
 export const hasChromium = chromiumPath !== undefined;
@@ -69,7 +69,7 @@ async function underLoad(figures: Figures, page: Page, endpoint: string): Promis
     "lower",
     await rendererLoad(page, async () => (frames = await frameTimes(page, MEASURED_MS))),
   );
-  figures.note(false, "frame time, cluster view under load, p95", "ms", "lower", share(frames, 0.95));
+  figures.note(false, "frame time, cluster view under load, p95", "ms", "lower", percentile(frames, 0.95));
   await page.getByTestId("view-log").click();
   let ages: readonly number[] = [];
   figures.note(
@@ -80,7 +80,7 @@ async function underLoad(figures: Figures, page: Page, endpoint: string): Promis
     await rendererLoad(page, async () => (ages = await agesOfEntries(page, MEASURED_MS))),
   );
   figures.note(false, "event-to-paint latency under load (from Raft log append)", "ms", "lower", median(ages));
-  figures.note(false, "event-to-paint latency under load, p95", "ms", "lower", share(ages, 0.95));
+  figures.note(false, "event-to-paint latency under load, p95", "ms", "lower", percentile(ages, 0.95));
   figures.note(false, "puts per second during UI load", "/s", "higher", puts.stop());
 }
 
@@ -142,7 +142,7 @@ export async function windowFigures(figures: Figures): Promise<void> {
     figures.note(false, "npm start to first paint of a cluster with a leader", "ms", "lower", painted);
     figures.note(false, "event-to-paint latency (from Raft log append)", "ms", "lower", median(ages));
     figures.note(false, "resident memory of the whole lab", "MB", "lower", memory);
-    figures.note(false, "UI bundle size, compressed", "kB", "lower", packedWindow(join(project, "dist/window")));
+    figures.note(false, "UI bundle size, compressed", "kB", "lower", compressedUiSize(join(project, "dist/window")));
     await underLoad(figures, page, endpoint);
     await page.goto("about:blank");
     const members = family(lab.pid!).filter((pid) =>

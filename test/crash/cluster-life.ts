@@ -6,14 +6,14 @@ import { StatusError } from "../../core/base/proto/errors.ts";
 import { MaintenanceService } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
-import { keptHashes } from "../peers/harness/kept-hashes.ts";
+import { memberHashes } from "../peers/harness/kept-hashes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
 import { checkDatabase } from "./database-check.ts";
 import { Ledger, PREFIX } from "./ledger.ts";
 import { Load } from "./load.ts";
-import type { Death } from "./mortal-disk.ts";
+import type { CrashTrigger } from "./mortal-disk.ts";
 import type { Plan } from "./plan.ts";
-import type { MortalProgram } from "./program.ts";
+import type { CrashProgram } from "./program.ts";
 
 /** So that a second of load brings what otherwise takes a day. */
 const flags = ["--snapshot-count=30", "--snapshot-catchup-entries=10", "--max-wals=2", "--max-snapshots=2"];
@@ -28,18 +28,18 @@ const MEMORY = "/dev/shm";
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
-export class ClusterLife {
+export class CrashCluster {
   readonly ledger = new Ledger();
   private load!: Load;
 
   private constructor(
-    private readonly program: MortalProgram,
+    private readonly program: CrashProgram,
     readonly cluster: ClusterProcesses,
   ) {}
 
   /** As the first round wants it: a member whose point is one of its birth comes to it as it is made. */
-  static async begin(program: MortalProgram, seed: number, plan: Plan): Promise<ClusterLife> {
-    const life = new ClusterLife(
+  static async begin(program: CrashProgram, seed: number, plan: Plan): Promise<CrashCluster> {
+    const life = new CrashCluster(
       program,
       await ClusterProcesses.create(false, seed % 4 === 0 || !existsSync(MEMORY) ? undefined : MEMORY),
     );
@@ -122,7 +122,7 @@ export class ClusterLife {
       throw new Error(`${member.plan.name} ended by itself, with ${code ?? signal}: ${lastLines(member)}`);
   }
 
-  private destine({ dataDir }: MemberProcess, { point, nth, moment }: Death): void {
+  private destine({ dataDir }: MemberProcess, { point, nth, moment }: CrashTrigger): void {
     writeFileSync(`${dataDir}.death`, JSON.stringify({ point, nth, moment }));
   }
 
@@ -155,7 +155,7 @@ export class ClusterLife {
   }
 
   /** Tells a member that runs of its death. */
-  private async warn(victim: MemberProcess, death: Death): Promise<void> {
+  private async warn(victim: MemberProcess, death: CrashTrigger): Promise<void> {
     this.destine(victim, death);
     process.kill(victim.pid, "SIGHUP");
     await this.until(victim, () => !existsSync(`${victim.dataDir}.death`));
@@ -184,7 +184,7 @@ export class ClusterLife {
       await Promise.all(
         clients.map((client) => client.range({ key: Buffer.from(PREFIX) }, { timeoutMs: PATIENCE_MS })),
       );
-      const hashes = await keptHashes(members, { timeoutMs: PATIENCE_MS });
+      const hashes = await memberHashes(members, { timeoutMs: PATIENCE_MS });
       if (new Set(hashes).size !== 1)
         throw new Error(`members differ (revision, compacted, hash): ${hashes.join(", ")}`);
       if (this.ledger.compacted > 0 && Number(hashes[0]!.split(" ")[1]) < this.ledger.compacted)

@@ -2,7 +2,7 @@
 import type { Disk, DiskFile } from "../../core/base/platform/disk.ts";
 import { type Operation, pointOf } from "./points.ts";
 
-export interface Death {
+export interface CrashTrigger {
   readonly point: string;
   /** at which of the calls with this name, from 1 */
   readonly nth: number;
@@ -17,13 +17,13 @@ function die(): never {
   for (;;);
 }
 
-export class MortalDisk implements Disk {
-  private death: Death | undefined;
+export class CrashDisk implements Disk {
+  private death: CrashTrigger | undefined;
   private left = 0;
 
   constructor(private readonly disk: Disk) {}
 
-  meet(death: Death): void {
+  meet(death: CrashTrigger): void {
     this.death = death;
     this.left = death.nth;
   }

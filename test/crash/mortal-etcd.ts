@@ -9,14 +9,14 @@ import { run } from "../../core/programs/etcd/run.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { nodeDisk } from "../../core/base/platform/node/disk.ts";
 import { Wal } from "../../core/etcd/wal/wal.ts";
-import { type Death, MortalDisk } from "./mortal-disk.ts";
+import { type CrashTrigger, CrashDisk } from "./mortal-disk.ts";
 
 const SEGMENT_BYTES = 8 * 1024;
 /** period of clearing away, and how long a log stays whole after a snapshot was sent */
 const SELDOM_MS = 30_000;
 const SOON_MS = 500;
 
-const disk = new MortalDisk({ ...nodeDisk });
+const disk = new CrashDisk({ ...nodeDisk });
 const calls = ["open", "exists", "list", "makeDirectory", "rename", "remove", "syncDirectory", "lock"] as const;
 for (const name of calls) Object.assign(nodeDisk, { [name]: disk[name].bind(disk) });
 
@@ -32,7 +32,7 @@ const argv = process.argv.slice(2);
 const file = `${argv.find((flag) => flag.startsWith("--data-dir="))!.slice("--data-dir=".length)}.death`;
 function hearOfDeath(): void {
   if (!existsSync(file)) return;
-  disk.meet(JSON.parse(readFileSync(file, "utf8")) as Death);
+  disk.meet(JSON.parse(readFileSync(file, "utf8")) as CrashTrigger);
   rmSync(file);
 }
 hearOfDeath();

@@ -1,13 +1,13 @@
 /** Derives the plan of a round from its seed. */
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";
-import type { Death } from "./mortal-disk.ts";
-import { type Occasion, points } from "./points.ts";
+import type { CrashTrigger } from "./mortal-disk.ts";
+import { type CrashCondition, points } from "./points.ts";
 
 export interface Plan {
   /** of the cluster: a lone member has nobody to get back from what its disk did not keep */
   readonly members: 1 | 3;
   /** undefined: killed from outside, at a random time */
-  readonly at: (Death & { readonly occasion: Occasion }) | undefined;
+  readonly at: (CrashTrigger & { readonly occasion: CrashCondition }) | undefined;
   /** the member that crashes first */
   readonly victim: number;
   /** how many others are killed with it: with all of them, only disks know what was acknowledged */

@@ -1,7 +1,7 @@
 /** The crash points: a member's disk calls, each named after the operation and the file. */
 
 /** What must go on for a member to come to a point. */
-export type Occasion =
+export type CrashCondition =
   /** clients write */
   | "load"
   /** its database is being defragmented */
@@ -41,13 +41,13 @@ export function pointOf(operation: Operation, path: string, position = Infinity)
 }
 
 interface Point {
-  readonly occasion: Occasion;
+  readonly occasion: CrashCondition;
   readonly name: string;
   /** many such calls a second; otherwise one or two for each occasion */
   readonly often: boolean;
 }
 
-const at = (occasion: Occasion, names: readonly string[], often = false): Point[] =>
+const at = (occasion: CrashCondition, names: readonly string[], often = false): Point[] =>
   names.map((name) => ({ occasion, name, often }));
 
 export const points: readonly Point[] = [

@@ -29,15 +29,15 @@ const tool = async (name: string): Promise<unknown> => import(pathToFileURL(join
 
 const KEPT_MS = 24 * 3600 * 1000;
 
-export class MortalProgram {
+export class CrashProgram {
   private constructor(private readonly folder: string) {}
 
-  static async make(): Promise<MortalProgram> {
+  static async make(): Promise<CrashProgram> {
     const { bundleScript } = (await tool("bundle.mjs")) as Bundles;
     const { launcherText } = (await tool("launcher.mjs")) as Launchers;
     const { text: script } = await bundleScript("mortal-etcd", { entryPoints: [join(here, "mortal-etcd.ts")] });
     const parent = join(project, "node_modules", ".cache", "mortal-etcd");
-    const program = new MortalProgram(join(parent, createHash("sha256").update(script).digest("hex").slice(0, 16)));
+    const program = new CrashProgram(join(parent, createHash("sha256").update(script).digest("hex").slice(0, 16)));
     if (existsSync(program.folder)) return program;
     mkdirSync(parent, { recursive: true });
     // another run may still be using that of other sources

@@ -1,7 +1,7 @@
 /** Runs rounds in sequence, reusing a cluster until a round needs a new one. Several sequences can run in parallel. */
-import { ClusterLife } from "./cluster-life.ts";
+import { CrashCluster } from "./cluster-life.ts";
 import { type Plan, describePlan, planOf } from "./plan.ts";
-import { MortalProgram } from "./program.ts";
+import { CrashProgram } from "./program.ts";
 
 export interface Outcome {
   /** what to tell of each round that failed */
@@ -24,7 +24,7 @@ export async function runRounds(
   { from, count, rows }: Rounds,
   tell: (line: string) => void = () => undefined,
 ): Promise<Outcome> {
-  const program = await MortalProgram.make();
+  const program = await CrashProgram.make();
   const outcome: Outcome = { failures: [], deaths: new Map(), acknowledged: 0 };
   const length = Math.ceil(count / rows);
   const starts = Array.from({ length: rows }, (_, row) => from + row * length);
@@ -35,13 +35,13 @@ export async function runRounds(
 }
 
 async function runRow(
-  program: MortalProgram,
+  program: CrashProgram,
   from: number,
   end: number,
   outcome: Outcome,
   tell: (line: string) => void,
 ): Promise<void> {
-  let life: ClusterLife | undefined;
+  let life: CrashCluster | undefined;
   let born = from;
   const bury = async (keep: boolean): Promise<void> => {
     outcome.acknowledged += life?.ledger.acknowledged ?? 0;
@@ -55,7 +55,7 @@ async function runRow(
       try {
         if (plan.at?.occasion === "birth" || life?.size !== plan.members) await bury(false);
         if (life === undefined) born = seed;
-        life ??= await ClusterLife.begin(program, seed, plan);
+        life ??= await CrashCluster.begin(program, seed, plan);
         const reached = await life.round(plan);
         const name = reached ? nameOf(plan) : "";
         outcome.deaths.set(name, (outcome.deaths.get(name) ?? 0) + 1);

@@ -12,7 +12,7 @@ import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { runLines, type SmallWorld, smallWorld } from "../../core/userland/testing/small-world.ts";
 import { snippets } from "../shell/corpus/snippets.ts";
 import { CASES, FUZZ_TIMEOUT_MS, SEED } from "./mutate.ts";
-import { foreignLine, refuseConnections, refuseListeners } from "./on-a-host.ts";
+import { findLeakedLine, refuseConnections, refuseListeners } from "./on-a-host.ts";
 
 /** Lines for each command. */
 const LINES = Math.ceil(CASES / 500);
@@ -114,7 +114,7 @@ async function wronglyAnswered(linesFor: (world: SmallWorld) => AsyncIterable<st
   const problems: string[] = [];
   try {
     for await (const line of linesFor(world)) {
-      const wrong = await typed(world, line).then((said) => foreignLine(said, world.folder), String);
+      const wrong = await typed(world, line).then((said) => findLeakedLine(said, world.folder), String);
       // what a script has as its data is no word of ours
       if (wrong !== undefined && !/undefined|NaN/.test(line)) problems.push(`${line}  =>  ${wrong}`);
     }

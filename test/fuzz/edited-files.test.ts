@@ -15,7 +15,7 @@ import type { LabShape } from "../../core/contract/labs.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { fakeMembers } from "../../core/lab/testing/fake-members.ts";
 import { CASES, SEED } from "./mutate.ts";
-import { foreignLine, refuseConnections } from "./on-a-host.ts";
+import { findLeakedLine, refuseConnections } from "./on-a-host.ts";
 
 const ROUNDS = Math.ceil(CASES / 400);
 const VALUES = [
@@ -163,7 +163,7 @@ it.each(["systemd", "kubeadm"] as const)(
         );
       }
       const wrong = await inLab(folder, flavour, lookAround).then(
-        (said) => foreignLine(said, base),
+        (said) => findLeakedLine(said, base),
         (error: unknown) => (error as Error).stack,
       );
       if (wrong !== undefined) problems.push(`round ${round} of seed ${SEED}: ${wrong}\n${edits.join("\n")}`);

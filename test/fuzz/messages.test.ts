@@ -17,10 +17,10 @@ import { decodeV2Snapshot } from "../../core/etcd/membership/v2-snapshot.ts";
 import { parseGoJson, GoJsonError } from "../../core/etcd/membership/go-json.ts";
 import { encodeValues } from "../peers/differential/values.ts";
 import { kvStep } from "../peers/differential/generate-kv.ts";
-import { Dice, type Known } from "../peers/differential/step.ts";
+import { StepRandom, type GeneratorState } from "../peers/differential/step.ts";
 import { fuzz, FUZZ_TIMEOUT_MS } from "./mutate.ts";
 
-const known: Known = {
+const known: GeneratorState = {
   target: "3.6",
   revision: 50,
   compacted: 10,
@@ -32,7 +32,7 @@ const known: Known = {
 };
 
 /** Requests of KV as clients send them. */
-const requests = Array.from({ length: 200 }, (_, index) => kvStep(new Dice(1, index), known))
+const requests = Array.from({ length: 200 }, (_, index) => kvStep(new StepRandom(1, index), known))
   .flatMap((step) =>
     step.kind === "call" ? step.requests.map((request) => encodeValues(step.method.request, request)) : [],
   )

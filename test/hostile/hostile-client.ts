@@ -57,7 +57,7 @@ export function dial(port: number, options: { readonly pauses?: boolean } = {}):
 }
 
 /** Sends it and waits until the member ends the connection, or a moment has passed. */
-export async function throwAt(port: number, bytes: Buffer, waitMs = 150): Promise<void> {
+export async function sendRaw(port: number, bytes: Buffer, waitMs = 150): Promise<void> {
   const socket = await dial(port);
   await new Promise<void>((resolve) => {
     const timer = setTimeout(resolve, waitMs);

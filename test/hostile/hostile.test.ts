@@ -24,7 +24,7 @@ import {
   PREFACE,
   residentMiB,
   stillServes,
-  throwAt,
+  sendRaw,
 } from "./hostile-client.ts";
 
 const SCALE = Number(process.env.HOSTILE_SCALE ?? 1);
@@ -74,7 +74,7 @@ const block = headerBlock(CALL_HEADERS);
 describe("garbage", () => {
   it("random bytes on every port", async () => {
     for (const port of [member.plan.clientPort, member.plan.peerPort, metricsPort])
-      await Promise.all(Array.from({ length: 30 }, () => throwAt(port, randomBytes(random, 1 + random.below(2000)))));
+      await Promise.all(Array.from({ length: 30 }, () => sendRaw(port, randomBytes(random, 1 + random.below(2000)))));
   });
 
   it("HTTP/2 truncated at any byte, and random frames after a valid preface", async () => {
@@ -86,7 +86,7 @@ describe("garbage", () => {
     const cuts = Array.from({ length: call.length }, (_, length) => call.subarray(0, length)).filter(
       (_, index) => index % 3 === 0,
     );
-    await Promise.all(cuts.map((cut) => throwAt(member.plan.clientPort, cut, 50)));
+    await Promise.all(cuts.map((cut) => sendRaw(member.plan.clientPort, cut, 50)));
     const frames = (): Buffer =>
       Buffer.concat(
         Array.from({ length: 20 }, () =>
@@ -94,12 +94,12 @@ describe("garbage", () => {
         ),
       );
     await Promise.all(
-      Array.from({ length: 40 }, () => throwAt(member.plan.clientPort, Buffer.concat([begin, frames()]), 100)),
+      Array.from({ length: 40 }, () => sendRaw(member.plan.clientPort, Buffer.concat([begin, frames()]), 100)),
     );
   });
 
   it("false lengths: frames of 16 MiB, messages of 4 GiB", async () => {
-    await throwAt(member.plan.clientPort, Buffer.concat([begin, http2Frame(0, 0, 1, Buffer.alloc(100), 0xffffff)]));
+    await sendRaw(member.plan.clientPort, Buffer.concat([begin, http2Frame(0, 0, 1, Buffer.alloc(100), 0xffffff)]));
     const connection = new Connection(member.clientUrl);
     const answer = await connection.call("/etcdserverpb.KV/Put", Buffer.from("00ffffffff", "hex"));
     connection.close();
@@ -112,7 +112,7 @@ describe("garbage", () => {
     const endless = Buffer.from(
       `GET /health HTTP/1.1\r\n${Array.from({ length: 12_000 }, (_, index) => `x-${index}: ${"y".repeat(100)}\r\n`).join("")}`,
     );
-    for (const port of [member.plan.clientPort, member.plan.peerPort, metricsPort]) await throwAt(port, endless);
+    for (const port of [member.plan.clientPort, member.plan.peerPort, metricsPort]) await sendRaw(port, endless);
   });
 });
 
@@ -127,7 +127,7 @@ describe("floods", () => {
       http2Frame(1, 0, 1, many.subarray(0, 16_000)),
       ...Array.from({ length: 500 }, () => http2Frame(9, 0, 1, Buffer.alloc(8000, 0x10))),
     ];
-    await Promise.all(Array.from({ length: 5 }, () => throwAt(member.plan.clientPort, Buffer.concat(frames), 300)));
+    await Promise.all(Array.from({ length: 5 }, () => sendRaw(member.plan.clientPort, Buffer.concat(frames), 300)));
   });
 
   it("streams that are reset as soon as they are opened", async () => {
@@ -138,7 +138,7 @@ describe("floods", () => {
       ]),
     );
     await Promise.all(
-      Array.from({ length: 2 }, () => throwAt(member.plan.clientPort, Buffer.concat([begin, ...resets]), 1000)),
+      Array.from({ length: 2 }, () => sendRaw(member.plan.clientPort, Buffer.concat([begin, ...resets]), 1000)),
     );
   });
 

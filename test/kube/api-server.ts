@@ -12,7 +12,7 @@ import type { RealKubectl } from "./real-kubectl.ts";
 import { ownProgram, Servers } from "./servers.ts";
 import { outcomeOf, run } from "../peers/harness/run.ts";
 
-export interface Said {
+export interface KubectlResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly code: number;
@@ -132,7 +132,7 @@ export class ApiServer {
     execFileSync(ownProgram("etcdctl"), ["--endpoints", `127.0.0.1:${this.etcdPort}`, ...args]);
 
   /** What the real one says, however it ends. */
-  readonly real = async (argv: readonly string[]): Promise<Said> => {
+  readonly real = async (argv: readonly string[]): Promise<KubectlResult> => {
     const { folder } = this;
     const ended = await outcomeOf(this.kubectl.program, argv, {
       cwd: folder,
@@ -146,7 +146,7 @@ export class ApiServer {
   };
 
   /** @param until what it has printed when it is interrupted */
-  readonly own = async (argv: readonly string[], until?: RegExp): Promise<Said> => {
+  readonly own = async (argv: readonly string[], until?: RegExp): Promise<KubectlResult> => {
     const { folder } = this;
     const interrupt = new AbortController();
     const said = { stdout: "", stderr: "" };
@@ -174,12 +174,12 @@ export class ApiServer {
 
   /** What the real one and our own say, but for ages and what changes from one moment to the next. */
   readonly both = async (argv: string[]): Promise<[real: string, own: string]> => [
-    timeless(await this.real(argv)),
-    timeless(await this.own(argv)),
+    withoutTimes(await this.real(argv)),
+    withoutTimes(await this.own(argv)),
   ];
 }
 
-export function timeless({ stdout, stderr }: Said): string {
+export function withoutTimes({ stdout, stderr }: KubectlResult): string {
   const steady = stdout
     .replace(/ +\d+(s|m\d*s?)( +|(?=\n))/g, " AGE ")
     .replace(/^\d+(s|m\d*s?) /gm, "AGE ")

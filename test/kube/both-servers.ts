@@ -12,7 +12,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { newPrivateKey } from "../../core/base/tls/authority.ts";
 import { freePorts } from "../peers/harness/ports.ts";
-import type { Question } from "./questions/question.ts";
+import type { ApiRequest } from "./questions/question.ts";
 import { ownProgram, Servers } from "./servers.ts";
 
 export interface Answer {
@@ -88,7 +88,7 @@ export class BothApiServers {
     await this.servers.close();
   }
 
-  both(question: Question): Promise<[own: Answer, ours: Answer]> {
+  both(question: ApiRequest): Promise<[own: Answer, ours: Answer]> {
     return Promise.all([this.ask(this.ports[0], question), this.ask(this.ports[1], question)]);
   }
 
@@ -119,7 +119,7 @@ export class BothApiServers {
     );
   }
 
-  private async ask(port: number, { method, path, body, type, accept }: Question): Promise<Answer> {
+  private async ask(port: number, { method, path, body, type, accept }: ApiRequest): Promise<Answer> {
     const sent = body === undefined ? undefined : typeof body === "string" ? body : JSON.stringify(body);
     const headers = {
       accept: accept ?? "application/json",

@@ -6,7 +6,7 @@ import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { sorted } from "../../core/programs/kubectl/objects/json.ts";
-import { ApiServer, type Said, timeless } from "./api-server.ts";
+import { ApiServer, type KubectlResult, withoutTimes } from "./api-server.ts";
 import { NO_KUBECTL, realKubectls } from "./real-kubectl.ts";
 
 const kubectl = realKubectls.find(({ minor }) => minor === 32);
@@ -18,8 +18,8 @@ const KINDS = "nodes,pods,services,configmaps,secrets,deployments,cronjobs,roleb
 const wordsOf = (line: string): string[] => line.match(/(?:'[^']*'|\S)+/g)!.map((word) => word.replaceAll("'", ""));
 
 /** Without what each server has of its own. */
-const steady = (server: ApiServer, said: Said): string =>
-  timeless(said)
+const steady = (server: ApiServer, said: KubectlResult): string =>
+  withoutTimes(said)
     // the real one writes the fields of what it makes in the order of Go's types
     .replace(/^\{\n[^]*^\}$|(?<=^ +)\{".*\}$/gm, (json) => JSON.stringify(sorted(JSON.parse(json))))
     .replaceAll('"annotations":{},', "")

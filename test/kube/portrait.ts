@@ -87,7 +87,7 @@ function lineOf(plural: string, object: KubeObject, [name, state]: readonly [str
   ].join("; ");
 }
 
-export async function portraitOf(client: KubeClient, namespace: string): Promise<string[]> {
+export async function summarizeNamespace(client: KubeClient, namespace: string): Promise<string[]> {
   const lines = Object.entries(KINDS).map(async ([where, tell]) => {
     const [group, plural] = where.split(" ") as [string, string];
     const { items } = await client.call<{ items: KubeObject[] }>("GET", `/${group}/namespaces/${namespace}/${plural}`);

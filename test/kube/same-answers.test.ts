@@ -12,15 +12,15 @@ import { isDeepStrictEqual } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { type Answer, BothApiServers } from "./both-servers.ts";
-import { ADMISSION, ADMISSION_GROUND, ADMISSION_READY } from "./questions/admission.ts";
-import { CHANGES, CHANGES_GROUND } from "./questions/changes.ts";
+import { ADMISSION, ADMISSION_SETUP, ADMISSION_READY } from "./questions/admission.ts";
+import { CHANGES, CHANGES_SETUP } from "./questions/changes.ts";
 import { EVICTIONS } from "./questions/evictions.ts";
-import { handling, making, WATCHES, withStatus } from "./questions/objects.ts";
-import { homeOf, type Manifest, MERGE, type Question } from "./questions/question.ts";
+import { commonRequests, creationRequest, WATCHES, withStatus } from "./questions/objects.ts";
+import { collectionPathOf, type Manifest, MERGE, type ApiRequest } from "./questions/question.ts";
 import { REFUSALS } from "./questions/refusals.ts";
 import { RULES, SHARING } from "./questions/rules.ts";
-import { CHANGED_DIFFERENTLY, patchBetween, slipsOf, TAKEN_DIFFERENTLY } from "./questions/slips.ts";
-import { WARNINGS, WARNINGS_GROUND } from "./questions/warnings.ts";
+import { KNOWN_UPDATE_DIFFERENCES, patchBetween, mutationsOf, KNOWN_CREATE_DIFFERENCES } from "./questions/slips.ts";
+import { WARNINGS, WARNINGS_SETUP } from "./questions/warnings.ts";
 
 const program = process.env["PEER_KUBE_APISERVER"];
 const SLIP_STEP = process.env["SLIPS"] === "all" ? 1 : 10;
@@ -100,7 +100,7 @@ describe.skipIf(program === undefined)(
     beforeAll(() => servers.start(), 120_000);
     afterAll(() => servers.close(), 60_000);
 
-    async function differences(questions: readonly Question[]): Promise<unknown[]> {
+    async function differences(questions: readonly ApiRequest[]): Promise<unknown[]> {
       const found: unknown[] = [];
       for (const question of questions) {
         const [own, ours] = (await servers.both(question)).map((answer) => plain(answer)) as [Answer, Answer];
@@ -116,9 +116,9 @@ describe.skipIf(program === undefined)(
     /** As dry runs, before the object itself is there. */
     async function slipsTakenDifferently({ status: _, ...object }: Manifest): Promise<string[]> {
       const found: string[] = [];
-      for (const { what, object: body } of slipsOf(object)) {
-        if (slips++ % SLIP_STEP !== 0 || TAKEN_DIFFERENTLY.some(([known]) => known.test(what))) continue;
-        const [own, ours] = (await servers.both({ method: "POST", path: `${homeOf(object)}?dryRun=All`, body })).map(
+      for (const { what, object: body } of mutationsOf(object)) {
+        if (slips++ % SLIP_STEP !== 0 || KNOWN_CREATE_DIFFERENCES.some(([known]) => known.test(what))) continue;
+        const [own, ours] = (await servers.both({ method: "POST", path: `${collectionPathOf(object)}?dryRun=All`, body })).map(
           verdict,
         );
         if (own !== ours) found.push(`${what}: ${own} | ${ours}`);
@@ -129,11 +129,11 @@ describe.skipIf(program === undefined)(
     /** As dry runs, once the object is there: only whether they are taken. */
     async function slipsChangedDifferently({ status: _, ...object }: Manifest): Promise<string[]> {
       const found: string[] = [];
-      const path = `${homeOf(object)}/${object.metadata.name}?dryRun=All`;
-      for (const { what, object: after } of slipsOf(object)) {
+      const path = `${collectionPathOf(object)}/${object.metadata.name}?dryRun=All`;
+      for (const { what, object: after } of mutationsOf(object)) {
         if (
           slips++ % SLIP_STEP !== 0 ||
-          [...TAKEN_DIFFERENTLY, ...CHANGED_DIFFERENTLY].some(([known]) => known.test(what))
+          [...KNOWN_CREATE_DIFFERENCES, ...KNOWN_UPDATE_DIFFERENCES].some(([known]) => known.test(what))
         )
           continue;
         const [own, ours] = await servers.both({
@@ -150,10 +150,10 @@ describe.skipIf(program === undefined)(
     it("invalid mutations of objects are rejected alike, and valid objects are created alike", async () => {
       for (const object of objects) {
         expect.soft(await slipsTakenDifferently(object)).toEqual([]);
-        expect(await differences([making(object)])).toEqual([]);
+        expect(await differences([creationRequest(object)])).toEqual([]);
         expect.soft(await slipsChangedDifferently(object)).toEqual([]);
         // two refusals would be alike too
-        const path = `${homeOf(object)}/${object.metadata.name}`;
+        const path = `${collectionPathOf(object)}/${object.metadata.name}`;
         expect((await servers.both({ method: "GET", path })).map(({ status }) => `${status} ${path}`)).toEqual([
           `200 ${path}`,
           `200 ${path}`,
@@ -187,7 +187,7 @@ describe.skipIf(program === undefined)(
     it.each(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object] as const))(
       "%s is read, changed and refused alike",
       async (_, object) => {
-        expect(await differences(handling(object))).toEqual([]);
+        expect(await differences(commonRequests(object))).toEqual([]);
       },
     );
 
@@ -213,7 +213,7 @@ describe.skipIf(program === undefined)(
     });
 
     it("admission sets defaults and rejects alike", async () => {
-      expect.soft(await differences(ADMISSION_GROUND)).toEqual([]);
+      expect.soft(await differences(ADMISSION_SETUP)).toEqual([]);
       await expect
         .poll(async () => (await servers.both(ADMISSION_READY)).map(({ status }) => status), { timeout: 30_000 })
         .toEqual([200, 200]);
@@ -221,7 +221,7 @@ describe.skipIf(program === undefined)(
     });
 
     it("ports and addresses are allocated alike, and immutable fields stay immutable", async () => {
-      expect.soft(await differences(CHANGES_GROUND)).toEqual([]);
+      expect.soft(await differences(CHANGES_SETUP)).toEqual([]);
       expect(await differences(CHANGES)).toEqual([]);
     });
 
@@ -243,14 +243,14 @@ describe.skipIf(program === undefined)(
     });
 
     it("deprecated and suspicious values get the same warnings", async () => {
-      expect.soft(await differences(WARNINGS_GROUND)).toEqual([]);
+      expect.soft(await differences(WARNINGS_SETUP)).toEqual([]);
       expect(await differences(WARNINGS)).toEqual([]);
     });
 
     it("a finalizer without a path is taken by the same kinds", async () => {
       for (const object of objects) {
         const body = { ...object, metadata: { ...object.metadata, finalizers: ["resources-finalizer.example.com"] } };
-        const [own, ours] = (await servers.both({ method: "POST", path: `${homeOf(object)}?dryRun=All`, body })).map(
+        const [own, ours] = (await servers.both({ method: "POST", path: `${collectionPathOf(object)}?dryRun=All`, body })).map(
           verdict,
         );
         expect.soft(`${object.kind} ${ours}`).toBe(`${object.kind} ${own}`);
@@ -284,7 +284,7 @@ describe.skipIf(program === undefined)(
     it("production objects are created, given their status and listed alike", async () => {
       for (const object of objectsOf("described.yaml")) {
         // admission learns of what was made before, such as a priority class, a moment later
-        const trial: Question = { ...making(object), path: `${homeOf(object)}?dryRun=All` };
+        const trial: ApiRequest = { ...creationRequest(object), path: `${collectionPathOf(object)}?dryRun=All` };
         await expect
           .poll(async () => (await servers.both(trial))[0].body, { timeout: 30_000 })
           .toMatchObject({ kind: object.kind });

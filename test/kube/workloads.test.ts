@@ -18,7 +18,7 @@ import { SimulatedPods } from "../../core/kubernetes/controllers/simulated/pods.
 import { freePorts } from "../peers/harness/ports.ts";
 import { ApiServer } from "./api-server.ts";
 import { isBuilt } from "./empty-hosts.ts";
-import { portraitOf } from "./portrait.ts";
+import { summarizeNamespace } from "./portrait.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
 /** Each poll makes eleven list requests per scenario, so polling more often would slow the server down. */
@@ -68,7 +68,7 @@ async function play(
       if (change.startsWith("+ ")) wanted.push(change.slice(2));
       else expect(wanted.splice(wanted.indexOf(change.slice(2)), 1)).toEqual([change.slice(2)]);
     }
-    await expect.poll(() => portraitOf(client, namespace), { ...WAIT, message: line }).toEqual(wanted.sort());
+    await expect.poll(() => summarizeNamespace(client, namespace), { ...WAIT, message: line }).toEqual(wanted.sort());
   }
 }
 

@@ -2,7 +2,7 @@
  * Tests our member processes with the real etcdctl: the basic API, restarts, failover, leases and leadership transfer.
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { keptHashes } from "../peers/harness/kept-hashes.ts";
+import { memberHashes } from "../peers/harness/kept-hashes.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { etcdctl, needsPeers, realEtcdctl } from "../peers/harness/programs.ts";
 import { Writer, missingFrom } from "../peers/harness/writer.ts";
@@ -63,7 +63,7 @@ describe.skipIf(realEtcdctl === undefined)(`members as processes, seen by the re
     await Promise.all(cluster.members.map((member) => member.start(cluster.initialCluster, "new")));
     await Promise.all(cluster.members.map((member) => member.ready()));
     for (const member of cluster.members) expect(await missingFrom(member.clientUrl, writer.acknowledged)).toEqual([]);
-    expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+    expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
   });
 
   it("a follower forwards lease renewals to the leader, and expired leases delete their keys on all members", async () => {

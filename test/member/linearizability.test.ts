@@ -11,10 +11,10 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Client, connectAll } from "../../core/etcd/client/index.ts";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { violationsOf } from "../linearizability/key-model.ts";
-import { keptHashes } from "../peers/harness/kept-hashes.ts";
+import { memberHashes } from "../peers/harness/kept-hashes.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { PREFIX, StormClients } from "./storm/clients.ts";
-import { brokenOrder, lostOrInvented } from "./storm/judge.ts";
+import { revisionOrderViolations, lostOrPhantomWrites } from "./storm/judge.ts";
 import { Nemesis } from "./storm/nemesis.ts";
 import { StormWatcher, wholeHistory } from "./storm/watchers.ts";
 
@@ -65,8 +65,8 @@ describe("random faults on three members", () => {
           expect(watcher.wrong).toEqual([]);
           expect(watcher.events).toEqual(whole);
         }
-        expect(lostOrInvented(clients.told, operations, whole!)).toEqual([]);
-        expect(brokenOrder(clients.told)).toEqual([]);
+        expect(lostOrPhantomWrites(clients.told, operations, whole!)).toEqual([]);
+        expect(revisionOrderViolations(clients.told)).toEqual([]);
         expect(violationsOf(operations)).toEqual([]);
       } catch (error) {
         keep({
@@ -77,7 +77,7 @@ describe("random faults on three members", () => {
         });
         throw error;
       }
-      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+      expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
       // it was a storm
       expect(nemesis.deeds.length).toBeGreaterThanOrEqual(DEEDS_MIN);
       expect(writes()).toBeGreaterThanOrEqual(WRITES_MIN);

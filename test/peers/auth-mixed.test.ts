@@ -1,7 +1,7 @@
 /** In mixed clusters, users, roles and tokens that are created through one implementation are valid on the other. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import { keptHashes } from "./harness/kept-hashes.ts";
+import { memberHashes } from "./harness/kept-hashes.ts";
 import type { MemberProcess } from "./harness/member-process.ts";
 import { etcdctl } from "./harness/programs.ts";
 import { describeWithEach } from "./harness/real-etcds.ts";
@@ -25,7 +25,7 @@ describeWithEach("auth in clusters with etcd", ["installed", "3.7.1"], ({ etcd: 
     return /Error: (.*)/.exec(stderr)?.[1] ?? stderr;
   };
   const hashes = async (): Promise<string[]> => [
-    ...new Set(await keptHashes(cluster.members, { user: { name: "root", password: "rootpw" } })),
+    ...new Set(await memberHashes(cluster.members, { user: { name: "root", password: "rootpw" } })),
   ];
 
   it.each([

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { WatchCreateRequest, WatchRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import { keptHashes } from "./harness/kept-hashes.ts";
+import { memberHashes } from "./harness/kept-hashes.ts";
 import type { MemberProcess } from "./harness/member-process.ts";
 import { type Outcome, etcdctl } from "./harness/programs.ts";
 import { describeWithEach } from "./harness/real-etcds.ts";
@@ -71,7 +71,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     }
     await writer.stop();
     for (const member of cluster.members) expect(await missingFrom(member.clientUrl, writer.acknowledged)).toEqual([]);
-    expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+    expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
     const { stdout } = await etcdctl(cluster.endpoints, "member", "list");
     for (const member of cluster.members)
       expect(stdout).toContain(`started, ${member.plan.name}, ${member.peerUrl}, ${member.clientUrl}`);
@@ -105,7 +105,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
       await third.ready();
       expect((await etcdctl([second.clientUrl], "put", "from", "second")).stdout).toBe("OK\n");
       expect((await etcdctl([third.clientUrl], "get", "from")).stdout).toBe("from\nsecond\n");
-      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+      expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
 
       const id = await first.id();
       await untilDone(() => etcdctl([second.clientUrl], "member", "remove", id));
@@ -113,7 +113,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
       cluster.members.shift();
       expect((await etcdctl([third.clientUrl], "put", "from", "both")).stdout).toBe("OK\n");
       expect((await etcdctl([second.clientUrl], "get", "from")).stdout).toBe("from\nboth\n");
-      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+      expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
     },
   );
 
@@ -137,7 +137,7 @@ describeWithEach("mixed clusters with etcd", ["installed", "3.7.1"], ({ minor, e
     await writer.more(50);
     await writer.stop();
     expect(await missingFrom(follower!.clientUrl, writer.acknowledged)).toEqual([]);
-    expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+    expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
     expect(follower!.output).toMatch(/applied snapshot/);
     // and starts again from what it got
     await follower!.stop("SIGKILL");

@@ -7,7 +7,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Churn } from "./harness/churn.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import { keptHashes } from "./harness/kept-hashes.ts";
+import { memberHashes } from "./harness/kept-hashes.ts";
 import type { MemberProcess } from "./harness/member-process.ts";
 import { type Outcome, etcdctl } from "./harness/programs.ts";
 import { describeWithEach } from "./harness/real-etcds.ts";
@@ -133,14 +133,14 @@ describeWithEach("ours in one cluster with etcd", ["installed"], ({ minor, etcd 
       expect(churn.done).toBeGreaterThan(50);
       for (const member of cluster.members)
         expect(await missingFrom(member.clientUrl, writer.acknowledged, 30_000)).toEqual([]);
-      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+      expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
       const gone = followers.find((member) => member !== behind)!;
       const goneId = await gone.id();
       await untilDone(() => etcdctl([behind.clientUrl], "member", "remove", goneId));
       await gone.ended();
       cluster.members.splice(cluster.members.indexOf(gone), 1);
       await untilDone(() => etcdctl([added.clientUrl], "put", "last", "one"));
-      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+      expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
       for (const { output } of cluster.members) expect(output).not.toMatch(/panic|"level":"(fatal|panic)"/);
     },
   );

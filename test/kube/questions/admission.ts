@@ -2,21 +2,21 @@
  * Admission defaults and rejections: limits, quotas, Pod Security, runtime classes, webhooks, and the CEL rules of a
  * custom resource.
  */
-import { MERGE, type Question } from "./question.ts";
+import { MERGE, type ApiRequest } from "./question.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 
-const make = (path: string, name: string, object: Json): Question => ({
+const make = (path: string, name: string, object: Json): ApiRequest => ({
   method: "POST",
   path,
   body: { metadata: { name }, ...object },
 });
 const inside = (namespace: string, plural: string): string => `/api/v1/namespaces/${namespace}/${plural}`;
-const pod = (namespace: string, container: Json = {}, spec: Json = {}): Question =>
+const pod = (namespace: string, container: Json = {}, spec: Json = {}): ApiRequest =>
   make(`${inside(namespace, "pods")}?dryRun=All`, "p", {
     spec: { containers: [{ name: "c", image: "nginx", ...container }], ...spec },
   });
-const namespace = (name: string, labels: Json = {}): Question[] => [
+const namespace = (name: string, labels: Json = {}): ApiRequest[] => [
   make("/api/v1/namespaces", name, { metadata: { name, labels } }),
   make(inside(name, "serviceaccounts"), "default", {}),
 ];
@@ -24,7 +24,7 @@ const security = (mode: string, level: string): Json => ({ [`pod-security.kubern
 
 const HARD = { pods: "2", "requests.cpu": "1", "limits.memory": "1Gi", configmaps: "0" };
 const WEBHOOKS = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations";
-const webhook = (name: string, failurePolicy: string): Question =>
+const webhook = (name: string, failurePolicy: string): ApiRequest =>
   make(WEBHOOKS, name, {
     webhooks: [
       {
@@ -55,7 +55,7 @@ const SPEC = {
 const RANGES = "/apis/rules.example.com/v1/namespaces/default/ranges";
 
 /** What the questions below rest on. Plugins learn of it a moment later. */
-export const ADMISSION_GROUND: readonly Question[] = [
+export const ADMISSION_SETUP: readonly ApiRequest[] = [
   ...namespace("limited"),
   make(inside("limited", "limitranges"), "l", {
     spec: {
@@ -110,12 +110,12 @@ export const ADMISSION_GROUND: readonly Question[] = [
 ];
 
 /** Answered with 200 when the last of the ground is served. */
-export const ADMISSION_READY: Question = { method: "GET", path: RANGES };
+export const ADMISSION_READY: ApiRequest = { method: "GET", path: RANGES };
 
-const range = (name: string, spec: Json): Question =>
+const range = (name: string, spec: Json): ApiRequest =>
   make(RANGES, name, { apiVersion: "rules.example.com/v1", kind: "Range", spec });
 
-export const ADMISSION: readonly Question[] = [
+export const ADMISSION: readonly ApiRequest[] = [
   ...[{}, { limits: { cpu: "2" } }, { requests: { cpu: "10m" } }, { requests: { cpu: "700m" } }].map((resources) =>
     pod("limited", { resources }),
   ),

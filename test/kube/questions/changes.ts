@@ -2,7 +2,7 @@
  * Values that are allocated on create or update, and the updates that are allowed later. These requests are not dry
  * runs, because dry runs allocate nothing.
  */
-import { MERGE, type Question } from "./question.ts";
+import { MERGE, type ApiRequest } from "./question.ts";
 
 const SPACE = "/namespaces/changes";
 const SERVICES = `/api/v1${SPACE}/services`;
@@ -12,14 +12,14 @@ const PODS = `/api/v1${SPACE}/pods`;
 
 type Json = Readonly<Record<string, unknown>>;
 
-const make = (path: string, name: string, spec: Json): Question => ({
+const make = (path: string, name: string, spec: Json): ApiRequest => ({
   method: "POST",
   path,
   body: { metadata: { name }, spec },
 });
-const merge = (path: string, body: Json): Question => ({ method: "PATCH", path, type: MERGE, body });
+const merge = (path: string, body: Json): ApiRequest => ({ method: "PATCH", path, type: MERGE, body });
 /** One after the other. */
-const life = (path: string, name: string, spec: Json, ...changes: readonly Json[]): Question[] => [
+const life = (path: string, name: string, spec: Json, ...changes: readonly Json[]): ApiRequest[] => [
   make(path, name, spec),
   ...changes.map((change) => merge(`${path}/${name}`, { spec: change })),
 ];
@@ -30,7 +30,7 @@ const selector = { app: "x" };
 const dns = (more: Json): Json[] =>
   ["TCP", "UDP"].map((protocol) => ({ name: protocol.toLowerCase(), port: 53, protocol, ...more }));
 
-const OF_SERVICES: readonly Question[] = [
+const OF_SERVICES: readonly ApiRequest[] = [
   ...[8080, 32000, 30001, 30001].map((nodePort, index) =>
     make(SERVICES, `fixed-${index}`, { type: "NodePort", ports: [https, { ...http, nodePort }] }),
   ),
@@ -71,7 +71,7 @@ const OF_SERVICES: readonly Question[] = [
 const size = (storage: string): Json => ({ resources: { requests: { storage } } });
 const claim = { accessModes: ["ReadWriteOnce"], ...size("2Gi") };
 
-const OF_CLAIMS: readonly Question[] = [
+const OF_CLAIMS: readonly ApiRequest[] = [
   ...life(
     CLAIMS,
     "waiting",
@@ -97,7 +97,7 @@ const elsewhere = { nodeSelector: { disk: "ssd" } };
 const uid = { "batch.kubernetes.io/controller-uid": "6f0c2f0e-5d51-4b7c-9a55-0d1c3e5f7a91" };
 const labelled = (labels: Json): Json => ({ template: { ...once, metadata: { labels } } });
 
-const OF_JOBS: readonly Question[] = [
+const OF_JOBS: readonly ApiRequest[] = [
   // as `get -o yaml` printed it, in a cluster that was lost
   make(JOBS, "restored", { selector: { matchLabels: uid }, ...labelled(uid) }),
   make(JOBS, "named", labelled({ "job-name": "another" })),
@@ -121,7 +121,7 @@ const OF_JOBS: readonly Question[] = [
   ),
 ];
 
-const OF_PODS: readonly Question[] = [
+const OF_PODS: readonly ApiRequest[] = [
   ...life(
     PODS,
     "plain",
@@ -139,14 +139,14 @@ const OF_PODS: readonly Question[] = [
 ];
 
 const BINDINGS = `/api/v1${SPACE}/bindings`;
-const binding = (name: string, target: Json, metadata: Json = {}): Question => ({
+const binding = (name: string, target: Json, metadata: Json = {}): ApiRequest => ({
   method: "POST",
   path: BINDINGS,
   body: { metadata: { name, ...metadata }, target },
 });
 const node = { kind: "Node", name: "spare" };
 
-const OF_BINDINGS: readonly Question[] = [
+const OF_BINDINGS: readonly ApiRequest[] = [
   make(PODS, "gated", { containers, schedulingGates: [{ name: "example.com/wait" }] }),
   {
     method: "POST",
@@ -161,13 +161,13 @@ const OF_BINDINGS: readonly Question[] = [
     path,
   })),
   ...["first", "second"].map((by) => binding("plain", node, { annotations: { by } })),
-  ...[`${PODS}/plain`, BINDINGS, `${BINDINGS}/plain`, "/api/v1/bindings"].map((path): Question => ({
+  ...[`${PODS}/plain`, BINDINGS, `${BINDINGS}/plain`, "/api/v1/bindings"].map((path): ApiRequest => ({
     method: "GET",
     path,
   })),
 ];
 
-const OF_REQUESTS: readonly Question[] = [
+const OF_REQUESTS: readonly ApiRequest[] = [
   make("/apis/certificates.k8s.io/v1/certificatesigningrequests", "none", {
     signerName: "example.com/own",
     usages: ["any"],
@@ -176,17 +176,17 @@ const OF_REQUESTS: readonly Question[] = [
   { method: "POST", path: "/apis/authentication.k8s.io/v1/selfsubjectreviews", body: {} },
 ];
 
-export const CHANGES_GROUND: readonly Question[] = [
+export const CHANGES_SETUP: readonly ApiRequest[] = [
   make("/api/v1/namespaces", "changes", {}),
   { method: "POST", path: `/api/v1${SPACE}/serviceaccounts`, body: { metadata: { name: "default" } } },
-  ...["growing", "rigid"].map((name): Question => ({
+  ...["growing", "rigid"].map((name): ApiRequest => ({
     method: "POST",
     path: "/apis/storage.k8s.io/v1/storageclasses",
     body: { metadata: { name }, provisioner: "example.com/disks", allowVolumeExpansion: name === "growing" },
   })),
 ];
 
-export const CHANGES: readonly Question[] = [
+export const CHANGES: readonly ApiRequest[] = [
   ...OF_SERVICES,
   ...OF_JOBS,
   ...OF_PODS,

@@ -1,22 +1,22 @@
 /** Evictions against disruption budgets whose status is set manually, because no controller runs. */
-import { MERGE, type Question } from "./question.ts";
+import { MERGE, type ApiRequest } from "./question.ts";
 
 const PODS = "/api/v1/namespaces/shop/pods";
 const BUDGETS = "/apis/policy/v1/namespaces/shop/poddisruptionbudgets";
 const labels = { evicted: "soon" };
 
-const status = (path: string, value: object): Question => ({
+const status = (path: string, value: object): ApiRequest => ({
   method: "PATCH",
   path: `${path}/status`,
   type: MERGE,
   body: { status: value },
 });
-const budget = (name: string): Question => ({
+const budget = (name: string): ApiRequest => ({
   method: "POST",
   path: BUDGETS,
   body: { metadata: { name }, spec: { minAvailable: 2, selector: { matchLabels: labels } } },
 });
-const counts = (currentHealthy: number, disruptionsAllowed: number): Question =>
+const counts = (currentHealthy: number, disruptionsAllowed: number): ApiRequest =>
   status(`${BUDGETS}/first`, {
     observedGeneration: 1,
     expectedPods: 4,
@@ -25,8 +25,8 @@ const counts = (currentHealthy: number, disruptionsAllowed: number): Question =>
     disruptionsAllowed,
   });
 
-function pod(name: string, ready?: "True" | "False"): Question[] {
-  const made: Question = {
+function pod(name: string, ready?: "True" | "False"): ApiRequest[] {
+  const made: ApiRequest = {
     method: "POST",
     path: PODS,
     body: { metadata: { name, labels }, spec: { nodeName: "n", containers: [{ name: "c", image: "i" }] } },
@@ -37,7 +37,7 @@ function pod(name: string, ready?: "True" | "False"): Question[] {
 }
 
 /** With what is left of the pod and of the budget. */
-const evict = (name: string, query = "", named = name): Question[] => [
+const evict = (name: string, query = "", named = name): ApiRequest[] => [
   {
     method: "POST",
     path: `${PODS}/${name}/eviction${query}`,
@@ -47,7 +47,7 @@ const evict = (name: string, query = "", named = name): Question[] => [
   { method: "GET", path: `${BUDGETS}/first` },
 ];
 
-export const EVICTIONS: readonly Question[] = [
+export const EVICTIONS: readonly ApiRequest[] = [
   ...["a", "b", "c"].flatMap((name) => pod(name, "True")),
   ...pod("unready", "False"),
   ...pod("pending"),

@@ -2,7 +2,7 @@
  * Requests that apply to any object: create it, read it in each format, update it in each way, and make common
  * mistakes.
  */
-import { APPLY, homeOf, type Manifest, MERGE, OPERATIONS, type Question, STRATEGIC } from "./question.ts";
+import { APPLY, collectionPathOf, type Manifest, MERGE, OPERATIONS, type ApiRequest, STRATEGIC } from "./question.ts";
 
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
 
@@ -11,7 +11,7 @@ const START =
   "/api/v1/namespaces/shop/configmaps?watch=1&allowWatchBookmarks=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=1";
 
 /** A watch that begins with all there is, as client-go's informers do; its mark says what an empty list looks like. */
-export const WATCHES: readonly Question[] = [
+export const WATCHES: readonly ApiRequest[] = [
   { method: "GET", path: START },
   { method: "GET", path: START, accept: METADATA },
   {
@@ -21,41 +21,41 @@ export const WATCHES: readonly Question[] = [
   { method: "GET", path: `${START}&fieldSelector=metadata.name%3Dnosuch` },
 ];
 
-export function making(object: Manifest): Question {
-  return { method: "POST", path: `${homeOf(object)}?fieldManager=kubectl-create&fieldValidation=Strict`, body: object };
+export function creationRequest(object: Manifest): ApiRequest {
+  return { method: "POST", path: `${collectionPathOf(object)}?fieldManager=kubectl-create&fieldValidation=Strict`, body: object };
 }
 
 /** It is made, gets the status that its file says, and is shown as `kubectl get` asks for it. */
-export function withStatus(object: Manifest): readonly Question[] {
+export function withStatus(object: Manifest): readonly ApiRequest[] {
   const { status, ...wanted } = object;
-  const path = `${homeOf(object)}/${object.metadata.name}`;
-  const told: Question = { method: "PATCH", path: `${path}/status?fieldManager=k`, type: MERGE, body: { status } };
+  const path = `${collectionPathOf(object)}/${object.metadata.name}`;
+  const told: ApiRequest = { method: "PATCH", path: `${path}/status?fieldManager=k`, type: MERGE, body: { status } };
   return [
-    making(wanted as Manifest),
+    creationRequest(wanted as Manifest),
     ...(status === undefined ? [] : [told]),
     { method: "GET", path: `${path}?includeObject=None`, accept: TABLE },
   ];
 }
 
-export function handling(object: Manifest): readonly Question[] {
-  const home = homeOf(object);
+export function commonRequests(object: Manifest): readonly ApiRequest[] {
+  const home = collectionPathOf(object);
   const { metadata, kind } = object;
   const path = `${home}/${metadata.name}`;
   const named = (name: string | undefined, more: object = {}): Manifest => ({
     ...object,
     metadata: { ...metadata, name, ...more } as Manifest["metadata"],
   });
-  const patch = (type: string, body: unknown, query = "?fieldManager=k"): Question => ({
+  const patch = (type: string, body: unknown, query = "?fieldManager=k"): ApiRequest => ({
     method: "PATCH",
     path: `${path}${query}`,
     type,
     body,
   });
-  const post = (body: unknown, query = ""): Question => ({ method: "POST", path: `${home}${query}`, body });
+  const post = (body: unknown, query = ""): ApiRequest => ({ method: "POST", path: `${home}${query}`, body });
   const labelled = named(metadata.name, { labels: { a: "c" } });
   const unknown = { spec: { frob: 1 }, frob: { a: 1 } };
   const isRole = kind === "ClusterRole" || kind === "ClusterRoleBinding";
-  const table: Question = { method: "GET", path: home, accept: TABLE };
+  const table: ApiRequest = { method: "GET", path: home, accept: TABLE };
   return [
     { method: "GET", path },
     post(object),

@@ -3,7 +3,7 @@ import { RESOURCES } from "../../../core/kubernetes/schema/index.ts";
 import { groupVersion } from "../../../core/kubernetes/server/served-type.ts";
 
 /** A request that two API servers are to answer alike. */
-export interface Question {
+export interface ApiRequest {
   readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
   readonly path: string;
   /** text as it is, anything else as JSON */
@@ -29,7 +29,7 @@ export const OPERATIONS = "application/json-patch+json";
 export const APPLY = "application/apply-patch+yaml";
 
 /** Where objects of its kind are made; a type that a definition adds is in namespaces, with a plain plural. */
-export function homeOf({ apiVersion, kind, metadata }: Manifest): string {
+export function collectionPathOf({ apiVersion, kind, metadata }: Manifest): string {
   const type = RESOURCES.find((one) => one.kind === kind && apiVersion === groupVersion(one));
   const version = apiVersion === "v1" ? "/api/v1" : `/apis/${apiVersion}`;
   return `${version}${type?.namespaced === false ? "" : `/namespaces/${metadata.namespace ?? "default"}`}/${type?.plural ?? `${kind.toLowerCase()}s`}`;

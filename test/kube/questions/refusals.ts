@@ -1,12 +1,12 @@
 /** Malformed requests: invalid bodies, patches, options, selectors and paths. */
-import { APPLY, MERGE, OPERATIONS, type Question, STRATEGIC } from "./question.ts";
+import { APPLY, MERGE, OPERATIONS, type ApiRequest, STRATEGIC } from "./question.ts";
 
 const MAPS = "/api/v1/namespaces/default/configmaps";
 const TABS = "/apis/stable.example.com/v1/namespaces/default/crontabs";
 const SETS = "/apis/apps/v1/namespaces/default/deployments";
 const YAML_WORDS = "another YAML parser has other words";
 
-const post = (path: string, body: unknown, more: Partial<Question> = {}): Question => ({
+const post = (path: string, body: unknown, more: Partial<ApiRequest> = {}): ApiRequest => ({
   method: "POST",
   path,
   body,
@@ -28,7 +28,7 @@ const BODIES = [
   "{} x",
 ];
 
-function bodies(): Question[] {
+function bodies(): ApiRequest[] {
   const twice = '{"metadata":{"name":"qq","name":"q"}, "datum": 1}';
   return [
     ...BODIES.flatMap((body) => [post(`${MAPS}?dryRun=All`, body), post(`${TABS}?dryRun=All`, body)]),
@@ -43,8 +43,8 @@ function bodies(): Question[] {
   ];
 }
 
-function patches(path: string, custom: boolean): Question[] {
-  const patch = (type: string, body: unknown, more: Partial<Question> = {}, query = "?fieldManager=z"): Question => ({
+function patches(path: string, custom: boolean): ApiRequest[] {
+  const patch = (type: string, body: unknown, more: Partial<ApiRequest> = {}, query = "?fieldManager=z"): ApiRequest => ({
     method: "PATCH",
     path: `${path}${query}`,
     type,
@@ -85,7 +85,7 @@ function patches(path: string, custom: boolean): Question[] {
       { metadata: { name: "b" } },
       { metadata: { name: "a", namespace: "b" } },
       { metadata: { name: "a", uid: "b" } },
-    ].map((body): Question => ({
+    ].map((body): ApiRequest => ({
       method: "PUT",
       path,
       body,
@@ -100,12 +100,12 @@ function patches(path: string, custom: boolean): Question[] {
       },
     },
     { method: "POST", path },
-    ...["?propagationPolicy=Frob", "?dryRun=Frob"].map((query): Question => ({
+    ...["?propagationPolicy=Frob", "?dryRun=Frob"].map((query): ApiRequest => ({
       method: "DELETE",
       path: `${path}${query}`,
     })),
     ...["{", { kind: "Pod" }, { preconditions: { uid: "x" } }, { preconditions: { resourceVersion: "1" } }].map(
-      (body): Question => ({
+      (body): ApiRequest => ({
         method: "DELETE",
         path,
         body,
@@ -154,8 +154,8 @@ const LISTS = [
   "sendInitialEvents=true",
 ];
 
-function lists(): Question[] {
-  const get = (path: string, except?: string): Question => ({
+function lists(): ApiRequest[] {
+  const get = (path: string, except?: string): ApiRequest => ({
     method: "GET",
     path,
     ...(except === undefined ? {} : { except }),
@@ -190,8 +190,8 @@ function lists(): Question[] {
 }
 
 /** Configurations that a type's schema does not take. */
-function untyped(): Question[] {
-  const apply = (path: string, body: object, except?: string): Question => ({
+function untyped(): ApiRequest[] {
+  const apply = (path: string, body: object, except?: string): ApiRequest => ({
     method: "PATCH",
     path: `${path}/s?fieldManager=z`,
     type: APPLY,
@@ -216,7 +216,7 @@ function untyped(): Question[] {
   ];
 }
 
-export const REFUSALS: readonly Question[] = [
+export const REFUSALS: readonly ApiRequest[] = [
   post(MAPS, { metadata: { name: "a" }, data: { x: "1" } }),
   post(TABS, {
     apiVersion: "stable.example.com/v1",

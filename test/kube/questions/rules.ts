@@ -2,7 +2,7 @@
  * Objects that fail the validation of their kind, and forbidden updates. Sent after the objects of all-types.yaml are
  * created.
  */
-import { APPLY, MERGE, type Question } from "./question.ts";
+import { APPLY, MERGE, type ApiRequest } from "./question.ts";
 
 const SHOP = "/api/v1/namespaces/shop";
 const APPS = "/apis/apps/v1/namespaces/shop";
@@ -12,13 +12,13 @@ const RBAC = "/apis/rbac.authorization.k8s.io/v1";
 
 type Json = Readonly<Record<string, unknown>>;
 
-const trying = (path: string, object: Json, except?: string): Question => ({
+const trying = (path: string, object: Json, except?: string): ApiRequest => ({
   method: "POST",
   path: `${path}?dryRun=All`,
   body: { metadata: { name: "m" }, ...object },
   ...(except === undefined ? {} : { except }),
 });
-const all = (path: string, specs: readonly Json[]): Question[] => specs.map((spec) => trying(path, { spec }));
+const all = (path: string, specs: readonly Json[]): ApiRequest[] => specs.map((spec) => trying(path, { spec }));
 
 const c = { name: "c", image: "busybox" };
 
@@ -169,7 +169,7 @@ const mode = { accessModes: ["ReadWriteOnce"] };
 const size = (storage: string): Json => ({ resources: { requests: { storage } } });
 const capacity = { capacity: { storage: "1Gi" } };
 
-const MADE: readonly Question[] = [
+const MADE: readonly ApiRequest[] = [
   ...all(`${SHOP}/pods`, PODS),
   trying(`${SHOP}/pods`, { spec: { containers: [c], schedulingGates: [{ name: "a" }] } }),
   ...["deployments", "replicasets", "statefulsets"].flatMap((plural) => all(`${APPS}/${plural}`, SELECTIONS)),
@@ -291,13 +291,13 @@ const MADE: readonly Question[] = [
   ]),
 ];
 
-const merge = (path: string, body: Json | string): Question => ({ method: "PATCH", path, type: MERGE, body });
+const merge = (path: string, body: Json | string): ApiRequest => ({ method: "PATCH", path, type: MERGE, body });
 const SETTINGS = `${SHOP}/configmaps/settings`;
 const WEB = `${APPS}/deployments/web`;
-const gone = (path: string, ...policies: readonly string[]): Question[] =>
+const gone = (path: string, ...policies: readonly string[]): ApiRequest[] =>
   policies.map((policy) => ({ method: "DELETE", path: `${path}?propagationPolicy=${policy}` }));
 
-const CHANGED: readonly Question[] = [
+const CHANGED: readonly ApiRequest[] = [
   ...[
     { containers: [{ name: "c", image: "other" }] },
     { containers: [{ name: "d", image: "other" }] },
@@ -337,7 +337,7 @@ const CHANGED: readonly Question[] = [
   ...["replicas: x", { spec: { replicas: -1 } }, { spec: { replicas: 3 } }].map((scale) =>
     merge(`${WEB}/scale`, scale),
   ),
-  ...[WEB, `${SHOP}/replicationcontrollers/old`].map((path): Question => ({ method: "GET", path: `${path}/scale` })),
+  ...[WEB, `${SHOP}/replicationcontrollers/old`].map((path): ApiRequest => ({ method: "GET", path: `${path}/scale` })),
   { method: "PUT", path: `${WEB}/scale`, body: { metadata: { name: "web" }, spec: { replicas: 4 } } },
   {
     method: "PUT",
@@ -345,7 +345,7 @@ const CHANGED: readonly Question[] = [
     body: { metadata: { name: "web", labels: { z: "z" } }, status: { replicas: 4 } },
   },
   { method: "POST", path: `${SHOP}/pods/single/binding`, body: { target: { name: "spare" } } },
-  ...["spare", "spare"].map((name): Question => ({
+  ...["spare", "spare"].map((name): ApiRequest => ({
     method: "POST",
     path: `${SHOP}/pods/single/binding`,
     body: { metadata: { name: "single" }, target: { name } },
@@ -384,7 +384,7 @@ const GENERATED = {
   },
   status: {},
 };
-const applying = (manager: string, body: Json, name = "shared"): Question => ({
+const applying = (manager: string, body: Json, name = "shared"): ApiRequest => ({
   method: "PATCH",
   path: `${APPS}/deployments/${name}?fieldManager=${manager}`,
   type: APPLY,
@@ -400,7 +400,7 @@ const generatedWith = (replicas: number, image: string): Json => ({
 });
 
 /** Who applies what is there owns it too: it stays when the other lets go of it, and a change is a conflict. */
-export const SHARING: readonly Question[] = [
+export const SHARING: readonly ApiRequest[] = [
   applying("a", GENERATED),
   applying("b", GENERATED),
   applying("b", generatedWith(1, "busybox")),
@@ -410,4 +410,4 @@ export const SHARING: readonly Question[] = [
   applying("a", { ...GENERATED, metadata: { name: "fresh", uid: "" } }, "fresh"),
 ];
 
-export const RULES: readonly Question[] = [...MADE, ...CHANGED];
+export const RULES: readonly ApiRequest[] = [...MADE, ...CHANGED];

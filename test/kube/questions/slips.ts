@@ -2,14 +2,14 @@
 import { isMap, sameJson } from "../../../core/kubernetes/server/kube-object.ts";
 import type { Manifest } from "./question.ts";
 
-export interface Slip {
+export interface Mutation {
   /** `Service spec.ports[0].port = -1` */
   readonly what: string;
   readonly object: Manifest;
 }
 
 /** Slips that the two servers take differently, and why. */
-export const TAKEN_DIFFERENTLY: readonly (readonly [what: RegExp, why: string])[] = [
+export const KNOWN_CREATE_DIFFERENCES: readonly (readonly [what: RegExp, why: string])[] = [
   [
     /^StatefulSet spec( |\.template|\.volumeClaimTemplates)/,
     "ours refuses a wrong template at once; Kubernetes 1.32 stores it",
@@ -41,7 +41,7 @@ export const TAKEN_DIFFERENTLY: readonly (readonly [what: RegExp, why: string])[
 ];
 
 /** Further ones, where they are changes of an object that is there. */
-export const CHANGED_DIFFERENTLY: typeof TAKEN_DIFFERENTLY = [
+export const KNOWN_UPDATE_DIFFERENCES: typeof KNOWN_CREATE_DIFFERENCES = [
   [/^(Event|CSINode) /, "ours lets all fields of these change: only programs write them"],
   [
     /^CustomResourceDefinition .*properties\.\w+ = null/,
@@ -75,7 +75,7 @@ function* changed(value: unknown): Generator<readonly [path: string, to: unknown
 }
 
 /** All but those of its type and its namespace, which say where it is sent. */
-export function slipsOf(object: Manifest): Slip[] {
+export function mutationsOf(object: Manifest): Mutation[] {
   return [...changed(object)]
     .filter(([path]) => !/^\.(apiVersion|kind|metadata|metadata\.namespace)$/.test(path))
     .map(([path, to, whole]) => ({

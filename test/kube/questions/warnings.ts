@@ -1,5 +1,5 @@
 /** Objects that are accepted with a warning, and updates to them, because not every update repeats the warning. */
-import { homeOf, type Manifest, MERGE, type Question } from "./question.ts";
+import { collectionPathOf, type Manifest, MERGE, type ApiRequest } from "./question.ts";
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -22,12 +22,12 @@ const object = (apiVersion: string, kind: string, name: string, rest: Json, meta
   metadata: { name, namespace, ...metadata },
   ...rest,
 });
-const tried = (body: Manifest): Question => ({ method: "POST", path: `${homeOf(body)}?dryRun=All`, body });
-const life = (body: Manifest, ...changes: readonly Json[]): Question[] => [
-  { method: "POST", path: homeOf(body), body },
-  ...[{ metadata: { labels: { seen: "yes" } } }, ...changes].map((change): Question => ({
+const tried = (body: Manifest): ApiRequest => ({ method: "POST", path: `${collectionPathOf(body)}?dryRun=All`, body });
+const life = (body: Manifest, ...changes: readonly Json[]): ApiRequest[] => [
+  { method: "POST", path: collectionPathOf(body), body },
+  ...[{ metadata: { labels: { seen: "yes" } } }, ...changes].map((change): ApiRequest => ({
     method: "PATCH",
-    path: `${homeOf(body)}/${body.metadata.name}`,
+    path: `${collectionPathOf(body)}/${body.metadata.name}`,
     type: MERGE,
     body: change,
   })),
@@ -122,7 +122,7 @@ const job = { template: template({ ...OLD, restartPolicy: "Never" }) };
 const later = { spec: { minReadySeconds: 5 } };
 const newer = { spec: { template: { metadata: { annotations: { version: "2" } } } } };
 
-const OF_PODS: readonly Question[] = [
+const OF_PODS: readonly ApiRequest[] = [
   ...SPECS.flatMap(([spec, metadata]) => [
     tried(object("v1", "Pod", "one", { spec: { containers: [app], ...spec } }, metadata)),
     tried(object("apps/v1", "Deployment", "one", { spec: keeping(spec, metadata) })),
@@ -211,12 +211,12 @@ const OF_OTHERS: readonly Manifest[] = [
   object("node.k8s.io/v1", "RuntimeClass", "old", { handler: "runc", scheduling: OLD }),
 ];
 
-export const WARNINGS_GROUND: readonly Question[] = [
+export const WARNINGS_SETUP: readonly ApiRequest[] = [
   { method: "POST", path: "/api/v1/namespaces", body: { metadata: { name: namespace } } },
   { method: "POST", path: `/api/v1/namespaces/${namespace}/serviceaccounts`, body: { metadata: { name: "default" } } },
 ];
 
-export const WARNINGS: readonly Question[] = [
+export const WARNINGS: readonly ApiRequest[] = [
   ...OF_PODS,
   ...OF_OTHERS.flatMap((one) => life(one)),
   ...life(

@@ -26,7 +26,7 @@ const TIMEOUT_MS = 2000;
 export type StormOperation = Operation<KeyInput, KeyOutput>;
 
 /** What an answer said of the store as a whole. */
-export interface Told {
+export interface ObservedRevision {
   readonly operation: StormOperation;
   readonly revision: number;
   /** the operation made this revision */
@@ -35,7 +35,7 @@ export interface Told {
 
 export class StormClients {
   readonly history = new History<KeyInput, KeyOutput>();
-  readonly told: Told[] = [];
+  readonly told: ObservedRevision[] = [];
   private stopped = false;
   private readonly workers: Promise<void>[];
   private readonly clients: readonly Client[];

@@ -2,14 +2,14 @@
  * Invariants between the clients' responses and the members' event history. Each check returns descriptions of the
  * violations.
  */
-import type { StormOperation, Told } from "./clients.ts";
-import type { Seen } from "./watchers.ts";
+import type { StormOperation, ObservedRevision } from "./clients.ts";
+import type { ObservedEvent } from "./watchers.ts";
 
 /** Every acknowledged write is in the history, at the revision that its answer named; and nothing is that nobody asked for. */
-export function lostOrInvented(
-  told: readonly Told[],
+export function lostOrPhantomWrites(
+  told: readonly ObservedRevision[],
   operations: readonly StormOperation[],
-  whole: readonly Seen[],
+  whole: readonly ObservedEvent[],
 ): string[] {
   const wrong: string[] = [];
   const at = new Map(whole.map((event) => [event.revision, event]));
@@ -34,7 +34,7 @@ export function lostOrInvented(
 }
 
 /** The store's revision never goes back: who asks after an answer came is told at least its revision, and a later one for a write. */
-export function brokenOrder(told: readonly Told[]): string[] {
+export function revisionOrderViolations(told: readonly ObservedRevision[]): string[] {
   const byCall = [...told].sort((left, right) => left.operation.called - right.operation.called);
   const byReturn = [...told].sort((left, right) => left.operation.returned - right.operation.returned);
   const wrong: string[] = [];

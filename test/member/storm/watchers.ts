@@ -10,7 +10,7 @@ import { PREFIX } from "./clients.ts";
 
 const PROGRESS_MS = 100;
 
-export interface Seen {
+export interface ObservedEvent {
   readonly revision: number;
   readonly key: string;
   /** null: deleted */
@@ -18,7 +18,7 @@ export interface Seen {
 }
 
 export class StormWatcher {
-  readonly events: Seen[] = [];
+  readonly events: ObservedEvent[] = [];
   /** what it was told that must not be */
   readonly wrong: string[] = [];
   resumed = 0;
@@ -110,7 +110,7 @@ export class StormWatcher {
     }
   }
 
-  private take(event: Seen): void {
+  private take(event: ObservedEvent): void {
     const last = this.events.at(-1);
     if (event.revision < this.next)
       this.wrong.push(`event ${JSON.stringify(event)} after it was told all below ${this.next}`);
@@ -121,7 +121,7 @@ export class StormWatcher {
 }
 
 /** All that one member tells from the first revision to `revision`. */
-export async function wholeHistory(endpoint: string, revision: number): Promise<readonly Seen[]> {
+export async function wholeHistory(endpoint: string, revision: number): Promise<readonly ObservedEvent[]> {
   const watcher = new StormWatcher([endpoint], 0);
   try {
     await watcher.reaches(revision);

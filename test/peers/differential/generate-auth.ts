@@ -4,7 +4,7 @@
  */
 import { AuthService as Auth } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { MethodInfo } from "../../../core/base/proto/wire.ts";
-import { aKey, anEnd, type Dice, type Known, type Step } from "./step.ts";
+import { aKey, anEnd, type StepRandom, type GeneratorState, type Step } from "./step.ts";
 import type { Values } from "./values.ts";
 
 const USERS = ["root", "root", "u1", "u2", "u3", "\xc3\xbc", ""];
@@ -18,10 +18,10 @@ const call = (method: MethodInfo<never, never> | MethodInfo, request: Values, to
 });
 
 /** The password that a user has, for the most part. */
-const passwordOf = (dice: Dice, user: string): string =>
+const passwordOf = (dice: StepRandom, user: string): string =>
   dice.chance(0.1) ? dice.pick(["", "wrong"]) : `pw-${user.length}`;
 
-export function authStep(dice: Dice, known: Known): Step {
+export function authStep(dice: StepRandom, known: GeneratorState): Step {
   const token = aToken(dice, known);
   const user = (): Buffer => Buffer.from(dice.pick(USERS), "latin1");
   const role = (): string => dice.pick(ROLES);
@@ -53,25 +53,25 @@ export function authStep(dice: Dice, known: Known): Step {
 }
 
 /** Of somebody who has logged in; more often than not of one who may do everything. */
-export function aToken(dice: Dice, known: Known): string | undefined {
+export function aToken(dice: StepRandom, known: GeneratorState): string | undefined {
   const { enabled, tokens } = known.auth;
   if (!enabled || tokens.length === 0 || dice.chance(0.05)) return undefined;
   return tokens.includes("root") && dice.chance(0.5) ? "root" : dice.pick(tokens);
 }
 
-function addUser(dice: Dice): Values {
+function addUser(dice: StepRandom): Values {
   const name = dice.pick(USERS);
   const request = { name: Buffer.from(name, "latin1"), password: passwordOf(dice, name) };
   return dice.chance(0.1) ? { ...request, options: { no_password: dice.chance(0.5) } } : request;
 }
 
-function changePassword(dice: Dice): Values {
+function changePassword(dice: StepRandom): Values {
   const name = dice.pick(USERS);
   return { name: Buffer.from(name, "latin1"), password: passwordOf(dice, name) };
 }
 
 /** 3.4 takes permissions of any range, 3.6 refuses those that are none. */
-function keys(dice: Dice, known: Known): Values {
+function keys(dice: StepRandom, known: GeneratorState): Values {
   const key = aKey(dice);
   if (known.target !== "3.4") return { key, range_end: anEnd(dice, key, known) };
   return {
@@ -80,4 +80,4 @@ function keys(dice: Dice, known: Known): Values {
   };
 }
 
-const permission = (dice: Dice, known: Known): Values => ({ permType: BigInt(dice.below(3)), ...keys(dice, known) });
+const permission = (dice: StepRandom, known: GeneratorState): Values => ({ permType: BigInt(dice.below(3)), ...keys(dice, known) });

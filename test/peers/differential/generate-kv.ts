@@ -1,11 +1,11 @@
 /** Generates etcdserverpb.KV requests: mostly valid ones that cover every field, and some that must be rejected. */
 import { KVService as KV } from "../../../core/base/proto/gen/etcdserverpb.ts";
-import { aKey, aNamedLease, anEnd, aRevision, aValue, type Dice, type Known, type Step } from "./step.ts";
+import { aKey, aNamedLease, anEnd, aRevision, aValue, type StepRandom, type GeneratorState, type Step } from "./step.ts";
 import type { Values } from "./values.ts";
 
 const REQUEST_BYTES_MAX = 1_572_864;
 
-export function range(dice: Dice, known: Known): Values {
+export function range(dice: StepRandom, known: GeneratorState): Values {
   const key = aKey(dice);
   const request: Record<string, Values[string]> = { key, range_end: anEnd(dice, key, known) };
   if (dice.chance(0.4)) request.limit = dice.pick([1n, 1n, 2n, 3n, 10n, 100n, -1n, 2n ** 63n - 1n]);
@@ -25,7 +25,7 @@ export function range(dice: Dice, known: Known): Values {
   return request;
 }
 
-function put(dice: Dice): Values {
+function put(dice: StepRandom): Values {
   const request: Record<string, Values[string]> = { key: aKey(dice) };
   if (!dice.chance(0.1)) request.value = aValue(dice);
   if (dice.chance(0.3)) request.lease = aNamedLease(dice);
@@ -41,12 +41,12 @@ function put(dice: Dice): Values {
   return request;
 }
 
-function deleteRange(dice: Dice, known: Known): Values {
+function deleteRange(dice: StepRandom, known: GeneratorState): Values {
   const key = aKey(dice);
   return { key, range_end: dice.chance(0.7) ? Buffer.alloc(0) : anEnd(dice, key, known), prev_kv: dice.chance(0.5) };
 }
 
-function compare(dice: Dice, known: Known): Values {
+function compare(dice: StepRandom, known: GeneratorState): Values {
   const key = aKey(dice);
   const target = dice.below(5);
   const request: Record<string, Values[string]> = { key, result: BigInt(dice.below(4)), target: BigInt(target) };
@@ -67,7 +67,7 @@ function compare(dice: Dice, known: Known): Values {
   return request;
 }
 
-function operation(dice: Dice, known: Known, depth: number): Values {
+function operation(dice: StepRandom, known: GeneratorState, depth: number): Values {
   return dice.weighted<() => Values>([
     [4, () => ({ request_range: range(dice, known) })],
     [5, () => ({ request_put: put(dice) })],
@@ -77,7 +77,7 @@ function operation(dice: Dice, known: Known, depth: number): Values {
   ])();
 }
 
-function txn(dice: Dice, known: Known, depth = nestingMax(known)): Values {
+function txn(dice: StepRandom, known: GeneratorState, depth = nestingMax(known)): Values {
   const count = (): number => dice.pick([0, 1, 1, 1, 2, 2, 3, 4]);
   return {
     compare: dice.list(dice.pick([0, 1, 1, 2, 3]), () => compare(dice, known)),
@@ -87,11 +87,11 @@ function txn(dice: Dice, known: Known, depth = nestingMax(known)): Values {
 }
 
 /** 3.4 does not see the puts of a nested transaction when there is no space, nor what it must not touch. */
-const nestingMax = (known: Known): number =>
+const nestingMax = (known: GeneratorState): number =>
   known.target === "3.4" && (known.alarms.size > 0 || known.auth.enabled) ? 0 : 3;
 
 /** Around the most operations that a transaction may have: 128, counted down through the levels. */
-function crowded(dice: Dice, known: Known): Values {
+function crowded(dice: StepRandom, known: GeneratorState): Values {
   const many = (count: number): Values[] =>
     Array.from({ length: count }, (_, index) => ({
       request_put: { key: Buffer.from(`many/${index}`), value: aValue(dice).subarray(0, 10) },
@@ -110,20 +110,20 @@ function crowded(dice: Dice, known: Known): Values {
   };
 }
 
-function compact(dice: Dice, known: Known): Values {
+function compact(dice: StepRandom, known: GeneratorState): Values {
   const near = BigInt(known.revision - dice.pick([0, 1, 5, 20, 100]));
   return { revision: dice.chance(0.6) ? near : aRevision(dice, known), physical: dice.chance(0.5) };
 }
 
 /** A put whose request is just as long as it may be, or longer. */
-function big(dice: Dice): Values {
+function big(dice: StepRandom): Values {
   return {
     key: Buffer.from("big"),
     value: Buffer.alloc(REQUEST_BYTES_MAX + dice.pick([-64, -20, -13, -12, -11, 1, 1000]), 7),
   };
 }
 
-export function kvStep(dice: Dice, known: Known): Step {
+export function kvStep(dice: StepRandom, known: GeneratorState): Step {
   return dice.weighted<() => Step>([
     [30, () => ({ kind: "call", method: KV.Range, requests: [range(dice, known)] })],
     [30, () => ({ kind: "call", method: KV.Put, requests: [put(dice)] })],

@@ -6,7 +6,7 @@ import {
   type MemberAddRequest,
 } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { MethodInfo } from "../../../core/base/proto/wire.ts";
-import { aKey, aLease, aNamedLease, anEnd, aRevision, type Dice, type Known, madeMember, type Step } from "./step.ts";
+import { aKey, aLease, aNamedLease, anEnd, aRevision, type StepRandom, type GeneratorState, madeMember, type Step } from "./step.ts";
 import type { Value, Values } from "./values.ts";
 
 const call = (method: MethodInfo<never, never> | MethodInfo, ...requests: Values[]): Step => ({
@@ -15,7 +15,7 @@ const call = (method: MethodInfo<never, never> | MethodInfo, ...requests: Values
   requests,
 });
 
-export function leaseStep(dice: Dice, known: Known): Step {
+export function leaseStep(dice: StepRandom, known: GeneratorState): Step {
   return dice.weighted<() => Step>([
     // no lease that could expire while the run lasts: members do not keep the same time
     [
@@ -39,7 +39,7 @@ export function leaseStep(dice: Dice, known: Known): Step {
 
 const STREAMS = 3;
 
-export function watchStep(dice: Dice, known: Known): Step {
+export function watchStep(dice: StepRandom, known: GeneratorState): Step {
   const stream = dice.below(STREAMS);
   const { ids } = known.streams[stream] ?? { ids: [] };
   return dice.weighted<() => Step>([
@@ -62,7 +62,7 @@ export function watchStep(dice: Dice, known: Known): Step {
   ])();
 }
 
-function watch(dice: Dice, known: Known): Values {
+function watch(dice: StepRandom, known: GeneratorState): Values {
   const key = aKey(dice);
   const request: Record<string, Value> = { key, range_end: anEnd(dice, key, known) };
   if (dice.chance(0.5)) request.start_revision = aRevision(dice, known);
@@ -90,7 +90,7 @@ const URLS = [
   " http://127.0.0.1:3 ",
 ];
 
-export function clusterStep(dice: Dice, known: Known): Step {
+export function clusterStep(dice: StepRandom, known: GeneratorState): Step {
   const urls = (): string[] => dice.list(dice.pick([0, 1, 1, 2]), () => dice.pick(URLS));
   const id = (): Value =>
     known.madeMembers > 0 && dice.chance(0.4)
@@ -122,7 +122,7 @@ export function clusterStep(dice: Dice, known: Known): Step {
   ])();
 }
 
-export function maintenanceStep(dice: Dice, known: Known): Step {
+export function maintenanceStep(dice: StepRandom, known: GeneratorState): Step {
   const memberID = (): bigint => dice.pick([0n, 0n, 1234n]);
   return dice.weighted<() => Step>([
     [3, () => call(Maintenance.Status, {})],

@@ -1,6 +1,6 @@
 /** Generates calls that are invalid below the API level: malformed messages, frames and gRPC headers. */
 import { framed } from "./grpc-wire.ts";
-import type { Dice, Known, Step } from "./step.ts";
+import type { StepRandom, GeneratorState, Step } from "./step.ts";
 
 const PATHS = [
   "/etcdserverpb.KV/Range",
@@ -49,7 +49,7 @@ const raw = (title: string, path: string, wire: Buffer, headers: Record<string, 
   headers,
 });
 
-export function rawStep(dice: Dice, known: Known): Step {
+export function rawStep(dice: StepRandom, known: GeneratorState): Step {
   const path = dice.pick(PATHS);
   return dice.weighted<() => Step>([
     [4, () => raw("a broken message", path, framed(Buffer.from(dice.pick(BROKEN), "hex")))],

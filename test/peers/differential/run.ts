@@ -18,7 +18,7 @@ import { rawStep } from "./generate-raw.ts";
 import { framed, type RawAnswer } from "./grpc-wire.ts";
 import { KNOWN_DIFFERENCES, PROGRESS_ALWAYS_ANSWERED } from "./known-differences.ts";
 import { type Command, Side } from "./side.ts";
-import { Dice, type Known, type Step, type Target } from "./step.ts";
+import { StepRandom, type GeneratorState, type Step, type Target } from "./step.ts";
 import { decodeValues, encodeValues, show, type Values } from "./values.ts";
 
 export interface Plan {
@@ -64,7 +64,7 @@ export async function run(plan: Plan): Promise<Difference | undefined> {
 }
 
 class Run {
-  private readonly known: Known;
+  private readonly known: GeneratorState;
   private lastHistoryWatchAt = 0;
 
   constructor(
@@ -94,7 +94,7 @@ class Run {
     }
     let sinceLook = 0;
     for (const at of this.plan.keep ?? Array.from({ length: this.plan.count }, (_, index) => index)) {
-      const step = this.make(new Dice(this.plan.seed, at));
+      const step = this.make(new StepRandom(this.plan.seed, at));
       this.plan.trace?.(`${at} ${describe(step)}`);
       const text =
         (++sinceLook >= LOOK_EVERY || looksFirst(step) ? await this.look() : undefined) ?? (await this.take(step));
@@ -124,7 +124,7 @@ class Run {
     return undefined;
   }
 
-  private make(dice: Dice): Step {
+  private make(dice: StepRandom): Step {
     const { known } = this;
     const step = this.choose(dice);
     const token = aToken(dice, known);
@@ -140,7 +140,7 @@ class Run {
       : { ...step, token };
   }
 
-  private choose(dice: Dice): Step {
+  private choose(dice: StepRandom): Step {
     const { known } = this;
     return dice.weighted<() => Step>([
       [known.auth.enabled ? 30 : 4, () => authStep(dice, known)],

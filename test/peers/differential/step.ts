@@ -33,7 +33,7 @@ export type Step =
 export type Target = "3.4" | "3.6" | "3.7";
 
 /** What both members have told so far. */
-export interface Known {
+export interface GeneratorState {
   readonly target: Target;
   revision: number;
   compacted: number;
@@ -52,7 +52,7 @@ export interface Known {
 }
 
 /** Chance with the words that generators want. */
-export class Dice {
+export class StepRandom {
   private readonly random: Random;
   constructor(seed: number, index: number) {
     this.random = seededRandom(seed * 4_294_967 + index * 7919 + 1);
@@ -100,10 +100,10 @@ const KEYS: readonly Buffer[] = [
   ...Array.from({ length: 8 }, (_, index) => b(`s/${index}`)),
 ];
 
-export const aKey = (dice: Dice): Buffer => (dice.chance(0.01) ? Buffer.alloc(0) : dice.pick(KEYS));
+export const aKey = (dice: StepRandom): Buffer => (dice.chance(0.01) ? Buffer.alloc(0) : dice.pick(KEYS));
 
 /** Of every kind; but where permissions are asked for none that lies before its key, for that etcd answers as its tree happens to stand. */
-export function anEnd(dice: Dice, key: Buffer, known: Known): Buffer {
+export function anEnd(dice: StepRandom, key: Buffer, known: GeneratorState): Buffer {
   const end = anyEnd(dice, key);
   return known.auth.enabled && end.length > 0 && !end.equals(TO_THE_END) && key.compare(end) >= 0
     ? Buffer.alloc(0)
@@ -112,7 +112,7 @@ export function anEnd(dice: Dice, key: Buffer, known: Known): Buffer {
 
 const TO_THE_END = Buffer.from([0]);
 
-function anyEnd(dice: Dice, key: Buffer): Buffer {
+function anyEnd(dice: StepRandom, key: Buffer): Buffer {
   return dice.weighted<() => Buffer>([
     [5, () => Buffer.alloc(0)],
     [2, () => Buffer.from([0])],
@@ -129,7 +129,7 @@ function prefixEnd(key: Buffer): Buffer {
   return Buffer.from([0]);
 }
 
-export function aValue(dice: Dice): Buffer {
+export function aValue(dice: StepRandom): Buffer {
   return dice.weighted<() => Buffer>([
     [10, () => b(dice.pick(["", "0", "1", "2", "x", "y", "\0", "\xff\xfe"]))],
     [5, () => Buffer.from(dice.list(dice.below(40), () => dice.below(256)))],
@@ -137,7 +137,7 @@ export function aValue(dice: Dice): Buffer {
   ])();
 }
 
-export function aRevision(dice: Dice, known: Known): bigint {
+export function aRevision(dice: StepRandom, known: GeneratorState): bigint {
   const now = BigInt(known.revision);
   const old = BigInt(known.compacted);
   return dice.weighted<() => bigint>([
@@ -153,9 +153,9 @@ export function aRevision(dice: Dice, known: Known): bigint {
 const LEASES = [1n, 2n, 3n, 4n, 5n, 6n, 0x7fff_ffff_ffff_ffffn, -7n, 2n ** 53n + 1n];
 
 /** One that both know by the same id: what hangs on it goes into hashes. */
-export const aNamedLease = (dice: Dice): bigint => dice.pick(LEASES);
+export const aNamedLease = (dice: StepRandom): bigint => dice.pick(LEASES);
 
-export function aLease(dice: Dice, known: Known): Value {
+export function aLease(dice: StepRandom, known: GeneratorState): Value {
   if (known.madeLeases > 0 && dice.chance(0.2)) return madeLease(dice.below(known.madeLeases));
   return dice.pick(LEASES);
 }

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { run, runToEnd } from "./run.ts";
+import { run, runUntilExit } from "./run.ts";
 
 const project = fileURLToPath(new URL("../../..", import.meta.url));
 
@@ -55,7 +55,7 @@ export async function etcdctlWith(
   ...args: readonly string[]
 ): Promise<Outcome> {
   const argv = ["--endpoints", endpoints.join(","), "--command-timeout=10s", "--dial-timeout=10s", ...args];
-  const { code, stdout, stderr } = await runToEnd(realEtcdctl!, argv, {
+  const { code, stdout, stderr } = await runUntilExit(realEtcdctl!, argv, {
     env: { ...process.env, ETCDCTL_API: "3" },
     input,
   });

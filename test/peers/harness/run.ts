@@ -17,13 +17,13 @@ export interface RunOptions {
   readonly encoding?: "utf8" | "latin1";
 }
 
-export interface Errand extends RunOptions {
+export interface RunRequest extends RunOptions {
   readonly id: number;
   readonly program: string;
   readonly args: readonly string[];
 }
 
-export interface Ended {
+export interface RunResult {
   /** null: a signal ended it */
   readonly code: number | null;
   readonly signal: NodeJS.Signals | null;
@@ -31,7 +31,7 @@ export interface Ended {
   readonly stderr: string;
 }
 
-type Answer = Ended | { readonly failure: string };
+type Answer = RunResult | { readonly failure: string };
 
 const waiting = new Map<number, (answer: Answer) => void>();
 let errands = 0;
@@ -57,7 +57,7 @@ function holdWhileWaiting(): void {
 }
 
 /** However it ends. @throws it could not be started */
-export async function runToEnd(program: string, args: readonly string[], options: RunOptions = {}): Promise<Ended> {
+export async function runUntilExit(program: string, args: readonly string[], options: RunOptions = {}): Promise<RunResult> {
   const id = ++errands;
   const answer = await new Promise<Answer>((resolve) => {
     waiting.set(id, resolve);
@@ -71,7 +71,7 @@ export async function runToEnd(program: string, args: readonly string[], options
       env: process.env,
       encoding: "utf8",
       ...options,
-    } satisfies Errand);
+    } satisfies RunRequest);
   });
   waiting.delete(id);
   holdWhileWaiting();
@@ -84,14 +84,14 @@ export async function outcomeOf(
   program: string,
   args: readonly string[],
   options?: RunOptions,
-): Promise<Omit<Ended, "signal">> {
-  const { code, stdout, stderr } = await runToEnd(program, args, options);
+): Promise<Omit<RunResult, "signal">> {
+  const { code, stdout, stderr } = await runUntilExit(program, args, options);
   return { code, stdout, stderr };
 }
 
 /** @throws an Error with the fields of `Ended`, unless it ends with 0 */
-export async function run(program: string, args: readonly string[], options?: RunOptions): Promise<Ended> {
-  const ended = await runToEnd(program, args, options);
+export async function run(program: string, args: readonly string[], options?: RunOptions): Promise<RunResult> {
+  const ended = await runUntilExit(program, args, options);
   if (ended.code === 0) return ended;
   throw Object.assign(
     new Error(`${[program, ...args].join(" ")} ended with ${ended.code ?? ended.signal}\n${ended.stderr}`),

@@ -6,7 +6,7 @@ const ends = new Set();
 
 process.on(
   "message",
-  (/** @type {import("./run.ts").Errand} */ { id, program, args, cwd, env, input, limitMs, encoding }) => {
+  (/** @type {import("./run.ts").RunRequest} */ { id, program, args, cwd, env, input, limitMs, encoding }) => {
     // a group of its own, so that all of it can be ended, and no terminal that it could ask
     const detached = limitMs !== undefined && process.platform !== "win32";
     const child = spawn(program, args, {

@@ -10,7 +10,7 @@ import {
   type StatusResponse,
 } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
-import { keptHashes } from "../harness/kept-hashes.ts";
+import { memberHashes } from "../harness/kept-hashes.ts";
 import { type MemberPlan, MemberProcess } from "../harness/member-process.ts";
 import { havePeers, needsPeers, realMinor } from "../harness/programs.ts";
 import { Writer, missingFrom } from "../harness/writer.ts";
@@ -75,7 +75,7 @@ describe.skipIf(!isBuilt(real36) || !isBuilt(real37) || !havePeers)(`a rolling c
   const nothingIsLost = async (): Promise<void> => {
     await writer!.stop();
     for (const { clientUrl } of cluster.members) expect(await missingFrom(clientUrl, writer!.acknowledged)).toEqual([]);
-    expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+    expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
     // whoever leads ends the downgrade once nobody is newer
     await expect
       .poll(async () => (await statusOf(cluster.members[1]!)).downgradeInfo?.enabled ?? false, { timeout: 60_000 })

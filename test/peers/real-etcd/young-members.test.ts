@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
-import { keptHashes } from "../harness/kept-hashes.ts";
+import { memberHashes } from "../harness/kept-hashes.ts";
 import { MemberProcess } from "../harness/member-process.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
 import { minorOf } from "../../../core/base/platform/etcd-versions.ts";
@@ -50,7 +50,7 @@ describe.each(pinnedReleases.map((release) => [needsRelease(release), release] a
       for (const member of cluster.members) await member.puts([[member.plan.name, "wrote"]]);
       for (const member of cluster.members)
         for (const key of ["m1", "m2"]) expect(await valueOf(member, key)).toBe("wrote");
-      expect(new Set(await keptHashes(cluster.members)).size).toBe(1);
+      expect(new Set(await memberHashes(cluster.members)).size).toBe(1);
     });
   },
 );

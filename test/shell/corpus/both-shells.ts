@@ -20,7 +20,7 @@ import { structuredPatch } from "diff";
 import { ShellSession } from "../../../core/userland/shell-session.ts";
 import { CapturingTerminal } from "../../../core/userland/terminal.ts";
 import type { SmallWorld } from "../../../core/userland/testing/small-world.ts";
-import { runToEnd } from "../../peers/harness/run.ts";
+import { runUntilExit } from "../../peers/harness/run.ts";
 
 const SCRIPT = "script.sh";
 /**
@@ -94,7 +94,7 @@ export async function inBash(script: string): Promise<string> {
   try {
     writeFileSync(join(folder, SCRIPT), script);
     const [program = "", ...args] = [...HARMLESS, "bash", "-c", `exec bash ${SCRIPT} ${THROUGH_PIPES}`];
-    const { code, signal, stdout, stderr } = await runToEnd(program, args, {
+    const { code, signal, stdout, stderr } = await runUntilExit(program, args, {
       cwd: folder,
       env: environment(folder),
       limitMs: LIMIT_MS,
