@@ -5,7 +5,7 @@
  */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { judge, library, program } from "./judge.ts";
+import { verifySolution, library, program } from "./judge.ts";
 
 /** Two quick drills: one without a workload and one with. */
 const SHORT = ["first-key", "restore-one-member"];
@@ -42,7 +42,7 @@ describe.skipIf(missing)(`drills${missing ? " (skipped: dist/bin/quorum-lab not 
         `${name}, seed ${seed}, %s`,
         { timeout: TIMEOUT },
         async (solution) => {
-          expect((await judge(name, seed, solution)).problems).toEqual([]);
+          expect((await verifySolution(name, seed, solution)).problems).toEqual([]);
         },
       );
     }

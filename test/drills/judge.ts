@@ -48,7 +48,7 @@ function runDrill(
 const timelineText = ({ timeline, startedAt }: Report): string =>
   timeline.map(({ at, host, text }) => `${((at - startedAt) / 1000).toFixed(1)} s ${host} ${text}`).join("\n");
 
-export interface Judgement {
+export interface Verification {
   readonly problems: readonly string[];
   readonly report: Report | undefined;
 }
@@ -57,7 +57,7 @@ export interface Judgement {
  * The setup alone must fail. The reference and every correct solution must pass. A wrong solution must fail for its
  * stated reasons.
  */
-export async function judge(name: string, seed: number, solutionName: string): Promise<Judgement> {
+export async function verifySolution(name: string, seed: number, solutionName: string): Promise<Verification> {
   const solution = solutionOf(library.read(name, seed), solutionName);
   const { report, text, code } = await runDrill(name, seed, solutionName);
   if (report === undefined) return { report, problems: [`no report, exit ${code}: ${text}`] };

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { Etcd3 } from "etcd3";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import type { Cluster, ClusterOptions, StartCluster } from "../../core/api/contract.ts";
-import { install, isBuilt, lend, needs, project, run } from "./npm.ts";
+import { install, isBuilt, linkDependency, needs, project, run } from "./npm.ts";
 
 describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
   const home = mkdtempSync(join(tmpdir(), "quorum-lab-api-"));
@@ -25,7 +25,7 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
 
   beforeAll(() => {
     ({ folder } = install(home));
-    for (const name of ["etcd3", "vitest", "@kubernetes"]) lend(name, folder);
+    for (const name of ["etcd3", "vitest", "@kubernetes"]) linkDependency(name, folder);
   });
   afterEach(async () => {
     client?.close();

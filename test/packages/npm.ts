@@ -68,6 +68,6 @@ export function install(home: string): { readonly folder: string; readonly packe
 }
 
 /** Puts a package that the project has beside the one that was installed. */
-export function lend(name: string, folder: string): void {
+export function linkDependency(name: string, folder: string): void {
   symlinkSync(join(project, "node_modules", name), join(folder, "node_modules", name), "junction");
 }

@@ -5,13 +5,13 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { lacks, Laptop, systems } from "./systems.ts";
+import { skipReason, Laptop, systems } from "./systems.ts";
 
 const all = readdirSync(join(import.meta.dirname, "../../resources/drills")).filter((name) => name !== "README.md");
 /** The first writes each host's addresses explicitly; the second installs programs and enables a unit. */
 const SHORT: Readonly<Record<string, string>> = { darwin: "ha-from-empty", win32: "install-from-scratch" };
 
-describe.skipIf(lacks !== "").each(systems)("drills on $name", ({ platform }) => {
+describe.skipIf(skipReason !== "").each(systems)("drills on $name", ({ platform }) => {
   const wanted = process.env.PLATFORM_DRILLS ?? SHORT[platform]!;
   let laptop: Laptop;
   beforeAll(() => void (laptop = new Laptop(platform)));

@@ -3,9 +3,9 @@ import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { OpenLab } from "./open-lab.ts";
-import { lacks, Laptop, systems } from "./systems.ts";
+import { skipReason, Laptop, systems } from "./systems.ts";
 
-describe.skipIf(lacks !== "").each(systems)("on $name", ({ platform }) => {
+describe.skipIf(skipReason !== "").each(systems)("on $name", ({ platform }) => {
   let laptop: Laptop;
   beforeAll(() => void (laptop = new Laptop(platform)));
   afterAll(() => laptop.remove());

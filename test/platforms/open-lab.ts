@@ -8,7 +8,7 @@ import type { CommandName, Commands, BackendFrame } from "../../core/contract/pr
 import type { MemberView } from "../../core/contract/state.ts";
 import type { Laptop } from "./systems.ts";
 
-export const PATIENT = { timeout: 120_000, interval: 20 };
+export const LONG_WAIT = { timeout: 120_000, interval: 20 };
 const PROMPT = /root@m1:\S*# $/;
 
 export class OpenLab {
@@ -29,7 +29,7 @@ export class OpenLab {
 
   async connect(): Promise<void> {
     const { said } = this.program;
-    await vi.waitFor(() => expect(said().out + said().err).toContain("\n"), PATIENT);
+    await vi.waitFor(() => expect(said().out + said().err).toContain("\n"), LONG_WAIT);
     const text = said();
     expect(text.out, text.err).toContain("Quorum Lab: ");
     const { host, hash, origin } = new URL(/http\S+/.exec(text.out)![0]);
@@ -61,7 +61,7 @@ export class OpenLab {
   /** Repeats a command until its output matches. */
   async until(line: string, says: RegExp | string): Promise<void> {
     try {
-      await vi.waitFor(async () => expect(await this.type(line)).toMatch(says), { ...PATIENT, interval: 500 });
+      await vi.waitFor(async () => expect(await this.type(line)).toMatch(says), { ...LONG_WAIT, interval: 500 });
     } catch (cause) {
       const members = [...this.members.values()].map(({ host, process }) => `${host} ${process}`).join(", ");
       const logs = await this.type("journalctl -n 20 --no-pager; tail -n 20 /var/log/containers/etcd-*").catch(
@@ -77,12 +77,12 @@ export class OpenLab {
       (leaders = [...this.members.values()].filter(
         ({ process, raft }) => process === "running" && raft?.role === "leader",
       ));
-    await vi.waitFor(() => expect(look()).toHaveLength(1), PATIENT);
+    await vi.waitFor(() => expect(look()).toHaveLength(1), LONG_WAIT);
     return leaders[0]!.host;
   }
 
   async becomes(host: string, state: MemberView["process"]): Promise<void> {
-    await vi.waitFor(() => expect(this.members.get(host)).toMatchObject({ process: state }), PATIENT);
+    await vi.waitFor(() => expect(this.members.get(host)).toMatchObject({ process: state }), LONG_WAIT);
   }
 
   /** Simulates a crash of the lab process. The members then exit on their own. */
@@ -91,7 +91,7 @@ export class OpenLab {
     this.program.child.kill("SIGKILL");
     await this.program.finished;
     for (const { pid } of this.members.values())
-      if (pid !== null) await expect.poll(() => this.laptop.runs(pid), PATIENT).toBe(false);
+      if (pid !== null) await expect.poll(() => this.laptop.runs(pid), LONG_WAIT).toBe(false);
     this.members.clear();
   }
 
@@ -99,7 +99,7 @@ export class OpenLab {
     let text = "";
     await vi.waitFor(
       () => expect((text = stripVTControlCharacters(this.screen).replaceAll("\r", ""))).toMatch(end),
-      PATIENT,
+      LONG_WAIT,
     );
     return text;
   }

@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { replaceRealPaths } from "../../core/hosts/files/shown-place.ts";
-import { lacks } from "./systems.ts";
+import { skipReason } from "./systems.ts";
 
 const project = join(import.meta.dirname, "../..");
 
@@ -33,7 +33,7 @@ it("has no file names that are invalid on Windows or differ only by case", () =>
   }
 });
 
-it.skipIf(lacks !== "")("has a node shebang in each command, which npm's wrapper needs on Windows", () => {
+it.skipIf(skipReason !== "")("has a node shebang in each command, which npm's wrapper needs on Windows", () => {
   const { bin } = JSON.parse(readFileSync(join(project, "package.json"), "utf8")) as { bin: Record<string, string> };
   const firstLines = Object.values(bin).map((path) => readFileSync(join(project, path), "utf8").split("\n")[0]);
   expect([...new Set(firstLines)]).toEqual(["#!/usr/bin/env node"]);

@@ -18,13 +18,13 @@ function whatLacks(): string {
   if (!["bin/quorum-lab", "window"].every((part) => existsSync(join(dist, part)))) return "not built; npm run build";
   return isEmulated && spawnSync("flock", ["--version"]).error !== undefined ? "the emulations need flock" : "";
 }
-export const lacks = whatLacks();
+export const skipReason = whatLacks();
 
 export const systems = Object.entries({ darwin: "macOS", win32: wine === undefined ? "Windows" : "Wine" })
   .filter(([platform]) => isEmulated || platform === (wine === undefined ? process.platform : "win32"))
   .map(([platform, name]) => ({
     platform,
-    name: `${isEmulated ? "emulated " : ""}${name}${lacks === "" ? "" : ` (skipped: ${lacks})`}`,
+    name: `${isEmulated ? "emulated " : ""}${name}${skipReason === "" ? "" : ` (skipped: ${skipReason})`}`,
   }));
 
 /** A user's computer with one of these systems and a separate home directory. */

@@ -2,15 +2,15 @@
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { OpenLab, PATIENT } from "./open-lab.ts";
-import { lacks, Laptop, systems } from "./systems.ts";
+import { OpenLab, LONG_WAIT } from "./open-lab.ts";
+import { skipReason, Laptop, systems } from "./systems.ts";
 
 const tour = readFileSync(join(import.meta.dirname, "../../docs/tour.md"), "utf8");
 /** The commands in the first code block below a heading. */
 const linesOf = (heading: string): string[] =>
   tour.split(`. ${heading}\n`)[1]!.split("```")[1]!.replaceAll("\\\n", "").trim().split("\n");
 
-describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => {
+describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }) => {
   let laptop: Laptop;
   let lab: OpenLab;
   const allServe = (): Promise<void> => lab.until("etcdctl endpoint health --cluster", /(is healthy[^]*){3}/);
@@ -89,7 +89,7 @@ describe.skipIf(lacks !== "").each(systems)("a lab on $name", ({ platform }) => 
   it("shows the files on disk with host paths", async () => {
     const saved = async () =>
       (await lab.ask("snapshots.list", {})).snapshots.find(({ path }) => path === "/root/snapshot.db")?.state;
-    await expect.poll(saved, { ...PATIENT, interval: 300 }).toBe("sound");
+    await expect.poll(saved, { ...LONG_WAIT, interval: 300 }).toBe("sound");
     expect((await lab.ask("disk.files", { host: "m1" })).files.map(({ name }) => name)).toContain("member/snap/db");
     expect(await lab.type("journalctl -u etcd | grep 'opened backend db'")).toContain('"/var/lib/etcd/member/snap/db"');
   });

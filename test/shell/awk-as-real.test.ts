@@ -11,7 +11,7 @@ import { awk } from "../../core/userland/tools/awk/index.ts";
 import { type AwkCase, FIELD_CASES, FILES } from "./awk-cases.ts";
 import { LANGUAGE_CASES } from "./awk-language-cases.ts";
 import { SCRIPT_CASES } from "./awk-script-cases.ts";
-import { runInFolder } from "./program-in-folder.ts";
+import { runInDirectory } from "./program-in-folder.ts";
 import { outcomeOf } from "../peers/harness/run.ts";
 
 const ENV = { LC_ALL: "C.UTF-8", TZ: "UTC", PATH: process.env.PATH ?? "" };
@@ -55,7 +55,7 @@ describe.skipIf(missing)(`awk matches the system's awk${missing ? ", which is no
     });
   const ours = ({ words, input = "" }: AwkCase): Promise<Result> =>
     inFolder(async (folder) => {
-      const { out, code } = await runInFolder(awk, words, { folder, env: ENV, stdin: typed(input) });
+      const { out, code } = await runInDirectory(awk, words, { folder, env: ENV, stdin: typed(input) });
       return { out: out.toString(), code };
     });
 

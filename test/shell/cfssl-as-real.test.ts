@@ -18,7 +18,7 @@ import { cfssljson } from "../../core/userland/tools/cfssl/cfssljson.ts";
 import { cfssl } from "../../core/userland/tools/cfssl/index.ts";
 import { isBuilt, realCfssl } from "../peers/go-programs.ts";
 import { outcomeOf, run } from "../peers/harness/run.ts";
-import { runInFolder } from "./program-in-folder.ts";
+import { runInDirectory } from "./program-in-folder.ts";
 
 interface Said {
   readonly out: string;
@@ -39,7 +39,7 @@ const ours: Side = async (line, input = "", folder = top) => {
   const stdin = (async function* () {
     yield await Promise.resolve(Buffer.from(input));
   })();
-  const { out, err, code } = await runInFolder(OURS[name as keyof typeof OURS], words, { folder, env, stdin });
+  const { out, err, code } = await runInDirectory(OURS[name as keyof typeof OURS], words, { folder, env, stdin });
   return { out: out.toString(), err, code };
 };
 

@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { smallWorld } from "../../core/userland/testing/small-world.ts";
-import { difference, hasBash, inBash, inLab, lacking } from "./corpus/both-shells.ts";
+import { difference, hasBash, inBash, inLab, missingPrograms } from "./corpus/both-shells.ts";
 
 const SHOWN = ["accept", "authorization", "content-type", "cookie", "referer", "x-a", "x-b"];
 /** Request counts, by a key that the script chooses. */
@@ -73,7 +73,7 @@ describe.skipIf(!hasBash)("curl and wget match the system's (needs bash, curl an
   });
 
   for (const [title, lines] of Object.entries(SCRIPTS)) {
-    (lacking(lines).length > 0 ? it.skip : it.concurrent)(title, async () => {
+    (missingPrograms(lines).length > 0 ? it.skip : it.concurrent)(title, async () => {
       const script = `U=http://127.0.0.1:${(server.address() as AddressInfo).port}\n${lines}\n`;
       expect(difference(...(await Promise.all([inBash(script), inLab(world, script)])))).toBe("");
     });

@@ -3,7 +3,7 @@
  * reconfiguration and disaster recovery, on systemd hosts. Later commands depend on earlier ones.
  */
 import { afterAll, beforeAll, describe, it } from "vitest";
-import { type Pasted, PagesLab, REPLACING } from "./pages.ts";
+import { type PastedCommand, PagesLab, REPLACE_MEMBER } from "./pages.ts";
 import { missing, needs } from "./quorum-lab.ts";
 
 const restore = (name: string): string => `$ etcdutl snapshot restore snapshot.db \\
@@ -19,7 +19,7 @@ const start = (name: string): string => `$ etcd \\
   --advertise-client-urls http://host${name[1]!}:2379 \\
   --listen-peer-urls http://host${name[1]!}:2380 &`;
 
-const pages: Readonly<Record<string, readonly Pasted[]>> = {
+const pages: Readonly<Record<string, readonly PastedCommand[]>> = {
   "etcd, Maintenance": [
     ["m4", "# set a very small 16 MiB quota\n$ etcd --quota-backend-bytes=$((16*1024*1024)) 2> /dev/null &", ""],
     ["m4", "etcdctl endpoint health", "is healthy", "eventually"],
@@ -58,7 +58,7 @@ const pages: Readonly<Record<string, readonly Pasted[]>> = {
       /HASH[^]*Deprecated: Use `etcdutl snapshot status` instead/,
     ],
     ["m1", "etcdutl --data-dir <data-dir-location> snapshot restore snapshot.db\nls /var/lib/etcd-restored", "member"],
-    ...REPLACING,
+    ...REPLACE_MEMBER,
   ],
   "etcd, Disaster recovery": [
     ["m2", "etcdctl put /registry/pods/default/web before", "OK"],

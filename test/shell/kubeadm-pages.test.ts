@@ -2,12 +2,12 @@
  * Runs the upstream pages of documentation.test.ts on kubeadm hosts, where etcd is a static pod and accepts only TLS.
  */
 import { describe, it } from "vitest";
-import { type Pasted, PagesLab, REPLACING } from "./pages.ts";
+import { type PastedCommand, PagesLab, REPLACE_MEMBER } from "./pages.ts";
 import { missing, needs } from "./quorum-lab.ts";
 
 const kubeadm = { flavour: "kubeadm", tls: true, kubernetes: true } as const;
 
-async function pasteAll(shape: Parameters<typeof PagesLab.open>[0], lines: readonly Pasted[]): Promise<void> {
+async function pasteAll(shape: Parameters<typeof PagesLab.open>[0], lines: readonly PastedCommand[]): Promise<void> {
   const hosts = await PagesLab.open({ ...kubeadm, ...shape });
   try {
     for (const pasted of lines) await hosts.paste(pasted);
@@ -78,7 +78,7 @@ describe.skipIf(missing.length > 0)(
         ["m1", "etcdctl put /registry/some/thing before", "OK"],
         ["m1", "mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/", ""],
         ["m1", "crictl ps --name etcd -q | wc -l", /^0$/m, "eventually"],
-        ...REPLACING,
+        ...REPLACE_MEMBER,
         [
           "m2",
           "$ ETCDCTL_API=3 etcdctl --endpoints $ENDPOINT snapshot save snapshot.db",

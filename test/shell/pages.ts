@@ -14,10 +14,10 @@ import { defaultEtcd } from "../../core/contract/labs.ts";
 /**
  * A host, commands, and their expected output. With "eventually", the commands are repeated until the output matches.
  */
-export type Pasted = readonly [host: string, lines: string, says: RegExp | string, when?: "eventually"];
+export type PastedCommand = readonly [host: string, lines: string, says: RegExp | string, when?: "eventually"];
 
 /** The commands of Kubernetes' page on replacing a failed member. They are the same for every host flavor. */
-export const REPLACING: readonly Pasted[] = [
+export const REPLACE_MEMBER: readonly PastedCommand[] = [
   ["m2", "etcdctl --endpoints=http://10.0.0.2,http://10.0.0.3 member list", /(.*, started, m\d, .*\n){3}/],
   ["m2", "etcdctl member remove 8211f1d0f64f3269", /Member +[0-9a-f]+ removed from cluster/],
   ["m2", "etcdctl member add member4 --peer-urls=http://10.0.0.4:2380", /Member +[0-9a-f]+ added to cluster/],
@@ -106,7 +106,7 @@ export class PagesLab {
     return { out: terminal.stdout.toString(), err: terminal.stderr.toString() };
   }
 
-  async paste([host, lines, says, when]: Pasted): Promise<void> {
+  async paste([host, lines, says, when]: PastedCommand): Promise<void> {
     const deadline = Date.now() + PATIENCE_MS;
     for (;;) {
       const { out, err } = await this.run(host, lines);

@@ -25,7 +25,7 @@ class Kept implements ProgramOutput {
   }
 }
 
-export interface Place {
+export interface RunOptions {
   readonly folder: string;
   readonly env: Readonly<Record<string, string>>;
   readonly stdin: AsyncIterable<Buffer>;
@@ -34,7 +34,7 @@ export interface Place {
   readonly onOutput?: (data: Buffer) => void;
 }
 
-export async function runInFolder(program: Program, argv: readonly string[], place: Place): Promise<Outcome> {
+export async function runInDirectory(program: Program, argv: readonly string[], place: RunOptions): Promise<Outcome> {
   const { folder, env, stdin } = place;
   const [stdout, stderr] = [new Kept(place.onOutput), new Kept()];
   const running = new Set<number>();

@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { openssl } from "../../core/userland/tools/openssl/index.ts";
 import { smallWorld } from "../../core/userland/testing/small-world.ts";
-import { difference, hasBash, inBash, inLab, lacking } from "./corpus/both-shells.ts";
+import { difference, hasBash, inBash, inLab, missingPrograms } from "./corpus/both-shells.ts";
 import { type Difference, differences } from "./corpus/differences.ts";
 import { type Snippet, snippets } from "./corpus/snippets.ts";
 
@@ -33,7 +33,7 @@ describe.skipIf(!hasBash)(`the same as in bash${hasBash ? "" : " (skipped: no ba
   });
 
   for (const snippet of snippets) {
-    const lacks = lacking(snippet.script);
+    const lacks = missingPrograms(snippet.script);
     const needs = lacks.length === 0 ? "" : ` (skipped: no ${lacks.join(", ")})`;
     // Concurrent, because many scripts spend their time waiting.
     const test = lacks.length > 0 ? it.skip : it.concurrent;

@@ -70,7 +70,7 @@ const absent = OPTIONAL.filter(
 );
 
 /** @returns the programs that a script runs and that are not installed */
-export function lacking(script: string): readonly string[] {
+export function missingPrograms(script: string): readonly string[] {
   return absent.filter((name) => new RegExp(`(^|[|;&({]) *${name}\\b`, "m").test(script));
 }
 
