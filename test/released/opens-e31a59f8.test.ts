@@ -16,7 +16,7 @@ import { readMember, unpack } from "../../core/contract/recording-pack.ts";
 import { Replay } from "../../core/contract/replay.ts";
 import { LabCatalog, openRecordingFile } from "../../core/lab/index.ts";
 import { missing, needs } from "../shell/quorum-lab.ts";
-import { CALM, chromiumPath, launchChromium } from "../window/browser.ts";
+import { REDUCED_MOTION, chromiumPath, launchChromium } from "../window/browser.ts";
 import { RecordedLab } from "../window/recorded-lab.ts";
 import { inLab } from "./in-lab.ts";
 
@@ -177,7 +177,7 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
       lab.stop();
       await served.close();
     });
-    const page = await (await browser.newContext(CALM)).newPage();
+    const page = await (await browser.newContext(REDUCED_MOTION)).newPage();
     await page.goto(served.url);
     await page.getByTestId("key-list").waitFor();
     expect(await page.locator("html").getAttribute("data-theme")).toBe("dark");

@@ -16,10 +16,10 @@ const candidates = [
  * Disables idle prefetching, for tests that stop the backend. Otherwise a chunk could be loading at that moment, and
  * the browser would log an error.
  */
-export const WITHOUT_QUIET = "window.requestIdleCallback = () => 0";
+export const DISABLE_IDLE_CALLBACKS = "window.requestIdleCallback = () => 0";
 
 /** Animations take half of a page's CPU time. Tests that need them set `reducedMotion: "no-preference"`. */
-export const CALM: BrowserContextOptions = { viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" };
+export const REDUCED_MOTION: BrowserContextOptions = { viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" };
 
 /** The path of Chromium. If it is undefined, the tests that need a browser are skipped. */
 export const chromiumPath = candidates.find(

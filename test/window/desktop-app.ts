@@ -27,7 +27,7 @@ const mayRun = !isRoot || spawnSync("unshare", [...AS_SOMEBODY, "unshare", "--us
 
 /** Undefined where the app cannot be opened. */
 export const electronPath = hasDisplay && built && mayRun ? runtime() : undefined;
-export const WHAT_ELECTRON_NEEDS =
+export const ELECTRON_REQUIREMENTS =
   "needs the runtime of the electron package, which `npm start` fetches, a display, `npm run build`, and for root user namespaces";
 
 /** Packages the app into `folder` with electron-builder, as for a release. @returns its executable */

@@ -8,7 +8,7 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
-import { ProgramWindow, programIsThere } from "./program-window.ts";
+import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
 const TEXT = (front: string, task: string): string => `---
 ${front}
@@ -49,7 +49,7 @@ const DRILLS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-describe.skipIf(chromiumPath === undefined || !programIsThere)(
+describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "drills in Chromium (apt-get install chromium; npm run build)",
   { timeout: 400_000 },
   () => {

@@ -24,13 +24,13 @@ import {
   packed,
   type PackedApp,
   userEnvironment,
-  WHAT_ELECTRON_NEEDS,
+  ELECTRON_REQUIREMENTS,
 } from "./desktop-app.ts";
 
 const PATIENCE_MS = 60_000;
 
 describe.skipIf(electronPath === undefined)(
-  `the app in Electron (${WHAT_ELECTRON_NEEDS})`,
+  `the app in Electron (${ELECTRON_REQUIREMENTS})`,
   { timeout: 180_000 },
   () => {
     const folder = mkdtempSync(join(tmpdir(), "quorum-lab-electron-"));

@@ -7,9 +7,9 @@ import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { ETCD_MINORS } from "../../core/base/platform/etcd-versions.ts";
 import { chromiumPath } from "./browser.ts";
-import { programIsThere, ProgramWindow } from "./program-window.ts";
+import { programIsBuilt, ProgramWindow } from "./program-window.ts";
 
-describe.skipIf(chromiumPath === undefined || !programIsThere)(
+describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "step mode in Chromium on real members (npm run build; apt-get install chromium)",
   { timeout: 180_000 },
   () => {

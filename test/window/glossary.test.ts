@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { GLOSSARY, GLOSSARY_IDS, type GlossaryId } from "../../core/contract/glossary.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
-import { electronPath, openDesktopApp, WHAT_ELECTRON_NEEDS } from "./desktop-app.ts";
+import { electronPath, openDesktopApp, ELECTRON_REQUIREMENTS } from "./desktop-app.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 const definitionOf = (id: GlossaryId): string => GLOSSARY[id].definition.replaceAll("`", "");
@@ -138,7 +138,7 @@ describe.skipIf(chromiumPath === undefined)("the glossary (apt-get install chrom
   });
 });
 
-describe.skipIf(electronPath === undefined)(`the Help menu (${WHAT_ELECTRON_NEEDS})`, { timeout: 180_000 }, () => {
+describe.skipIf(electronPath === undefined)(`the Help menu (${ELECTRON_REQUIREMENTS})`, { timeout: 180_000 }, () => {
   test("opens the glossary and the keyboard shortcuts", async () => {
     const home = mkdtempSync(join(tmpdir(), "quorum-lab-help-"));
     const app = await openDesktopApp(electronPath!, ["--members=1"], home);

@@ -9,9 +9,9 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest"
 import { serveEndlessArchive } from "../../core/lab/testing/endless-archive.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
-import { ProgramWindow, programIsThere } from "./program-window.ts";
+import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
-describe.skipIf(chromiumPath === undefined || !programIsThere)(
+describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "labs in Chromium (apt-get install chromium; npm run build)",
   { timeout: 120_000 },
   () => {

@@ -7,7 +7,7 @@ import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
 import type { UiServer } from "../../core/lab/ui-server/serve-window.ts";
 import { CommandError } from "../../core/contract/host.ts";
 import { violationsInThemes } from "./axe.ts";
-import { CALM, chromiumPath, launchChromium, WITHOUT_QUIET } from "./browser.ts";
+import { REDUCED_MOTION, chromiumPath, launchChromium, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
 import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
 
 const folder = resolve("dist/window");
@@ -35,9 +35,9 @@ describe.skipIf(chromiumPath === undefined)(
     async function open(options: RecordedLabOptions = {}): Promise<void> {
       lab = new RecordedLab(options);
       served = await serveUi({ host: lab, folder, port: 0 });
-      context = await browser.newContext(CALM);
+      context = await browser.newContext(REDUCED_MOTION);
       page = await context.newPage();
-      await page.addInitScript(WITHOUT_QUIET);
+      await page.addInitScript(DISABLE_IDLE_CALLBACKS);
       page.setDefaultTimeout(60_000);
       page.on("pageerror", (error) => errors.push(error.message));
       page.on("console", (message) => {

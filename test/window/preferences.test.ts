@@ -6,7 +6,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
 import { UiSettingsFile } from "../../core/lab/ui-server/window-settings.ts";
-import { CALM, chromiumPath } from "./browser.ts";
+import { REDUCED_MOTION, chromiumPath } from "./browser.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
@@ -48,7 +48,7 @@ describe.skipIf(chromiumPath === undefined)(
           port: 0,
           settings: new UiSettingsFile(file),
         });
-        const context = await browser.newContext(CALM);
+        const context = await browser.newContext(REDUCED_MOTION);
         const page = await context.newPage();
         if (stored !== undefined)
           await page.addInitScript(`localStorage["quorum-lab.window"] ??= ${JSON.stringify(stored)}`);

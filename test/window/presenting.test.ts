@@ -1,7 +1,7 @@
 /** UI features for teaching: presenter mode, separate windows, pane layout, terminal links and high contrast. */
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { chromiumPath, WITHOUT_QUIET } from "./browser.ts";
+import { chromiumPath, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
 describe.skipIf(chromiumPath === undefined)(
@@ -168,7 +168,7 @@ describe.skipIf(chromiumPath === undefined)(
     test("the terminal's code loads after a reconnect if it failed to load before", async () => {
       let refused = 0;
       await open({}, {}, async (fresh) => {
-        await fresh.addInitScript(WITHOUT_QUIET);
+        await fresh.addInitScript(DISABLE_IDLE_CALLBACKS);
         await fresh.route(/terminal-session-.*\.js/, (route) => (refused++, route.abort()));
       });
       await expect.poll(() => refused).toBeGreaterThan(0);

@@ -9,13 +9,13 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, onTestFailed, type TestContext } from "vitest";
-import { CALM, launchChromium } from "./browser.ts";
-import { electronPath, openDesktopApp, WHAT_ELECTRON_NEEDS } from "./desktop-app.ts";
+import { REDUCED_MOTION, launchChromium } from "./browser.ts";
+import { electronPath, openDesktopApp, ELECTRON_REQUIREMENTS } from "./desktop-app.ts";
 import { addressOf } from "./program-address.ts";
 
 const program = process.env["QUORUM_LAB"] ?? resolve("dist/bin/quorum-lab");
 const screens = resolve("test/screens");
-export const programIsThere = existsSync(program);
+export const programIsBuilt = existsSync(program);
 
 interface Shown {
   readonly page: Page;
@@ -35,7 +35,7 @@ async function inChromium(args: readonly string[], base: string, watch: (page: P
   });
   const url = addressOf(lab);
   const browser = await launchChromium();
-  const page = await browser.newPage(CALM);
+  const page = await browser.newPage(REDUCED_MOTION);
   watch(page);
   await page.goto(await url);
   return {
@@ -54,7 +54,7 @@ async function inChromium(args: readonly string[], base: string, watch: (page: P
 }
 
 async function inElectron(args: readonly string[], base: string, watch: (page: Page) => void): Promise<Shown> {
-  if (electronPath === undefined) throw new Error(`the app in Electron ${WHAT_ELECTRON_NEEDS}`);
+  if (electronPath === undefined) throw new Error(`the app in Electron ${ELECTRON_REQUIREMENTS}`);
   const app = await openDesktopApp(electronPath, args, base);
   const page = await app.firstWindow();
   watch(page);

@@ -6,7 +6,7 @@ import { expect } from "vitest";
 import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
 import type { UiServer } from "../../core/lab/ui-server/serve-window.ts";
 import { violations } from "./axe.ts";
-import { CALM, launchChromium } from "./browser.ts";
+import { REDUCED_MOTION, launchChromium } from "./browser.ts";
 import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
 
 const folder = resolve(process.env["WINDOW_FOLDER"] ?? "dist/window");
@@ -31,7 +31,7 @@ export class RecordedWindow {
   ): Promise<RecordedWindow> {
     const lab = new RecordedLab(options);
     const served = await serveUi({ host: lab, folder, port: 0 });
-    const made = await browser.newContext({ ...CALM, ...context });
+    const made = await browser.newContext({ ...REDUCED_MOTION, ...context });
     const page = await made.newPage();
     const opened = new RecordedWindow(lab, made, page);
     opened.served = served;

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
-import { CALM, chromiumPath } from "./browser.ts";
+import { REDUCED_MOTION, chromiumPath } from "./browser.ts";
 import { FloodedLab } from "./flooded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";
 
@@ -20,7 +20,7 @@ describe.skipIf(chromiumPath === undefined)(
     test("each view stays small and responsive through a million log entries and as many messages", async () => {
       const lab = new FloodedLab();
       const served = await serveUi({ host: lab, folder: resolve("dist/window"), port: 0 });
-      const page = await browser.newPage(CALM);
+      const page = await browser.newPage(REDUCED_MOTION);
       page.setDefaultTimeout(60_000);
       await page.goto(served.url);
       const rows = (list: string): Promise<number> => page.getByTestId(list).getByRole("option").count();

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { PASTE_CHARS_MAX } from "../../core/contract/terminal-input.ts";
 import { chromiumPath } from "./browser.ts";
-import { ProgramWindow, programIsThere } from "./program-window.ts";
+import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
 const PATIENCE_MS = 60_000;
 
-describe.skipIf(chromiumPath === undefined || !programIsThere)(
+describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "terminal input in Chromium (apt-get install chromium; npm run build)",
   { timeout: 120_000 },
   () => {

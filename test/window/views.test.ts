@@ -9,7 +9,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
 import type { UiServer } from "../../core/lab/ui-server/serve-window.ts";
 import { violations, violationsInThemes } from "./axe.ts";
-import { CALM, chromiumPath, launchChromium, WITHOUT_QUIET } from "./browser.ts";
+import { REDUCED_MOTION, chromiumPath, launchChromium, DISABLE_IDLE_CALLBACKS } from "./browser.ts";
 import { RecordedLab, type RecordedLabOptions } from "./recorded-lab.ts";
 
 const folder = resolve("dist/window");
@@ -45,9 +45,9 @@ describe.skipIf(chromiumPath === undefined)(
     ): Promise<void> {
       lab = new RecordedLab({ members, keys, ...less });
       served = await serveUi({ host: lab, folder, port: 0 });
-      context = await browser.newContext({ ...CALM, ...more });
+      context = await browser.newContext({ ...REDUCED_MOTION, ...more });
       page = await context.newPage();
-      await page.addInitScript(WITHOUT_QUIET);
+      await page.addInitScript(DISABLE_IDLE_CALLBACKS);
       page.setDefaultTimeout(60_000);
       page.on("pageerror", (error) => errors.push(error.message));
       page.on("console", (message) => {

@@ -9,14 +9,14 @@ import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
-import { ProgramWindow, programIsThere } from "./program-window.ts";
+import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
 const PATIENCE = { timeout: 60_000 };
 const everyLook = process.env["WELCOME"] === "looks";
 const everyOffer = everyLook || process.env["WELCOME"] === "all";
 const SIZES = [...(everyLook ? [{ width: 1920, height: 1080 }] : []), { width: 1280, height: 800 }];
 
-describe.skipIf(chromiumPath === undefined || !programIsThere)(
+describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "a first visit in Chromium (apt-get install chromium; npm run build)",
   { timeout: 300_000 },
   () => {
