@@ -17,7 +17,7 @@ import { adoptChromiumFiles, chromiumDirectory } from "./chromium-data.ts";
 import { setMenu } from "./menu.ts";
 import { readOptions } from "./options.ts";
 import { declareScheme, servePage } from "./page.ts";
-import { carryContract } from "./window-link.ts";
+import { connectWindow } from "./window-link.ts";
 import { openWindow } from "./window.ts";
 
 nameSources();
@@ -58,7 +58,7 @@ async function labManager(options: StartOptions): Promise<LabManager> {
 /** Opens a window on a backend. Windows that the page requests use the same backend. */
 function show(host: LabBackend | MultiLabBackend, search = ""): BrowserWindow {
   const window = openWindow(join(here, "preload.cjs"), search, (asked) => show(host, asked));
-  carryContract(host, window.webContents, settings);
+  connectWindow(host, window.webContents, settings);
   return window;
 }
 

@@ -12,8 +12,8 @@
   import Rail from "./frame/Rail.svelte";
   import TimeStrip from "./frame/TimeStrip.svelte";
   import TopBar from "./frame/TopBar.svelte";
-  import { takeKey } from "./keys.ts";
-  import { dialogPart, drillPart, fetchTheRest, viewParts, welcomePart } from "./later.ts";
+  import { handleShortcut } from "./keys.ts";
+  import { dialogPart, drillPart, prefetchComponents, viewParts, welcomePart } from "./later.ts";
   import Palette from "./overlay/Palette.svelte";
   import Lazy from "./parts/Later.svelte";
   import Splitter from "./parts/Splitter.svelte";
@@ -77,7 +77,7 @@
     ),
   );
 
-  onMount(fetchTheRest);
+  onMount(prefetchComponents);
   onMount(listenToHelpMenu);
   $effect(() => {
     const large = screen.presenting;
@@ -152,7 +152,7 @@
   });
 </script>
 
-<svelte:window onkeydown={takeKey} bind:innerWidth={width} bind:innerHeight={height} />
+<svelte:window onkeydown={handleShortcut} bind:innerWidth={width} bind:innerHeight={height} />
 
 <div class="frame" class:single-view={singleView} class:past>
   {#if !singleView}<Rail />{/if}

@@ -194,7 +194,7 @@ export function memberMenu(member: MemberView): Action[] {
 }
 
 /** Opens the dialog that lists all faults that can be injected into a member. */
-export function breakAction(): Action {
+export function injectFaultAction(): Action {
   const host = screen.selection?.kind === "member" ? screen.selection.host : (lab.members[0]?.host ?? "");
   return {
     id: "break",
@@ -330,11 +330,11 @@ export function goAction(view: View): Action {
 }
 
 /** The selectable Raft speeds, as slowdown factors relative to real time. */
-export const PACES = [1, 2, 5, 10, 20, 50, 100] as const;
+export const SLOWDOWNS = [1, 2, 5, 10, 20, 50, 100] as const;
 
 function paceActions(): Action[] {
   const { pace, paceOf } = text.cluster;
-  return PACES.map((slowdown) => ({
+  return SLOWDOWNS.map((slowdown) => ({
     id: `pace-${slowdown}`,
     label: `${pace}: ${paceOf(slowdown)}`,
     icon: "clock",
@@ -362,7 +362,7 @@ function keyActions(): Action[] {
 /** All actions for the current state, for the command palette. */
 export function allActions(): Action[] {
   const actions: Action[] = views.map(goAction);
-  actions.push(healAction(), breakAction(), stepAction(), ...rewindActions());
+  actions.push(healAction(), injectFaultAction(), stepAction(), ...rewindActions());
   for (const member of lab.members) actions.push(...memberMenu(member));
   for (const from of lab.members)
     for (const to of lab.members) if (from !== to) actions.push(...linkActions(from.host, to.host));

@@ -1,5 +1,5 @@
 /** Global keyboard shortcuts. Single-key shortcuts are ignored while a text field has the focus. */
-import { breakAction, healAction, messageAction } from "./actions.ts";
+import { injectFaultAction, healAction, messageAction } from "./actions.ts";
 import { TEXT_FIELDS } from "./frame/key-words.ts";
 import { focusNextPane, focusView } from "./frame/pane-focus.ts";
 import { linksAction, presentAction } from "./pane-actions.ts";
@@ -11,7 +11,7 @@ function takesText(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.matches(TEXT_FIELDS);
 }
 
-export function takeKey(event: KeyboardEvent): void {
+export function handleShortcut(event: KeyboardEvent): void {
   if (event.defaultPrevented) return;
   const modified = event.ctrlKey || event.metaKey;
   const inTerminal = event.target instanceof Element && event.target.closest(".xterm") !== null;
@@ -52,7 +52,7 @@ export function takeKey(event: KeyboardEvent): void {
     }
     case "b":
     case "B": {
-      const more = breakAction();
+      const more = injectFaultAction();
       if ((more.blocked ?? "") === "") take(() => more.run());
       return;
     }

@@ -34,7 +34,7 @@ export const detailsPart: Load = part(() => import("./inspect/Details.svelte"));
 const QUIET_MS = 3000;
 
 /** Prefetches the components one by one. A failure is reported when the component is opened. */
-export function fetchTheRest(): void {
+export function prefetchComponents(): void {
   setTimeout(
     () => void inTurn([detailsPart, dialogPart, drillPart, ...Object.values(viewParts), welcomePart]),
     QUIET_MS,

@@ -4,9 +4,9 @@ import "@xterm/xterm/css/xterm.css";
 import "./styles/tokens.css";
 import "./styles/base.css";
 import App from "./App.svelte";
-import { giveStylesTheNonce } from "./terminal/style-nonce.ts";
+import { addNonceToStyles } from "./terminal/style-nonce.ts";
 
-giveStylesTheNonce();
+addNonceToStyles();
 const target = document.getElementById("app");
 if (target === null) throw new Error("index.html has no #app");
 mount(App, { target });

@@ -1,14 +1,14 @@
 /** Actions on the UI itself: panes, separate windows, presenter mode and terminal links. */
 import { lab, preferences, screen, terminals } from "./state/app.ts";
 import { views } from "./views/index.ts";
-import type { Alone } from "./state/preferences.svelte.ts";
+import type { SingleView } from "./state/preferences.svelte.ts";
 import type { Action } from "./state/screen.svelte.ts";
 import { text } from "./text/index.ts";
 
 const t = text.actions;
 
 /** Opens this page in a separate window for one view. The token is passed in the URL's fragment. */
-export function windowAction(view: Alone): Action {
+export function windowAction(view: SingleView): Action {
   return {
     id: `window-${view}`,
     label: text.windows.open(text.windowNames[view]),

@@ -3,7 +3,7 @@ import { isComponent, type ComponentName, type ComponentView } from "../../core/
 import type { ServiceView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
-export interface Trouble {
+export interface ControlPlaneProblem {
   readonly words: string;
   readonly tone: "warn" | "bad";
 }
@@ -30,7 +30,7 @@ function withAbsent(parts: readonly ComponentView[]): ComponentView[] {
 }
 
 /** @returns undefined if every installed component is running */
-export function troubleOf(services: readonly ServiceView[]): Trouble | undefined {
+export function controlPlaneProblem(services: readonly ServiceView[]): ControlPlaneProblem | undefined {
   const t = text.sentence;
   const parts = withAbsent(services.filter(isComponent));
   const hosts = (name: ComponentName, runs: boolean): string[] =>

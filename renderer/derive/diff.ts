@@ -33,7 +33,7 @@ export function diffLines(before: string, after: string): DiffLine[] {
 }
 
 /** The changed lines with their context, limited in number and length. */
-export function shownOf(lines: readonly DiffLine[]): (DiffLine | DiffGap)[] {
+export function visibleDiffLines(lines: readonly DiffLine[]): (DiffLine | DiffGap)[] {
   const near = new Uint8Array(lines.length);
   for (const [at, line] of lines.entries())
     if (line.kind !== "same") near.fill(1, Math.max(0, at - CONTEXT), at + CONTEXT + 1);

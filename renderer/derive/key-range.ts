@@ -5,7 +5,7 @@ import { bytesOf, printableKey } from "./bytes.ts";
 /** One zero byte: everything from the key on. */
 const OPEN_END = "AA==";
 
-export function rangeWords(key: string, rangeEnd: string): string {
+export function describeRange(key: string, rangeEnd: string): string {
   const t = text.watching;
   if (rangeEnd === "") return printableKey(key);
   if (rangeEnd === OPEN_END) return key === OPEN_END || key === "" ? t.everything : t.onwards(printableKey(key));

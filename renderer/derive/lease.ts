@@ -2,7 +2,7 @@
 import type { LeaseFact } from "../../core/contract/watching.ts";
 
 /** @returns milliseconds, at least 0; -1 if no leader is counting down */
-export function leftMs(lease: LeaseFact, reportedAt: number, now: number): number {
+export function remainingTtlMs(lease: LeaseFact, reportedAt: number, now: number): number {
   if (lease.leftMs < 0) return -1;
   return Math.max(0, lease.leftMs - Math.max(0, now - reportedAt));
 }

@@ -5,12 +5,12 @@ import { text } from "../text/index.ts";
 export type MemberShape = "leader" | "follower" | "candidate" | "learner" | "down" | "paused" | "starting" | "bare";
 
 /** A host on which etcd has not been set up yet. It does not count as down. */
-export function isBare(member: MemberView): boolean {
+export function hasNoEtcd(member: MemberView): boolean {
   return member.spare === true && member.process === "stopped";
 }
 
 export function shapeOf(member: MemberView): MemberShape {
-  if (isBare(member)) return "bare";
+  if (hasNoEtcd(member)) return "bare";
   if (member.process === "stopped" || member.process === "killed" || member.process === "failed") return "down";
   if (member.process === "paused") return "paused";
   if (!isLive(member) || member.raft === null) return "starting";
@@ -41,8 +41,8 @@ export function roleOf(member: MemberView): NonNullable<MemberView["raft"]>["rol
 }
 
 /** The member's role if it is running, otherwise the state of its process. */
-export function wordFor(member: MemberView): string {
-  if (isBare(member)) return text.cluster.bare;
+export function memberLabel(member: MemberView): string {
+  if (hasNoEtcd(member)) return text.cluster.bare;
   const role = roleOf(member);
   return role === null ? text.process[member.process] : text.roles[role];
 }

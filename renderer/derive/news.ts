@@ -3,7 +3,7 @@
  */
 import type { TimelineEvent } from "../../core/contract/state.ts";
 
-export interface News {
+export interface RecentEvent {
   readonly event: TimelineEvent;
   /** Other hosts that reported the same event shortly afterward. */
   readonly also: readonly string[];
@@ -20,7 +20,7 @@ const EXPECTED: ReadonlySet<string> = new Set<TimelineEvent["what"]>(["peer-acti
  * Returns the newest event first.
  * @param events sorted by time, newest last
  */
-export function newsOf(events: readonly TimelineEvent[], most: number): News[] {
+export function recentEventsOf(events: readonly TimelineEvent[], most: number): RecentEvent[] {
   const news: { event: TimelineEvent; also: string[] }[] = [];
   const last = new Map<string, (typeof news)[number]>();
   for (const event of events) {

@@ -2,17 +2,17 @@
 import type { DisconnectReason } from "../../core/contract/protocol.ts";
 import type { LabState, MemberView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
-import { type Trouble, troubleOf } from "./control-plane.ts";
+import { type ControlPlaneProblem, controlPlaneProblem } from "./control-plane.ts";
 import { clock } from "./format.ts";
 import { isLive } from "./member-look.ts";
 
-export interface Sentence {
+export interface StatusMessage {
   readonly first: string;
   readonly rest: string;
   readonly tone: "good" | "warn" | "bad" | "plain";
 }
 
-export interface Standing {
+export interface ClusterStatus {
   readonly members: number;
   readonly voters: number;
   readonly majority: number;
@@ -30,7 +30,7 @@ export interface Standing {
 }
 
 /** Derives the cluster's status from the role, leader and term that each member reports. */
-export function standingOf(state: LabState): Standing {
+export function clusterStatusOf(state: LabState): ClusterStatus {
   const members = state.members.filter((member) => member.spare !== true);
   const voters = members.filter((member) => member.raft?.role !== "learner");
   const majority = Math.floor(voters.length / 2) + 1;
@@ -72,18 +72,18 @@ function largestGroup(names: readonly string[], state: LabState): readonly strin
  * Established connections outlive their certificates, so the cluster can look healthy until one is reopened. The
  * message leaves it to the user to find out which certificates expired.
  */
-function expiryOf(members: readonly MemberView[]): Trouble | undefined {
+function expiryOf(members: readonly MemberView[]): ControlPlaneProblem | undefined {
   const certificates = members.reduce((sum, { expired = 0 }) => sum + expired, 0);
   const hosts = members.flatMap(({ host, expired }) => (expired === undefined ? [] : host));
   return certificates === 0 ? undefined : { words: text.sentence.expired(certificates, hosts), tone: "warn" };
 }
 
-export function sentenceOf(
+export function statusMessageOf(
   state: LabState | null,
   connected: boolean,
   reason: DisconnectReason,
   seenAt: number,
-): Sentence {
+): StatusMessage {
   const t = text.sentence;
   if (!connected) {
     if (reason === "refused") return { first: t.refused, rest: t.refusedRest, tone: "bad" };
@@ -95,7 +95,7 @@ export function sentenceOf(
   }
   if (state === null) return { first: t.connecting, rest: t.connectingRest, tone: "plain" };
   if (state.members.length === 0) return { first: t.empty, rest: t.emptyRest, tone: "plain" };
-  const standing = standingOf(state);
+  const standing = clusterStatusOf(state);
   if (standing.members === 0 && state.services.some(({ name }) => name === "kubelet"))
     return { first: t.bareKubeadm, rest: t.bareKubeadmRest(state.members.length), tone: "plain" };
   if (standing.members === 0) return { first: t.bare, rest: t.bareRest(state.members.length), tone: "plain" };
@@ -111,7 +111,7 @@ export function sentenceOf(
     const leads =
       full === undefined ? t.leads(standing.leader.host, term) : t.readOnly(standing.leader.host, term, full.host);
     const whole = standing.serving === standing.members && full === undefined;
-    const trouble = full === undefined ? (troubleOf(state.services) ?? expiry) : undefined;
+    const trouble = full === undefined ? (controlPlaneProblem(state.services) ?? expiry) : undefined;
     if (trouble !== undefined)
       return {
         first: t.serve(standing.serving, standing.members),

@@ -3,7 +3,7 @@ import type { RecordedReplies } from "../../core/contract/recording.ts";
 import type { RaftRequestTrace, TraceStep } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 
-export interface WayRow {
+export interface TraceRow {
   readonly step: TraceStep;
   /** Milliseconds since the first step (`after`) and since the previous one (`gap`). */
   readonly after: number;
@@ -11,8 +11,8 @@ export interface WayRow {
   readonly words: string;
 }
 
-export interface ReadWay {
-  readonly rows: readonly WayRow[];
+export interface TraceSummary {
+  readonly rows: readonly TraceRow[];
   /** ms from the first step to the last */
   readonly whole: number;
   /** Milliseconds from receiving the request to responding; null without a response. */
@@ -20,11 +20,11 @@ export interface ReadWay {
   /** Why the request was rejected; "" if it was not. */
   readonly refused: string;
   /** The step with the longest wait before the response; null if there was no wait. */
-  readonly longest: WayRow | null;
+  readonly longest: TraceRow | null;
 }
 
 /** An entry's trace up to a point in a recording; null if none was recorded. */
-export function wayThen(
+export function recordedTrace(
   { at, answers }: { readonly at: number; readonly answers: RecordedReplies | undefined },
   index: number,
   term: number,
@@ -35,9 +35,9 @@ export function wayThen(
 }
 
 /** @param hostOf returns the host for a hexadecimal member ID, or "" if it is unknown */
-export function readWay(way: RaftRequestTrace, hostOf: (id: string) => string): ReadWay {
+export function summarizeTrace(way: RaftRequestTrace, hostOf: (id: string) => string): TraceSummary {
   const first = way.steps[0]?.at ?? 0;
-  const rows = way.steps.map((step, at): WayRow => {
+  const rows = way.steps.map((step, at): TraceRow => {
     const peer = step.peer === "" ? "" : hostOf(step.peer) || step.peer;
     return {
       step,
@@ -51,7 +51,7 @@ export function readWay(way: RaftRequestTrace, hostOf: (id: string) => string): 
   const until = end === undefined ? rows.length : rows.indexOf(end) + 1;
   const longest = rows
     .slice(1, until)
-    .reduce<WayRow | null>((most, row) => (row.gap > (most?.gap ?? 0) ? row : most), null);
+    .reduce<TraceRow | null>((most, row) => (row.gap > (most?.gap ?? 0) ? row : most), null);
   return {
     rows,
     whole: rows.at(-1)?.after ?? 0,

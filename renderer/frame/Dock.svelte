@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import Icon from "../parts/Icon.svelte";
   import Splitter from "../parts/Splitter.svelte";
-  import { shapeOf, termClass, wordFor } from "../derive/member-look.ts";
+  import { shapeOf, termClass, memberLabel } from "../derive/member-look.ts";
   import type { MemberView } from "../../core/contract/state.ts";
   import { lab, preferences, terminals } from "../state/app.ts";
   import { DOCK_MIN } from "./arrangement.ts";
@@ -95,7 +95,7 @@
           id="tab-{member.host}"
           aria-selected={member.host === front}
           aria-controls={open && member.host === front ? "terminal-pane" : undefined}
-          aria-label={t.tab(member.host, wordFor(member))}
+          aria-label={t.tab(member.host, memberLabel(member))}
           tabindex={member.host === front ? 0 : -1}
           data-testid="terminal-tab-{member.host}"
           onclick={() => choose(member.host)}

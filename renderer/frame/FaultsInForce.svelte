@@ -1,7 +1,7 @@
 <!-- The active faults, each with a button to undo it. -->
 <script lang="ts">
   import { isSevere } from "../../core/contract/hard-faults.ts";
-  import { breakAction, undoFault } from "../actions.ts";
+  import { injectFaultAction, undoFault } from "../actions.ts";
   import { span } from "../derive/format.ts";
   import { badgeOf } from "../derive/fault-marks.ts";
   import { lab, screen } from "../state/app.ts";
@@ -15,9 +15,9 @@
     ></span><button
       class="btn quiet"
       aria-haspopup="dialog"
-      disabled={breakAction().blocked !== ""}
+      disabled={injectFaultAction().blocked !== ""}
       data-testid="break"
-      onclick={() => breakAction().run()}
+      onclick={() => injectFaultAction().run()}
     >
       {text.faults.more} <kbd>B</kbd>
     </button>

@@ -5,7 +5,7 @@
 <script lang="ts">
   import { preferences, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
-  import { keyWords, TEXT_FIELDS } from "./key-words.ts";
+  import { keyPressLabel, TEXT_FIELDS } from "./key-words.ts";
 
   const SHOWN_MS = 1800;
   const KEYS_MAX = 6;
@@ -20,7 +20,7 @@
   function show(event: KeyboardEvent): void {
     const target = event.target instanceof Element ? event.target : null;
     const typing = target !== null && (target.matches(TEXT_FIELDS) || target.closest(".xterm") !== null);
-    const words = keyWords(event, typing);
+    const words = keyPressLabel(event, typing);
     if (words === "") return;
     count += 1;
     pressed = [...pressed, { id: count, words }].slice(-KEYS_MAX);

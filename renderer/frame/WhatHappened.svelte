@@ -1,12 +1,12 @@
 <!-- The recent events, newest first. Clicking one shows its details. -->
 <script lang="ts">
   import { clock } from "../derive/format.ts";
-  import { newsOf } from "../derive/news.ts";
+  import { recentEventsOf } from "../derive/news.ts";
   import { lab, preferences, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
 
   const SHOWN = 60;
-  const news = $derived(newsOf(lab.events, SHOWN));
+  const news = $derived(recentEventsOf(lab.events, SHOWN));
   const selected = $derived(screen.selection?.kind === "event" ? screen.selection.event.id : -1);
 </script>
 

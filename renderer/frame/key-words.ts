@@ -25,7 +25,7 @@ interface Pressed {
 }
 
 /** @param typing the key goes to a field or a terminal, which displays the character itself */
-export function keyWords(event: Pressed, typing: boolean): string {
+export function keyPressLabel(event: Pressed, typing: boolean): string {
   if (HELD.has(event.key)) return "";
   const letter = event.key.length === 1;
   const modified = event.ctrlKey || event.altKey || event.metaKey;

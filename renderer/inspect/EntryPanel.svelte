@@ -7,7 +7,7 @@
   import type { Selection } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import { explainSafety } from "../views/log/entry-safety.ts";
-  import { fateOf, storeKeyOf } from "../views/log/lanes.ts";
+  import { entryStatusOf, storeKeyOf } from "../views/log/lanes.ts";
   import PanelHead from "./PanelHead.svelte";
   import RequestTrace from "./RequestWay.svelte";
   import Term from "../glossary/Term.svelte";
@@ -15,7 +15,7 @@
   const { selection }: { selection: Extract<Selection, { kind: "entry" }> } = $props();
   const t = text.log;
   const fate = $derived(
-    lab.state === null ? null : fateOf(lab.state, selection.host, selection.index, selection.entry),
+    lab.state === null ? null : entryStatusOf(lab.state, selection.host, selection.index, selection.entry),
   );
   const entry = $derived(fate?.entry ?? null);
 

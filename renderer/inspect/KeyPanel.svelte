@@ -7,7 +7,7 @@
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";
   import { keys, lab, screen } from "../state/app.ts";
-  import { Rereading } from "../state/rereading.ts";
+  import { ThrottledReload } from "../state/rereading.ts";
   import { text } from "../text/index.ts";
   import KeyHistory from "./KeyHistory.svelte";
   import PanelHead from "./PanelHead.svelte";
@@ -70,7 +70,7 @@
   }
 
   // Read separately: the history takes longer, and the value is useful without it.
-  const readings = [new Rereading(readValue, REFRESH_MS), new Rereading(readHistory, REFRESH_MS)];
+  const readings = [new ThrottledReload(readValue, REFRESH_MS), new ThrottledReload(readHistory, REFRESH_MS)];
 
   /** Reads again and discards pending responses, which belong to another time or to a closed connection. */
   function read(): void {

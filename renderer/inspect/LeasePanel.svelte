@@ -3,7 +3,7 @@
   import { act } from "../act.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
-  import { leftMs } from "../derive/lease.ts";
+  import { remainingTtlMs } from "../derive/lease.ts";
   import LeaseRing from "../parts/LeaseRing.svelte";
   import { lab, preferences, screen, watching } from "../state/app.ts";
   import { text } from "../text/index.ts";
@@ -17,7 +17,7 @@
   const left = $derived(
     lease === undefined || view === undefined || !view.timesLeases
       ? -1
-      : leftMs(lease, view.at, lab.away ? lab.seenAt : screen.now),
+      : remainingTtlMs(lease, view.at, lab.away ? lab.seenAt : screen.now),
   );
 
   function show(key: string): void {

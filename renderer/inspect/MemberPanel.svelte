@@ -5,7 +5,7 @@
   import { linkActions, memberActions, memberMenu, openMemberPage } from "../actions.ts";
   import { count, milliseconds, size } from "../derive/format.ts";
   import { marksOf } from "../derive/fault-marks.ts";
-  import { isLive, wordFor } from "../derive/member-look.ts";
+  import { isLive, memberLabel } from "../derive/member-look.ts";
   import Icon from "../parts/Icon.svelte";
   import TermChip from "../parts/TermChip.svelte";
   import { lab, screen } from "../state/app.ts";
@@ -59,7 +59,7 @@
 </script>
 
 <PanelHead title={member.host} onclose={() => (screen.selection = null)}>
-  <span class="muted"><Term id={roleTerm(member)} label={wordFor(member)} /></span>
+  <span class="muted"><Term id={roleTerm(member)} label={memberLabel(member)} /></span>
   {#if raft !== null}<TermChip term={raft.term} defined />{/if}
 </PanelHead>
 {#if member.failure !== ""}<p class="failure bad small mono">{member.failure}</p>{/if}

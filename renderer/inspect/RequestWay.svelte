@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { RaftRequestTrace } from "../../core/contract/state.ts";
   import { milliseconds } from "../derive/format.ts";
-  import { readWay, wayThen } from "../derive/way.ts";
+  import { summarizeTrace, recordedTrace } from "../derive/way.ts";
   import { lab } from "../state/app.ts";
   import { text } from "../text/index.ts";
 
@@ -14,8 +14,8 @@
 
   let liveTrace = $state.raw<RaftRequestTrace | null>(null);
   let asked = $state(false);
-  const way = $derived(lab.past === null ? liveTrace : wayThen(lab.past, index, term));
-  const read = $derived(way === null ? null : readWay(way, (id) => lab.hostOf(id)));
+  const way = $derived(lab.past === null ? liveTrace : recordedTrace(lab.past, index, term));
+  const read = $derived(way === null ? null : summarizeTrace(way, (id) => lab.hostOf(id)));
 
   $effect(() => {
     if (lab.past !== null) return;

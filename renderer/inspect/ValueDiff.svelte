@@ -1,7 +1,7 @@
 <!-- A line diff of two values. JSON is indented, and binary data is compared as a hex dump. -->
 <script lang="ts">
   import { bytesOf, hexDump, prettyJson, textOf } from "../derive/bytes.ts";
-  import { diffLines, shownOf } from "../derive/diff.ts";
+  import { diffLines, visibleDiffLines } from "../derive/diff.ts";
   import { text } from "../text/index.ts";
 
   interface Props {
@@ -19,7 +19,7 @@
     const words = textOf(value);
     return words === null ? hexDump(bytesOf(value).subarray(0, HEX_BYTES)) : (prettyJson(words) ?? words);
   }
-  const lines = $derived(shownOf(diffLines(linesOf(before), linesOf(after))));
+  const lines = $derived(visibleDiffLines(diffLines(linesOf(before), linesOf(after))));
 </script>
 
 {#each lines as line, at (at)}

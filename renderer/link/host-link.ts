@@ -10,6 +10,6 @@ declare global {
   }
 }
 
-export function hostLink(): BackendConnection {
+export function connectToBackend(): BackendConnection {
   return window.quorumLab ?? webSocketLink();
 }

@@ -5,7 +5,7 @@ import { pack } from "../../core/contract/recording-pack.ts";
 import type { KeyFacts, Omission, RecordingFacts } from "../../core/contract/recording.ts";
 import type { RecordingSource } from "./source.ts";
 
-export interface Wanted {
+export interface RecordingFileOptions {
   readonly from: number;
   readonly to: number;
   readonly note: string;
@@ -19,7 +19,7 @@ export interface Wanted {
 /** @param onProgress called with the numbers of finished and of all segments */
 export async function makeRecordingFile(
   source: RecordingSource,
-  wanted: Wanted,
+  wanted: RecordingFileOptions,
   onProgress: (done: number, all: number) => void,
 ): Promise<Blob> {
   const { segments } = await source.span();
@@ -52,7 +52,7 @@ export async function makeRecordingFile(
 /** The store's contents during that range; null if they were not recorded. */
 async function keyParts(
   source: RecordingSource,
-  { from, to }: Wanted,
+  { from, to }: RecordingFileOptions,
   values: boolean,
 ): Promise<{ readonly facts: KeyFacts; readonly packed: readonly Uint8Array<ArrayBuffer>[] } | null> {
   const packed: Uint8Array<ArrayBuffer>[] = [];

@@ -13,7 +13,7 @@ import { pack, readMember, RecordingError, unpack } from "../../core/contract/re
 import type { KeyFrame, RecordingSpan, Segment } from "../../core/contract/recording.ts";
 import type { Commands } from "../../core/contract/protocol.ts";
 import { bytesOf } from "../derive/bytes.ts";
-import type { KeyQuestion, LabStore } from "../state/lab.svelte.ts";
+import type { KeyQuery, LabStore } from "../state/lab.svelte.ts";
 import { text } from "../text/index.ts";
 
 /** The approximate number of JSON characters in one part of a file. */
@@ -29,7 +29,7 @@ export interface RecordingSource {
    * Queries the store's contents at a point in time.
    * @throws CommandError or CommandFailed "gone" if they were not recorded
    */
-  keys(question: KeyQuestion, at: number): Promise<unknown>;
+  keys(question: KeyQuery, at: number): Promise<unknown>;
   /** Reads a compressed batch of keys for a file. */
   readKeys(args: Commands["recording.keys.read"]["args"]): Promise<KeyPart>;
 }
@@ -54,7 +54,7 @@ export class LabSource implements RecordingSource {
     return readPacked(Uint8Array.from(bytesOf(packed)), text.rewind.ofLab, 0);
   }
 
-  keys({ name, args }: KeyQuestion, at: number): Promise<unknown> {
+  keys({ name, args }: KeyQuery, at: number): Promise<unknown> {
     return this.#lab.call(`recording.${name}`, { ...args, at } as Commands["recording.keys.list"]["args"]);
   }
 
@@ -93,7 +93,7 @@ export class FileSource implements RecordingSource {
     return readPacked(packed, this.#opened.file, 0);
   }
 
-  async keys({ name, args }: KeyQuestion, at: number): Promise<unknown> {
+  async keys({ name, args }: KeyQuery, at: number): Promise<unknown> {
     const { book } = this.#opened;
     if (book === null || !book.covers(at)) throw new CommandError("gone", text.rewind.keysGone);
     if (name === "keys.list") return book.list({ ...args, at });

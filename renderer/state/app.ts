@@ -1,6 +1,6 @@
 /** Creates the UI's stores, one instance of each. */
-import { hostLink } from "../link/host-link.ts";
-import { linkDesk } from "../terminal/link-desk.ts";
+import { connectToBackend } from "../link/host-link.ts";
+import { createLinkResolver } from "../terminal/link-desk.ts";
 import { DrillsStore } from "./drills.svelte.ts";
 import { KeysStore } from "./keys.svelte.ts";
 import { LabStore } from "./lab.svelte.ts";
@@ -17,7 +17,7 @@ import { WelcomeStore } from "./welcome.svelte.ts";
 
 export const preferences = new Preferences();
 export const screen = new Screen();
-export const lab = new LabStore(hostLink());
+export const lab = new LabStore(connectToBackend());
 preferences.keptBy((settings) => lab.call("window.keep", { settings }));
 export const labs = new LabsStore(lab);
 export const drills = new DrillsStore(lab, labs);
@@ -26,6 +26,6 @@ export const keys = new KeysStore(lab);
 export const snapshots = new SnapshotsStore(lab);
 export const watching = new WatchingStore(lab);
 export const meters = new MeterStore(lab);
-export const terminals = new Terminals(lab, preferences, linkDesk(lab, keys, preferences, screen));
+export const terminals = new Terminals(lab, preferences, createLinkResolver(lab, keys, preferences, screen));
 export const welcome = new WelcomeStore(lab, preferences);
 export const rewind = new RewindStore(lab, screen);

@@ -5,7 +5,7 @@
 import type { DrillSummary, DrillView, ExamView } from "../../core/contract/drills.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { LabsStore } from "./labs.svelte.ts";
-import { keep, kept } from "./tab-storage.ts";
+import { writeTabStorage, readTabStorage } from "./tab-storage.ts";
 
 /** Tab storage key: the drill that this window started, and switches to once it is ready. */
 const BEGUN = "quorum-lab.drill";
@@ -40,7 +40,7 @@ export class DrillsStore {
   constructor(lab: LabStore, labs: LabsStore) {
     this.#lab = lab;
     this.#labs = labs;
-    if (kept(BEGUN) !== "") this.follow();
+    if (readTabStorage(BEGUN) !== "") this.follow();
   }
 
   /** The exam's remaining time at the wall time `now`. */
@@ -71,33 +71,33 @@ export class DrillsStore {
 
   async start(name: string, seed: number): Promise<void> {
     const { id } = await this.#lab.call("drill.start", { name, seed });
-    keep(BEGUN, id);
+    writeTabStorage(BEGUN, id);
   }
 
   /** Switches to the drill's lab, which reloads the page like any switch of labs. */
   async enter(id: string): Promise<void> {
-    keep(BEGUN, "");
-    if (!this.shown) keep(BEFORE, this.#lab.present?.lab.id ?? "");
+    writeTabStorage(BEGUN, "");
+    if (!this.shown) writeTabStorage(BEFORE, this.#lab.present?.lab.id ?? "");
     await this.#labs.show(id, "runs");
   }
 
   /** Shuts down the drill's lab. The backend moves this window to another lab, and the page reloads. */
   async leave(): Promise<void> {
-    keep(BEGUN, "");
+    writeTabStorage(BEGUN, "");
     await this.#move(() => this.#lab.call("drill.leave", {}));
   }
 
   async again(seed: number): Promise<void> {
     await this.#move(async () => {
       const { id } = await this.#lab.call("drill.again", { seed });
-      keep(BEGUN, id);
+      writeTabStorage(BEGUN, id);
     });
   }
 
   /** Runs `go`. If this window shows the drill's lab, it then returns to the previous lab. */
   async #move(go: () => Promise<unknown>): Promise<void> {
     if (!this.shown) return void (await go());
-    await this.#labs.move(() => go().then(() => kept(BEFORE)));
+    await this.#labs.move(() => go().then(() => readTabStorage(BEFORE)));
   }
 
   async #ask(): Promise<void> {
@@ -111,7 +111,7 @@ export class DrillsStore {
         if (over) void this.load();
         // An exam task has no debrief to stay for.
         if (over && exam !== null) await this.leave();
-        if (drill?.phase === "open" && kept(BEGUN) === drill.id && !this.shown && !this.#entering) {
+        if (drill?.phase === "open" && readTabStorage(BEGUN) === drill.id && !this.shown && !this.#entering) {
           this.#entering = true;
           await this.enter(drill.id).finally(() => (this.#entering = false));
         }

@@ -3,7 +3,7 @@
  * observed state after that. Pure functions over short lists.
  */
 import type { ActiveFault, LabState, TimelineEvent } from "../../core/contract/state.ts";
-import { standingOf } from "../derive/sentence.ts";
+import { clusterStatusOf } from "../derive/sentence.ts";
 
 /** A term, with or without a leader, starting at `at`. */
 export interface TermSpan {
@@ -92,7 +92,7 @@ export function axisOf(moments: readonly Moment[]): RecordedAxis {
     faults = withFaults(faults, state.faults, at);
   }
   if (last !== undefined) {
-    const { term, leader } = standingOf(last.state);
+    const { term, leader } = clusterStatusOf(last.state);
     terms = withObservation(
       spansOfTimeline({ ...last.state, timeline: [...events.values()] }),
       last.at,

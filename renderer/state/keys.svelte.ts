@@ -5,7 +5,7 @@
 import type { KeySummary } from "../../core/contract/protocol.ts";
 import { bytesOf, printableKey } from "../derive/bytes.ts";
 import type { LabStore } from "./lab.svelte.ts";
-import { Rereading } from "./rereading.ts";
+import { ThrottledReload } from "./rereading.ts";
 
 export interface KeyRow extends KeySummary {
   /** The key in printable form. */
@@ -72,7 +72,7 @@ export class KeysStore {
   readonly #lab: LabStore;
   #generation = 0;
   #changed: Set<string> | "many" = new Set();
-  readonly #refresh = new Rereading(() => this.#takeChanges(), REFRESH_MS);
+  readonly #refresh = new ThrottledReload(() => this.#takeChanges(), REFRESH_MS);
   #paging = false;
 
   constructor(lab: LabStore) {

@@ -15,7 +15,7 @@ import type { RecordedReplies, Views } from "../../core/contract/recording.ts";
 import type { LabState, StepModeView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
 import type { ViewTopic } from "../../core/contract/watching.ts";
 import { faultRows } from "../derive/fault-rows.ts";
-import { sentenceOf, standingOf } from "../derive/sentence.ts";
+import { statusMessageOf, clusterStatusOf } from "../derive/sentence.ts";
 import { CommandChannel } from "../link/commands.ts";
 import { spansOfTimeline, withFaults, withObservation } from "./history.ts";
 import type { FaultSpan, TermSpan } from "./history.ts";
@@ -87,7 +87,7 @@ function isEvent(change: Change): change is EventChange {
 }
 
 /** A query of the key-value store, live or recorded. */
-export type KeyQuestion = {
+export type KeyQuery = {
   [K in "keys.list" | "keys.get" | "keys.history"]: { readonly name: K; readonly args: Commands[K]["args"] };
 }["keys.list" | "keys.get" | "keys.history"];
 
@@ -101,7 +101,7 @@ export interface PastMoment {
   /** The last reported watchers, leases and snapshot files. */
   readonly views: Views;
   /** Queries the store's contents at that time. */
-  readonly keys: (question: KeyQuestion) => Promise<unknown>;
+  readonly keys: (question: KeyQuery) => Promise<unknown>;
 }
 
 export class LabStore {
@@ -139,10 +139,10 @@ export class LabStore {
   readonly #timeline = $derived<readonly TimelineEvent[]>(this.state?.timeline ?? []);
   /** Sorted by time, newest last, because members report in overlapping batches. */
   readonly events = $derived([...this.#timeline].sort((a, b) => a.at - b.at || a.id - b.id));
-  readonly standing = $derived(this.state === null ? null : standingOf(this.state));
+  readonly standing = $derived(this.state === null ? null : clusterStatusOf(this.state));
   /** There are hosts, but none has etcd set up. */
   readonly bare = $derived(this.members.length > 0 && this.standing?.members === 0);
-  readonly sentence = $derived(sentenceOf(this.state, this.online || this.past !== null, this.reason, this.seenAt));
+  readonly sentence = $derived(statusMessageOf(this.state, this.online || this.past !== null, this.reason, this.seenAt));
   readonly term = $derived(this.standing?.term ?? 0);
 
   readonly #link: BackendConnection;
@@ -186,7 +186,7 @@ export class LabStore {
   call<K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> {
     // A live response must not be mistaken for one from the past.
     if (this.past !== null && RECORDED_COMMANDS.has(name))
-      return this.past.keys({ name, args } as unknown as KeyQuestion) as Promise<Commands[K]["reply"]>;
+      return this.past.keys({ name, args } as unknown as KeyQuery) as Promise<Commands[K]["reply"]>;
     if (this.past !== null && !LIVE_COMMANDS.has(name) && !name.startsWith("labs.") && !name.startsWith("drill"))
       return Promise.reject(new Error(text.rewind.notThen));
     return this.#commands.call(name, args);
@@ -353,7 +353,7 @@ export class LabStore {
     const now = Date.now();
     this.present = state;
     if (now - this.updatedAt >= STRIP_STEP_MS) this.updatedAt = now;
-    const { leader, term } = standingOf(state);
+    const { leader, term } = clusterStatusOf(state);
     this.terms = withObservation(
       this.terms.length === 0 ? spansOfTimeline(state) : this.terms,
       now,

@@ -113,10 +113,10 @@ function read(): Remembered {
 }
 
 /** What a separate window shows: one view, or the terminals. */
-export type Alone = View | "terminal";
+export type SingleView = View | "terminal";
 
 /** The view that the URL of a separate window names; null in the main window. */
-function aloneFromAddress(): Alone | null {
+function aloneFromAddress(): SingleView | null {
   const wanted = new URLSearchParams(location.search).get("view");
   return wanted === "terminal" ? wanted : (views.find((view) => view === wanted) ?? null);
 }

@@ -8,7 +8,7 @@
 const REST = 3;
 const REST_MS_MAX = 3000;
 
-export class Rereading {
+export class ThrottledReload {
   readonly #read: () => Promise<void>;
   readonly #pauseMs: number;
   #timer: ReturnType<typeof setTimeout> | undefined;

@@ -4,7 +4,7 @@
  */
 import type { RecordedChange, RecordingFacts, SegmentSpan } from "../../core/contract/recording.ts";
 import { Replay } from "../../core/contract/replay.ts";
-import { makeRecordingFile, type Wanted } from "../rewind/save.ts";
+import { makeRecordingFile, type RecordingFileOptions } from "../rewind/save.ts";
 import { FileSource, LabSource, type RecordingSource } from "../rewind/source.ts";
 import type { KeyFrame, Segment } from "../../core/contract/recording.ts";
 import { text } from "../text/index.ts";
@@ -205,7 +205,7 @@ export class RewindStore {
   }
 
   /** Creates a file from a range of the recording. */
-  async makeFile(wanted: Pick<Wanted, "from" | "to" | "note" | "leftOut">): Promise<Blob> {
+  async makeFile(wanted: Pick<RecordingFileOptions, "from" | "to" | "note" | "leftOut">): Promise<Blob> {
     const facts = this.facts;
     const lab = facts?.lab ?? this.#lab.present?.lab.name ?? "";
     const product = facts?.product ?? this.#lab.present?.lab.version ?? "";

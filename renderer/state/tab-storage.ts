@@ -1,7 +1,7 @@
 /** Values that survive the reload on a switch of labs, for the lifetime of the tab. */
 
 /** Returns "" if the value is not set or storage is off. */
-export function kept(name: string): string {
+export function readTabStorage(name: string): string {
   try {
     return sessionStorage.getItem(name) ?? "";
   } catch {
@@ -10,7 +10,7 @@ export function kept(name: string): string {
 }
 
 /** "" removes the value. */
-export function keep(name: string, value: string): void {
+export function writeTabStorage(name: string, value: string): void {
   try {
     if (value === "") sessionStorage.removeItem(name);
     else sessionStorage.setItem(name, value);

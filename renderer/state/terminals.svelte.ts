@@ -1,6 +1,6 @@
 /** This window's terminals, one per host and created when first shown, and the active one. */
-import type { LinkDesk } from "../terminal/link-desk.ts";
-import type { NamedThing } from "../terminal/links-in-line.ts";
+import type { LinkResolver } from "../terminal/link-desk.ts";
+import type { TerminalLink } from "../terminal/links-in-line.ts";
 import type { TerminalSession } from "../terminal/terminal-session.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";
@@ -28,12 +28,12 @@ export class Terminals {
   failures = $state(0);
   readonly #lab: LabStore;
   readonly #preferences: Preferences;
-  readonly #links: LinkDesk;
+  readonly #links: LinkResolver;
   readonly #sessions = new Map<string, TerminalSession>();
   #Session: typeof TerminalSession | undefined;
   #loading: Promise<void> | undefined;
 
-  constructor(lab: LabStore, preferences: Preferences, links: LinkDesk) {
+  constructor(lab: LabStore, preferences: Preferences, links: LinkResolver) {
     this.#lab = lab;
     this.#preferences = preferences;
     this.#links = links;
@@ -123,11 +123,11 @@ export class Terminals {
   }
 
   /** The distinct links that are visible in the active terminal, newest last. */
-  get named(): readonly NamedThing[] {
+  get named(): readonly TerminalLink[] {
     return this.#sessions.get(this.front)?.named() ?? [];
   }
 
-  follow(thing: NamedThing): void {
+  follow(thing: TerminalLink): void {
     this.#links.follow(thing);
   }
 

@@ -5,7 +5,7 @@ import { isTemporaryLab } from "../../core/contract/labs.ts";
 import type { View } from "../views/index.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";
-import { keep, kept } from "./tab-storage.ts";
+import { writeTabStorage, readTabStorage } from "./tab-storage.ts";
 
 export type TourName = "leader" | "keys" | "kubernetes" | "snapshot";
 
@@ -30,7 +30,7 @@ export class WelcomeStore {
    * How often the user has opened the page since it was last closed. The page takes the focus only if this is above 0.
    */
   asked = $state(0);
-  #progress = $state.raw(JSON.parse(kept(PROGRESS) || "null") as Progress | null);
+  #progress = $state.raw(JSON.parse(readTabStorage(PROGRESS) || "null") as Progress | null);
   readonly #lab: LabStore;
   readonly #preferences: Preferences;
 
@@ -46,7 +46,7 @@ export class WelcomeStore {
 
   set progress(progress: Progress | null) {
     this.#progress = progress;
-    keep(PROGRESS, JSON.stringify(progress));
+    writeTabStorage(PROGRESS, JSON.stringify(progress));
   }
 
   get shown(): "page" | "tour" | "nothing" {

@@ -4,13 +4,13 @@ import type { KeysStore } from "../state/keys.svelte.ts";
 import type { LabStore } from "../state/lab.svelte.ts";
 import type { Preferences } from "../state/preferences.svelte.ts";
 import type { Screen } from "../state/screen.svelte.ts";
-import type { KnownNames, NamedThing } from "./links-in-line.ts";
+import type { KnownNames, TerminalLink } from "./links-in-line.ts";
 
-export interface LinkDesk extends KnownNames {
-  follow(thing: NamedThing): void;
+export interface LinkResolver extends KnownNames {
+  follow(thing: TerminalLink): void;
 }
 
-export function linkDesk(lab: LabStore, keys: KeysStore, preferences: Preferences, screen: Screen): LinkDesk {
+export function createLinkResolver(lab: LabStore, keys: KeysStore, preferences: Preferences, screen: Screen): LinkResolver {
   return {
     hostOf(word) {
       const low = word.toLowerCase();

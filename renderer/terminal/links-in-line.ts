@@ -8,7 +8,7 @@ export interface KnownNames {
   isKey(word: string): boolean;
 }
 
-export interface NamedThing {
+export interface TerminalLink {
   readonly kind: "member" | "key" | "revision" | "index";
   readonly value: string;
   /** Character offsets in the line. `end` is exclusive. */
@@ -23,9 +23,9 @@ const NUMBERED: readonly (readonly [RegExp, "revision" | "index"])[] = [
 const WORD = /[^\s"'`,;|()[\]{}<>]+/dg;
 const LINE_MAX = 4000;
 
-export function linksIn(line: string, known: KnownNames): NamedThing[] {
+export function linksIn(line: string, known: KnownNames): TerminalLink[] {
   if (line.length > LINE_MAX) return [];
-  const found: NamedThing[] = [];
+  const found: TerminalLink[] = [];
   for (const [pattern, kind] of NUMBERED) {
     for (const match of line.matchAll(pattern)) {
       const [start, end] = match.indices?.[1] ?? [0, 0];

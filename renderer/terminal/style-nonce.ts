@@ -2,7 +2,7 @@
  * xterm creates `<style>` elements, which the content security policy allows only with the page's nonce. xterm has no
  * option for that, so every style element created after this call gets the nonce.
  */
-export function giveStylesTheNonce(): void {
+export function addNonceToStyles(): void {
   const nonce = document.querySelector<HTMLMetaElement>('meta[property="csp-nonce"]')?.nonce ?? "";
   const create = document.createElement.bind(document) as (
     name: string,

@@ -11,10 +11,10 @@ import { inputParts, PASTE_CHARS_MAX } from "../../core/contract/terminal-input.
 import type { LabStore } from "../state/lab.svelte.ts";
 import { text } from "../text/index.ts";
 import { onInsertedText } from "./inserted-text.ts";
-import type { LinkDesk } from "./link-desk.ts";
+import type { LinkResolver } from "./link-desk.ts";
 import { linksIn } from "./links-in-line.ts";
-import type { NamedThing } from "./links-in-line.ts";
-import { monospace, resolveColour, xtermTheme } from "./xterm-theme.ts";
+import type { TerminalLink } from "./links-in-line.ts";
+import { monospace, resolveColor, xtermTheme } from "./xterm-theme.ts";
 
 const DIM = "\x1b[90m";
 const OFF = "\x1b[0m";
@@ -32,7 +32,7 @@ export class TerminalSession {
   readonly #fit = new FitAddon();
   readonly #search = new SearchAddon();
   readonly #lab: LabStore;
-  readonly #links: LinkDesk;
+  readonly #links: LinkResolver;
   #id = "";
   #state: "closed" | "opening" | "open" = "closed";
   #opened = false;
@@ -41,7 +41,7 @@ export class TerminalSession {
   /** Output that arrived before the reply to open or attach, by terminal ID. */
   #early = new Map<string, string>();
 
-  constructor(lab: LabStore, host: string, fontSize: number, keys: SessionKeys, links: LinkDesk) {
+  constructor(lab: LabStore, host: string, fontSize: number, keys: SessionKeys, links: LinkResolver) {
     this.#lab = lab;
     this.#links = links;
     this.host = host;
@@ -189,8 +189,8 @@ export class TerminalSession {
 
   find(term: string, backwards: boolean): void {
     const decorations = {
-      matchOverviewRuler: resolveColour("--accent"),
-      activeMatchColorOverviewRuler: resolveColour("--accent"),
+      matchOverviewRuler: resolveColor("--accent"),
+      activeMatchColorOverviewRuler: resolveColor("--accent"),
     };
     if (backwards) this.#search.findPrevious(term, { decorations });
     else this.#search.findNext(term, { decorations });
@@ -202,9 +202,9 @@ export class TerminalSession {
   }
 
   /** The distinct links in the visible lines, newest last. */
-  named(): readonly NamedThing[] {
+  named(): readonly TerminalLink[] {
     const { viewportY } = this.#xterm.buffer.active;
-    const things = new Map<string, NamedThing>();
+    const things = new Map<string, TerminalLink>();
     for (let y = viewportY; y < viewportY + this.#xterm.rows; y += 1) {
       const line = this.#lineFrom(y);
       // A wrapped row was already scanned as part of its line.

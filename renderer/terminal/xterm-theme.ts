@@ -30,7 +30,7 @@ const names = {
   brightWhite: "--ansi-bright-white",
 } as const satisfies Partial<Record<keyof ITheme, string>>;
 
-export function resolveColour(token: string): string {
+export function resolveColor(token: string): string {
   const probe = document.createElement("i");
   probe.hidden = true;
   probe.style.color = `var(${token})`;
@@ -41,7 +41,7 @@ export function resolveColour(token: string): string {
 }
 
 export function xtermTheme(): ITheme {
-  return Object.fromEntries(Object.entries(names).map(([name, token]) => [name, resolveColour(token)])) as ITheme;
+  return Object.fromEntries(Object.entries(names).map(([name, token]) => [name, resolveColor(token)])) as ITheme;
 }
 
 export function monospace(): string {

@@ -4,8 +4,8 @@ import { commandsOf } from "../../core/contract/kube-commands.ts";
 import type { ApiserverView, EtcdOperation, FollowedRequest, KubeRequest } from "../../core/contract/kubernetes.ts";
 import { causeTree } from "../../renderer/views/kubernetes/cause-tree.ts";
 import { experiments } from "../../renderer/views/kubernetes/experiments.ts";
-import { journey } from "../../renderer/views/kubernetes/journey.ts";
-import { judge } from "../../renderer/views/kubernetes/judge.ts";
+import { commandStages } from "../../renderer/views/kubernetes/journey.ts";
+import { apiserverHealth } from "../../renderer/views/kubernetes/judge.ts";
 
 let ids = 0;
 function request(what: Partial<KubeRequest>): KubeRequest {
@@ -73,7 +73,7 @@ function written(
 }
 const kubectl = { from: "http", agent: "kubectl/v1", command: "kubectl scale", code: 200 } as const;
 const scale = written(20, 0, 0, { ...kubectl, verb: "patch", subresource: "scale", at: 100 }, ["m2", "m1"]);
-const states = (followed: readonly FollowedRequest[]) => journey(followed).map(({ name, state }) => `${name} ${state}`);
+const states = (followed: readonly FollowedRequest[]) => commandStages(followed).map(({ name, state }) => `${name} ${state}`);
 
 describe("the stages of a command", () => {
   it("advance as more of the trace arrives", () => {
@@ -85,7 +85,7 @@ describe("the stages of a command", () => {
       "controllers waits",
       "again waits",
     ]);
-    const stops = journey([
+    const stops = commandStages([
       scale,
       written(21, 20, 1, { agent: "deployment-controller", at: 150 }),
       written(24, 21, 2, { agent: "default-scheduler", at: 190 }),
@@ -194,7 +194,7 @@ describe("the health of an API server relative to etcd", () => {
     ["refused", "only reads are answered", { etcd: { ...etcd, revision: 90, refused: "NOSPACE" } }, 90],
     ["ended", "its process is gone", { runs: false }, 90],
   ] as const)("%s: %s", (standing, _, what, revision) => {
-    expect(judge(server(what), revision).standing).toBe(standing);
+    expect(apiserverHealth(server(what), revision).standing).toBe(standing);
   });
 });
 

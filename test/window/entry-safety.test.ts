@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { LabState, LogEntryView, Role } from "../../core/contract/state.ts";
 import { text } from "../../renderer/text/index.ts";
 import { explainSafety } from "../../renderer/views/log/entry-safety.ts";
-import { fateOf } from "../../renderer/views/log/lanes.ts";
+import { entryStatusOf } from "../../renderer/views/log/lanes.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 
 const base = new RecordedLab({ members: 5, live: false, now: () => 0 }).state;
@@ -33,7 +33,7 @@ function explained(selected: LogEntryView, term: number, ...members: readonly Me
       overwritten,
     })),
   };
-  return explainSafety(fateOf(state, "m1", selected.index, selected), term);
+  return explainSafety(entryStatusOf(state, "m1", selected.index, selected), term);
 }
 
 test("the vote rule compares the last term first, then the length", () => {

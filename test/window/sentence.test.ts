@@ -3,13 +3,13 @@ import { describe, expect, test, vi } from "vitest";
 import type { ActiveFault, LabState, ProcessState, RaftView, TimelineEvent } from "../../core/contract/state.ts";
 import { diffLines } from "../../renderer/derive/diff.ts";
 import { faultRows } from "../../renderer/derive/fault-rows.ts";
-import { wordFor } from "../../renderer/derive/member-look.ts";
-import { newsOf } from "../../renderer/derive/news.ts";
-import { sentenceOf, standingOf } from "../../renderer/derive/sentence.ts";
+import { memberLabel } from "../../renderer/derive/member-look.ts";
+import { recentEventsOf } from "../../renderer/derive/news.ts";
+import { statusMessageOf, clusterStatusOf } from "../../renderer/derive/sentence.ts";
 import { bestSource, cautionOf } from "../../renderer/derive/snapshot-source.ts";
 import { axisOf, spansOfTimeline, withFaults, withObservation } from "../../renderer/state/history.ts";
 import { wantedLab, wantLab } from "../../renderer/state/which-lab.ts";
-import { cellsOf, fateOf } from "../../renderer/views/log/lanes.ts";
+import { cellsOf, entryStatusOf } from "../../renderer/views/log/lanes.ts";
 import { isCrowded, ringPlaces } from "../../renderer/views/cluster/geometry.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 
@@ -31,7 +31,7 @@ function withMembers(
 }
 
 const say = (state: LabState | null, connected = true): string => {
-  const { first, rest, tone } = sentenceOf(state, connected, "", 0);
+  const { first, rest, tone } = statusMessageOf(state, connected, "", 0);
   return `${tone}: ${first} ${rest}`;
 };
 
@@ -42,7 +42,7 @@ function cut(host: string, to: string): ActiveFault {
 describe("the source member of a snapshot", () => {
   const all = (raft: Partial<RaftView>) => Object.fromEntries(base.members.map(({ host }) => [host, { raft }]));
   const told = (state: LabState, host: string): [string | undefined, string] => {
-    const { leader } = standingOf(state);
+    const { leader } = clusterStatusOf(state);
     return [
       bestSource(state.members, leader)?.host,
       cautionOf(
@@ -52,7 +52,7 @@ describe("the source member of a snapshot", () => {
       ),
     ];
   };
-  const leads = standingOf(base).leader!.host;
+  const leads = clusterStatusOf(base).leader!.host;
   const other = base.members.find(({ host }) => host !== leads)!.host;
 
   test("is the leader; an isolated, lagging member gets a warning, and a follower does not", () => {
@@ -175,7 +175,7 @@ describe("the frame around the views", () => {
       lost(5, "m2"),
       lost(8000, "m3"),
     ];
-    const said = (most: number) => newsOf(events, most).map((news) => [news.event.id, news.also]);
+    const said = (most: number) => recentEventsOf(events, most).map((news) => [news.event.id, news.also]);
     expect(said(10)).toEqual([
       [8000, []],
       [5, []],
@@ -207,7 +207,7 @@ describe("the frame around the views", () => {
       down(4, "m2", "MsgApp v2"),
       down(20_000, "m2", "Message"),
     ];
-    expect(newsOf(events, 10).map((news) => [news.event.id, news.also])).toEqual([
+    expect(recentEventsOf(events, 10).map((news) => [news.event.id, news.also])).toEqual([
       [20_000, []],
       [1, ["m3"]],
     ]);
@@ -238,7 +238,7 @@ describe("the status bar", () => {
     expect(say({ ...base, members: base.members.map((one, at) => (at < 3 ? one : spare(one))) })).toContain(
       "3 of 3 members serving.",
     );
-    expect(wordFor(spare(base.members[0]!))).toBe("no etcd yet");
+    expect(memberLabel(spare(base.members[0]!))).toBe("no etcd yet");
     expect(say({ ...base, members: base.members.map(spare) })).toBe(
       "plain: No etcd yet. 5 hosts are ready. Set up etcd in the terminal; the binaries are in /root.",
     );
@@ -308,12 +308,12 @@ describe("an entry's status", () => {
       "committed",
       ...Array<string>(6).fill("overwritten"),
     ]);
-    expect(fateOf(lab.state, "m1", 1178, null)).toMatchObject({
+    expect(entryStatusOf(lab.state, "m1", 1178, null)).toMatchObject({
       state: "committed",
       durableAt: ["m1", "m2"],
       majority: 2,
     });
-    expect(fateOf(lab.state, "m1", 9999, null).entry).toBeNull();
+    expect(entryStatusOf(lab.state, "m1", 9999, null).entry).toBeNull();
   });
 });
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { sideAt, sidesOf } from "../../renderer/derive/partition.ts";
 import { arrange, type Panes } from "../../renderer/frame/arrangement.ts";
-import { keyWords } from "../../renderer/frame/key-words.ts";
+import { keyPressLabel } from "../../renderer/frame/key-words.ts";
 import { linksIn } from "../../renderer/terminal/links-in-line.ts";
 
 const hosts = ["m1", "m2", "m3", "m4", "m5"];
@@ -105,11 +105,11 @@ describe("keystroke labels", () => {
     ...held,
   });
   test("show the key with its modifiers, and never typed text", () => {
-    expect(keyWords(press("h"), false)).toBe("H");
-    expect(keyWords(press("k", { ctrlKey: true }), true)).toBe("Ctrl K");
-    expect(keyWords(press("F", { ctrlKey: true, shiftKey: true }), true)).toBe("Ctrl Shift F");
-    expect(keyWords(press("?", { shiftKey: true }), false)).toBe("?");
-    expect([press("s"), press("Shift", { shiftKey: true })].map((event) => keyWords(event, true))).toEqual(["", ""]);
-    expect(keyWords(press("ArrowUp"), true)).toBe("↑");
+    expect(keyPressLabel(press("h"), false)).toBe("H");
+    expect(keyPressLabel(press("k", { ctrlKey: true }), true)).toBe("Ctrl K");
+    expect(keyPressLabel(press("F", { ctrlKey: true, shiftKey: true }), true)).toBe("Ctrl Shift F");
+    expect(keyPressLabel(press("?", { shiftKey: true }), false)).toBe("?");
+    expect([press("s"), press("Shift", { shiftKey: true })].map((event) => keyPressLabel(event, true))).toEqual(["", ""]);
+    expect(keyPressLabel(press("ArrowUp"), true)).toBe("↑");
   });
 });

@@ -1,6 +1,6 @@
 <!-- The cluster, as an animated ring or as a table. -->
 <script lang="ts">
-  import { isBare } from "../../derive/member-look.ts";
+  import { hasNoEtcd } from "../../derive/member-look.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { stepAction } from "../../actions.ts";
@@ -20,7 +20,7 @@
   <div class="pane-head">
     <h1>{text.views.cluster}</h1>
     {#if lab.state !== null}<span class="count">
-        {lab.members.every(isBare) ? t.hosts(lab.members.length) : t.members(lab.members.length)}
+        {lab.members.every(hasNoEtcd) ? t.hosts(lab.members.length) : t.members(lab.members.length)}
       </span>{/if}
     <span class="grow"></span>
     <button

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { MemberView } from "../../../core/contract/state.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
-  import { isBare, isLive, roleOf, wordFor } from "../../derive/member-look.ts";
+  import { hasNoEtcd, isLive, roleOf, memberLabel } from "../../derive/member-look.ts";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import { FACTS_WIDTH, FACTS_WIDTH_TIGHT, factsTop, NODE_RADIUS } from "./geometry.ts";
@@ -48,7 +48,7 @@
     style:width="{cardWidth}px"
   >
     <span data-testid="role-{member.host}" class:lead={roleOf(member) === "leader"}>
-      <Term id={roleTerm(member)} label={wordFor(member)} focusable={false} />
+      <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
     </span>
     {#if raft !== null}<span>
         {count(raft.commit)}{#if live && behind > 0}<span class="lag warn">−{count(behind)}</span>{/if}
@@ -59,7 +59,7 @@
     <dl class:faint={!live}>
       <dt>{t.role}</dt>
       <dd data-testid="role-{member.host}" class:faint={!live}>
-        <Term id={roleTerm(member)} label={wordFor(member)} focusable={false} />
+        <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
       </dd>
       {#if raft !== null && live}
         <dt><Term id="commit-index" label={t.commit} {focusable} /></dt>
@@ -83,7 +83,7 @@
         <dd>{count(raft.commit)}</dd>
         {#if behind > 0}<dt>{t.behind}</dt>
           <dd>{t.entries(behind)}</dd>{/if}
-      {:else if !isBare(member)}
+      {:else if !hasNoEtcd(member)}
         <dt>{t.state}</dt>
         <dd class="faint">{t.unknown}</dd>
       {/if}

@@ -3,20 +3,20 @@
   import type { MemberView } from "../../../core/contract/state.ts";
   import { memberActions, memberMenu } from "../../actions.ts";
   import { span } from "../../derive/format.ts";
-  import { shapeOf, termClass, wordFor } from "../../derive/member-look.ts";
+  import { shapeOf, termClass, memberLabel } from "../../derive/member-look.ts";
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import type { Apart, Carried } from "./apart.svelte.ts";
+  import type { DragState, DraggedMember } from "./apart.svelte.ts";
   import { arc } from "./geometry.ts";
   import type { Place } from "./geometry.ts";
 
   interface Props {
     readonly member: MemberView;
     readonly place: Place;
-    readonly apart: Apart;
+    readonly apart: DragState;
     /** The member is partitioned from the rest. */
     readonly separated: boolean;
-    readonly ondrop: (carried: Carried) => void;
+    readonly ondrop: (carried: DraggedMember) => void;
   }
   const { member, place, apart, separated, ondrop }: Props = $props();
   const SIZE = 80;
@@ -36,7 +36,7 @@
       ? lab.members.map((other) => (other.id === member.id ? true : raft.votes[other.id]))
       : [],
   );
-  const name = $derived(text.cluster.node(member.host, wordFor(member), hollow || raft === null ? null : raft.term));
+  const name = $derived(text.cluster.node(member.host, memberLabel(member), hollow || raft === null ? null : raft.term));
 
   function openMenu(event: MouseEvent): void {
     event.preventDefault();

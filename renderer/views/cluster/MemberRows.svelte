@@ -1,7 +1,7 @@
 <!-- The members as a table, for comparing figures and for screen readers. -->
 <script lang="ts">
   import { count, milliseconds, size } from "../../derive/format.ts";
-  import { isLive, roleOf, wordFor } from "../../derive/member-look.ts";
+  import { isLive, roleOf, memberLabel } from "../../derive/member-look.ts";
   import TermChip from "../../parts/TermChip.svelte";
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
@@ -53,7 +53,7 @@
             </button>
           </th>
           <td data-testid="role-{member.host}" class:strong={roleOf(member) === "leader"}>
-            <Term id={roleTerm(member)} label={wordFor(member)} focusable={false} />
+            <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
           </td>
           <td>
             {#if raft !== null}<TermChip term={raft.term} />{/if}

@@ -1,7 +1,7 @@
 <!-- A slider for the speed of Raft on all members, from real time down to 1/100. -->
 <script lang="ts">
   import { act } from "../../act.ts";
-  import { PACES } from "../../actions.ts";
+  import { SLOWDOWNS } from "../../actions.ts";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
 
@@ -15,7 +15,7 @@
   /** Chosen here but not confirmed yet. Updates that arrive meanwhile are older, and must not move the slider. */
   let asked = $state<number | null>(null);
   const shown = $derived(asked ?? slowdown);
-  const at = $derived(PACES.findLastIndex((pace) => pace <= shown));
+  const at = $derived(SLOWDOWNS.findLastIndex((pace) => pace <= shown));
   let choices = 0;
 
   $effect(() => {
@@ -23,7 +23,7 @@
   });
 
   function choose(event: Event & { currentTarget: HTMLInputElement }): void {
-    const wanted = PACES[Number(event.currentTarget.value)] ?? 1;
+    const wanted = SLOWDOWNS[Number(event.currentTarget.value)] ?? 1;
     if (wanted === shown) return;
     asked = wanted;
     const choice = ++choices;
@@ -38,7 +38,7 @@
   <input
     type="range"
     min="0"
-    max={PACES.length - 1}
+    max={SLOWDOWNS.length - 1}
     step="1"
     value={at}
     aria-label={t.pace}

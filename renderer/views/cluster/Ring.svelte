@@ -8,9 +8,9 @@
   import { sidesOf } from "../../derive/partition.ts";
   import { lab, preferences, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import { Apart } from "./apart.svelte.ts";
-  import type { Carried } from "./apart.svelte.ts";
-  import { Flights } from "./flights.ts";
+  import { DragState } from "./apart.svelte.ts";
+  import type { DraggedMember } from "./apart.svelte.ts";
+  import { MessageAnimations } from "./flights.ts";
   import { FACTS_WIDTH_TIGHT, isCrossed, isCrowded, ringPlaces } from "./geometry.ts";
   import Legend from "./Legend.svelte";
   import Links from "./Links.svelte";
@@ -34,14 +34,14 @@
     return new Map(found.map((place, at) => [names[at] ?? "", place]));
   });
 
-  const apart = new Apart();
+  const apart = new DragState();
   const places = $derived(apart.places(homes, width, height));
   const all = $derived([...places.values()]);
   const sides = $derived(sidesOf(names, lab.faults));
 
   $effect(() => apart.follow(names, lab.faults, lab.connected));
 
-  function dropped({ host, side, home }: Carried): void {
+  function dropped({ host, side, home }: DraggedMember): void {
     // Dropping a member on the ring joins the members that were not dragged away.
     const ring = sides.find((one) => one.some((each) => each !== host && !apart.isAway(each))) ?? [];
     const together = home ? [...ring.filter((one) => one !== host), host] : side;
@@ -71,7 +71,7 @@
   function fly(layer: HTMLElement): () => void {
     // Restart when the ring is resized, because messages in flight would move to the old positions.
     void [width, height];
-    const flights = new Flights(layer, {
+    const flights = new MessageAnimations(layer, {
       place: (host) => places.get(host) ?? places.get(lab.hostOf(host)),
       termOf: (host) => (lab.member(host) ?? lab.member(lab.hostOf(host)))?.raft?.term ?? 0,
       still: () => preferences.still,

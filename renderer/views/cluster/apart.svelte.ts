@@ -12,7 +12,7 @@ const STILL = 6;
 /** By this time a requested cut has been observed, or was undone before it could be. */
 const SETTLE_MS = 3000;
 
-export interface Carried {
+export interface DraggedMember {
   readonly host: string;
   readonly at: Point;
   /** The partition that the member would join if it were dropped now. */
@@ -20,10 +20,10 @@ export interface Carried {
   readonly home: boolean;
 }
 
-export class Apart {
+export class DragState {
   /** Each dragged host's offset from its position on the ring. */
   #moved = $state.raw<ReadonlyMap<string, Point>>(new Map());
-  carried = $state.raw<Carried | null>(null);
+  carried = $state.raw<DraggedMember | null>(null);
   #homes: ReadonlyMap<string, Place> = new Map();
   #from: Point | null = null;
   /** Hosts that were dropped, but whose cuts have not been observed yet. */
@@ -70,7 +70,7 @@ export class Apart {
   }
 
   /** Finishes the drag. Returns the member with its new partition, or null if none was being dragged. */
-  drop(): Carried | null {
+  drop(): DraggedMember | null {
     const { carried } = this;
     this.#from = null;
     this.carried = null;

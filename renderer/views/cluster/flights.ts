@@ -6,7 +6,7 @@
 import type { MessageMark } from "../../../core/contract/state.ts";
 import { termClass } from "../../derive/member-look.ts";
 import { text } from "../../text/index.ts";
-import { along, besideWay, rims } from "./geometry.ts";
+import { along, labelOffset, rims } from "./geometry.ts";
 import type { Point } from "./geometry.ts";
 
 const FLIGHT_MS = 600;
@@ -48,7 +48,7 @@ interface Flight {
   timer?: ReturnType<typeof setTimeout> | undefined;
 }
 
-export interface FlightOptions {
+export interface MessageAnimationOptions {
   /** A host's current position; undefined if it is not drawn. */
   readonly place: (host: string) => Point | undefined;
   /** A host's current term, for messages that carry none. */
@@ -90,7 +90,7 @@ function drawMark(mark: MessageMark, term: number): HTMLElement {
 
 function labelOf(words: string, way: readonly [Point, Point]): HTMLElement {
   const label = document.createElement("span");
-  const { x, y, anchor } = besideWay(...way);
+  const { x, y, anchor } = labelOffset(...way);
   label.textContent = words;
   label.style.top = `${HALF + y - ASCENT}px`;
   label.style[anchor === "end" ? "right" : "left"] = `${HALF + (anchor === "end" ? -x : x)}px`;
@@ -100,14 +100,14 @@ function labelOf(words: string, way: readonly [Point, Point]): HTMLElement {
 
 const at = ({ x, y }: Point): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 
-export class Flights {
+export class MessageAnimations {
   readonly #layer: HTMLElement;
-  readonly #options: FlightOptions;
+  readonly #options: MessageAnimationOptions;
   readonly #flights = new Map<HTMLElement, Flight>();
   /** The directions that already have a label. A second one would overlap it. */
   readonly #worded = new Set<string>();
 
-  constructor(layer: HTMLElement, options: FlightOptions) {
+  constructor(layer: HTMLElement, options: MessageAnimationOptions) {
     this.#layer = layer;
     this.#options = options;
     layer.onpointerover = (event) => this.#hold(this.#under(event));

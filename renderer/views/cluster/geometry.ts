@@ -98,7 +98,7 @@ function crosses(a: Point, b: Point, left: number, right: number, top: number, b
 /**
  * The offset of a message's label. Marks and labels keep to the right of their path, so opposite ones do not overlap.
  */
-export function besideWay(
+export function labelOffset(
   from: Point,
   to: Point,
 ): { readonly x: number; readonly y: number; readonly anchor: "start" | "middle" | "end" } {

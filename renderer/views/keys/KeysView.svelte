@@ -7,14 +7,14 @@
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import { keys, lab } from "../../state/app.ts";
   import { KeyTree } from "../../state/key-tree.svelte.ts";
-  import { Rereading } from "../../state/rereading.ts";
+  import { ThrottledReload } from "../../state/rereading.ts";
   import { text } from "../../text/index.ts";
   import KeyTable from "./KeyTable.svelte";
   import PrefixTree from "./PrefixTree.svelte";
 
   const t = text.keys;
   const tree = new KeyTree(lab, () => keys.asOf);
-  const levels = new Rereading(() => tree.refresh(), 0);
+  const levels = new ThrottledReload(() => tree.refresh(), 0);
 
   onMount(() => () => {
     levels.stop();

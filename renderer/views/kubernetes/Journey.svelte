@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
-  import { journey } from "./journey.ts";
+  import { commandStages } from "./journey.ts";
   import type { GlossaryId } from "../../../core/contract/glossary.ts";
   import Term from "../../glossary/Term.svelte";
 
@@ -12,7 +12,7 @@
     caches: "watch-cache",
     controllers: "controller",
   };
-  const stops = $derived(journey(followed));
+  const stops = $derived(commandStages(followed));
 </script>
 
 <ol class="journey" aria-label={t.stops.label} data-testid="journey">

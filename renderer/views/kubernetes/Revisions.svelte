@@ -4,11 +4,11 @@
 <script lang="ts">
   import { count } from "../../derive/format.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
-  import type { Judged } from "./judge.ts";
+  import type { ApiserverHealth } from "./judge.ts";
 
   interface Props {
     readonly revision: number;
-    readonly servers: readonly (Judged & { readonly host: string })[];
+    readonly servers: readonly (ApiserverHealth & { readonly host: string })[];
   }
   const { revision, servers }: Props = $props();
   const most = $derived(Math.max(1, revision, ...servers.map(({ seen }) => seen)));

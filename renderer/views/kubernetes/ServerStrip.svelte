@@ -3,15 +3,15 @@
   import { clock, count } from "../../derive/format.ts";
   import { lab } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
-  import { judge, type Judged, storeRevision } from "./judge.ts";
+  import { apiserverHealth, type ApiserverHealth, storeRevision } from "./judge.ts";
   import { kubernetes } from "./store.svelte.ts";
   import type { ApiserverView } from "../../../core/contract/kubernetes.ts";
 
   const revision = $derived(storeRevision(lab.members));
-  const judged = $derived(kubernetes.servers.map((server) => ({ server, ...judge(server, revision) })));
+  const judged = $derived(kubernetes.servers.map((server) => ({ server, ...apiserverHealth(server, revision) })));
   /** A problem that several API servers share is shown once. */
   const troubles = $derived.by(() => {
-    const all = new Map<string, { hosts: string[]; tone: Judged["tone"]; words: string }>();
+    const all = new Map<string, { hosts: string[]; tone: ApiserverHealth["tone"]; words: string }>();
     for (const one of judged) {
       const words = wordsOf(one.server, one);
       if (words === "" || one.standing === "serves" || one.standing === "silent") continue;
@@ -22,7 +22,7 @@
     return [...all.values()];
   });
 
-  function wordsOf({ etcd }: ApiserverView, { standing, seen }: Judged): string {
+  function wordsOf({ etcd }: ApiserverView, { standing, seen }: ApiserverHealth): string {
     switch (standing) {
       case "ended":
         return t.state.endedWords;

@@ -7,7 +7,7 @@
   import { lab } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import Experiments from "./Experiments.svelte";
-  import { judge, lastAnswers, storeRevision } from "./judge.ts";
+  import { apiserverHealth, lastAnswers, storeRevision } from "./judge.ts";
   import Revisions from "./Revisions.svelte";
   import { kubernetes } from "./store.svelte.ts";
   import Term from "../../glossary/Term.svelte";
@@ -15,7 +15,7 @@
   const STREAMS_MAX = 200;
   const revision = $derived(storeRevision(lab.members));
   const servers = $derived(kubernetes.servers);
-  const judged = $derived(servers.map((server) => ({ host: server.host, ...judge(server, revision) })));
+  const judged = $derived(servers.map((server) => ({ host: server.host, ...apiserverHealth(server, revision) })));
   const ahead = $derived(new Set(judged.filter(({ standing }) => standing === "ahead").map(({ host }) => host)));
   const resources = $derived(
     [...new Set(servers.flatMap((server) => server.caches.map((cache) => name(cache))))].sort(),

@@ -8,7 +8,7 @@ import { kubernetesText } from "../../text/kubernetes.ts";
 
 const t = kubernetesText.stops;
 
-export interface Stop {
+export interface CommandStage {
   readonly name: keyof typeof t.names;
   readonly state: "reached" | "waits" | "failed";
   /** Milliseconds after the command's first request; null if the stage was not reached or has no time. */
@@ -17,14 +17,14 @@ export interface Stop {
 }
 
 /** @param followed the requests of one command, at least one */
-export function journey(followed: readonly FollowedRequest[]): Stop[] {
+export function commandStages(followed: readonly FollowedRequest[]): CommandStage[] {
   const own = followed.filter((one) => one.depth === 0);
   const request = mainOf(own.map((one) => one.request));
   const begin = Math.min(...own.map((one) => one.request.at));
   const after = (at: number): number => Math.max(0, at - begin);
   const written = own.flatMap((one) => one.written);
   const failed = request.code >= 400;
-  const stops: Stop[] = [
+  const stops: CommandStage[] = [
     { name: "client", state: "reached", after: 0, words: t.asks(request) },
     {
       name: "server",

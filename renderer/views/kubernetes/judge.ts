@@ -4,16 +4,16 @@ import type { ApiserverView, KubeRequest } from "../../../core/contract/kubernet
 import type { MemberView } from "../../../core/contract/state.ts";
 import { isLive } from "../../derive/member-look.ts";
 
-export type Standing = "ended" | "silent" | "serves" | "ahead" | "haunted" | "away" | "refused";
+export type ApiserverCondition = "ended" | "silent" | "serves" | "ahead" | "haunted" | "away" | "refused";
 
-export interface Judged {
-  readonly standing: Standing;
+export interface ApiserverHealth {
+  readonly standing: ApiserverCondition;
   readonly tone: "good" | "warn" | "bad" | "plain";
   /** The highest revision that any of its caches has seen; 0 for none. */
   readonly seen: number;
 }
 
-const TONES: Readonly<Record<Standing, Judged["tone"]>> = {
+const TONES: Readonly<Record<ApiserverCondition, ApiserverHealth["tone"]>> = {
   ended: "bad",
   silent: "plain",
   serves: "good",
@@ -28,13 +28,13 @@ export function storeRevision(members: readonly MemberView[]): number {
   return Math.max(0, ...members.filter(isLive).map((member) => member.raft?.revision ?? 0));
 }
 
-export function judge(server: ApiserverView, revision: number): Judged {
+export function apiserverHealth(server: ApiserverView, revision: number): ApiserverHealth {
   const seen = Math.max(0, ...server.caches.map((cache) => cache.revision));
   const standing = standingOf(server, seen, revision);
   return { standing, tone: TONES[standing], seen };
 }
 
-function standingOf({ runs, etcd }: ApiserverView, seen: number, revision: number): Standing {
+function standingOf({ runs, etcd }: ApiserverView, seen: number, revision: number): ApiserverCondition {
   if (!runs) return "ended";
   if (etcd === null) return "silent";
   if (etcd.failure !== "") return "away";

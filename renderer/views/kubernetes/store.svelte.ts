@@ -15,7 +15,7 @@ import type {
 } from "../../../core/contract/kubernetes.ts";
 import { requestName } from "../../../core/contract/kubernetes.ts";
 import { lab } from "../../state/app.ts";
-import { Rereading } from "../../state/rereading.ts";
+import { ThrottledReload } from "../../state/rereading.ts";
 
 const PAGE = 300;
 const ROWS_MAX = 20_000;
@@ -90,7 +90,7 @@ class KubernetesStore {
   });
   readonly total = $derived(this.resources.reduce((sum, one) => sum + one.count, 0));
 
-  readonly #refresh = new Rereading(() => {
+  readonly #refresh = new ThrottledReload(() => {
     this.changes += 1;
     return this.reload();
   }, REFRESH_MS);

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { LogView, MemberView, PeerProgress } from "../../../core/contract/state.ts";
-  import { roleOf, termClass, wordFor } from "../../derive/member-look.ts";
+  import { roleOf, termClass, memberLabel } from "../../derive/member-look.ts";
   import type { Selection } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";
   import { CELL_PITCH, CELL_WIDTH, HEAD_WIDTH } from "./cell-size.ts";
@@ -47,7 +47,7 @@
   <div class="head" role="rowheader">
     <b class="strong">{member.host}</b>
     <span class="faint" class:lead={roleOf(member) === "leader"}>
-      <Term id={roleTerm(member)} label={wordFor(member)} focusable={false} />
+      <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
     </span>
   </div>
   <div class="cells" role="presentation" style:left="{HEAD_WIDTH}px">

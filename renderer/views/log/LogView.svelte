@@ -18,7 +18,7 @@
   import LogLegend from "./LogLegend.svelte";
   import { CELL_PITCH, HEAD_WIDTH } from "./cell-size.ts";
   import { cellsOf, columnsOf, commitOf, entryAt, storeKeyOf } from "./lanes.ts";
-  import { pictureOfLogs } from "./picture.svelte.ts";
+  import { throttledLogState } from "./picture.svelte.ts";
 
   const t = text.log;
   const OVERSCAN = 6;
@@ -30,7 +30,7 @@
   let width = $state(800);
   let following = $state(true);
 
-  const picture = pictureOfLogs();
+  const picture = throttledLogState();
   const columns = $derived(picture.state === null ? { first: 1, last: 0 } : columnsOf(picture.state));
   const empty = $derived(columns.last < columns.first);
   const total = $derived((columns.last - columns.first + 1 + TAIL_COLUMNS) * CELL_PITCH);

@@ -3,10 +3,10 @@
  * terms) of the Raft paper. Pure.
  */
 import { text } from "../../text/index.ts";
-import type { Fate } from "./lanes.ts";
+import type { EntryStatus } from "./lanes.ts";
 
 /** @param term the cluster's current term */
-export function explainSafety({ entry, state, durableAt, votingCopies, majority }: Fate, term: number): string {
+export function explainSafety({ entry, state, durableAt, votingCopies, majority }: EntryStatus, term: number): string {
   const t = text.log;
   if (entry === null) return t.gone;
   if (state === "committed") return t.safe;

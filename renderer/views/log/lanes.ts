@@ -82,7 +82,7 @@ export function commitOf(member: MemberView): number {
   return member.raft?.commit ?? 0;
 }
 
-export interface Fate {
+export interface EntryStatus {
   readonly entry: LogEntryView | null;
   readonly state: CellState;
   /** The hosts that have this entry, with the same index and term, on disk. */
@@ -93,7 +93,7 @@ export interface Fate {
 }
 
 /** The replication status of the entry that was selected in `host`'s lane. */
-export function fateOf(state: LabState, host: string, index: number, remembered: LogEntryView | null): Fate {
+export function entryStatusOf(state: LabState, host: string, index: number, remembered: LogEntryView | null): EntryStatus {
   const own = state.logs.find((log) => log.host === host);
   const there = own === undefined ? undefined : entryAt(own.entries, index);
   const lost = own?.overwritten.findLast(
@@ -102,7 +102,7 @@ export function fateOf(state: LabState, host: string, index: number, remembered:
   const entry = remembered ?? there ?? lost ?? null;
   const voters = state.members.filter((member) => member.spare !== true && member.raft?.role !== "learner");
   const majority = Math.floor(voters.length / 2) + 1;
-  const unknown: Fate = { entry: null, state: "pending", durableAt: [], votingCopies: 0, majority };
+  const unknown: EntryStatus = { entry: null, state: "pending", durableAt: [], votingCopies: 0, majority };
   if (entry === null) return unknown;
   const durableAt = state.logs
     .filter((log) => log.durableIndex >= index && entryAt(log.entries, index)?.term === entry.term)

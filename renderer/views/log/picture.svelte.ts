@@ -11,7 +11,7 @@ const PACE_MS = 300;
 /** How long a log update waits for the matching status update. */
 const ALONE_MS = 160;
 
-export function pictureOfLogs(): { readonly state: LabState | null } {
+export function throttledLogState(): { readonly state: LabState | null } {
   let shown = $state.raw(untrack(() => lab.state));
   let shownAt = -Infinity;
   let timer: ReturnType<typeof setTimeout> | undefined;

@@ -1,6 +1,6 @@
 <!-- The Members view: one member's metrics, configuration, process log and data directory. -->
 <script lang="ts">
-  import { isBare, wordFor } from "../../derive/member-look.ts";
+  import { hasNoEtcd, memberLabel } from "../../derive/member-look.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { lab, preferences } from "../../state/app.ts";
@@ -27,7 +27,7 @@
 <section class="view" aria-label={text.views.members} data-testid="members">
   <div class="pane-head">
     <h1>{host === "" ? text.views.members : host}</h1>
-    {#if member !== undefined}<span class="count"><Term id={roleTerm(member)} label={wordFor(member)} /></span>{/if}
+    {#if member !== undefined}<span class="count"><Term id={roleTerm(member)} label={memberLabel(member)} /></span>{/if}
     <Segments label={t.tabsLabel} choices={tabs} value={tab} onchange={(one) => preferences.set("memberTab", one)} />
     <span class="grow"></span>
     {#if hosts.length > 1}<Segments
@@ -41,7 +41,7 @@
     <Empty title={lab.sentence.first} hint={lab.sentence.rest} />
   {:else if host === ""}
     <Empty title={t.empty} hint={text.cluster.emptyHint} command={text.cluster.emptyCommand} />
-  {:else if member !== undefined && isBare(member)}
+  {:else if member !== undefined && hasNoEtcd(member)}
     <Empty title={t.bare(host)} hint={t.bareHint} command={t.bareCommand} />
   {:else}
     {#if lab.past === null && down && tab === "metrics"}<p class="down small warn" role="status">{t.notLive}</p>{/if}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { act } from "../../act.ts";
   import { printableKey } from "../../derive/bytes.ts";
-  import { leftMs } from "../../derive/lease.ts";
+  import { remainingTtlMs } from "../../derive/lease.ts";
   import { isLive } from "../../derive/member-look.ts";
   import Empty from "../../parts/Empty.svelte";
   import LeaseRing from "../../parts/LeaseRing.svelte";
@@ -73,7 +73,7 @@
       onchoose={(one) => (screen.selection = { kind: "lease", id: one.id })}
     >
       {#snippet row(one)}
-        {@const left = counts && view !== undefined ? leftMs(one, view.at, now) : -1}
+        {@const left = counts && view !== undefined ? remainingTtlMs(one, view.at, now) : -1}
         <span class="left">
           <LeaseRing share={left < 0 ? 1 : left / (one.grantedSeconds * 1000)} still={left < 0} />{left < 0
             ? t.noClockLeft

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { WatcherFact } from "../../../core/contract/watching.ts";
   import { count } from "../../derive/format.ts";
-  import { rangeWords } from "../../derive/key-range.ts";
+  import { describeRange } from "../../derive/key-range.ts";
   import { isLive } from "../../derive/member-look.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
@@ -85,9 +85,9 @@
         </span>
         <span
           class="range mono cut"
-          title="{rangeWords(one.key, one.rangeEnd)}{one.progressNotify ? `, ${t.progress}` : ''}"
+          title="{describeRange(one.key, one.rangeEnd)}{one.progressNotify ? `, ${t.progress}` : ''}"
         >
-          {rangeWords(one.key, one.rangeEnd)}
+          {describeRange(one.key, one.rangeEnd)}
         </span>
         <span class="n muted">{one.startRevision === 0 ? t.now : count(one.startRevision)}</span>
         <span class="n muted">{count(one.nextRevision)}</span>
