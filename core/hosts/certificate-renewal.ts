@@ -12,7 +12,7 @@ import { CertificateAuthority, validity } from "../base/tls/authority.ts";
 import { datedCopy } from "../base/tls/dated-copy.ts";
 import { signerOf } from "../base/tls/signed.ts";
 import { CA_DAYS, HOST_DAYS } from "./member/lab-pki.ts";
-import type { HostFiles, JournalDesk } from "../userland/world.ts";
+import type { HostFiles, JournalAccess } from "../userland/world.ts";
 
 const SOON_MS = 30 * 86_400_000;
 /** CAs in the lab directory, without the .crt and .key suffixes. */
@@ -36,7 +36,7 @@ const EMBEDDED = /(?<=^\s*(?:client-certificate|certificate-authority)-data:\s*)
 
 interface Renewed {
   readonly files: HostFiles;
-  readonly journal: Pick<JournalDesk, "add">;
+  readonly journal: Pick<JournalAccess, "add">;
 }
 
 /** @param now wall ms */

@@ -28,11 +28,11 @@ import { asUser, currentUser, ROOT } from "../base/platform/permissions/user.ts"
 import type { Owners } from "../base/platform/permissions/owners.ts";
 import { ETCD_RELEASES, VERSION_VARIABLE } from "../base/platform/etcd-versions.ts";
 import { isPathConflict } from "../base/platform/node/in-the-way.ts";
-import { BANNER, KERNEL, kernelSays } from "../userland/kernel/log.ts";
+import { BANNER, KERNEL, logKernelMessage } from "../userland/kernel/log.ts";
 import { staticHostname } from "../userland/kernel/hostname.ts";
-import type { ProcFolder } from "../userland/kernel/proc-folder.ts";
+import type { ProcDirectory } from "../userland/kernel/proc-folder.ts";
 import { setUpKernel } from "../userland/kernel/settings.ts";
-import { procFolderOf } from "../userland/process-list.ts";
+import { procDirectoryOf } from "../userland/process-list.ts";
 import { CutLinks } from "./cut-links.ts";
 import { ProgramStarter } from "./program-starter.ts";
 import { HostComponents } from "./control-plane/host-parts.ts";
@@ -59,7 +59,7 @@ export class SimulatedHost implements ShellHost {
   readonly files: HostTree;
   readonly journal: Journal;
   readonly services: ServiceManager;
-  private readonly proc: ProcFolder;
+  private readonly proc: ProcDirectory;
   private readonly scripts: HostScripts;
   readonly apiservers: HostApiservers;
   private readonly starter: ProgramStarter;
@@ -90,7 +90,7 @@ export class SimulatedHost implements ShellHost {
     this.clock = new HostClock(clock);
     const spawnMember = this.clock.spawner(options.spawnMember);
     this.files = new HostTree(root, (names) => this.proc.refresh(names));
-    this.proc = procFolderOf(this.files.root, () => this);
+    this.proc = procDirectoryOf(this.files.root, () => this);
     const book = hostAddressBook(options.addresses);
     this.cuts = new CutLinks(book);
     this.addressBook = { ...book, dialled: this.cuts.dialled };
@@ -266,7 +266,7 @@ export class SimulatedHost implements ShellHost {
   /** Starts the enabled units without waiting for them. @param units units to restore to a different state */
   boot(units: readonly UnitState[] = []): void {
     this.proc.forget();
-    kernelSays(this.journal, BANNER);
+    logKernelMessage(this.journal, BANNER);
     this.bootedAt = this.journal.last(KERNEL)!.at;
     for (const started of this.services.startEnabled(units)) {
       // A unit that fails to start reports that in its status and in the journal.

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { type Ran, runLines, smallWorld, type SmallWorld } from "../userland/testing/small-world.ts";
+import { type RunResult, runLines, smallWorld, type SmallWorld } from "../userland/testing/small-world.ts";
 import { HostScripts } from "../hosts/units/host-scripts.ts";
 import { HostTree } from "../hosts/files/host-tree.ts";
 import { Journal } from "../hosts/units/journal.ts";
@@ -224,7 +224,7 @@ describe("a timer", () => {
 });
 
 describe("systemd-run", () => {
-  const run = (...lines: string[]): Promise<Ran> => {
+  const run = (...lines: string[]): Promise<RunResult> => {
     const host = { ...world.host("m1")!, services: manager };
     return runLines({ ...world, host: () => host }, ...lines);
   };

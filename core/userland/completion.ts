@@ -3,7 +3,7 @@ import { ownCommands } from "./commands/index.ts";
 import type { Completion } from "./line-editor/line-editor.ts";
 import type { ShellSession } from "./shell-session.ts";
 import { builtins } from "./shell/builtins/index.ts";
-import { libraryNames } from "./just-bash/index.ts";
+import { justBashNames } from "./just-bash/index.ts";
 import { COMMAND_WORDS, FLAG_WORDS } from "./completion-words.ts";
 import type { ShellHost, ShellWorld } from "./world.ts";
 
@@ -107,7 +107,7 @@ export class Completer {
   private commands(): string[] {
     const state = this.session.state;
     return [
-      ...libraryNames,
+      ...justBashNames,
       ...ownCommands.keys(),
       ...builtins.keys(),
       ...(state?.functionNames ?? []),

@@ -8,7 +8,7 @@ import type { HostFiles } from "./world.ts";
 const BYTES_MAX = 64 * 1024;
 
 /** @returns its lines without comments and outer blanks; none where it is no small file */
-export function settingLines(files: HostFiles, name: string): string[] {
+export function configLines(files: HostFiles, name: string): string[] {
   try {
     const path = files.real(name);
     const stats = statSync(path, { throwIfNoEntry: false });

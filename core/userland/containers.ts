@@ -52,18 +52,18 @@ export class ContainerError extends Error {
 }
 
 /** The paths of a static pod's manifest while the pod should run and while it should not. */
-export interface ManifestPlaces {
+export interface ManifestPaths {
   readonly watched: string;
   readonly parked: string;
 }
 
 /** Containers are identified by their full ID. @throws ContainerError */
-export interface ContainerDesk {
+export interface ContainerControl {
   /** newest first */
   containers(): readonly ContainerRow[];
   pods(): readonly PodRow[];
   images(): readonly ImageRow[];
-  manifestOf(pod: string): ManifestPlaces;
+  manifestOf(pod: string): ManifestPaths;
   /** as `crictl inspect` prints it */
   inspect(id: string): object;
   inspectPod(id: string): object;

@@ -3,7 +3,7 @@ import type { DiskFaultKind, FileFaultKind } from "../contract/host-faults/index
 import type { LinkFaultKind } from "../contract/link-faults/index.ts";
 
 /** The bit to flip: at the file's checksum-protected start, its middle, its end, or a given byte offset. */
-export interface BitPlace {
+export interface BitLocation {
   /** relative to the data directory */
   readonly file: string;
   readonly region: "start" | "middle" | "end" | "offset";
@@ -20,7 +20,7 @@ export interface FaultRow {
 }
 
 /** Step mode. @throws Error with a message for the user */
-export interface StepDesk {
+export interface StepControl {
   set(on: boolean): void;
   letters(): readonly { readonly id: string; readonly text: string }[];
   settle(ids: readonly string[], fate: "delivered" | "dropped"): void;
@@ -29,7 +29,7 @@ export interface StepDesk {
 }
 
 /** @throws Error with a message for the user */
-export interface FaultDesk {
+export interface FaultControl {
   link(from: string, to: string, kind: LinkFaultKind, amount: number): FaultRow;
   disk(host: string, kind: DiskFaultKind, amount: number): FaultRow;
   /** slows Raft down by this factor on all members; 1 is real time */
@@ -39,7 +39,7 @@ export interface FaultDesk {
   partition(side: readonly string[]): void;
   /** sets the clock skew in ms: positive is ahead, negative is behind, 0 is the correct time */
   skew(host: string, skewMs: number): void;
-  flip(host: string, place: BitPlace): Promise<FaultRow>;
+  flip(host: string, place: BitLocation): Promise<FaultRow>;
   damage(host: string, kind: FileFaultKind): Promise<FaultRow>;
   /** powers off the host; undo() and heal() power it on again */
   powerOff(host: string): Promise<void>;

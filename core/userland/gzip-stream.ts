@@ -31,7 +31,7 @@ const WORDS: Readonly<Record<string, string>> = {
   "incorrect length check": "invalid compressed data--length error",
 };
 
-export function isPacked(start: Buffer): boolean {
+export function isGzip(start: Buffer): boolean {
   return start[0] === 0x1f && start[1] === 0x8b;
 }
 
@@ -47,7 +47,7 @@ export function headerOf(start: Buffer): Header {
 }
 
 /** The first bytes, to see what they are, and then all of them. */
-export async function begun(source: Bytes): Promise<{ readonly start: Buffer; readonly all: Bytes }> {
+export async function peekStart(source: Bytes): Promise<{ readonly start: Buffer; readonly all: Bytes }> {
   const pieces = source[Symbol.asyncIterator]();
   let start: Buffer = Buffer.alloc(0);
   let ended = false;
@@ -68,7 +68,7 @@ export async function begun(source: Bytes): Promise<{ readonly start: Buffer; re
 }
 
 /** @param header what to tell of the file; zlib's own says nothing */
-export async function* packed(source: Bytes, level: number, header?: Omit<Header, "length">): AsyncGenerator<Buffer> {
+export async function* gzipStream(source: Bytes, level: number, header?: Omit<Header, "length">): AsyncGenerator<Buffer> {
   const packer = createGzip({ level, chunkSize: CHUNK_BYTES });
   const fed = pipeline(source, packer);
   // whoever reads it is told
@@ -89,10 +89,10 @@ export async function* packed(source: Bytes, level: number, header?: Omit<Header
 }
 
 /** @throws GzipError */
-export async function* unpacked(source: Bytes): AsyncGenerator<Buffer> {
-  const { start, all } = await begun(source);
+export async function* gunzipStream(source: Bytes): AsyncGenerator<Buffer> {
+  const { start, all } = await peekStart(source);
   if (start.length === 0) throw new GzipError("unexpected end of file");
-  if (!isPacked(start)) throw new GzipError("not in gzip format");
+  if (!isGzip(start)) throw new GzipError("not in gzip format");
   const unpacker = createGunzip({ chunkSize: CHUNK_BYTES });
   const fed = pipeline(all, unpacker);
   fed.catch(() => undefined);

@@ -52,7 +52,7 @@ function program(name: string): Made {
   return { mode: 0o755, size: text.length, read: () => Buffer.from(text) };
 }
 
-export const fileRefusal = (code: string, path: string): Error =>
+export const fileSystemError = (code: string, path: string): Error =>
   Object.assign(new Error(`${code}: ${path}`), { code });
 
 function described(stats: Stats): FileInfo {
@@ -121,7 +121,7 @@ export class HostFileSystem {
   async readdir(path: string): Promise<string[]> {
     const folder = whole(path);
     const made = this.madeOf(folder);
-    if (typeof made === "object") throw fileRefusal("ENOTDIR", path);
+    if (typeof made === "object") throw fileSystemError("ENOTDIR", path);
     const [ways, real] = [
       [...this.waysFrom(folder), ...(this.laidOver.get(folder)?.keys() ?? [])],
       this.files.real(folder),
@@ -133,21 +133,21 @@ export class HostFileSystem {
 
   /** As the link was made. */
   async readlink(path: string): Promise<string> {
-    if (this.madeOf(whole(path)) !== undefined) throw fileRefusal("EINVAL", path);
+    if (this.madeOf(whole(path)) !== undefined) throw fileSystemError("EINVAL", path);
     const target = readlinkSync(this.itself(whole(path)));
     return target.startsWith("/") ? this.files.shown(target) : target;
   }
 
   async readFileBuffer(path: string): Promise<Uint8Array> {
     const made = this.madeOf(whole(path));
-    if (made === "folder") throw fileRefusal("EISDIR", path);
+    if (made === "folder") throw fileSystemError("EISDIR", path);
     return made?.read() ?? readFileSync(this.files.real(whole(path)));
   }
 
   async rm(path: string, options?: { readonly recursive?: boolean; readonly force?: boolean }): Promise<void> {
     const gone = whole(path);
-    if (this.mountPoints.includes(gone) || this.waysFrom(gone).length > 0) throw fileRefusal("EBUSY", path);
-    if (this.madeOf(gone) !== undefined) throw fileRefusal("EROFS", path);
+    if (this.mountPoints.includes(gone) || this.waysFrom(gone).length > 0) throw fileSystemError("EBUSY", path);
+    if (this.madeOf(gone) !== undefined) throw fileSystemError("EROFS", path);
     rmSync(this.itself(gone), options);
   }
 

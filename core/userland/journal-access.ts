@@ -12,7 +12,7 @@ export interface JournalLine {
   readonly level?: number;
 }
 
-export interface JournalDesk {
+export interface JournalAccess {
   add(unit: string, pid: number, text: string, tag?: string, level?: number): void;
   /** oldest first */
   read(unit?: string): Promise<readonly JournalLine[]>;

@@ -1,6 +1,6 @@
 /** All processes of a host: init, its services, and the processes of its shells. */
 import { procOf } from "./kernel/proc-files.ts";
-import { ProcFolder } from "./kernel/proc-folder.ts";
+import { ProcDirectory } from "./kernel/proc-folder.ts";
 import { shellProcesses } from "./shell/processes.ts";
 import type { ProcessRow, ShellHost } from "./world.ts";
 
@@ -34,6 +34,6 @@ export function loginsOf(host: ShellHost): ProcessRow[] {
 }
 
 /** @param root of the host's tree */
-export function procFolderOf(root: string, host: () => ShellHost): ProcFolder {
-  return new ProcFolder(root, () => procOf(host(), [...loginsOf(host()), ...allProcesses(host())]));
+export function procDirectoryOf(root: string, host: () => ShellHost): ProcDirectory {
+  return new ProcDirectory(root, () => procOf(host(), [...loginsOf(host()), ...allProcesses(host())]));
 }

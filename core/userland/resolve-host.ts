@@ -2,7 +2,7 @@
 import type { ShellHost, ShellWorld } from "./world.ts";
 
 /** The host that a name or an address leads to from where a shell stands: by its /etc/hosts too, and by addresses that the lab once had. */
-export function hostCalled(
+export function resolveHost(
   { host, world }: { readonly host: ShellHost; readonly world: ShellWorld },
   name: string,
 ): ShellHost | undefined {

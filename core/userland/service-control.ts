@@ -43,7 +43,7 @@ export interface UnitStatus {
   readonly timer?: { readonly triggers: string; readonly next: number | null; readonly last: number | null };
 }
 
-export interface UnitVerdict {
+export interface UnitVerification {
   readonly complaints: readonly string[];
   /** the unit could be started */
   readonly sound: boolean;
@@ -52,7 +52,7 @@ export interface UnitVerdict {
 }
 
 /** Operations take a unit's name with or without `.service`. @throws UnitError */
-export interface ServiceDesk {
+export interface ServiceControl {
   list(): readonly UnitStatus[];
   status(name: string): UnitStatus;
   start(name: string): Promise<void>;
@@ -64,7 +64,7 @@ export interface ServiceDesk {
   /** @returns whether that changed anything */
   setMasked(name: string, masked: boolean): boolean;
   /** Checks a unit file without loading it. @param file a path on the host @throws UnitError if it does not exist */
-  verify(file: string): UnitVerdict;
+  verify(file: string): UnitVerification;
   /** reads the unit files again */
   reload(): void;
   resetFailed(name?: string): void;

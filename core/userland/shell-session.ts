@@ -11,8 +11,8 @@ import { Processes } from "./shell/processes.ts";
 import { BUILT_IN } from "./shell/programs.ts";
 import { quote } from "./shell/quote.ts";
 import type { Shell } from "./shell/shell.ts";
-import { TypedShell } from "./shell/host-shell.ts";
-import { libraryNames, libraryPrograms } from "./just-bash/index.ts";
+import { HostShell } from "./shell/host-shell.ts";
+import { justBashNames, justBashPrograms } from "./just-bash/index.ts";
 import { LabRemarks } from "./corrections/lab-remarks.ts";
 import { nearestTo } from "./corrections/nearest-command.ts";
 import type { ShellTerminal } from "./terminal.ts";
@@ -47,7 +47,7 @@ interface Frame {
   /** of the host, when this shell began */
   readonly bootedAt: number;
   readonly user: User;
-  readonly shell: TypedShell;
+  readonly shell: HostShell;
   readonly processes: Processes;
   readonly remarks: LabRemarks;
   /** what a login shell reads has been read */
@@ -187,7 +187,7 @@ function fileSystemOf(host: ShellHost, world: ShellWorld): HostFileSystem {
   let fs = fileSystems.get(host);
   if (fs === undefined) {
     fs = new HostFileSystem(host.files, [
-      ...new Set([...libraryNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"]),
+      ...new Set([...justBashNames, ...ownCommands.keys(), ...Object.keys(world.programs), ...BUILT_IN, "bash", "sh"]),
     ]);
     fileSystems.set(host, fs);
   }
@@ -245,9 +245,9 @@ function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, en
       (io) => command(io, control),
     ]),
   ]);
-  const programs: ReadonlyMap<string, Program> = new Map([...libraryPrograms(files), ...own]);
+  const programs: ReadonlyMap<string, Program> = new Map([...justBashPrograms(files), ...own]);
   let remarks: LabRemarks | undefined;
-  const shell = new TypedShell({
+  const shell = new HostShell({
     host,
     files,
     terminal,

@@ -6,7 +6,7 @@
 import type { ProgramIo } from "../programs/program.ts";
 import type { ShellControl } from "./commands/command.ts";
 import type { RestoreCommand } from "./corrections/correction.ts";
-import { isRunning, turnStaticPod, whenReady } from "./static-pods.ts";
+import { isRunning, controlStaticPod, whenReady } from "./static-pods.ts";
 import { type ShellHost, UnitError } from "./world.ts";
 import { isPathConflict } from "../base/platform/node/in-the-way.ts";
 import { existsSync, renameSync } from "../base/platform/permissions/fs.ts";
@@ -153,7 +153,7 @@ function runsApiserver(host: ShellHost): boolean {
 
 async function controlApiserver(host: ShellHost, verb: "start" | "stop"): Promise<void> {
   if (host.memberIsPod !== true) return host.services[verb]("kube-apiserver");
-  const problem = await turnStaticPod(host, "kube-apiserver", verb);
+  const problem = await controlStaticPod(host, "kube-apiserver", verb);
   if (problem !== undefined) throw new UnitError(1, problem);
 }
 

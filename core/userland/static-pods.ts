@@ -8,7 +8,7 @@ const POLL_MS = 100;
 export type PodVerb = "start" | "stop" | "restart";
 
 /** @returns what is wrong, where it could not be done */
-export async function turnStaticPod(host: ShellHost, pod: string, verb: PodVerb): Promise<string | undefined> {
+export async function controlStaticPod(host: ShellHost, pod: string, verb: PodVerb): Promise<string | undefined> {
   const places = host.containers!.manifestOf(pod);
   const [manifest, parked] = [host.files.real(places.watched), host.files.real(places.parked)];
   if (verb !== "start" && existsSync(manifest)) {

@@ -36,7 +36,7 @@ export class ArchiveError extends Error {
 }
 
 /** It ends before its end. */
-export class CutArchiveError extends ArchiveError {}
+export class TruncatedArchiveError extends ArchiveError {}
 
 const TYPES = { folder: "directory", file: "file", link: "symlink", twin: "link" } as const;
 const kinds = Object.keys(TYPES) as TarEntry["kind"][];
@@ -124,6 +124,6 @@ async function* dataOf(entry: AsyncIterable<Buffer>, fed: Promise<void>): AsyncG
 function inOurWords(error: Error): Error {
   if ("code" in error) return error;
   if (error.message === "Unexpected end of data")
-    return new CutArchiveError("the archive is truncated: it was not copied completely", { cause: error });
+    return new TruncatedArchiveError("the archive is truncated: it was not copied completely", { cause: error });
   return new ArchiveError("not a tar archive, or the archive is corrupted", { cause: error });
 }

@@ -9,7 +9,7 @@ const LINE_COST = 30;
 /** So far a program may be ahead: ordinary output never waits. */
 const AHEAD_MS = 200;
 
-export class TerminalPace {
+export class TerminalFlowControl {
   /** when the window will have drawn all */
   private doneAt = 0;
 

@@ -1,16 +1,16 @@
 /** An interactive shell: `write` receives the user's input, and `onOutput` emits what the terminal displays. */
 import { StringDecoder } from "node:string_decoder";
 import { addAll } from "../base/platform/long-lists.ts";
-import { TerminalPace } from "./terminal-pace.ts";
+import { TerminalFlowControl } from "./terminal-pace.ts";
 import { Completer } from "./completion.ts";
 import { History } from "./line-editor/history.ts";
 import { type Key, KeyDecoder } from "./line-editor/keys.ts";
 import { LineEditor } from "./line-editor/line-editor.ts";
 import { TypedInput } from "./line-editor/typed-input.ts";
-import { WholeScreen } from "./line-editor/full-screen.ts";
+import { FullScreen } from "./line-editor/full-screen.ts";
 import { readSource } from "./shell/syntax.ts";
 import { ShellSession } from "./shell-session.ts";
-import type { ShellTerminal, WholeTerminal } from "./terminal.ts";
+import type { ShellTerminal, FullScreenTerminal } from "./terminal.ts";
 import type { ShellHost, ShellWorld } from "./world.ts";
 
 export interface TerminalSessionOptions {
@@ -32,11 +32,11 @@ export class TerminalSession {
   private columns: number;
   private rows: number;
   /** an editor has the terminal */
-  private lent: WholeScreen | undefined;
+  private lent: FullScreen | undefined;
   private readonly keys = new KeyDecoder();
   private readonly input: TypedInput;
   private readonly editor: LineEditor;
-  private readonly pace = new TerminalPace();
+  private readonly pace = new TerminalFlowControl();
   /** a character may come in two pieces */
   private readonly decoder = new StringDecoder();
   private readonly session: ShellSession;
@@ -120,8 +120,8 @@ export class TerminalSession {
     await this.session.close();
   }
 
-  private async lend<T>(program: (whole: WholeTerminal) => Promise<T>): Promise<T> {
-    this.lent = new WholeScreen(
+  private async lend<T>(program: (whole: FullScreenTerminal) => Promise<T>): Promise<T> {
+    this.lent = new FullScreen(
       () => ({ columns: this.columns, rows: this.rows }),
       (ansi) => this.raw(ansi),
     );

@@ -16,7 +16,7 @@ export interface ShellTerminal {
   readonly columns: number;
   readonly input: ShellInput;
   /** Gives `program` the full screen until it exits; absent if the terminal is not interactive. */
-  lend?<T>(program: (whole: WholeTerminal) => Promise<T>): Promise<T>;
+  lend?<T>(program: (whole: FullScreenTerminal) => Promise<T>): Promise<T>;
   out(data: Buffer | string): void;
   err(data: Buffer | string): void;
   /** Resolves when the display has caught up; undefined if there is no need to wait. */
@@ -24,7 +24,7 @@ export interface ShellTerminal {
 }
 
 /** A terminal in raw mode: one program, such as an editor, controls every cell and receives every key. */
-export interface WholeTerminal {
+export interface FullScreenTerminal {
   readonly columns: number;
   readonly rows: number;
   write(ansi: string): void;

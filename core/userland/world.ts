@@ -4,10 +4,10 @@
  */
 import type { Program, ProgramIo } from "../programs/program.ts";
 import type { HostAddressBook } from "../base/platform/address-book.ts";
-import type { ContainerDesk } from "./containers.ts";
-import type { FaultDesk, StepDesk } from "./fault-control.ts";
-import type { JournalDesk } from "./journal-access.ts";
-import type { ServiceDesk } from "./service-control.ts";
+import type { ContainerControl } from "./containers.ts";
+import type { FaultControl, StepControl } from "./fault-control.ts";
+import type { JournalAccess } from "./journal-access.ts";
+import type { ServiceControl } from "./service-control.ts";
 
 export type * from "./fault-control.ts";
 export type * from "./journal-access.ts";
@@ -22,15 +22,15 @@ export interface ShellWorld {
   readonly programs: Readonly<Record<string, Program>>;
   /** called after each command line given to a lab shell has finished; not called for lines that commands run */
   readonly onCommand?: (host: string, line: string, status: number, tookMs: number) => void;
-  readonly faults: FaultDesk;
-  readonly steps: StepDesk;
+  readonly faults: FaultControl;
+  readonly steps: StepControl;
   readonly keys: KeyLookup;
   /** shared by all shells of the lab */
-  readonly memory: LabMemory;
+  readonly memory: CorrectionState;
 }
 
 /** The state that the correction rules keep between command lines. */
-export interface LabMemory {
+export interface CorrectionState {
   /** keys that were last written with a v2 command */
   readonly v2Keys: Set<string>;
   /** a restored cluster that waits for the restart of etcd */
@@ -71,8 +71,8 @@ export interface ShellHost {
   readonly addressBook: HostAddressBook;
   /** absent if the clock is correct */
   readonly clock?: { readonly skewMs: number } | undefined;
-  readonly services: ServiceDesk;
-  readonly journal: JournalDesk;
+  readonly services: ServiceControl;
+  readonly journal: JournalAccess;
   /**
    * The etcd version of `etcd`, `etcdctl` or `etcdutl`, given by name or path: the version in its file, or else the
    * lab's.
@@ -94,7 +94,7 @@ export interface ShellHost {
   /** where etcd keeps its data on this host, as its service is configured */
   dataDirectory(): string;
   /** only on a host whose services are static pods of a kubelet */
-  readonly containers?: ContainerDesk | undefined;
+  readonly containers?: ContainerControl | undefined;
   /** the member is started by the kubelet, not by a systemd unit */
   readonly memberIsPod?: boolean;
   /** TLS files that etcdctl needs and no profile exports, as on kubeadm hosts; absent if not needed or exported */

@@ -5,15 +5,15 @@
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import {
   ContainerError,
-  type ContainerDesk,
+  type ContainerControl,
   type ContainerLogLine,
   type ContainerRow,
   type ImageRow,
-  type ManifestPlaces,
+  type ManifestPaths,
   type PodRow,
 } from "../../userland/containers.ts";
 import type { ProgramIo } from "../../programs/program.ts";
-import { type ProcessRow, type ServiceDesk, type ShellHost, UnitError } from "../../userland/world.ts";
+import { type ProcessRow, type ServiceControl, type ShellHost, UnitError } from "../../userland/world.ts";
 import type { Container, ContainerRuntime, Sandbox } from "./container-runtime.ts";
 import { APISERVER_IMAGE, environmentOf, etcdImage, imageNamed, PAUSE_IMAGE } from "./images.ts";
 import type { Manifests } from "./manifests.ts";
@@ -34,7 +34,7 @@ export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt" 
   signal(pid: number, signal: NodeJS.Signals): boolean;
 }
 
-export class RuntimeContainerControl implements ContainerDesk {
+export class RuntimeContainerControl implements ContainerControl {
   private readonly insides = new WeakMap<Container, ShellHost>();
 
   constructor(
@@ -43,7 +43,7 @@ export class RuntimeContainerControl implements ContainerDesk {
     private readonly manifests: Manifests,
   ) {}
 
-  manifestOf(pod: string): ManifestPlaces {
+  manifestOf(pod: string): ManifestPaths {
     return this.manifests.placesOf(pod);
   }
 
@@ -237,7 +237,7 @@ const missing = (name: string): UnitError =>
 const refuse = (name: string): Promise<void> => Promise.reject(missing(name));
 
 /** A container has no systemd. */
-const noServices: ServiceDesk = {
+const noServices: ServiceControl = {
   list: () => [],
   status: (name) => {
     throw missing(name);

@@ -11,7 +11,7 @@ import type { TLSSocket } from "node:tls";
 import { PURPOSE, chainProblem, peerChain } from "../../base/tls/chain-problem.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
-import type { ContainerDesk, ContainerLogLine } from "../../userland/containers.ts";
+import type { ContainerControl, ContainerLogLine } from "../../userland/containers.ts";
 import type { ShellWorld } from "../../userland/world.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Container, ContainerRuntime } from "./container-runtime.ts";
@@ -32,7 +32,7 @@ export interface KubeletServerOptions {
   readonly hostTime: () => number;
   readonly runtime: ContainerRuntime;
   readonly log: Klog;
-  readonly containers: ContainerDesk;
+  readonly containers: ContainerControl;
   readonly world: () => ShellWorld;
 }
 

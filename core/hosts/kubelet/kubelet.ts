@@ -22,7 +22,7 @@ import { type KubeletSettings, kubeletSettings } from "./settings.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
-import type { ContainerDesk } from "../../userland/containers.ts";
+import type { ContainerControl } from "../../userland/containers.ts";
 import type { ShellWorld } from "../../userland/world.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
@@ -55,7 +55,7 @@ export interface KubeletOptions {
   /** Writes a line to the journal. */
   readonly write: (line: string) => void;
   readonly pid: number;
-  readonly containers: ContainerDesk;
+  readonly containers: ContainerControl;
   readonly world: () => ShellWorld;
 }
 

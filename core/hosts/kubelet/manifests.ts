@@ -8,7 +8,7 @@ import { statAt } from "../../base/platform/node/in-the-way.ts";
 import { KUBELET_CONFIG } from "../../programs/kubeadm/files/kubelet.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import type { HostTree } from "../files/host-tree.ts";
-import type { ManifestPlaces } from "../../userland/containers.ts";
+import type { ManifestPaths } from "../../userland/containers.ts";
 import { UnitError } from "../../userland/world.ts";
 import { staticPodPathOf, readConfig } from "./settings.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
@@ -19,7 +19,7 @@ export class Manifests {
     private readonly kubeletRuns: () => boolean,
   ) {}
 
-  placesOf(pod: string): ManifestPlaces {
+  placesOf(pod: string): ManifestPaths {
     return { watched: `${this.folder()}/${pod}.yaml`, parked: `/etc/kubernetes/${pod}.yaml` };
   }
 

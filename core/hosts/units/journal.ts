@@ -6,7 +6,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, statSy
 import { dirname } from "node:path";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
-import type { JournalDesk, JournalLine } from "../../userland/world.ts";
+import type { JournalAccess, JournalLine } from "../../userland/world.ts";
 
 export const JOURNAL_VERSION = 1;
 const LINES_IN_MEMORY = 4000;
@@ -14,7 +14,7 @@ const FILE_BYTES_MAX = 2 * 1024 * 1024;
 const LINE_CHARS_MAX = 8192;
 const FLUSH_MS = 200;
 
-export class Journal implements JournalDesk {
+export class Journal implements JournalAccess {
   private lines: JournalLine[];
   private pending: JournalLine[] = [];
   private timer: Timer | undefined;

@@ -2,8 +2,8 @@
  * Runs a unit's command that is not one of the lab's programs: a script or a shell command line. It runs in the lab's
  * shell on its host, without a login environment, as under systemd and cron.
  */
-import { TerminalPace } from "../../userland/terminal-pace.ts";
-import { mayRun } from "../../userland/may-run.ts";
+import { TerminalFlowControl } from "../../userland/terminal-pace.ts";
+import { isExecutableMode } from "../../userland/may-run.ts";
 import { quote } from "../../userland/shell/quote.ts";
 import { ShellSession } from "../../userland/shell-session.ts";
 import { noInput, type ShellTerminal } from "../../userland/terminal.ts";
@@ -50,7 +50,7 @@ export class ScriptService implements RunningService {
     };
     const cutter = new LineSplitter(start.log);
     // Throttle output, because the UI also renders the journal.
-    const pace = new TerminalPace();
+    const pace = new TerminalFlowControl();
     const take = (data: Buffer | string): void => {
       pace.took(data.toString());
       cutter.add(typeof data === "string" ? Buffer.from(data) : data);
@@ -135,7 +135,7 @@ export class ScriptService implements RunningService {
     for (const place of places) {
       if (!(await fs.exists(place))) continue;
       const { mode, isDirectory } = await fs.stat(place);
-      return isDirectory || !mayRun(mode) ? "Permission denied" : undefined;
+      return isDirectory || !isExecutableMode(mode) ? "Permission denied" : undefined;
     }
     return "No such file or directory";
   }

@@ -1,11 +1,11 @@
 /** A host's service manager: loads units from their files, finds them by name, and starts and stops them. */
 import type { Clock } from "../../base/platform/clock.ts";
 import {
-  type ServiceDesk,
+  type ServiceControl,
   type UnitActivity,
   UnitError,
   type UnitStatus,
-  type UnitVerdict,
+  type UnitVerification,
 } from "../../userland/world.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { type HostUnit, loadFiles, expandSpecifiers, type UnitContext } from "./host-unit.ts";
@@ -33,7 +33,7 @@ export interface ServiceManagerOptions {
   readonly hostName?: () => string;
 }
 
-export class ServiceManager implements ServiceDesk {
+export class ServiceManager implements ServiceControl {
   private readonly units = new Map<string, HostUnit>();
   private readonly folder: UnitDirectories;
   private place: UnitContext;
@@ -184,7 +184,7 @@ export class ServiceManager implements ServiceDesk {
     return changed;
   }
 
-  verify(file: string): UnitVerdict {
+  verify(file: string): UnitVerification {
     const name = file.slice(file.lastIndexOf("/") + 1);
     const source = KINDS.test(name) ? this.folder.readAt(file) : undefined;
     if (source === undefined)

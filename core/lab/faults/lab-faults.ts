@@ -2,7 +2,7 @@
  * Applies and undoes a lab's faults: updates the members, damages and restores files, signals processes and writes
  * timeline events. Both the shells and the UI inject faults through this class.
  */
-import type { BitPlace, FaultDesk } from "../../userland/world.ts";
+import type { BitLocation, FaultControl } from "../../userland/world.ts";
 import type { ChangeFeed } from "../observation/change-feed.ts";
 import type { TimelineNote } from "../observation/observation.ts";
 import { CommandError } from "../../contract/host.ts";
@@ -18,7 +18,7 @@ import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
 import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../../contract/state.ts";
 import { ActiveFaults, SLOW_MOTION, STEP_MODE, type StoredFault } from "./fault-board.ts";
 import type { FileFaults } from "./file-faults.ts";
-import { kernelSays } from "../../userland/kernel/log.ts";
+import { logKernelMessage } from "../../userland/kernel/log.ts";
 import { type SimulatedHost, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts";
 import type { StepMode } from "./mail.ts";
 import type { ComponentName } from "../../contract/parts.ts";
@@ -47,7 +47,7 @@ function whatOf({ part, to, kind }: ActiveFault): TimelineEvent["what"] {
   return to !== "" ? "link-fault" : isHostFault(kind) && hostFaults[kind].ofDisk ? "disk-fault" : "";
 }
 
-export class LabFaults implements FaultDesk {
+export class LabFaults implements FaultControl {
   private readonly board: ActiveFaults;
   private readonly files: FileFaults;
   private readonly reboots = new WeakSet<ActiveFault>();
@@ -88,7 +88,7 @@ export class LabFaults implements FaultDesk {
     for (const { kind, host } of this.list()) {
       const entry = isHostFault(kind) ? hostFaults[kind] : undefined;
       if (entry?.does === "disk")
-        for (const line of entry.kernel ?? []) kernelSays(this.parts.machine(host).journal, line);
+        for (const line of entry.kernel ?? []) logKernelMessage(this.parts.machine(host).journal, line);
     }
   }
 
@@ -123,7 +123,7 @@ export class LabFaults implements FaultDesk {
 
   disk(host: string, kind: DiskFaultKind, amount: number): ActiveFault {
     this.checkPossible(host, kind);
-    for (const line of diskFaults[kind].kernel ?? []) kernelSays(this.parts.machine(host).journal, line);
+    for (const line of diskFaults[kind].kernel ?? []) logKernelMessage(this.parts.machine(host).journal, line);
     return this.faulted(this.board.disk(host, kind, amount));
   }
 
@@ -134,7 +134,7 @@ export class LabFaults implements FaultDesk {
     else if (this.board.find(`clock-skew:${host}`) !== undefined) this.undo(`clock-skew:${host}`);
   }
 
-  async flip(host: string, place: BitPlace): Promise<ActiveFault> {
+  async flip(host: string, place: BitLocation): Promise<ActiveFault> {
     return this.fileFaulted(this.files.flip(this.parts.machine(host), place));
   }
 

@@ -7,7 +7,7 @@ import {
   type HostFaultKind,
 } from "../../contract/host-faults/index.ts";
 import { isLinkFault, type LinkFaultKind, linkFaultKinds, linkFaults } from "../../contract/link-faults/index.ts";
-import type { BitPlace, FaultDesk, ShellWorld } from "../world.ts";
+import type { BitLocation, FaultControl, ShellWorld } from "../world.ts";
 import type { Commands, ShellCommand } from "./command.ts";
 import { asUser, ROOT } from "../../base/platform/permissions/user.ts";
 
@@ -123,7 +123,7 @@ function perform(
 }
 
 function onHost(
-  faults: FaultDesk,
+  faults: FaultControl,
   kind: HostFaultKind,
   host: string,
   args: readonly string[],
@@ -147,7 +147,7 @@ function onHost(
 }
 
 function link(
-  faults: FaultDesk,
+  faults: FaultControl,
   kind: LinkFaultKind,
   from: string,
   to: string,
@@ -162,8 +162,8 @@ function link(
 }
 
 /** FILE [--at start|middle|end|BYTE] [--bit N], in any order. */
-function bitPlace(args: readonly string[]): BitPlace {
-  let [file, region, offset, bit] = ["", "middle" as BitPlace["region"], 0, 0];
+function bitPlace(args: readonly string[]): BitLocation {
+  let [file, region, offset, bit] = ["", "middle" as BitLocation["region"], 0, 0];
   for (let at = 0; at < args.length; at++) {
     const word = args[at]!;
     if (word === "--at") {
@@ -191,7 +191,7 @@ function signed(text: string | undefined): number {
   return value;
 }
 
-function listed(faults: FaultDesk): string {
+function listed(faults: FaultControl): string {
   const rows = faults.list();
   return rows.length === 0 ? "no active faults\n" : rows.map((row) => `${row.id}\t${row.text}\n`).join("");
 }

@@ -3,9 +3,9 @@
  * stored with its arguments, so that the tool can list and delete it.
  */
 import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
-import type { FaultDesk } from "../world.ts";
+import type { FaultControl } from "../world.ts";
 import type { ShellControl } from "./command.ts";
-import { Refusal } from "../tools/text/getopt.ts";
+import { ToolError } from "../tools/text/getopt.ts";
 
 export interface LinkRule {
   readonly number: number;
@@ -24,17 +24,17 @@ export interface Link {
   readonly amount: number;
 }
 
-const tables = new WeakMap<FaultDesk, readonly LinkRule[]>();
+const tables = new WeakMap<FaultControl, readonly LinkRule[]>();
 let numbers = 0;
 
 /** All of the lab. A rule is gone as soon as its faults are: `fault heal` and the window undo them, too. */
-export function rulesIn(desk: FaultDesk): readonly LinkRule[] {
+export function rulesIn(desk: FaultControl): readonly LinkRule[] {
   const known = new Set(desk.list().map(({ id }) => id));
   return (tables.get(desk) ?? []).filter(({ faults }) => faults.some((id) => known.has(id)));
 }
 
 /** The rules of a lab that is opened again; their faults are on the board already. */
-export function restoreRules(desk: FaultDesk, rules: readonly LinkRule[]): void {
+export function restoreRules(desk: FaultControl, rules: readonly LinkRule[]): void {
   tables.set(desk, rules);
   numbers = Math.max(numbers, ...rules.map(({ number }) => number));
 }
@@ -72,7 +72,7 @@ function othersAt({ host, world }: ShellControl, addresses: readonly string[]): 
   return addresses.map((address) => {
     const other = world.host(address.replace(/\/32$/, ""));
     if (other === undefined || other.name === host.name)
-      throw new Refusal(
+      throw new ToolError(
         `the lab can block traffic only to and from its other hosts, and ${address} is not one of them`,
       );
     return other.name;
@@ -94,7 +94,7 @@ const PEER_PORT = "2380";
  */
 export function dropped(shell: ShellControl, { addresses, port }: Match): Link[] {
   if (port !== "" && port !== PEER_PORT)
-    throw new Refusal(`the lab can drop peer traffic (port ${PEER_PORT}), but not port ${port} alone`);
+    throw new ToolError(`the lab can drop peer traffic (port ${PEER_PORT}), but not port ${port} alone`);
   const own = shell.host.name;
   const cut = (from: string, to: string): Link => ({ from, to, kind: "cut", amount: 0 });
   return othersAt(shell, addresses).flatMap((other) => [cut(own, other), cut(other, own)]);

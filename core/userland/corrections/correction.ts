@@ -15,7 +15,7 @@ export interface CommandWords {
 }
 
 /** The information about the host that rules may use. */
-export interface Facts {
+export interface RuleContext {
   readonly host: string;
   readonly hosts: readonly string[];
   /** of a host by its name or alias; undefined when there is none */
@@ -66,7 +66,7 @@ export interface Correction {
 export interface Rule {
   /** describes what the rule corrects, for tests and readers */
   readonly name: string;
-  apply(command: CommandWords, facts: Facts): Correction | undefined;
+  apply(command: CommandWords, facts: RuleContext): Correction | undefined;
 }
 
 export interface Corrected {
@@ -78,7 +78,7 @@ export interface Corrected {
 }
 
 /** Applies `rules` to a command in order; each rule sees the result of the previous ones. */
-export function correct(command: CommandWords, facts: Facts, rules: readonly Rule[]): Corrected {
+export function correct(command: CommandWords, facts: RuleContext, rules: readonly Rule[]): Corrected {
   let current = command;
   const env: Record<string, string> = {};
   const remarks: string[] = [];

@@ -22,7 +22,7 @@ const PLAIN = new Set(
 
 export const V3_FLAGS: ReadonlySet<string> = new Set([...VALUED, ...PLAIN].filter((name) => name.length > 1));
 
-export interface EtcdctlWords {
+export interface EtcdctlArguments {
   /** words that are neither flags nor their values, from the command on */
   readonly positional: readonly string[];
   /** values by flag name; "" for flags without one */
@@ -30,7 +30,7 @@ export interface EtcdctlWords {
 }
 
 /** Undefined when the command is neither etcdctl nor etcdutl. */
-export function etcdctlWords(command: CommandWords): EtcdctlWords | undefined {
+export function etcdctlArguments(command: CommandWords): EtcdctlArguments | undefined {
   const program = programOf(command);
   if (program !== "etcdctl" && program !== "etcdutl") return undefined;
   const positional: string[] = [];

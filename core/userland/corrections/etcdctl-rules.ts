@@ -1,6 +1,6 @@
 /** Rules that translate etcdctl commands from older guides. */
-import type { CommandWords, Correction, Facts, Rule } from "./correction.ts";
-import { apiOf, etcdctlWords, V3_FLAGS } from "./etcdctl-arguments.ts";
+import type { CommandWords, Correction, RuleContext, Rule } from "./correction.ts";
+import { apiOf, etcdctlArguments, V3_FLAGS } from "./etcdctl-arguments.ts";
 
 /** Commands that only the v2 API has. */
 const V2_ONLY = new Set([
@@ -26,7 +26,7 @@ function plainKey(key: string): string {
 export const v2Commands: Rule = {
   name: "v2 API commands without ETCDCTL_API=2",
   apply(command, facts) {
-    const parsed = etcdctlWords(command);
+    const parsed = etcdctlArguments(command);
     const [verb, key, ...more] = parsed?.positional ?? [];
     if (parsed === undefined || verb === undefined) return undefined;
     const api = apiOf(command);
@@ -63,7 +63,7 @@ export const v2Commands: Rule = {
 export const singleDash: Rule = {
   name: "long flags with one dash on v3",
   apply(command) {
-    if (etcdctlWords(command) === undefined || apiOf(command) === "2") return undefined;
+    if (etcdctlArguments(command) === undefined || apiOf(command) === "2") return undefined;
     const found: string[] = [];
     const end = command.words.indexOf("--");
     const words = command.words.map((word, at) => {
@@ -85,7 +85,7 @@ const TLS_NAMES: Readonly<Record<string, string>> = { "cert-file": "cert", "key-
 export const tlsNames: Rule = {
   name: "--cert-file, --key-file and --ca-file on v3",
   apply(command, facts) {
-    const parsed = etcdctlWords(command);
+    const parsed = etcdctlArguments(command);
     if (parsed === undefined || apiOf(command) === "2") return undefined;
     const given = Object.keys(TLS_NAMES).filter((name) => parsed.flags.has(name));
     if (given.length === 0) return undefined;
@@ -128,7 +128,7 @@ function without(command: CommandWords, flags: readonly string[]): string[] {
 export const oldPort: Rule = {
   name: "client port 4001",
   apply(command) {
-    const endpoints = etcdctlWords(command)?.flags.get("endpoints") ?? "";
+    const endpoints = etcdctlArguments(command)?.flags.get("endpoints") ?? "";
     if (!/:4001\b/.test(endpoints)) return undefined;
     return { remark: "4001 was etcd's client port before 2379; in the lab, both ports reach the same member" };
   },
@@ -137,7 +137,7 @@ export const oldPort: Rule = {
 export const snapshotName: Rule = {
   name: "snapshot save snapshotdb, read back as snapshot.db",
   apply(command) {
-    const [group, verb, file] = etcdctlWords(command)?.positional ?? [];
+    const [group, verb, file] = etcdctlArguments(command)?.positional ?? [];
     if (group !== "snapshot" || verb !== "save" || file === undefined) return undefined;
     const match = /^(.*[^./])db$/.exec(file);
     if (match === null) return undefined;
@@ -148,7 +148,7 @@ export const snapshotName: Rule = {
 export const restoreEverywhere: Rule = {
   name: "snapshot restore of one member of a cluster",
   apply(command, facts): Correction | undefined {
-    const parsed = etcdctlWords(command);
+    const parsed = etcdctlArguments(command);
     const [group, verb, file] = parsed?.positional ?? [];
     if (parsed === undefined || group !== "snapshot" || verb !== "restore" || file === undefined) return undefined;
     const name = parsed.flags.get("name");
@@ -177,7 +177,7 @@ function readCluster(text: string): Record<string, string> {
   return members;
 }
 
-function namesAllHosts(members: Readonly<Record<string, string>>, facts: Facts): boolean {
+function namesAllHosts(members: Readonly<Record<string, string>>, facts: RuleContext): boolean {
   const names = Object.keys(members);
   return names.length === facts.hosts.length && facts.hosts.every((host) => names.includes(host));
 }

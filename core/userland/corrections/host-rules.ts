@@ -3,7 +3,7 @@ import { programOf, type Rule } from "./correction.ts";
 
 const OURS = new Set(["etcd", "etcdctl", "etcdutl", "systemctl", "service", "kubectl", "journalctl"]);
 
-export const boldMarks: Rule = {
+export const boldMarkup: Rule = {
   name: "**bold** markup copied from a web page",
   apply(command) {
     const name = programOf({ ...command, words: [bare(command.words[0] ?? "")] });

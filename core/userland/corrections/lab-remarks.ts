@@ -2,12 +2,12 @@
 import { basename } from "node:path";
 import type { Command } from "unbash";
 import type { ShellControl } from "../commands/command.ts";
-import type { Reader, Replacement } from "../shell/evaluator.ts";
+import type { PipelineInterceptor, Replacement } from "../shell/evaluator.ts";
 import type { Shell } from "../shell/shell.ts";
-import { turnStaticPod } from "../static-pods.ts";
+import { controlStaticPod } from "../static-pods.ts";
 import { startsEtcd, StagedStart, stageRestore } from "../staged-restore.ts";
 import { assignmentsOf, replacement, wordsOf } from "./command-words.ts";
-import { correct, type Facts, type FollowUp } from "./correction.ts";
+import { correct, type RuleContext, type FollowUp } from "./correction.ts";
 import { readPasted } from "./pasted-text.ts";
 import { rules } from "./rules.ts";
 import { existsSync, rmSync, symlinkSync } from "../../base/platform/permissions/fs.ts";
@@ -23,13 +23,13 @@ const VARIABLES = [
 /** Done after the pipeline, with its exit code. */
 export type After = (status: number) => Promise<void>;
 
-export class LabRemarks implements Reader {
+export class LabRemarks implements PipelineInterceptor {
   constructor(
     private readonly shell: ShellControl,
     private readonly state: Shell,
   ) {}
 
-  async before(commands: readonly Command[]): ReturnType<Reader["before"]> {
+  async before(commands: readonly Command[]): ReturnType<PipelineInterceptor["before"]> {
     const followUps: FollowUp[] = [];
     const replaced = new Map<Command, Replacement>();
     let starts = false;
@@ -85,7 +85,7 @@ export class LabRemarks implements Reader {
     return corrected.words;
   }
 
-  private facts(): Facts {
+  private facts(): RuleContext {
     const { host, world } = this.shell;
     return {
       host: host.name,
@@ -121,7 +121,7 @@ export class LabRemarks implements Reader {
         this.nameToo(followUp.saved, followUp.as);
         return;
       case "static-pod": {
-        const problem = await turnStaticPod(this.shell.host, followUp.pod, followUp.verb);
+        const problem = await controlStaticPod(this.shell.host, followUp.pod, followUp.verb);
         if (problem !== undefined) this.shell.remark(problem);
         return;
       }

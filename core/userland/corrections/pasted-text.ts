@@ -3,7 +3,7 @@
  * before parsing, because the shell would treat `<cert-file>` as a redirection.
  */
 
-export interface PageFacts {
+export interface PasteContext {
   readonly host: string;
   readonly address: string;
   readonly dataDirectory: string;
@@ -24,7 +24,7 @@ function blanks({
   address,
   dataDirectory,
   certificates,
-}: PageFacts): Readonly<Record<string, string | undefined>> {
+}: PasteContext): Readonly<Record<string, string | undefined>> {
   return {
     "<trusted-ca-file>": certificates?.ca,
     "<cert-file>": certificates?.cert,
@@ -41,7 +41,7 @@ function blanks({
   };
 }
 
-export function readPasted(typed: string, facts: PageFacts): PastedLine {
+export function readPasted(typed: string, facts: PasteContext): PastedLine {
   const remarks: string[] = [];
   let source = typed.replace(PROMPT, "");
   if (source !== typed) remarks.push("removed the leading $: it is the shell prompt in the documentation");

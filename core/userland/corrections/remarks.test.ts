@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { correct, type Facts } from "./correction.ts";
+import { correct, type RuleContext } from "./correction.ts";
 import { distance } from "./host-rules.ts";
 import { readPasted } from "./pasted-text.ts";
 import { runLines, smallWorld } from "../testing/small-world.ts";
 import { rules } from "./rules.ts";
 
-const facts: Facts = {
+const facts: RuleContext = {
   host: "m1",
   hosts: ["m1", "m2", "m3"],
   addressOf: (name) => /^(?:m|host)([123])$/.exec(name)?.[1]?.replace(/^/, "127.0.1."),

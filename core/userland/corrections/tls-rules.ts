@@ -1,6 +1,6 @@
 /** Rules for commands that use http:// or omit certificates on a host whose etcd requires TLS. */
 import { type CommandWords, programOf, type Rule } from "./correction.ts";
-import { apiOf, etcdctlWords } from "./etcdctl-arguments.ts";
+import { apiOf, etcdctlArguments } from "./etcdctl-arguments.ts";
 
 const PROGRAMS = new Set(["etcd", "etcdctl", "etcdutl"]);
 const URL_FLAG =
@@ -41,7 +41,7 @@ const CERTIFICATE_VARIABLES = ["ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY", 
 export const clientCertificates: Rule = {
   name: "etcdctl without certificates where etcd requires them",
   apply(command, facts) {
-    const parsed = etcdctlWords(command);
+    const parsed = etcdctlArguments(command);
     const files = facts.memberFiles;
     if (parsed === undefined || files === undefined || programOf(command) !== "etcdctl") return undefined;
     const [group, verb] = parsed.positional;
@@ -70,7 +70,7 @@ export const clientCertificates: Rule = {
 };
 
 function endpointsOf(command: CommandWords): string | undefined {
-  const { flags } = etcdctlWords(command)!;
+  const { flags } = etcdctlArguments(command)!;
   return (
     ["endpoints", "endpoint", "peers", "C"].map((name) => flags.get(name)).find((value) => value !== undefined) ??
     command.env.ETCDCTL_ENDPOINTS

@@ -1,6 +1,6 @@
 /** Runs vi or nano on a host's file. The editor takes over the terminal and restores it on exit. */
 import type { ProgramIo } from "../../programs/program.ts";
-import type { WholeTerminal } from "../terminal.ts";
+import type { FullScreenTerminal } from "../terminal.ts";
 import { defaultSettings, type ExCommand } from "./ex.ts";
 import { Nano, NANO_HELP } from "./nano.ts";
 import { type Frame, Screen } from "./screen.ts";
@@ -208,7 +208,7 @@ function nanoEditor(
 }
 
 /** @param argv as the programs take them: `+12 file`, `-l file`. @returns the exit code */
-export async function editFile(program: "vi" | "nano", io: ProgramIo, terminal: WholeTerminal): Promise<number> {
+export async function editFile(program: "vi" | "nano", io: ProgramIo, terminal: FullScreenTerminal): Promise<number> {
   const plus = io.argv.find((word) => word.startsWith("+"))?.slice(1);
   const name = io.argv.find((word) => !/^[+-]/.test(word)) ?? "";
   if (name !== "" && statSync(io.path(name), { throwIfNoEntry: false })?.isDirectory() === true) {

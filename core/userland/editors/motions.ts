@@ -1,8 +1,8 @@
 /** vi's motions, as pure functions of a text, a position and a count. */
-import type { Place, Text } from "./text.ts";
+import type { Position, Text } from "./text.ts";
 
 export interface Motion {
-  readonly to: Place;
+  readonly to: Position;
   /** an operator takes whole lines, the character under the end too, or what stands before it */
   readonly kind: "lines" | "inclusive" | "exclusive";
 }
@@ -17,7 +17,7 @@ const lineStart = (text: string): number => /^\s*/.exec(text)![0].length;
 const classOf = (letter: string, big: boolean): number =>
   letter === "" || /\s/.test(letter) ? 0 : big || /[\p{L}\p{N}_]/u.test(letter) ? 1 : 2;
 
-function wordForward(text: Text, from: Place, big: boolean): Place {
+function wordForward(text: Text, from: Position, big: boolean): Position {
   let { line, column } = from;
   const kind = classOf(text.line(line)[column] ?? "", big);
   if (kind !== 0) while (column < text.line(line).length && classOf(text.line(line)[column]!, big) === kind) column++;
@@ -31,7 +31,7 @@ function wordForward(text: Text, from: Place, big: boolean): Place {
   }
 }
 
-function wordBack(text: Text, from: Place, big: boolean): Place {
+function wordBack(text: Text, from: Position, big: boolean): Position {
   let { line, column } = from;
   for (;;) {
     const row = text.line(line);
@@ -46,7 +46,7 @@ function wordBack(text: Text, from: Place, big: boolean): Place {
   return { line, column };
 }
 
-function wordEnd(text: Text, from: Place, big: boolean): Place {
+function wordEnd(text: Text, from: Position, big: boolean): Position {
   let { line, column } = { ...from, column: from.column + 1 };
   for (;;) {
     const row = text.line(line);
@@ -62,7 +62,7 @@ function wordEnd(text: Text, from: Place, big: boolean): Place {
   return { line, column };
 }
 
-function repeated(count: number, from: Place, step: (place: Place) => Place): Place {
+function repeated(count: number, from: Position, step: (place: Position) => Position): Position {
   let place = from;
   for (let left = count; left > 0; left--) place = step(place);
   return place;
@@ -71,7 +71,7 @@ function repeated(count: number, from: Place, step: (place: Place) => Place): Pl
 const PAIRS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
 
 /** The bracket that belongs to the next one in the line. */
-function bracket(text: Text, from: Place): Place | undefined {
+function bracket(text: Text, from: Position): Position | undefined {
   const at = text
     .line(from.line)
     .slice(from.column)
@@ -116,8 +116,8 @@ export function findPattern(
   text: Text,
   pattern: RegExp,
   forward: boolean,
-  from: Place = text.cursor,
-): Place | undefined {
+  from: Position = text.cursor,
+): Position | undefined {
   const count = text.lines.length;
   for (let step = 0; step <= count; step++) {
     const line = (((from.line + (forward ? step : -step)) % count) + count) % count;
@@ -223,7 +223,7 @@ export function motionOf(
 }
 
 /** `iw`, `i"`, `a(` and so on: from and to (exclusive). */
-export function objectOf(text: Text, keys: string): { readonly from: Place; readonly to: Place } | undefined {
+export function objectOf(text: Text, keys: string): { readonly from: Position; readonly to: Position } | undefined {
   const around = keys[0] === "a";
   const row = text.line();
   const { line, column } = text.cursor;

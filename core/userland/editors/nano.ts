@@ -1,6 +1,6 @@
 /** nano: a text buffer, a help line and Ctrl-key commands. It turns keys into edits; the caller handles files. */
 import { findPattern, motionOf } from "./motions.ts";
-import type { Place, Text } from "./text.ts";
+import type { Position, Text } from "./text.ts";
 
 export interface NanoHooks {
   window(): { readonly first: number; readonly height: number };
@@ -55,7 +55,7 @@ export class Nano {
   private command(key: string, wasCutting: boolean): void {
     const { text } = this;
     const { line, column } = text.cursor;
-    const remove = (from: Place, to: Place): void => {
+    const remove = (from: Position, to: Position): void => {
       text.replace(from, to, "");
       text.cursor = from;
     };
@@ -208,7 +208,7 @@ export class Nano {
     return problem === undefined;
   }
 
-  private find(typed: string): Place | undefined {
+  private find(typed: string): Position | undefined {
     if (typed !== "") this.searched = typed;
     const place = findPattern(this.text, new RegExp(this.searched.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"), "gi"), true);
     if (place === undefined) this.message = `"${this.searched}" not found`;

@@ -1,5 +1,5 @@
 /** less: a pager with vi's keys. */
-import type { WholeTerminal } from "../terminal.ts";
+import type { FullScreenTerminal } from "../terminal.ts";
 import { findPattern } from "./motions.ts";
 import { ExpressionError } from "../../base/expressions/expression-error.ts";
 import { patternOf } from "./pattern.ts";
@@ -26,7 +26,7 @@ const ROWS: Readonly<Record<string, (height: number) => number>> = {
   G: () => Number.POSITIVE_INFINITY,
 };
 
-export async function page(content: string, name: string, terminal: WholeTerminal, signal: AbortSignal): Promise<void> {
+export async function page(content: string, name: string, terminal: FullScreenTerminal, signal: AbortSignal): Promise<void> {
   const text = Text.of(content);
   const screen = new Screen(
     () => terminal,

@@ -3,7 +3,7 @@
  * written.
  */
 import { cellWidth, graphemes, textWidth } from "../line-editor/width.ts";
-import type { Place, Text } from "./text.ts";
+import type { Position, Text } from "./text.ts";
 
 export interface Frame {
   /** rows above and below the text, as they are written; undefined: none */
@@ -14,7 +14,7 @@ export interface Frame {
   /** what stands in rows behind the end of the text */
   readonly filler: string;
   /** text that is marked */
-  readonly marked?: { readonly from: Place; readonly to: Place };
+  readonly marked?: { readonly from: Position; readonly to: Position };
   /** where the cursor stands when it is not in the text: a row of `bottom` and a column of it */
   readonly prompt?: { readonly row: number; readonly column: number };
 }
@@ -113,7 +113,7 @@ export class Screen {
   }
 }
 
-const isBefore = (a: Place, b: Place): boolean => a.line < b.line || (a.line === b.line && a.column < b.column);
+const isBefore = (a: Position, b: Position): boolean => a.line < b.line || (a.line === b.line && a.column < b.column);
 
 function shapeOf(part: string, at: number, tabWidth: number): string {
   if (part === "\t") return " ".repeat(tabWidth - (at % tabWidth));

@@ -4,19 +4,19 @@
  */
 import { graphemes } from "../line-editor/width.ts";
 
-export interface Place {
+export interface Position {
   readonly line: number;
   /** in UTF-16 units, always between two characters */
   readonly column: number;
 }
 
-export function before(a: Place, b: Place): boolean {
+export function before(a: Position, b: Position): boolean {
   return a.line < b.line || (a.line === b.line && a.column < b.column);
 }
 
 interface State {
   readonly lines: readonly string[];
-  readonly cursor: Place;
+  readonly cursor: Position;
 }
 
 const UNDO_MAX = 1000;
@@ -28,7 +28,7 @@ export class Text {
 
   constructor(
     private all: readonly string[],
-    public cursor: Place = { line: 0, column: 0 },
+    public cursor: Position = { line: 0, column: 0 },
   ) {
     this.saved = all;
   }
@@ -80,7 +80,7 @@ export class Text {
   }
 
   /** Puts `text` in place of what stands between two places; gives the place behind it. */
-  replace(from: Place, to: Place, text: string): Place {
+  replace(from: Position, to: Position, text: string): Position {
     const parts = text.split("\n");
     const head = this.line(from.line).slice(0, from.column);
     const tail = this.line(to.line).slice(to.column);
@@ -96,7 +96,7 @@ export class Text {
     const rest = [...this.all.slice(0, first), ...lines, ...this.all.slice(first + count)];
     this.all = rest.length === 0 ? [""] : rest;
   }
-  between(from: Place, to: Place): string {
+  between(from: Position, to: Position): string {
     if (from.line === to.line) return this.line(from.line).slice(from.column, to.column);
     return [
       this.line(from.line).slice(from.column),

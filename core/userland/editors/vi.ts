@@ -5,7 +5,7 @@
 import { type ExCommand, global, readEx, type Settings, setOption, substitute } from "./ex.ts";
 import { findInLine, findPattern, type LineSearch, type Motion, motionOf, objectOf } from "./motions.ts";
 import { patternOf } from "./pattern.ts";
-import { before, type Place, type Text } from "./text.ts";
+import { before, type Position, type Text } from "./text.ts";
 
 export type ViMode = "normal" | "insert" | "replace" | "visual" | "visual-line" | "prompt";
 
@@ -35,9 +35,9 @@ export class Vi {
   message = "";
   prompt: Prompt | undefined;
   private pending = "";
-  private anchor: Place = { line: 0, column: 0 };
+  private anchor: Position = { line: 0, column: 0 };
   private readonly registers = new Map<string, Register>();
-  private readonly marks = new Map<string, Place>();
+  private readonly marks = new Map<string, Position>();
   private lineSearch: LineSearch | undefined;
   private pattern = "";
   private forward = true;
@@ -55,7 +55,7 @@ export class Vi {
     private readonly hooks: ViHooks,
   ) {}
 
-  get marked(): { readonly from: Place; readonly to: Place } | undefined {
+  get marked(): { readonly from: Position; readonly to: Position } | undefined {
     if (this.mode !== "visual" && this.mode !== "visual-line") return undefined;
     const { from, to } = this.selection();
     return this.mode === "visual"
@@ -162,7 +162,7 @@ export class Vi {
     return motionOf(this.text, keys, count, this.hooks.window());
   }
 
-  private searched(forward: boolean): Place {
+  private searched(forward: boolean): Position {
     if (this.pattern === "") throw new Error("E35: No previous regular expression");
     const found = findPattern(this.text, patternOf(this.pattern, this.settings.ignorecase ? "gi" : "g"), forward);
     if (found === undefined) throw new Error(`E486: Pattern not found: ${this.pattern}`);
@@ -207,7 +207,7 @@ export class Vi {
   }
 
   /** @param to exclusive; of whole lines the last one */
-  private apply(operator: string, from: Place, to: Place, lines: boolean, register: string): void {
+  private apply(operator: string, from: Position, to: Position, lines: boolean, register: string): void {
     const { text } = this;
     const count = to.line - from.line + 1;
     if (/^[<>=]$/.test(operator)) {
@@ -292,7 +292,7 @@ export class Vi {
     const times = count ?? 1;
     const row = text.line();
     const end = { line, column: row.length };
-    const insert = (at: Place = text.cursor): true => {
+    const insert = (at: Position = text.cursor): true => {
       text.remember();
       text.cursor = at;
       this.mode = "insert";
@@ -306,12 +306,12 @@ export class Vi {
       this.mode = "insert";
       return true;
     };
-    const cut = (operator: string, from: Place, to: Place): true => {
+    const cut = (operator: string, from: Position, to: Position): true => {
       if (from.line !== to.line || from.column !== to.column || operator === "c")
         this.apply(operator, from, to, false, register);
       return true;
     };
-    const letters = (): Place => {
+    const letters = (): Position => {
       let to = column;
       for (let left = times; left > 0; left--) to = text.next(to);
       return { line, column: to };
@@ -463,7 +463,7 @@ export class Vi {
     this.pending = "";
   }
 
-  private selection(): { readonly from: Place; readonly to: Place } {
+  private selection(): { readonly from: Position; readonly to: Position } {
     const { cursor } = this.text;
     const [from, last] = before(cursor, this.anchor) ? [cursor, this.anchor] : [this.anchor, cursor];
     return { from, to: { line: last.line, column: this.text.next(last.column, last.line) } };

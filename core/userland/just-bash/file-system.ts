@@ -1,7 +1,7 @@
 /** Adapts a host's file system for just-bash, whose programs only read, write a file or create a directory. */
 import type { BufferEncoding, IFileSystem } from "just-bash";
 import { appendFileSync, chmodSync, mkdirSync, renameSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
-import { fileRefusal, type HostFileSystem } from "../host-file-system.ts";
+import { fileSystemError, type HostFileSystem } from "../host-file-system.ts";
 
 /** They hold a file as one text. */
 const FILE_BYTES_MAX = 400 * 1024 * 1024;
@@ -9,11 +9,11 @@ const FILE_BYTES_MAX = 400 * 1024 * 1024;
 const encodingOf = (options?: { readonly encoding?: BufferEncoding | null } | BufferEncoding): BufferEncoding =>
   (typeof options === "string" ? options : options?.encoding) ?? "utf8";
 
-export function forLibrary(system: HostFileSystem): IFileSystem {
+export function forJustBash(system: HostFileSystem): IFileSystem {
   const { files } = system;
-  const lacking = (path: string): Promise<never> => Promise.reject(fileRefusal("ENOSYS", path));
+  const lacking = (path: string): Promise<never> => Promise.reject(fileSystemError("ENOSYS", path));
   const readFileBuffer = async (path: string): Promise<Uint8Array> => {
-    if ((await system.stat(path)).size > FILE_BYTES_MAX) throw fileRefusal("EFBIG", path);
+    if ((await system.stat(path)).size > FILE_BYTES_MAX) throw fileSystemError("EFBIG", path);
     return system.readFileBuffer(path);
   };
   return {

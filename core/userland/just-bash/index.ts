@@ -7,7 +7,7 @@ import type { Bash } from "just-bash";
 import type { Program, ProgramIo } from "../../programs/program.ts";
 import { isStandardInput, piecesOf } from "../tools/text/input.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
-import { forLibrary } from "./file-system.ts";
+import { forJustBash } from "./file-system.ts";
 
 const NAMES = ["html-to-markdown", "rg", "tree", "xan", "yq"] as const;
 
@@ -28,7 +28,7 @@ async function libraryOf(files: HostFileSystem): Promise<Bash> {
   let library = libraries.get(files);
   if (library === undefined) {
     library = new Bash({
-      fs: forLibrary(files),
+      fs: forJustBash(files),
       cwd: "/",
       executionLimits: LIMITS,
       processInfo: { pid: 1000, ppid: 1, uid: 0, gid: 0 },
@@ -102,8 +102,8 @@ function programOf(name: string, files: HostFileSystem): Program {
   };
 }
 
-export const libraryNames: readonly string[] = NAMES;
+export const justBashNames: readonly string[] = NAMES;
 
-export function libraryPrograms(files: HostFileSystem): ReadonlyMap<string, Program> {
+export function justBashPrograms(files: HostFileSystem): ReadonlyMap<string, Program> {
   return new Map(NAMES.map((name) => [name, programOf(name, files)]));
 }

@@ -1,5 +1,5 @@
 /** A host's own host name. The lab keeps identifying the host as m1, whatever its host name is. */
-import { settingLines } from "../config-lines.ts";
+import { configLines } from "../config-lines.ts";
 import type { HostFiles } from "../world.ts";
 
 export const HOSTNAME_FILE = "/etc/hostname";
@@ -9,7 +9,7 @@ export const isHostname = (name: string): boolean =>
 
 /** The name that a host takes when it starts. @returns undefined where its file has none */
 export function staticHostname(files: HostFiles): string | undefined {
-  return settingLines(files, HOSTNAME_FILE).slice(0, 1).find(isHostname);
+  return configLines(files, HOSTNAME_FILE).slice(0, 1).find(isHostname);
 }
 
 /** Up to the first dot, as prompts and logs have it. */

@@ -1,5 +1,5 @@
 /** A host's kernel log. It is stored in the journal, where the boot banner separates one boot from the next. */
-import type { JournalDesk, JournalLine } from "../world.ts";
+import type { JournalAccess, JournalLine } from "../world.ts";
 import { BUILD, RELEASE } from "./machine.ts";
 
 export const KERNEL = "kernel";
@@ -16,7 +16,7 @@ export function levelNamed(name: string): number {
 }
 
 /** But for its first words, it speaks of errors only. */
-export function kernelSays(journal: JournalDesk, text: string): void {
+export function logKernelMessage(journal: JournalAccess, text: string): void {
   journal.add(KERNEL, 0, text, undefined, levelNamed(text === BANNER ? "notice" : "err"));
 }
 

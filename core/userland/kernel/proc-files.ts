@@ -9,13 +9,13 @@ import { Accounts } from "../accounts.ts";
 import type { ProcessRow, ShellHost } from "../world.ts";
 import { BANNER } from "./log.ts";
 import { asUuid, DISK, idOf, RELEASE } from "./machine.ts";
-import { NO_SWAPS, SWAP_BYTES, usedSwaps, USUAL_SETTINGS } from "./settings.ts";
+import { NO_SWAPS, SWAP_BYTES, usedSwaps, DEFAULT_SYSCTLS } from "./settings.ts";
 import { descriptorsOf, limitsText, programName, usageOf } from "./usage.ts";
 
 /** Each is made when somebody asks for it. */
-export type Folder = Readonly<Record<string, () => Entry>>;
+export type ProcEntries = Readonly<Record<string, () => Entry>>;
 export type Entry =
-  | { readonly folder: Folder }
+  | { readonly folder: ProcEntries }
   | { readonly link: string }
   /** `kept`: what somebody writes there stays. `secret`: root alone may read it */
   | { readonly text: string; readonly kept?: true; readonly secret?: true };
@@ -51,7 +51,7 @@ function status(host: ShellHost, row: ProcessRow): Entry {
 }
 
 /** Files of this machine that are not the host's, such as node's own, have no name there. */
-function descriptors(host: ShellHost, row: ProcessRow): Folder {
+function descriptors(host: ShellHost, row: ProcessRow): ProcEntries {
   const named = descriptorsOf(row).map(({ fd, target }) => {
     const shown = host.files.shown(target);
     return [fd, () => ({ link: shown !== target || !target.startsWith("/") ? shown : "/dev/null" })] as const;
@@ -62,7 +62,7 @@ function descriptors(host: ShellHost, row: ProcessRow): Folder {
 function ofProcess(host: ShellHost, row: ProcessRow): Entry {
   const words = row.command.split(" ");
   const variables = Object.entries(row.environment ?? {}).map(([name, value]) => `${name}=${value}\0`);
-  const folder: Folder = {
+  const folder: ProcEntries = {
     cmdline: () => ({ text: `${words.join("\0")}\0` }),
     comm: () => lines(programName(row).slice(0, 15)),
     environ: () => ({ text: variables.join(""), secret: true }),
@@ -111,7 +111,7 @@ function nested(entries: readonly (readonly [name: string, entry: () => Entry])[
 
 function settings(host: ShellHost): Entry {
   return nested([
-    ...Object.entries(USUAL_SETTINGS).map(
+    ...Object.entries(DEFAULT_SYSCTLS).map(
       ([name, value]) => [name, (): Entry => ({ text: `${value}\n`, kept: true })] as const,
     ),
     ["kernel.hostname", () => lines(host.hostname)],
@@ -123,7 +123,7 @@ function settings(host: ShellHost): Entry {
 
 export function procOf(host: ShellHost, rows: readonly ProcessRow[]): Entry {
   const seconds = ((Date.now() - host.bootedAt) / 1000).toFixed(2);
-  const folder: Folder = {
+  const folder: ProcEntries = {
     ...Object.fromEntries(rows.map((row) => [row.pid, () => ofProcess(host, row)])),
     cpuinfo: () =>
       lines(

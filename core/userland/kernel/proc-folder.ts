@@ -13,7 +13,7 @@ const SETTINGS: ReadonlySet<string> = new Set(["swaps", "sys"]);
 
 const remove = (path: string): void => rmSync(path, { recursive: true, force: true });
 
-export class ProcFolder {
+export class ProcDirectory {
   private readonly folder: string;
 
   /** @param root of the host's tree */

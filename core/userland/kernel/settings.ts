@@ -11,7 +11,7 @@ export const NO_SWAPS = "Filename\tType\tSize\tUsed\tPriority\n";
 export const SWAP_BYTES = 2_097_148 * 1024;
 
 /** As a host has them on which nobody has set anything. */
-export const USUAL_SETTINGS: Readonly<Record<string, string>> = {
+export const DEFAULT_SYSCTLS: Readonly<Record<string, string>> = {
   "fs.file-max": "9223372036854775807",
   "fs.inotify.max_user_watches": "8192",
   "net.bridge.bridge-nf-call-ip6tables": "1",

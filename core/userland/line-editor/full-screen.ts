@@ -1,7 +1,7 @@
 /** Raw terminal mode for a full-screen program such as an editor: input is passed to it unchanged. */
-import type { WholeTerminal } from "../terminal.ts";
+import type { FullScreenTerminal } from "../terminal.ts";
 
-export class WholeScreen implements WholeTerminal {
+export class FullScreen implements FullScreenTerminal {
   private readonly waiting: string[] = [];
   private wake: (() => void) | undefined;
   private readonly listeners = new Set<() => void>();

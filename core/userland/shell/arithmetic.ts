@@ -2,10 +2,10 @@
  * Shell arithmetic: signed 64-bit integers, C operators, and variables whose values are themselves expressions. The
  * input has already had its `$` expansions applied.
  */
-import { ShellError, SumError } from "./control-flow.ts";
+import { ShellError, ArithmeticError } from "./control-flow.ts";
 
 /** Where variables are; `index` is what stands in brackets behind a name. */
-export interface Numbers {
+export interface ArithmeticVariables {
   read(name: string, index: string | undefined): string | undefined;
   write(name: string, index: string | undefined, value: string): void;
 }
@@ -51,7 +51,7 @@ interface Operand {
 }
 
 /** @throws ShellError in bash's words */
-export function calculate(expression: string, numbers: Numbers, depth = 0): bigint {
+export function calculate(expression: string, numbers: ArithmeticVariables, depth = 0): bigint {
   if (depth > DEPTH_MAX)
     throw new ShellError(`${expression}: expression recursion level exceeded (error token is "${expression}")`);
   return new Sum(expression, numbers, depth).whole();
@@ -69,7 +69,7 @@ class Sum {
 
   constructor(
     private readonly text: string,
-    private readonly numbers: Numbers,
+    private readonly numbers: ArithmeticVariables,
     private readonly depth: number,
   ) {}
 
@@ -83,7 +83,7 @@ class Sum {
   }
 
   private fail(message: string): never {
-    throw new SumError(
+    throw new ArithmeticError(
       `${this.text.trimStart()}: ${message} (error token is "${this.text.slice(this.start).trimStart()}")`,
     );
   }
@@ -266,7 +266,7 @@ class Sum {
       // the one that divides is what the error shows
       const divisor =
         /[/%]=?\s*([^/%]*)$/.exec(this.text.slice(0, this.kind === "end" ? undefined : this.start))?.[1] ?? "0";
-      throw new SumError(
+      throw new ArithmeticError(
         `${this.text.trimStart()}: division by 0 (error token is "${divisor}${this.kind === "end" ? "" : this.text.slice(this.start)}")`,
       );
     }

@@ -4,10 +4,10 @@ import { addAll } from "../../base/platform/long-lists.ts";
 import type { Expander } from "./expansion.ts";
 import { traceQuoted } from "./quote.ts";
 import { wordOf } from "./syntax.ts";
-import type { Given } from "./variables.ts";
+import type { ExpandedAssignment } from "./variables.ts";
 
 /** An assignment, worked out. */
-export async function givenBy(node: Assignment, words: Expander): Promise<Given> {
+export async function expandAssignment(node: Assignment, words: Expander): Promise<ExpandedAssignment> {
   const { name, value, append = false } = node;
   const index = node.index === undefined ? undefined : await words.index(name, node.index);
   if (value.type === "Word") return { name, index, append, value: await words.text(value, "assignment") };
@@ -29,7 +29,7 @@ export async function givenBy(node: Assignment, words: Expander): Promise<Given>
 }
 
 /** As a word of the command that it stands behind. */
-export function textOf({ name, index, append, value }: Given): string {
+export function textOf({ name, index, append, value }: ExpandedAssignment): string {
   const start = `${name}${index === undefined ? "" : `[${index}]`}${append ? "+" : ""}=`;
   return start + (typeof value === "string" ? value : `(${value.map(([, text]) => traceQuoted(text)).join(" ")})`);
 }

@@ -87,12 +87,12 @@ function sequence(text: string): string[] | undefined {
 }
 
 /** @returns at least one text @throws RangeError where they would be millions */
-export function spreadBraces(text: string): string[] {
+export function expandBraces(text: string): string[] {
   const braces = firstBraces(text);
   if (braces === undefined) return [text];
-  const rest = spreadBraces(text.slice(braces.end));
+  const rest = expandBraces(text.slice(braces.end));
   const before = text.slice(0, braces.start);
-  const inner = braces.parts.flatMap(spreadBraces);
+  const inner = braces.parts.flatMap(expandBraces);
   mustBeFew(inner.length * rest.length);
   return inner.flatMap((one) => rest.map((after) => before + one + after));
 }

@@ -1,7 +1,7 @@
 /** if, for, while, case and select. */
 import type { ArithmeticFor, Case, For, If, Select, Statement, While } from "unbash";
 import type { Runner } from "./builtins/builtin.ts";
-import { LoopJump, ShellError } from "./control-flow.ts";
+import { LoopControl, ShellError } from "./control-flow.ts";
 import { matches } from "../tools/text/patterns.ts";
 
 /** What blocks ask of the evaluator. */
@@ -54,7 +54,7 @@ async function round(body: () => Promise<unknown>, { shell }: BlockRunner): Prom
     await body();
     return true;
   } catch (jump) {
-    if (!(jump instanceof LoopJump)) throw jump;
+    if (!(jump instanceof LoopControl)) throw jump;
     if (--jump.levels > 0) throw jump;
     shell.status = 0;
     return jump.kind === "continue";

@@ -1,11 +1,11 @@
 /** The file, string and number operators of `[[ ]]` and `test`. */
-import { mayRun } from "../may-run.ts";
+import { isExecutableMode } from "../may-run.ts";
 import { storedName } from "../../base/platform/node/file-names.ts";
 import type { HostFiles } from "../world.ts";
 import { descriptorNamed } from "./devices.ts";
 import type { Expander } from "./expansion.ts";
 import { ShellError } from "./control-flow.ts";
-import { sumOf, valueOf } from "./parameters.ts";
+import { evaluateArithmetic, valueOf } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
 import type { OpenFile } from "./streams.ts";
 import {
@@ -117,7 +117,7 @@ export class Conditions {
     if (operator === "-e" || operator === "-a") return true;
     const right = RIGHTS[operator];
     if (right === undefined) return KINDS[operator]?.(info) ?? false;
-    if (operator === "-x" && !info.isDirectory() && !mayRun(info.mode)) return false;
+    if (operator === "-x" && !info.isDirectory() && !isExecutableMode(info.mode)) return false;
     try {
       accessSync(path!, right);
       return true;
@@ -148,7 +148,7 @@ export class Conditions {
   /** All but `==`, `!=` and `=~`, which each of the two commands reads in its own way. */
   binary(left: string, operator: string, right: string): boolean {
     const compare = COMPARED[operator];
-    if (compare !== undefined) return compare(sumOf(this.shell, left), sumOf(this.shell, right));
+    if (compare !== undefined) return compare(evaluateArithmetic(this.shell, left), evaluateArithmetic(this.shell, right));
     if (operator === "<") return left < right;
     if (operator === ">") return left > right;
     const [first, second] = [left, right].map((name) => statOf(this.real(name) ?? ""));

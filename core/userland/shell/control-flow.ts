@@ -3,7 +3,7 @@
 class Jump extends Error {}
 
 /** `break` and `continue`. */
-export class LoopJump extends Jump {
+export class LoopControl extends Jump {
   constructor(
     readonly kind: "break" | "continue",
     /** the number of loops still to leave */
@@ -13,28 +13,28 @@ export class LoopJump extends Jump {
   }
 }
 
-export class ReturnJump extends Jump {
+export class FunctionReturn extends Jump {
   constructor(readonly status: number) {
     super();
   }
 }
 
 /** Exits the shell or subshell. */
-export class ExitJump extends Jump {
+export class ShellExit extends Jump {
   constructor(readonly status: number) {
     super();
   }
 }
 
 /** Skips the rest of the line; bash continues with the next one. */
-export class LineJump extends Jump {
+export class LineAbort extends Jump {
   constructor(readonly status: number) {
     super();
   }
 }
 
 /** A signal for which there is no trap. */
-export class SignalJump extends Jump {
+export class FatalSignal extends Jump {
   constructor(readonly signal: string) {
     super();
   }
@@ -53,7 +53,7 @@ export class ShellError extends Error {
 }
 
 /** An arithmetic error. Unlike other errors that abort a line, it does not make the shell exit under `set -e`. */
-export class SumError extends ShellError {
+export class ArithmeticError extends ShellError {
   constructor(message: string) {
     super(message, 1, "line");
   }

@@ -26,7 +26,7 @@ const READING_WHOLE = words(
 const NAMED = /\/dev\/stdin$|\/(?:dev|proc\/self)\/fd\/\d+$/;
 const PIECE_BYTES = 64 * 1024;
 
-export class StandIns {
+export class DeviceFiles {
   private readonly scratch: ScratchFiles;
   private readonly program: string;
   /** real paths, by the number of an open file or the name of a device */

@@ -1,15 +1,15 @@
 /** Variables whose values the shell computes each time they are read. */
-import { sumOf } from "./parameters.ts";
+import { evaluateArithmetic } from "./parameters.ts";
 import type { Shell } from "./shell.ts";
 import { currentUser } from "../../base/platform/permissions/user.ts";
 
-export function computed(shell: Shell): void {
+export function defineDynamicVariables(shell: Shell): void {
   const { variables } = shell;
   const text = (name: string, value: () => string | number): void =>
     variables.compute(name, () => ({ text: String(value()) }));
   const list = (name: string, value: () => readonly (string | number)[]): void =>
     variables.compute(name, () => ({ list: value().map(String) }));
-  variables.calculate = (expression) => String(sumOf(shell, expression));
+  variables.calculate = (expression) => String(evaluateArithmetic(shell, expression));
   text("RANDOM", () => Math.floor(Math.random() * 32_768));
   text("SRANDOM", () => Math.floor(Math.random() * 2 ** 32));
   variables.compute(

@@ -14,7 +14,7 @@ import type { ShellHost } from "../world.ts";
 import { type BlockRunner, runBlock } from "./compound-commands.ts";
 import { Conditions } from "./conditions.ts";
 import { Expander } from "./expansion.ts";
-import { ExitJump, LineJump, LoopJump, ReturnJump, ShellError, SignalJump, SumError } from "./control-flow.ts";
+import { ShellExit, LineAbort, LoopControl, FunctionReturn, ShellError, FatalSignal, ArithmeticError } from "./control-flow.ts";
 import { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
 import { Programs, type Start } from "./programs.ts";
@@ -24,17 +24,17 @@ import type { Shell } from "./shell.ts";
 import { Substitutions } from "./substitutions.ts";
 import { documentOf, type Source } from "./syntax.ts";
 import { test } from "./test-command.ts";
-import { computed } from "./dynamic-variables.ts";
+import { defineDynamicVariables } from "./dynamic-variables.ts";
 import { list, background } from "./pipelines.ts";
-import { simple, called } from "./simple-commands.ts";
-import { turn, trap } from "./traps.ts";
+import { runSimpleCommand, called } from "./simple-commands.ts";
+import { yieldAndHandleSignals, trap } from "./traps.ts";
 import { runText } from "./run-text.ts";
 import { exitCodeOf } from "./signals.ts";
 import { inForeground } from "./foreground.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 
 /** What all shells of one user on a host have in common. */
-export interface ShellPlace {
+export interface ShellContext {
   readonly host: ShellHost;
   readonly files: HostFileSystem;
   readonly programs: ReadonlyMap<string, Program>;
@@ -52,7 +52,7 @@ export interface Replacement {
 }
 
 /** Looks at each pipeline that was typed before it runs. */
-export interface Reader {
+export interface PipelineInterceptor {
   before(commands: readonly Command[]): Promise<{
     readonly replaced: ReadonlyMap<Command, Replacement>;
     readonly after: ((status: number) => Promise<void>) | undefined;
@@ -78,11 +78,11 @@ export class Evaluator implements BlockRunner {
 
   constructor(
     readonly shell: Shell,
-    readonly place: ShellPlace,
-    readonly reader?: Reader,
+    readonly place: ShellContext,
+    readonly reader?: PipelineInterceptor,
   ) {
     const { host, files, programs, processes, startShell } = place;
-    computed(shell);
+    defineDynamicVariables(shell);
     this.scratch = new ScratchFiles(host.files);
     this.substitutions = new Substitutions(this, this.scratch);
     this.words = new Expander(shell, files, this.substitutions);
@@ -131,10 +131,10 @@ export class Evaluator implements BlockRunner {
       await body();
       return false;
     } catch (jump) {
-      if (jump instanceof ExitJump || jump instanceof ReturnJump || jump instanceof LineJump)
+      if (jump instanceof ShellExit || jump instanceof FunctionReturn || jump instanceof LineAbort)
         shell.status = jump.status;
-      else if (jump instanceof SignalJump) shell.status = exitCodeOf(jump.signal);
-      else if (!(jump instanceof LoopJump)) throw jump;
+      else if (jump instanceof FatalSignal) shell.status = exitCodeOf(jump.signal);
+      else if (!(jump instanceof LoopControl)) throw jump;
       return true;
     }
   }
@@ -154,7 +154,7 @@ export class Evaluator implements BlockRunner {
   }
 
   /** A copy of this shell for what runs beside it or may not change it. */
-  fork(process: Process, reader?: Reader): Evaluator {
+  fork(process: Process, reader?: PipelineInterceptor): Evaluator {
     const copy = new Evaluator(this.shell.fork(process, new Jobs(this.shell.jobs)), this.place, reader);
     copy.replaced = this.replaced;
     return copy;
@@ -185,7 +185,7 @@ export class Evaluator implements BlockRunner {
   async command(node: CommandNode): Promise<void> {
     const { shell } = this;
     shell.at = node.pos;
-    const waiting = turn(this);
+    const waiting = yieldAndHandleSignals(this);
     if (waiting !== undefined) await waiting;
     try {
       await this.kindOf(node);
@@ -204,17 +204,17 @@ export class Evaluator implements BlockRunner {
     shell.complain(error.message);
     shell.status = error.status;
     if (error.leaves === "command") return;
-    if (error.leaves === "line" && shell.options.has("errexit") && !(error instanceof SumError))
-      throw new ExitJump(error.status);
-    if (error.leaves === "line" || shell.interactive) throw new LineJump(error.status);
-    throw new ExitJump(shell.inline ? 127 : error.status);
+    if (error.leaves === "line" && shell.options.has("errexit") && !(error instanceof ArithmeticError))
+      throw new ShellExit(error.status);
+    if (error.leaves === "line" || shell.interactive) throw new LineAbort(error.status);
+    throw new ShellExit(shell.inline ? 127 : error.status);
   }
 
   private async kindOf(node: CommandNode): Promise<unknown> {
     const { shell } = this;
     switch (node.type) {
       case "Command":
-        return simple(this, node);
+        return runSimpleCommand(this, node);
       case "Redirected":
         this.unopened = node;
         return this.redirected(node.redirects, () => {
@@ -232,7 +232,7 @@ export class Evaluator implements BlockRunner {
             leader,
           ),
         );
-        return turn(this);
+        return yieldAndHandleSignals(this);
       case "If":
       case "For":
       case "ArithmeticFor":

@@ -4,18 +4,18 @@
  */
 import type { HereDocBody, ParameterExpansionPart, ProcessSubstitutionPart, Script, Word, WordPart } from "unbash";
 import { addAll } from "../../base/platform/long-lists.ts";
-import { spreadBraces } from "./braces.ts";
+import { expandBraces } from "./braces.ts";
 import { Fields, type Kind } from "./fields.ts";
 import { filesOf } from "./globs.ts";
-import { ShellError, SignalJump } from "./control-flow.ts";
+import { ShellError, FatalSignal } from "./control-flow.ts";
 import { removed, replacedIn, transformed, withCase } from "./parameter-operators.ts";
-import { assign, isMany, sumOf, type Value, valueOf } from "./parameters.ts";
+import { assign, isMany, evaluateArithmetic, type Value, valueOf } from "./parameters.ts";
 import { countOf, keysOf, type Variable } from "./variables.ts";
 import { declaredValue } from "./quote.ts";
 import type { Shell } from "./shell.ts";
 import { documentOf, indexIn, wordOf } from "./syntax.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
-import { type RegularPiece, regularOf } from "./regex-operand.ts";
+import { type RegexSegment, regexOperandOf } from "./regex-operand.ts";
 
 /** What the evaluator does for words. */
 export interface Substitutions {
@@ -52,10 +52,10 @@ export class Expander {
     const spread =
       this.shell.options.has("braceexpand") && word.parts?.some((part) => part.type === "BraceExpansion") === true;
     const found: string[] = [];
-    for (const one of spread ? spreadBraces(word.text) : [word]) {
+    for (const one of spread ? expandBraces(word.text) : [word]) {
       if (spread) await this.shell.process.turn();
       if (spread && this.shell.process.signal.aborted)
-        throw new SignalJump(String(this.shell.process.signal.reason).replace(/^SIG/, ""));
+        throw new FatalSignal(String(this.shell.process.signal.reason).replace(/^SIG/, ""));
       const fields = this.begin();
       await this.add(typeof one === "string" ? wordOf(one) : one, fields, "text", "argument");
       for (const { text, pattern } of fields.finished()) {
@@ -107,7 +107,7 @@ export class Expander {
   /** A regular expression: what is quoted, by a backslash too, stands for itself. */
   async regular(word: Word): Promise<string> {
     const parts = word.parts ?? [{ type: "Literal", text: word.text, value: word.value, pos: 0, end: 0 } as const];
-    const pieces: RegularPiece[] = [];
+    const pieces: RegexSegment[] = [];
     for (const part of parts) {
       if (
         part.type === "Literal" ||
@@ -127,7 +127,7 @@ export class Expander {
         .join(" ");
       pieces.push({ text, quoted: /Quoted$|^LocaleString$/.test(part.type) });
     }
-    return regularOf(pieces);
+    return regexOperandOf(pieces);
   }
 
   /** Of a here-document, and of anything else in which quotes are characters. */
@@ -147,7 +147,7 @@ export class Expander {
 
   /** A sum, as it is written in the source. */
   async sum(text: string): Promise<bigint> {
-    return sumOf(this.shell, await this.inner(text));
+    return evaluateArithmetic(this.shell, await this.inner(text));
   }
 
   /** As in double quotes, of which those that it has are none. */

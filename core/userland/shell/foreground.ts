@@ -3,7 +3,7 @@
  * job.
  */
 import type { Runner } from "./builtins/builtin.ts";
-import { LineJump } from "./control-flow.ts";
+import { LineAbort } from "./control-flow.ts";
 import type { Process } from "./processes.ts";
 import { exitCodeOf } from "./signals.ts";
 
@@ -32,6 +32,6 @@ export async function inForeground(
   // the next prompt tells of it
   jobs.add(line, process, done);
   // a loop would start the next one at once
-  if (shell.loops > 0) throw new LineJump(exitCodeOf(process.stoppedBy));
+  if (shell.loops > 0) throw new LineAbort(exitCodeOf(process.stoppedBy));
   return exitCodeOf(process.stoppedBy);
 }

@@ -1,12 +1,12 @@
 /** A user's shell on one host. It runs complete commands one at a time and keeps its state between them. */
-import { kernelSays } from "../kernel/log.ts";
+import { logKernelMessage } from "../kernel/log.ts";
 import type { ProgramIo } from "../../programs/program.ts";
 import { Jobs } from "../jobs.ts";
 import type { ShellTerminal } from "../terminal.ts";
 import { withAliases } from "./aliases.ts";
 import { Descriptors } from "./descriptors.ts";
-import { Evaluator, type Reader, type ShellPlace } from "./evaluator.ts";
-import { ExitJump, LineJump, LoopJump, ReturnJump, SignalJump } from "./control-flow.ts";
+import { Evaluator, type PipelineInterceptor, type ShellContext } from "./evaluator.ts";
+import { ShellExit, LineAbort, LoopControl, FunctionReturn, FatalSignal } from "./control-flow.ts";
 import type { Process } from "./processes.ts";
 import { startShell } from "./scripts.ts";
 import { Shell } from "./shell.ts";
@@ -17,14 +17,14 @@ import { exitCodeOf } from "./signals.ts";
 
 export type OwnCommand = (io: ProgramIo) => Promise<number>;
 
-export interface TypedShellOptions extends Omit<ShellPlace, "startShell"> {
+export interface HostShellOptions extends Omit<ShellContext, "startShell"> {
   readonly terminal: ShellTerminal;
   readonly user: User;
   readonly cwd: string;
   readonly environment: Readonly<Record<string, string>>;
   /** jobs are told of when they begin */
   readonly interactive: boolean;
-  readonly reader?: (shell: Shell) => Reader;
+  readonly reader?: (shell: Shell) => PipelineInterceptor;
 }
 
 function terminalFiles(terminal: ShellTerminal): Descriptors {
@@ -48,11 +48,11 @@ function terminalFiles(terminal: ShellTerminal): Descriptors {
   return files;
 }
 
-export class TypedShell {
+export class HostShell {
   readonly state: Shell;
   private readonly evaluator: Evaluator;
 
-  constructor(private readonly options: TypedShellOptions) {
+  constructor(private readonly options: HostShellOptions) {
     const { processes, cwd, environment, terminal, interactive, reader } = options;
     const shell = new Shell(cwd, terminalFiles(terminal), processes.make(), new Jobs(), true);
     for (const [name, text] of Object.entries({ ...environment, PWD: cwd }))
@@ -92,16 +92,16 @@ export class TypedShell {
         await asUser(this.options.user, () => this.evaluator.statement(statement, true));
     } catch (jump) {
       if (process.isOutOfMemory) {
-        kernelSays(this.options.host.journal, `Out of memory: Killed process ${process.pid} (bash)`);
+        logKernelMessage(this.options.host.journal, `Out of memory: Killed process ${process.pid} (bash)`);
         shell.say(2, "Killed (out of memory)\n");
         shell.status = exitCodeOf("KILL");
-      } else if (jump instanceof ExitJump) await this.end(jump.status);
+      } else if (jump instanceof ShellExit) await this.end(jump.status);
       // `kill $$` ends a script
-      else if (jump instanceof SignalJump && jump.signal !== "PIPE" && !signal.aborted && !shell.interactive)
+      else if (jump instanceof FatalSignal && jump.signal !== "PIPE" && !signal.aborted && !shell.interactive)
         await this.end(exitCodeOf(jump.signal));
-      else if (jump instanceof SignalJump) shell.status = jump.signal === "TERM" ? 143 : 130;
-      else if (jump instanceof ReturnJump || jump instanceof LineJump) shell.status = jump.status;
-      else if (!(jump instanceof LoopJump)) throw jump;
+      else if (jump instanceof FatalSignal) shell.status = jump.signal === "TERM" ? 143 : 130;
+      else if (jump instanceof FunctionReturn || jump instanceof LineAbort) shell.status = jump.status;
+      else if (!(jump instanceof LoopControl)) throw jump;
     } finally {
       unfollow();
       shell.unminded = 0;

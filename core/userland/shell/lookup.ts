@@ -1,5 +1,5 @@
 /** Resolves a command name to one of the lab's programs or to a script file. */
-import { mayRun } from "../may-run.ts";
+import { isExecutableMode } from "../may-run.ts";
 import type { Program } from "../../programs/program.ts";
 import { fileError } from "../../base/platform/system-words.ts";
 import type { HostFiles } from "../world.ts";
@@ -67,7 +67,7 @@ export class Lookup {
     }
     if (info === undefined) return problem("No such file or directory", 127);
     if (info.isDirectory()) return problem("Is a directory", 126);
-    if (!mayRun(info.mode)) return problem("Permission denied", 126);
+    if (!isExecutableMode(info.mode)) return problem("Permission denied", 126);
     const text = readFileSync(real);
     const start = text.subarray(0, 256).toString("utf8");
     if (!start.startsWith("#!")) {

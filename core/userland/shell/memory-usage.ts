@@ -11,11 +11,11 @@ const GIB = 1024 ** 3;
 let lookedAt = 0;
 let before: number | undefined;
 
-export class Appetite {
+export class MemoryUsage {
   private taken = 0;
 
   /** Whether memory is low and this shell has allocated a large part of it. */
-  get isTooGreat(): boolean {
+  get isExcessive(): boolean {
     const now = performance.now();
     if (now - lookedAt < LOOK_MS) return false;
     const { used_heap_size: heap, external_memory: buffers, heap_size_limit: limit } = getHeapStatistics();

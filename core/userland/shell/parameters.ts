@@ -2,7 +2,7 @@
 import { calculate } from "./arithmetic.ts";
 import { ShellError } from "./control-flow.ts";
 import type { Shell } from "./shell.ts";
-import { elementsOf, type Given, type Variable } from "./variables.ts";
+import { elementsOf, type ExpandedAssignment, type Variable } from "./variables.ts";
 
 /** Letters of `$-` for what is on. */
 const LETTERS: readonly (readonly [string, string])[] = [
@@ -86,7 +86,7 @@ function special(shell: Shell, name: string): string | undefined {
 
 function elementOf(shell: Shell, name: string, variable: Variable | undefined, index: string): string | undefined {
   if (variable?.map !== undefined) return variable.map.get(index);
-  const at = Number(sumOf(shell, index));
+  const at = Number(evaluateArithmetic(shell, index));
   if (variable?.list === undefined) return at === 0 ? variable?.text : undefined;
   if (at < 0 && variable.list.length + at < 0) {
     shell.complain(`${name}: bad array subscript`);
@@ -96,9 +96,9 @@ function elementOf(shell: Shell, name: string, variable: Variable | undefined, i
 }
 
 /** A sum whose `$` has been worked out. */
-export function sumOf(shell: Shell, expression: string): bigint {
+export function evaluateArithmetic(shell: Shell, expression: string): bigint {
   const place = (name: string, index: string): string | number =>
-    shell.variables.get(name)?.map === undefined ? Number(sumOf(shell, index)) : bare(index);
+    shell.variables.get(name)?.map === undefined ? Number(evaluateArithmetic(shell, index)) : bare(index);
   return calculate(expression, {
     read: (name, index) => {
       const { text } = valueOf(shell, name, index && bare(index));
@@ -121,7 +121,7 @@ export function assign(shell: Shell, name: string, index: string | undefined, te
   else
     shell.variables.setElement(
       name,
-      shell.variables.get(name)?.map === undefined ? Number(sumOf(shell, index)) : index,
+      shell.variables.get(name)?.map === undefined ? Number(evaluateArithmetic(shell, index)) : index,
       text,
       append,
     );
@@ -129,11 +129,11 @@ export function assign(shell: Shell, name: string, index: string | undefined, te
 }
 
 /** Carries out an assignment that has been worked out. */
-export function store(shell: Shell, { name, index, append, value }: Given): void {
+export function store(shell: Shell, { name, index, append, value }: ExpandedAssignment): void {
   if (typeof value === "string") return assign(shell, name, index, value, append);
   const isMap = shell.variables.get(name)?.map !== undefined;
   const key = (text: string | undefined): string | number | undefined =>
-    text === undefined || isMap ? text : Number(sumOf(shell, text));
+    text === undefined || isMap ? text : Number(evaluateArithmetic(shell, text));
   shell.variables.declare(name, {}, { kind: isMap ? "map" : "list" });
   const elements = isMap ? paired(value) : value;
   shell.variables.setElements(

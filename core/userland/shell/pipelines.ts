@@ -4,7 +4,7 @@ import type { Process } from "./processes.ts";
 import type { Shell } from "./shell.ts";
 import { device, type OpenFile, pipe } from "./streams.ts";
 import type { Evaluator } from "./evaluator.ts";
-import { turn, mind } from "./traps.ts";
+import { yieldAndHandleSignals, handleFailure } from "./traps.ts";
 import { inForeground } from "./foreground.ts";
 
 export async function list(run: Evaluator, node: PipelineNode | AndOr, typed: boolean): Promise<void> {
@@ -28,7 +28,7 @@ export async function background(run: Evaluator, statement: Statement, typed: bo
   const waiting = run.processes.roomForJob(shell.process.signal);
   if (waiting !== undefined)
     await waiting.then(
-      () => turn(run),
+      () => yieldAndHandleSignals(run),
       (error: unknown) => run.fail(error),
     );
   const process = run.processes.make();
@@ -67,7 +67,7 @@ async function plainPipeline(run: Evaluator, node: PipelineNode): Promise<void> 
   const { shell } = run;
   if (node.type !== "Pipeline") {
     await run.command(node);
-    return mind(run, node);
+    return handleFailure(run, node);
   }
   const negated = node.prefixes.filter(({ type }) => type === "Negation").length % 2 === 1;
   const time = node.prefixes.find((prefix) => prefix.type === "Time");
@@ -81,7 +81,7 @@ async function plainPipeline(run: Evaluator, node: PipelineNode): Promise<void> 
   }
   if (time !== undefined) tellTime(run, (performance.now() - startedAt) / 1000, time.posix !== undefined);
   if (negated) shell.status = shell.status === 0 ? 1 : 0;
-  else await mind(run, node.commands.length === 1 ? node.commands[0]! : node);
+  else await handleFailure(run, node.commands.length === 1 ? node.commands[0]! : node);
 }
 
 const TIME_FORMATS = { bash: "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS", posix: "real %2R\nuser %2U\nsys %2S" };
@@ -111,7 +111,7 @@ async function piped(run: Evaluator, node: Pipeline): Promise<void> {
     return (shell.options.has("pipefail") ? codes.findLast((code) => code !== 0) : undefined) ?? codes.at(-1)!;
   });
   if (codes !== undefined) shell.pipeStatus = codes;
-  await turn(run);
+  await yieldAndHandleSignals(run);
 }
 
 function startParts(run: Evaluator, { commands, operators }: Pipeline, leader: Process): Promise<number>[] {

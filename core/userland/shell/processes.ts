@@ -6,7 +6,7 @@ import { pause } from "../../base/platform/pause.ts";
 import { asUser, currentUser, ROOT } from "../../base/platform/permissions/user.ts";
 import { yieldIfDue } from "../../base/platform/turns.ts";
 import type { ShellHost } from "../world.ts";
-import { Appetite } from "./memory-usage.ts";
+import { MemoryUsage } from "./memory-usage.ts";
 import { ShellError } from "./control-flow.ts";
 import type { OpenFile } from "./streams.ts";
 
@@ -40,7 +40,7 @@ export class Process {
   isCut = false;
   isOutOfMemory = false;
   private bytesRead = 0;
-  private readonly appetite = new Appetite();
+  private readonly appetite = new MemoryUsage();
   private leader: Process | undefined;
   private readonly listeners = new Set<(stopped: boolean) => void>();
   readonly user = currentUser();
@@ -85,7 +85,7 @@ export class Process {
   turn(): Promise<void> | undefined {
     // with all of its line or job: who goes on in a pipe would take what came so far for the whole
     const { head } = this;
-    if (head.appetite.isTooGreat) {
+    if (head.appetite.isExcessive) {
       head.isOutOfMemory = true;
       head.kill("SIGKILL");
     }

@@ -7,7 +7,7 @@ import type { ShellHost } from "../world.ts";
 import type { Descriptors } from "./descriptors.ts";
 import type { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
-import { StandIns } from "./device-files.ts";
+import { DeviceFiles } from "./device-files.ts";
 import { OpenFile } from "./streams.ts";
 import { fileError } from "../../base/platform/system-words.ts";
 import { exitCodeOf } from "./signals.ts";
@@ -34,7 +34,7 @@ export const BUILT_IN: ReadonlySet<string> = new Set(["echo", "printf", "test", 
 const withoutFolder = (name: string): string => name.replace(/^\/(?:usr\/)?bin\//, "");
 
 /** By its name or its path: no lookup finds these. */
-export const isShellsOwn = (name: string): boolean =>
+export const isProvidedByShell = (name: string): boolean =>
   SHELLS.has(withoutFolder(name)) || BUILT_IN.has(withoutFolder(name));
 
 /** How those that start others say that there is no such program. */
@@ -91,7 +91,7 @@ export class Programs {
     const { argv, env, cwd, descriptors, process } = start;
     const files = this.host.files;
     const input = descriptors.get(0);
-    const standIns = new StandIns(files, argv, descriptors);
+    const standIns = new DeviceFiles(files, argv, descriptors);
     // an error of the disk names the path on this machine
     const shown = (text: string): string => (process.isCut ? "" : text.replaceAll(`${files.root}/`, "/"));
     const stderr = outputOf(descriptors.get(2), process, () => undefined, shown);

@@ -1,12 +1,12 @@
 /** Builds the regular expression on the right of `=~`, in the form that bash passes to the C library. */
 
-export interface RegularPiece {
+export interface RegexSegment {
   readonly text: string;
   readonly quoted: boolean;
 }
 
 /** What is quoted stands for itself. Between brackets a backslash would be one more member, so there the quotes just go. */
-export function regularOf(pieces: readonly RegularPiece[]): string {
+export function regexOperandOf(pieces: readonly RegexSegment[]): string {
   const text = pieces.map((piece) => piece.text).join("");
   const shape = pieces.map((piece) => (piece.quoted ? "\0".repeat(piece.text.length) : piece.text)).join("");
   return shape.replace(

@@ -4,7 +4,7 @@
  */
 import { parse, type Statement } from "unbash";
 import { withAliases } from "./aliases.ts";
-import { LineJump, ShellError } from "./control-flow.ts";
+import { LineAbort, ShellError } from "./control-flow.ts";
 import { lineAt, readSource, type Source } from "./syntax.ts";
 import type { Evaluator } from "./evaluator.ts";
 
@@ -74,7 +74,7 @@ async function lines(run: Evaluator, statements: readonly Statement[]): Promise<
       if (meant === own) await run.statement(statement, false);
       else await run.runText({ text: meant, line: lineAt({ text, line }, statement.pos), isAliased: true });
     } catch (jump) {
-      if (!(jump instanceof LineJump)) throw jump;
+      if (!(jump instanceof LineAbort)) throw jump;
       shell.status = jump.status;
       left = end;
     }

@@ -1,7 +1,7 @@
 /** `bash` and `sh`: a new shell that reads commands from a file, an argument or standard input. */
 import { Jobs } from "../jobs.ts";
-import { turnOption } from "./builtins/settings.ts";
-import { Evaluator, type ShellPlace } from "./evaluator.ts";
+import { setShellOption } from "./builtins/settings.ts";
+import { Evaluator, type ShellContext } from "./evaluator.ts";
 import type { Start } from "./programs.ts";
 import { fileError } from "../../base/platform/system-words.ts";
 import { scriptFrom } from "./devices.ts";
@@ -46,13 +46,13 @@ function read(argv: readonly string[], shell: Shell): Asked | string {
         else if (letter === "o" || letter === "O") {
           const name = words.shift() ?? "";
           if (letter === "O") shell.shopts[word.startsWith("-") ? "add" : "delete"](name);
-          else if (turnOption(shell.options, name, word.startsWith("-")) === undefined)
+          else if (setShellOption(shell.options, name, word.startsWith("-")) === undefined)
             return `bash: ${name}: invalid option name\n`;
         } else if (
           letter !== "l" &&
           letter !== "i" &&
           letter !== "r" &&
-          turnOption(shell.options, letter, word.startsWith("-")) === undefined
+          setShellOption(shell.options, letter, word.startsWith("-")) === undefined
         )
           return `bash: ${word}: invalid option\n`;
       }
@@ -61,7 +61,7 @@ function read(argv: readonly string[], shell: Shell): Asked | string {
   return { command: command ? words.shift() : undefined, input, words };
 }
 
-export async function startShell(start: Start, place: Omit<ShellPlace, "startShell">): Promise<number> {
+export async function startShell(start: Start, place: Omit<ShellContext, "startShell">): Promise<number> {
   const { argv, env, cwd, descriptors, process } = start;
   place.processes.mustHaveRoom();
   const shell = new Shell(cwd, descriptors.copy(), process, new Jobs(), false);
@@ -125,7 +125,7 @@ async function commands(evaluator: Evaluator, text: string, label = ""): Promise
   await evaluator.runText({ text, line: 1, label });
 }
 
-async function file(evaluator: Evaluator, { host }: Pick<ShellPlace, "host">): Promise<void> {
+async function file(evaluator: Evaluator, { host }: Pick<ShellContext, "host">): Promise<void> {
   const { shell } = evaluator;
   const failed = (problem: string, status: number): void => {
     shell.say(2, `bash: ${shell.name}: ${problem}\n`);

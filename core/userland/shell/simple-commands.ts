@@ -5,24 +5,24 @@
 import { type Assignment, type Command } from "unbash";
 import { addAll } from "../../base/platform/long-lists.ts";
 import { fileError } from "../../base/platform/system-words.ts";
-import { givenBy, textOf } from "./assignments.ts";
+import { expandAssignment, textOf } from "./assignments.ts";
 import { builtins, declaring } from "./builtins/index.ts";
-import { ReturnJump, ShellError, SignalJump } from "./control-flow.ts";
+import { FunctionReturn, ShellError, FatalSignal } from "./control-flow.ts";
 import { store } from "./parameters.ts";
 import type { Process } from "./processes.ts";
 import { printable, traceQuoted } from "./quote.ts";
 import type { Shell, ShellFunction } from "./shell.ts";
 import { wordOf } from "./syntax.ts";
-import type { Given, Scope } from "./variables.ts";
+import type { ExpandedAssignment, Scope } from "./variables.ts";
 import type { Evaluator } from "./evaluator.ts";
-import { turn, trap } from "./traps.ts";
+import { yieldAndHandleSignals, trap } from "./traps.ts";
 import { inForeground } from "./foreground.ts";
 
 const NESTED_MAX = 5000;
 /** A function of this name is called in the place of a command that is not there. */
 const NOT_FOUND = "command_not_found_handle";
 
-export async function simple(run: Evaluator, node: Command): Promise<void> {
+export async function runSimpleCommand(run: Evaluator, node: Command): Promise<void> {
   const { shell } = run;
   const replaced = run.replaced.get(node);
   shell.begin(node);
@@ -34,11 +34,11 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
   }
   run.substitutions.status = undefined;
   const argv: string[] = [];
-  const given: (string | Given)[] = [];
+  const given: (string | ExpandedAssignment)[] = [];
   const typed = replaced?.words ?? (node.name === undefined ? [] : [node.name, ...node.args]);
   for (const word of typed) {
     if (word.type === "Assignment" && declaring.has(argv[0]!)) {
-      const one = await givenBy(word, run.words);
+      const one = await expandAssignment(word, run.words);
       given.push(one);
       argv.push(textOf(one));
       continue;
@@ -61,7 +61,7 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
   for (const assignment of assignments) {
     // each sees those in front of it
     shell.variables.push(scope);
-    const one = await givenBy(assignment, run.words).finally(() => shell.variables.pop());
+    const one = await expandAssignment(assignment, run.words).finally(() => shell.variables.pop());
     if (typeof one.value !== "string") continue;
     const before = one.append ? (shell.variables.text(one.name) ?? "") : "";
     scope.set(one.name, { text: before + one.value, exported: true });
@@ -86,14 +86,14 @@ export async function simple(run: Evaluator, node: Command): Promise<void> {
   }
   if (argv.length > 0) shell.variables.set("_", argv.at(-1)!);
   // the only command of a job has taken its shell's place: how it ended is how the job did
-  if (shell.process.signal.aborted && !shell.single) await turn(run);
+  if (shell.process.signal.aborted && !shell.single) await yieldAndHandleSignals(run);
 }
 
 export async function called(
   run: Evaluator,
   argv: readonly string[],
   options: {
-    readonly given: readonly (string | Given)[];
+    readonly given: readonly (string | ExpandedAssignment)[];
     readonly scope: Scope;
     readonly functions?: boolean;
     readonly builtins?: boolean;
@@ -119,7 +119,7 @@ export async function called(
         } catch (error) {
           throw new ShellError(`${name}: write error: ${fileError(error)}`);
         }
-        if (!isRead && shell.descriptors.get(1) !== undefined) throw new SignalJump("PIPE");
+        if (!isRead && shell.descriptors.get(1) !== undefined) throw new FatalSignal("PIPE");
       };
       const fail = (message: string, status = 1): number => {
         shell.complain(`${name}: ${message}`);
@@ -139,7 +139,7 @@ export async function called(
 async function assign(run: Evaluator, assignments: readonly Assignment[]): Promise<void> {
   const { shell } = run;
   for (const assignment of assignments) {
-    const one = await givenBy(assignment, run.words);
+    const one = await expandAssignment(assignment, run.words);
     if (shell.options.has("xtrace"))
       await run.trace([
         typeof one.value === "string"
@@ -176,7 +176,7 @@ async function callFunction(
     if (body.type === "CompoundList") await run.statements(body.commands);
     else await run.command(body);
   } catch (jump) {
-    if (!(jump instanceof ReturnJump)) throw jump;
+    if (!(jump instanceof FunctionReturn)) throw jump;
     shell.status = jump.status;
   } finally {
     const { status } = shell;

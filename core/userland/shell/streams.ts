@@ -5,7 +5,7 @@
 import { closeSync, readSync } from "node:fs";
 import type { Socket } from "node:net";
 import type { OpenDescriptor } from "../../programs/program.ts";
-import { writeWhole } from "../tools/text/write-all.ts";
+import { writeAll } from "../tools/text/write-all.ts";
 import type { ShellInput } from "../terminal.ts";
 
 export interface Input {
@@ -86,7 +86,7 @@ export function realFile(file: number, reads: boolean, writes: boolean): OpenFil
     return size === 0 ? undefined : chunk.subarray(0, size);
   };
   const write = (data: Buffer): boolean => {
-    writeWhole(file, data);
+    writeAll(file, data);
     return true;
   };
   return new OpenFile(

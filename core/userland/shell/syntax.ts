@@ -22,7 +22,7 @@ export interface Source {
   readonly isAliased?: boolean;
 }
 
-export type Reading =
+export type ParseResult =
   | { readonly kind: "whole"; readonly script: ParsedScript }
   /** more lines are needed: an open quote, block, here-document or trailing backslash. `document`: only its end is missing */
   | { readonly kind: "open"; readonly message: string; readonly at: number; readonly document?: HereDoc }
@@ -41,7 +41,7 @@ const ENDS: Readonly<Record<string, string>> = {
 };
 
 /** @param source text of one or more lines, without the final newline */
-export function readSource(source: string): Reading {
+export function readSource(source: string): ParseResult {
   const text = `${source}\n`;
   const script = parse(text);
   if (endsInBackslash(source))

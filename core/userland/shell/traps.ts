@@ -1,22 +1,22 @@
 /** The points at which a shell handles signals and failures (`set -e`, ERR) and yields to other tasks. */
 import type { PipelineNode } from "unbash";
-import { ExitJump, SignalJump } from "./control-flow.ts";
+import { ShellExit, FatalSignal } from "./control-flow.ts";
 import type { Evaluator } from "./evaluator.ts";
 
 let turns = 0;
 
 /** Others get their turn now and then, and signals are heeded. */
-export function turn(run: Evaluator): Promise<void> | undefined {
+export function yieldAndHandleSignals(run: Evaluator): Promise<void> | undefined {
   const { process } = run.shell;
   if (process.signal.aborted) return signalled(run);
-  if (process.stoppedBy !== undefined) return process.continued()?.then(() => turn(run));
+  if (process.stoppedBy !== undefined) return process.continued()?.then(() => yieldAndHandleSignals(run));
   // the clock costs as much as a small command
   if ((++turns & 15) !== 0) return undefined;
   return process.turn()?.then(() => (process.signal.aborted ? signalled(run) : undefined));
 }
 
 /** `set -e` and ERR: of a block only what fails in it counts, and that has been looked at. */
-export async function mind(run: Evaluator, node: PipelineNode): Promise<void> {
+export async function handleFailure(run: Evaluator, node: PipelineNode): Promise<void> {
   const { shell } = run;
   if (shell.status === 0 || shell.unminded > 0) return;
   const kind = node.type === "Redirected" ? node.command.type : node.type;
@@ -37,7 +37,7 @@ export async function mind(run: Evaluator, node: PipelineNode): Promise<void> {
     await trap(run, action).finally(() => (shell.inErrorTrap = false));
     shell.status = status;
   }
-  if (shell.options.has("errexit")) throw new ExitJump(status);
+  if (shell.options.has("errexit")) throw new ShellExit(status);
 }
 
 /** $BASH_COMMAND stays what it was. */
@@ -57,7 +57,7 @@ async function signalled(run: Evaluator): Promise<void> {
   const { process, traps } = run.shell;
   const signal = String(process.signal.reason).replace(/^SIG/, "");
   const action = signal === "KILL" ? undefined : traps.get(signal);
-  if (action === undefined) throw new SignalJump(signal);
+  if (action === undefined) throw new FatalSignal(signal);
   process.goOn();
   const { status } = run.shell;
   if (action !== "") await trap(run, action);

@@ -31,7 +31,7 @@ export type Scope = Map<string, Variable>;
 export type Calculate = (expression: string) => string;
 
 /** `name=value` behind `declare` and its like, worked out. */
-export interface Given {
+export interface ExpandedAssignment {
   readonly name: string;
   readonly index: string | undefined;
   readonly append: boolean;

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import type { Program } from "../../programs/program.ts";
 import { plainAddressBook } from "../../base/platform/address-book.ts";
 import { CapturingTerminal } from "../terminal.ts";
-import { procFolderOf } from "../process-list.ts";
+import { procDirectoryOf } from "../process-list.ts";
 import { ShellSession } from "../shell-session.ts";
 import {
   type FaultRow,
@@ -61,7 +61,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
   function host(name: string, at: number): ShellHost {
     const root = join(folder, name);
     mkdirSync(root);
-    const proc = procFolderOf(root, () => hosts[at]!);
+    const proc = procDirectoryOf(root, () => hosts[at]!);
     const files = new HostTree(root, (names) => proc.refresh(names));
     owners.push(openOwners(files, `${root}.owners`));
     for (const path of ["etc/etcd", "var/lib/etcd", "usr/local/bin", "usr/local/share/ca-certificates"])
@@ -210,14 +210,14 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
   };
 }
 
-export interface Ran {
+export interface RunResult {
   readonly out: string;
   readonly err: string;
   readonly code: number;
 }
 
 /** Runs lines one after the other in one shell, as a script is run. */
-export async function runLines(world: ShellWorld, ...lines: string[]): Promise<Ran> {
+export async function runLines(world: ShellWorld, ...lines: string[]): Promise<RunResult> {
   const terminal = new CapturingTerminal();
   const session = new ShellSession({ world, host: world.host("m1")!, terminal, interactive: false });
   try {

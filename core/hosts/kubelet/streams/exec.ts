@@ -3,7 +3,7 @@
  */
 import type { RawData, WebSocket } from "ws";
 import { execInContainer } from "../../../userland/commands/container-exec.ts";
-import { ContainerError, type ContainerDesk } from "../../../userland/containers.ts";
+import { ContainerError, type ContainerControl } from "../../../userland/containers.ts";
 import { ShellSession } from "../../../userland/shell-session.ts";
 import { TerminalSession } from "../../../userland/terminal-session.ts";
 import type { ShellTerminal } from "../../../userland/terminal.ts";
@@ -14,7 +14,7 @@ const SHELL = /^(?:\/bin\/)?(?:ba)?sh$/;
 
 export interface ExecRequest {
   readonly world: ShellWorld;
-  readonly containers: ContainerDesk;
+  readonly containers: ContainerControl;
   readonly id: string;
   readonly command: readonly string[];
   readonly tty: boolean;

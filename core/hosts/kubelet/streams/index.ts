@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { createWebSocketStream, type WebSocket, WebSocketServer } from "ws";
 import type { AddressBook } from "../../../base/platform/address-book.ts";
-import type { ContainerDesk } from "../../../userland/containers.ts";
+import type { ContainerControl } from "../../../userland/containers.ts";
 import type { ShellWorld } from "../../../userland/world.ts";
 import type { Container } from "../container-runtime.ts";
 import { serveAttach } from "./attach.ts";
@@ -19,7 +19,7 @@ export interface Upgrade {
 
 export interface StreamParts {
   readonly book: AddressBook;
-  readonly containers: ContainerDesk;
+  readonly containers: ContainerControl;
   readonly world: () => ShellWorld;
 }
 

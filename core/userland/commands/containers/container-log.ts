@@ -1,8 +1,8 @@
 /** Prints and follows a container's log, for `crictl logs` and `docker logs`. */
 import type { ProgramIo } from "../../../programs/program.ts";
-import type { ContainerDesk, ContainerLogLine, ContainerRow } from "../../containers.ts";
+import type { ContainerControl, ContainerLogLine, ContainerRow } from "../../containers.ts";
 
-export interface LogWanted {
+export interface LogOptions {
   /** so many lines from its end; absent, "all" or below 0: the whole */
   readonly tail: string | undefined;
   readonly timestamps: boolean;
@@ -11,9 +11,9 @@ export interface LogWanted {
 
 export async function writeLog(
   io: ProgramIo,
-  desk: ContainerDesk,
+  desk: ContainerControl,
   container: ContainerRow,
-  { tail, timestamps, follow }: LogWanted,
+  { tail, timestamps, follow }: LogOptions,
 ): Promise<number> {
   const write = ({ stream, at, text }: ContainerLogLine): void =>
     (stream === "stdout" ? io.stdout : io.stderr).write(`${timestamps ? `${at} ` : ""}${text}\n`);

@@ -1,6 +1,6 @@
 /** `containerd config default`. The runtime itself runs only as a systemd unit. */
 import type { Commands, ShellCommand } from "../command.ts";
-import { refused } from "../shared/component-command.ts";
+import { refuseWithRemark } from "../shared/component-command.ts";
 
 /** Nobody reads it, and every guide edits it. */
 const CONTAINERD_CONFIG = `version = 2
@@ -14,7 +14,7 @@ const CONTAINERD_CONFIG = `version = 2
 
 const containerd: ShellCommand = async (io) => {
   if (io.argv.join(" ") !== "config default")
-    return refused(io, "containerd can only run as a systemd unit: see systemctl status containerd and crictl ps");
+    return refuseWithRemark(io, "containerd can only run as a systemd unit: see systemctl status containerd and crictl ps");
   io.stdout.write(CONTAINERD_CONFIG);
   return 0;
 };

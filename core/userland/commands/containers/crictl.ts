@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { ContainerError, type ContainerDesk, type ContainerRow, type PodRow } from "../../containers.ts";
+import { ContainerError, type ContainerControl, type ContainerRow, type PodRow } from "../../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { execInContainer } from "../container-exec.ts";
 import { writeLog } from "./container-log.ts";
@@ -96,7 +96,7 @@ function configure(io: ProgramIo, words: readonly string[]): number {
 interface Verb {
   readonly options: string;
   readonly wordsBeforeRest?: number;
-  run(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, options: Arguments): number | Promise<number>;
+  run(io: ProgramIo, shell: ShellControl, desk: ContainerControl, options: Arguments): number | Promise<number>;
 }
 
 const VERBS: Readonly<Record<string, Verb>> = {
@@ -175,7 +175,7 @@ const VERBS: Readonly<Record<string, Verb>> = {
 };
 
 /** By the beginning of an id; a name, which crictl does not take, is none. @throws ContainerError */
-function containerNamed(desk: ContainerDesk, given: string): ContainerRow {
+function containerNamed(desk: ContainerControl, given: string): ContainerRow {
   const found = desk.containers().filter((one) => one.id.startsWith(given));
   if (given === "" || found.length === 0)
     throw new ContainerError(
@@ -186,7 +186,7 @@ function containerNamed(desk: ContainerDesk, given: string): ContainerRow {
   return found[0]!;
 }
 
-function podNamed(desk: ContainerDesk, given: string): PodRow {
+function podNamed(desk: ContainerControl, given: string): PodRow {
   const found = desk.pods().find((one) => given !== "" && one.id.startsWith(given));
   if (found === undefined)
     throw new ContainerError(
@@ -195,7 +195,7 @@ function podNamed(desk: ContainerDesk, given: string): PodRow {
   return found;
 }
 
-function containersOf(desk: ContainerDesk, options: Arguments): readonly ContainerRow[] {
+function containersOf(desk: ContainerControl, options: Arguments): readonly ContainerRow[] {
   if (options.has("all")) return desk.containers();
   if (options.words.length === 0) throw new ContainerError("ID cannot be empty");
   return options.words.map((word) => containerNamed(desk, word));
@@ -243,7 +243,7 @@ function matches(name: string, pattern: string): boolean {
   }
 }
 
-function ps(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
+function ps(io: ProgramIo, desk: ContainerControl, options: Arguments): number {
   const state = options.value("state")?.toLowerCase();
   const all = options.has("all") || options.has("latest") || options.value("last") !== undefined || state !== undefined;
   const rows = filtered(desk.containers(), options, (one) => one.name).filter(
@@ -293,7 +293,7 @@ function ps(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
   return 0;
 }
 
-function pods(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
+function pods(io: ProgramIo, desk: ContainerControl, options: Arguments): number {
   const state = options.value("state")?.toLowerCase();
   const rows = filtered(desk.pods(), options, (one) => one.name).filter(
     (one) =>
@@ -333,7 +333,7 @@ function pods(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
   return 0;
 }
 
-function images(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
+function images(io: ProgramIo, desk: ContainerControl, options: Arguments): number {
   const rows = desk.images();
   if (options.has("quiet")) io.stdout.write(rows.map((one) => `${one.id}\n`).join(""));
   else
@@ -352,7 +352,7 @@ function json(io: ProgramIo, values: readonly object[]): number {
   return 0;
 }
 
-function logs(io: ProgramIo, desk: ContainerDesk, options: Arguments): Promise<number> {
+function logs(io: ProgramIo, desk: ContainerControl, options: Arguments): Promise<number> {
   const container = containerNamed(desk, options.words[0] ?? "");
   return writeLog(io, desk, container, {
     tail: options.value("tail"),
@@ -361,7 +361,7 @@ function logs(io: ProgramIo, desk: ContainerDesk, options: Arguments): Promise<n
   });
 }
 
-async function exec(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, { words }: Arguments): Promise<number> {
+async function exec(io: ProgramIo, shell: ShellControl, desk: ContainerControl, { words }: Arguments): Promise<number> {
   const [id = "", ...rest] = words;
   const command = rest[0] === "--" ? rest.slice(1) : rest;
   const container = containerNamed(desk, id);

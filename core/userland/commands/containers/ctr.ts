@@ -1,6 +1,6 @@
 /** ctr, containerd's client: the containers, tasks and images that crictl shows, in the k8s.io namespace. */
 import type { ProgramIo } from "../../../programs/program.ts";
-import { type ContainerDesk, ContainerError } from "../../containers.ts";
+import { type ContainerControl, ContainerError } from "../../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { execInContainer } from "../container-exec.ts";
 import { size } from "./crictl-tables.ts";
@@ -22,13 +22,13 @@ function table(rows: readonly (readonly string[])[]): string {
   return rows.map((row) => `${row.map((cell, at) => cell.padEnd(widths[at]!)).join("")}\n`).join("");
 }
 
-function pidOf(desk: ContainerDesk, id: string): string {
+function pidOf(desk: ContainerControl, id: string): string {
   const { info } = desk.inspect(id) as { readonly info?: { readonly pid?: number } };
   return String(info?.pid ?? 0);
 }
 
 /** A head, and a row for each; the first cell is its name. */
-function rowsOf(desk: ContainerDesk, object: Objects): readonly (readonly string[])[] {
+function rowsOf(desk: ContainerControl, object: Objects): readonly (readonly string[])[] {
   switch (object) {
     case "containers":
       return [

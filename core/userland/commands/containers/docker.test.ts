@@ -1,6 +1,6 @@
 /** Tests docker and ctr against a runtime with one container. */
 import { afterAll, describe, expect, it } from "vitest";
-import type { ContainerDesk, ContainerRow } from "../../containers.ts";
+import type { ContainerControl, ContainerRow } from "../../containers.ts";
 import { runLines, smallWorld } from "../../testing/small-world.ts";
 import type { ShellWorld } from "../../world.ts";
 
@@ -25,7 +25,7 @@ const etcd: ContainerRow = {
   labels: {},
 };
 const host = small.host("m1")!;
-const containers: Partial<ContainerDesk> = {
+const containers: Partial<ContainerControl> = {
   containers: () => [etcd],
   images: () => [{ repository: "registry.k8s.io/etcd", tag: "3.6.4-0", id: etcd.imageId, bytes: 24_100_000 }],
   inspect: () => ({
@@ -35,7 +35,7 @@ const containers: Partial<ContainerDesk> = {
   inside: () => host,
   programs: () => ["etcdctl"],
 };
-const inside = { ...host, containers: containers as ContainerDesk };
+const inside = { ...host, containers: containers as ContainerControl };
 const world: ShellWorld = { ...small, host: (name) => (name === "m1" ? inside : small.host(name)) };
 
 describe("docker", () => {

@@ -3,7 +3,7 @@
  * with Docker.
  */
 import type { ProgramIo } from "../../../programs/program.ts";
-import { type ContainerDesk, ContainerError, type ContainerRow } from "../../containers.ts";
+import { type ContainerControl, ContainerError, type ContainerRow } from "../../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { execInContainer } from "../container-exec.ts";
 import { writeLog } from "./container-log.ts";
@@ -20,13 +20,13 @@ interface Verb {
   readonly options: string;
   /** its options end before so many words */
   readonly wordsBeforeRest?: number;
-  run(io: ProgramIo, shell: ShellControl, desk: ContainerDesk, options: Arguments): number | Promise<number>;
+  run(io: ProgramIo, shell: ShellControl, desk: ContainerControl, options: Arguments): number | Promise<number>;
 }
 
 const nameOf = ({ name, podName, podNamespace, podUid, attempt }: ContainerRow): string =>
   `k8s_${name}_${podName}_${podNamespace}_${podUid}_${attempt}`;
 
-function commandOf(desk: ContainerDesk, { id }: ContainerRow): string {
+function commandOf(desk: ContainerControl, { id }: ContainerRow): string {
   const { info } = desk.inspect(id) as {
     readonly info?: { readonly config?: { readonly command?: readonly string[] } };
   };
@@ -41,7 +41,7 @@ function statusOf({ state, createdAt, exitCode, finishedAt }: ContainerRow): str
 }
 
 /** By the beginning of its id, or by its name. @throws DockerError */
-function containerNamed(desk: ContainerDesk, given = ""): ContainerRow {
+function containerNamed(desk: ContainerControl, given = ""): ContainerRow {
   const found = desk.containers().find((one) => given !== "" && (one.id.startsWith(given) || nameOf(one) === given));
   if (found === undefined) throw new DockerError(`Error response from daemon: No such container: ${given}`);
   return found;
@@ -56,7 +56,7 @@ function passes(container: ContainerRow, filter: string): boolean {
   throw new DockerError(`Error response from daemon: invalid filter '${key || filter}'`);
 }
 
-function ps(io: ProgramIo, desk: ContainerDesk, options: Arguments): number {
+function ps(io: ProgramIo, desk: ContainerControl, options: Arguments): number {
   const filters = options.values("filter");
   const all = options.has("all") || filters.some((filter) => filter.startsWith("status="));
   const rows = desk
@@ -120,7 +120,7 @@ function table(rows: readonly Readonly<Record<string, string>>[]): string {
 async function exec(
   io: ProgramIo,
   shell: ShellControl,
-  desk: ContainerDesk,
+  desk: ContainerControl,
   [name, ...command]: readonly string[],
 ): Promise<number> {
   if (command.length === 0) throw new DockerError('"docker exec" requires at least 2 arguments.');

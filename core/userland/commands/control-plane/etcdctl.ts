@@ -1,14 +1,14 @@
 /** etcdctl as a command: the same program as in dist/bin, with the host's names, paths and etcd version. */
 import { minorOf, VERSION_VARIABLE } from "../../../base/platform/etcd-versions.ts";
-import { etcdctlWords } from "../../corrections/etcdctl-arguments.ts";
+import { etcdctlArguments } from "../../corrections/etcdctl-arguments.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { ofItsVersion } from "./versioned-program.ts";
+import { versionedProgram } from "./versioned-program.ts";
 
-const runEtcdctl = ofItsVersion("etcdctl");
+const runEtcdctl = versionedProgram("etcdctl");
 
 /** `snapshot restore` and `snapshot status` work for the sake of older guides, but the user must not expect them in production. */
 const etcdctl: ShellCommand = (io, shell) => {
-  const [group, verb] = etcdctlWords({ words: ["etcdctl", ...io.argv], env: io.env })!.positional;
+  const [group, verb] = etcdctlArguments({ words: ["etcdctl", ...io.argv], env: io.env })!.positional;
   const minor = minorOf(io.env[VERSION_VARIABLE] ?? shell.host.versionOf("etcdctl"));
   if (
     group === "snapshot" &&

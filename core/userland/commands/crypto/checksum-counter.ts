@@ -3,8 +3,8 @@ import { fileError } from "../../../base/platform/system-words.ts";
 import type { ShellCommand } from "../command.ts";
 import { piecesOf } from "../../tools/text/input.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained } from "../shared/help.ts";
-import { named } from "../shared/quoted.ts";
+import { withUsage } from "../shared/help.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 
 /** Takes the bytes as they come, and then says what it made of them. */
 export interface Counter {
@@ -13,8 +13,8 @@ export interface Counter {
   line(size: number, file: string): string;
 }
 
-export function counting(program: string, table: string, counter: (options: Arguments) => Counter): ShellCommand {
-  return explained(`${program} [OPTION]... [FILE]...`, table, async (io) => {
+export function checksumCommand(program: string, table: string, counter: (options: Arguments) => Counter): ShellCommand {
+  return withUsage(`${program} [OPTION]... [FILE]...`, table, async (io) => {
     const options = new Arguments(io.argv, table);
     const wrong = options.misuse(program);
     if (wrong !== undefined) {
@@ -32,7 +32,7 @@ export function counting(program: string, table: string, counter: (options: Argu
         }
         io.stdout.write(`${counts.line(size, options.words.length === 0 ? "" : file)}\n`);
       } catch (error) {
-        io.stderr.write(`${program}: ${named(file)}: ${fileError(error)}\n`);
+        io.stderr.write(`${program}: ${quotedIfNeeded(file)}: ${fileError(error)}\n`);
         code = 1;
       }
     }

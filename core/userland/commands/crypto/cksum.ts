@@ -1,6 +1,6 @@
 /** cksum: prints the POSIX CRC and size of a file. */
 import type { Commands } from "../command.ts";
-import { type Counter, counting } from "./checksum-counter.ts";
+import { type Counter, checksumCommand } from "./checksum-counter.ts";
 
 const POLYNOMIAL = 0x04c11db7;
 const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
@@ -25,4 +25,4 @@ function crc(): Counter {
   return { take, line };
 }
 
-export const commands: Commands = { cksum: counting("cksum", "", crc) };
+export const commands: Commands = { cksum: checksumCommand("cksum", "", crc) };

@@ -5,8 +5,8 @@ import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf } from "../../tools/text/input.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained } from "../shared/help.ts";
-import { named } from "../shared/quoted.ts";
+import { withUsage } from "../shared/help.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 
 interface Algorithm {
   /** as Node knows it */
@@ -72,7 +72,7 @@ function digest(program: string, algorithm: Algorithm): ShellCommand {
       } catch (error) {
         const why = fileError(error);
         io.stderr.write(
-          `${program}: ${named(file)}: ${options.has("check") && why === "Is a directory" ? "read error" : why}\n`,
+          `${program}: ${quotedIfNeeded(file)}: ${options.has("check") && why === "Is a directory" ? "read error" : why}\n`,
         );
         code = 1;
       }
@@ -148,7 +148,7 @@ async function check(
     } catch (error) {
       const why = fileError(error);
       if (why === "No such file or directory" && options.has("ignore-missing")) continue;
-      complain(`${named(entry.file)}: ${why}`);
+      complain(`${quotedIfNeeded(entry.file)}: ${why}`);
       tell(entry.file, "FAILED open or read");
       count.unreadable++;
     }
@@ -184,6 +184,6 @@ function warnings({
 export const commands: Commands = Object.fromEntries(
   Object.entries(ALGORITHMS).map(([program, algorithm]) => [
     program,
-    explained(`${program} [OPTION]... [FILE]...`, OPTIONS, digest(program, algorithm)),
+    withUsage(`${program} [OPTION]... [FILE]...`, OPTIONS, digest(program, algorithm)),
   ]),
 );

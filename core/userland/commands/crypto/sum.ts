@@ -1,6 +1,6 @@
 /** sum: prints the BSD or System V checksum of a file. */
 import type { Commands } from "../command.ts";
-import { type Counter, counting } from "./checksum-counter.ts";
+import { type Counter, checksumCommand } from "./checksum-counter.ts";
 
 /** Each byte is added after the sum has turned by a bit. */
 function bsd(): Counter {
@@ -29,4 +29,4 @@ function systemV(): Counter {
 
 const SUM = "sysv,s r";
 
-export const commands: Commands = { sum: counting("sum", SUM, (options) => (options.has("sysv") ? systemV() : bsd())) };
+export const commands: Commands = { sum: checksumCommand("sum", SUM, (options) => (options.has("sysv") ? systemV() : bsd())) };

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
-import { ending } from "./path-resolution.ts";
+import { lineTerminator } from "./path-resolution.ts";
 
 function basename(call: Tool): void {
   call.operand(0);
@@ -13,7 +13,7 @@ function basename(call: Tool): void {
   for (const word of several ? call.words : call.words.slice(0, 1)) {
     const name = posix.basename(word) || (word === "" ? "" : "/");
     call.io.stdout.write(
-      `${cut !== "" && name !== cut && name.endsWith(cut) ? name.slice(0, -cut.length) : name}${ending(call)}`,
+      `${cut !== "" && name !== cut && name.endsWith(cut) ? name.slice(0, -cut.length) : name}${lineTerminator(call)}`,
     );
   }
 }

@@ -2,9 +2,9 @@
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { maskOf } from "../shared/umask.ts";
-import { changedMode, letters } from "../shared/modes.ts";
-import { ownStat, statOf } from "../shared/file-lookup.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { changedMode, permissionString } from "../shared/modes.ts";
+import { lstatOf, statOf } from "../shared/file-lookup.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { chmodSync, lstatSync, readdirSync } from "../../../base/platform/permissions/fs.ts";
 import { missingFileReason } from "../../../programs/why-absent.ts";
@@ -15,7 +15,7 @@ function change(call: Tool, name: string, mode: string | number): void {
   const { io } = call;
   const stats = statOf(io, name);
   if (stats === undefined) {
-    const isLink = ownStat(io, name) !== undefined;
+    const isLink = lstatOf(io, name) !== undefined;
     if (!call.has("f"))
       call.fail(
         isLink
@@ -35,10 +35,10 @@ function change(call: Tool, name: string, mode: string | number): void {
   }
   if (after !== before && (call.has("v") || call.has("c")))
     io.stdout.write(
-      `mode of ${quoted(name)} changed from ${octal(before)} (${letters(before)}) to ${octal(after)} (${letters(after)})\n`,
+      `mode of ${quoted(name)} changed from ${octal(before)} (${permissionString(before)}) to ${octal(after)} (${permissionString(after)})\n`,
     );
   else if (call.has("v"))
-    io.stdout.write(`mode of ${quoted(name)} retained as ${octal(before)} (${letters(before)})\n`);
+    io.stdout.write(`mode of ${quoted(name)} retained as ${octal(before)} (${permissionString(before)})\n`);
   if (!call.has("R") || !stats.isDirectory()) return;
   for (const one of readdirSync(io.path(name)).sort()) {
     const below = `${name.replace(/\/+$/, "")}/${one}`;
@@ -51,13 +51,13 @@ function chmod(call: Tool): void {
   const model = call.value("reference");
   const mode = model === undefined ? call.words[0] : undefined;
   const files = model === undefined ? call.words.slice(1) : call.words;
-  if (model === undefined && mode === undefined) throw new Refusal("missing operand", true);
-  if (files.length === 0) throw new Refusal(`missing operand after ‘${mode ?? model!}’`, true);
+  if (model === undefined && mode === undefined) throw new ToolError("missing operand", true);
+  if (files.length === 0) throw new ToolError(`missing operand after ‘${mode ?? model!}’`, true);
   if (mode !== undefined && changedMode(mode, 0, false, 0) === undefined)
-    throw new Refusal(`invalid mode: ‘${mode}’`, true);
+    throw new ToolError(`invalid mode: ‘${mode}’`, true);
   const known = model === undefined ? undefined : statOf(call.io, model);
   if (model !== undefined && known === undefined)
-    throw new Refusal(`failed to get attributes of ${quoted(model)}: ${missingFileReason(call.io, model)}`);
+    throw new ToolError(`failed to get attributes of ${quoted(model)}: ${missingFileReason(call.io, model)}`);
   for (const file of files) change(call, file, mode ?? known!.mode & 0o7777);
 }
 

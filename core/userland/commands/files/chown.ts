@@ -6,7 +6,7 @@ import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { entryPath } from "../../../programs/own-path.ts";
 import { quoted } from "../shared/quoted.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { missingFileReason } from "../../../programs/why-absent.ts";
 
 /** -1: it stays as it is */
@@ -23,7 +23,7 @@ export function idsOf({ accounts, shell, io, words }: Tool, user = "", group = "
     if (found !== undefined) return found;
     // guides take the user for granted that etcd's package adds, and their lines are to work as they stand
     if (name !== "etcd" && !accounts.allRoot)
-      throw new Refusal(
+      throw new ToolError(
         `invalid ${database === "group" ? "group" : "user"}${shown === undefined ? "" : ":"} ‘${shown ?? name}’`,
       );
     passedOver = name;
@@ -43,7 +43,7 @@ function wanted(call: Tool): Ids {
   if (model !== undefined) {
     const stats = statOf(call.io, model);
     if (stats === undefined)
-      throw new Refusal(`failed to get attributes of ${quoted(model)}: ${missingFileReason(call.io, model)}`);
+      throw new ToolError(`failed to get attributes of ${quoted(model)}: ${missingFileReason(call.io, model)}`);
     return { uid: call.name === "chgrp" ? -1 : stats.uid, gid: stats.gid };
   }
   call.operand(1);

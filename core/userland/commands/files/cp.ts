@@ -6,10 +6,10 @@ import { posix } from "node:path";
 import { shownName } from "../../../base/platform/node/file-names.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { makeFolder, maskOf } from "../shared/umask.ts";
-import { isFolder, ownStat, statOf, targetFor, targetOf } from "../shared/file-lookup.ts";
+import { makeDirectory, maskOf } from "../shared/umask.ts";
+import { isDirectoryAt, lstatOf, statOf, targetFor, targetOf } from "../shared/file-lookup.ts";
 import { entryPath } from "../../../programs/own-path.ts";
-import { keepBackup, mayReplace, TARGET_OPTIONS, type Way, waysOf } from "./copy-targets.ts";
+import { keepBackup, mayReplace, TARGET_OPTIONS, type CopyPair, copyPairsOf } from "./copy-targets.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import {
@@ -38,7 +38,7 @@ class Copying {
   private readonly keeps: { readonly mode: boolean; readonly times: boolean; readonly owner: boolean };
 
   private readonly dropsMode: boolean;
-  private way: Way = { from: "", to: "" };
+  private way: CopyPair = { from: "", to: "" };
 
   constructor(private readonly call: Tool) {
     this.recursive = call.has("r") || call.has("a");
@@ -58,7 +58,7 @@ class Copying {
     return how === "L" || (how === "H" && isNamed) || (how === undefined && !this.recursive);
   }
 
-  async whole(way: Way): Promise<void> {
+  async whole(way: CopyPair): Promise<void> {
     this.way = way;
     await this.copy(way.from, way.to, true);
   }
@@ -66,13 +66,13 @@ class Copying {
   private async copy(from: string, to: string, isNamed: boolean): Promise<void> {
     const { call } = this;
     const { io } = call;
-    const source = this.follows(isNamed) ? statOf(io, from) : ownStat(io, from);
-    if (source === undefined || (from.endsWith("/") && !source.isDirectory() && !isFolder(io, from)))
+    const source = this.follows(isNamed) ? statOf(io, from) : lstatOf(io, from);
+    if (source === undefined || (from.endsWith("/") && !source.isDirectory() && !isDirectoryAt(io, from)))
       return this.laidOver(from, to, source !== undefined);
     if (source.isDirectory() && !this.recursive)
       return call.fail(`-r not specified; omitting directory ${quoted(from)}`);
     const there =
-      source.isDirectory() || !call.has("remove-destination") ? (statOf(io, to) ?? ownStat(io, to)) : ownStat(io, to);
+      source.isDirectory() || !call.has("remove-destination") ? (statOf(io, to) ?? lstatOf(io, to)) : lstatOf(io, to);
     if (
       there !== undefined &&
       there.ino === source.ino &&
@@ -171,7 +171,7 @@ class Copying {
 async function cp(call: Tool): Promise<void> {
   const copying = new Copying(call);
   const made = new Set<string>();
-  for (const { from, to } of waysOf(call)) {
+  for (const { from, to } of copyPairsOf(call)) {
     if (call.has("parents")) makeParents(call, from, to);
     // of two files with one name, the second would take the place of the first
     if (made.has(to) && !(call.has("b") || call.has("backup")) && statOf(call.io, from)?.isDirectory() === false) {
@@ -188,8 +188,8 @@ function makeParents(call: Tool, from: string, to: string): void {
   const folders = posix.dirname(from.replace(/^\/+/, "")).split("/");
   for (const [at] of folders.entries()) {
     const name = folders.slice(0, at + 1).join("/");
-    if (name === "." || isFolder(call.io, target + name)) continue;
-    makeFolder(call.io, target + name);
+    if (name === "." || isDirectoryAt(call.io, target + name)) continue;
+    makeDirectory(call.io, target + name);
     if (call.has("v")) call.io.stdout.write(`${name} -> ${target}${name}\n`);
   }
 }

@@ -1,15 +1,15 @@
 /** dd: copies data in blocks. */
-import { writeWhole } from "../../tools/text/write-all.ts";
+import { writeAll } from "../../tools/text/write-all.ts";
 import { isStandardInput, piecesOf } from "../../tools/text/input.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { mustHaveSpace, syncFile } from "../shared/fault-effects.ts";
-import { openMade } from "../shared/umask.ts";
+import { throwIfDiskFull, syncFile } from "../shared/fault-effects.ts";
+import { openWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { bytesOf } from "../shared/sizes.ts";
 import { closeSync, existsSync, truncateSync } from "../../../base/platform/permissions/fs.ts";
-import { explained, section } from "../shared/help.ts";
+import { withUsage, section } from "../shared/help.ts";
 
 const sizeOf = (text: string): number => bytesOf(text) ?? Number.NaN;
 
@@ -60,7 +60,7 @@ const dd: ShellCommand = async (io, shell) => {
   let code = 0;
   try {
     if (of !== undefined && of !== "/dev/null") {
-      target = openMade(io, of, existsSync(io.path(of)) || said("conv", "nocreat") ? "r+" : "w");
+      target = openWithUmask(io, of, existsSync(io.path(of)) || said("conv", "nocreat") ? "r+" : "w");
       // whoever forgets notrunc loses all behind the place that was to be changed
       if (!said("conv", "notrunc")) truncateSync(io.path(of), start);
       if (said("oflag", "append")) start = statOf(io, of)?.size ?? 0;
@@ -72,8 +72,8 @@ const dd: ShellCommand = async (io, shell) => {
       for (let rest = part; rest.length > 0 && !io.signal.aborted;) {
         const block = syncsEach ? rest.subarray(0, bs - (total % bs)) : rest;
         if (target !== undefined) {
-          mustHaveSpace(shell);
-          writeWhole(target, block, start + total);
+          throwIfDiskFull(shell);
+          writeAll(target, block, start + total);
           if (syncsEach && (total + block.length) % bs === 0) await syncFile(shell, target, io.signal);
         } else if (of === undefined) io.stdout.write(block);
         total += block.length;
@@ -143,4 +143,4 @@ async function* padded(input: AsyncIterable<Buffer>, bs: number): AsyncGenerator
   if (size % bs !== 0) yield Buffer.alloc(bs - (size % bs));
 }
 
-export const commands: Commands = { dd: explained(`dd [OPERAND=VALUE]...${section("Operands", OPERANDS)}`, "", dd) };
+export const commands: Commands = { dd: withUsage(`dd [OPERAND=VALUE]...${section("Operands", OPERANDS)}`, "", dd) };

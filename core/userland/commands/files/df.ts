@@ -2,9 +2,9 @@
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { DISK } from "../../kernel/machine.ts";
-import { named } from "../shared/quoted.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 import { bytesOf, shortSize } from "../shared/sizes.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { diskOf } from "../shared/disk-space.ts";
 
 /** What --output calls a column. */
@@ -43,7 +43,7 @@ function fieldsOf(call: Tool): readonly Field[] {
   if (call.has("output")) {
     const given = call.value("output")?.split(",") ?? ALL;
     const wrong = given.find((one) => !(one in TITLES));
-    if (wrong !== undefined) throw new Refusal(`option --output: field ‘${wrong}’ unknown`, true);
+    if (wrong !== undefined) throw new ToolError(`option --output: field ‘${wrong}’ unknown`, true);
     return given as Field[];
   }
   const counts: readonly Field[] = call.has("i")
@@ -58,7 +58,7 @@ function blockOf(call: Tool): { readonly bytes: number; readonly title: string }
   if (call.has("m")) return { bytes: 1024 ** 2, title: "1M-blocks" };
   if (given === undefined) return { bytes: 1024, title: call.has("P") ? "1024-blocks" : "1K-blocks" };
   const bytes = bytesOf(given.replace(/^(?=[a-zA-Z])/, "1"));
-  if (bytes === undefined || bytes === 0) throw new Refusal(`invalid --block-size argument '${given}'`);
+  if (bytes === undefined || bytes === 0) throw new ToolError(`invalid --block-size argument '${given}'`);
   return { bytes, title: `${given.replace(/^(?=[a-zA-Z])/, "1")}${/^\d+$/.test(given) ? "B" : ""}-blocks` };
 }
 
@@ -77,14 +77,14 @@ function df(call: Tool): void {
     return field === "pcent" && call.has("P") ? "Capacity" : TITLES[field];
   };
   if (call.values("x").includes(DISK.type) || (call.has("t") && !call.values("t").includes(DISK.type)))
-    throw new Refusal("no file systems processed");
+    throw new ToolError("no file systems processed");
   const rows = [fields.map(title)];
   for (const path of call.words.length === 0 ? ["/"] : call.words) {
     let disk;
     try {
       disk = diskOf(call, path);
     } catch (error) {
-      call.fail(`${named(path)}: ${fileError(error)}`);
+      call.fail(`${quotedIfNeeded(path)}: ${fileError(error)}`);
       continue;
     }
     const size = disk.blocks * disk.bsize;

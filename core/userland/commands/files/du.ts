@@ -1,10 +1,10 @@
 /** du: reports allocated disk space rather than apparent size. The two differ for etcd's preallocated WAL files. */
 import { shownName } from "../../../base/platform/node/file-names.ts";
 import type { Commands } from "../command.ts";
-import { ownStat, statOf } from "../shared/file-lookup.ts";
+import { lstatOf, statOf } from "../shared/file-lookup.ts";
 import { namePattern } from "../../tools/text/patterns.ts";
 import { bytesOf, shortSize } from "../shared/sizes.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { readdirSync } from "../../../base/platform/permissions/fs.ts";
 import { missingFileReason } from "../../../programs/why-absent.ts";
@@ -20,10 +20,10 @@ class Usage {
 
   constructor(private readonly call: Tool) {
     const depth = call.value("d");
-    if (depth !== undefined && !/^\d+$/.test(depth)) throw new Refusal(`invalid maximum depth ‘${depth}’`, true);
-    if (call.has("s") && call.has("a")) throw new Refusal("cannot both summarize and show all entries", true);
+    if (depth !== undefined && !/^\d+$/.test(depth)) throw new ToolError(`invalid maximum depth ‘${depth}’`, true);
+    if (call.has("s") && call.has("a")) throw new ToolError("cannot both summarize and show all entries", true);
     if (call.has("s") && depth !== undefined && depth !== "0")
-      throw new Refusal(`warning: summarizing conflicts with --max-depth=${depth}`, true);
+      throw new ToolError(`warning: summarizing conflicts with --max-depth=${depth}`, true);
     this.depth = call.has("s") ? 0 : Number(depth ?? Infinity);
     this.apparent = call.has("apparent-size") || call.has("b");
     this.excluded = call.values("exclude").map((one) => namePattern(one));
@@ -46,7 +46,7 @@ class Usage {
           : how === "B"
             ? (bytesOf(call.value("B")!.replace(/^(?=[a-zA-Z])/, "1")) ?? 1024)
             : 1024;
-    if (block === 0) throw new Refusal(`invalid -B argument '${call.value("B")!}'`);
+    if (block === 0) throw new ToolError(`invalid -B argument '${call.value("B")!}'`);
     const unit = how === "B" ? (/^[a-zA-Z]+$/.exec(call.value("B")!)?.[0] ?? "") : "";
     const size =
       how === "h" ? shortSize(bytes) : how === "si" ? shortSize(bytes, 1000) : `${Math.ceil(bytes / block)}${unit}`;
@@ -56,7 +56,7 @@ class Usage {
   sizeOf(name: string, level = 0): number {
     const { call } = this;
     const follows = call.has("L") || (level === 0 && (call.has("D") || call.has("H")));
-    const stats = follows ? statOf(call.io, name) : ownStat(call.io, name);
+    const stats = follows ? statOf(call.io, name) : lstatOf(call.io, name);
     if (stats === undefined) {
       if (level === 0) call.fail(`cannot access ${quoted(name)}: ${missingFileReason(call.io, name)}`);
       return 0;
@@ -72,7 +72,7 @@ class Usage {
       for (const child of readdirSync(call.io.path(name)).map(shownName).sort()) {
         const path = `${name.replace(/\/$/, "")}/${child}`;
         const size = this.sizeOf(path, level + 1);
-        if (call.has("S") && ownStat(call.io, path)?.isDirectory() === true) folders += size;
+        if (call.has("S") && lstatOf(call.io, path)?.isDirectory() === true) folders += size;
         else below += size;
       }
     }

@@ -5,26 +5,26 @@
 import { closeSync, ftruncateSync, fstatSync } from "node:fs";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { openMade } from "../shared/umask.ts";
+import { openWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { bytesOf } from "../shared/sizes.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 /** They change what lies inside a file, which only a disk of one's own can do. */
 const INSIDE = ["c", "d", "i", "p", "z"] as const;
 
 function fallocate(call: Tool): void {
   const [name] = call.words;
-  if (name === undefined) throw new Refusal("no filename specified");
-  if (call.words.length > 1) throw new Refusal("unexpected number of arguments", true);
-  if (INSIDE.some((option) => call.has(option))) throw new Refusal("fallocate failed: Operation not supported");
+  if (name === undefined) throw new ToolError("no filename specified");
+  if (call.words.length > 1) throw new ToolError("unexpected number of arguments", true);
+  if (INSIDE.some((option) => call.has(option))) throw new ToolError("fallocate failed: Operation not supported");
   const given = call.value("l");
-  if (given === undefined) throw new Refusal("no length argument specified");
+  if (given === undefined) throw new ToolError("no length argument specified");
   const [length, offset] = [given, call.value("o") ?? "0"].map(bytesOf);
-  if (length === undefined || length === 0) throw new Refusal("invalid length value specified");
-  if (offset === undefined) throw new Refusal("invalid offset value specified");
+  if (length === undefined || length === 0) throw new ToolError("invalid length value specified");
+  if (offset === undefined) throw new ToolError("invalid offset value specified");
   try {
-    const file = openMade(call.io, name, statOf(call.io, name) === undefined ? "w" : "r+");
+    const file = openWithUmask(call.io, name, statOf(call.io, name) === undefined ? "w" : "r+");
     try {
       const { size } = fstatSync(file);
       if (!call.has("n") && offset + length > size) ftruncateSync(file, offset + length);

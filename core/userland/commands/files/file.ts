@@ -2,7 +2,7 @@
 import { largest } from "../../../base/platform/long-lists.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { ownStat, statOf, targetOf } from "../shared/file-lookup.ts";
+import { lstatOf, statOf, targetOf } from "../shared/file-lookup.ts";
 import { entryPath } from "../../../programs/own-path.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 
@@ -91,7 +91,7 @@ async function file(call: Tool): Promise<void> {
   const width = largest(words.map(({ length }) => length)) + 2;
   for (const name of words) {
     const start = call.has("b") ? "" : `${name}:`.padEnd(width);
-    const stats = call.has("L") ? statOf(io, name) : ownStat(io, name);
+    const stats = call.has("L") ? statOf(io, name) : lstatOf(io, name);
     const isType = call.has("i") || call.has("mime-type");
     const say = (one: Kind, charset: string): void =>
       void io.stdout.write(`${start}${isType ? one.type + (call.has("i") ? `; charset=${charset}` : "") : one.text}\n`);

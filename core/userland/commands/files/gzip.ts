@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { begun, GzipError, headerOf, isPacked, packed, TRAILER_BYTES, unpacked } from "../../gzip-stream.ts";
+import { peekStart, GzipError, headerOf, isGzip, gzipStream, TRAILER_BYTES, gunzipStream } from "../../gzip-stream.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf, isStandardInput } from "../../tools/text/input.ts";
@@ -19,7 +19,7 @@ import {
   utimesSync,
 } from "../../../base/platform/permissions/fs.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 
 const OPTIONS =
   "suffix,S: stdout,c,to-stdout decompress,d,uncompress force,f keep,k list,l no-name,n name,N quiet,q recursive,r rsyncable synchronous test,t " +
@@ -141,7 +141,7 @@ class Gzip {
       stats === undefined || options.has("no-name")
         ? undefined
         : { name: posix.basename(name), at: Math.floor(stats.mtimeMs / 1000) };
-    const made = unpacks ? unpacked(source) : packed(source, Number(level), header);
+    const made = unpacks ? gunzipStream(source) : gzipStream(source, Number(level), header);
     const output = counted(made, (piece) => {
       if (!unpacks && sizes.packed === 0) sizes.frame += headerOf(piece).length;
       sizes[unpacks ? "plain" : "packed"] += piece.length;
@@ -166,8 +166,8 @@ class Gzip {
     const keeps = options.has("test") || options.has("list");
     if (this.isForTerminal(name)) return;
     if (this.unpacks && options.has("force") && !keeps) {
-      const { start, all } = await begun(piecesOf(io, name));
-      if (!isPacked(start)) return this.write(all);
+      const { start, all } = await peekStart(piecesOf(io, name));
+      if (!isGzip(start)) return this.write(all);
     }
     const { output, sizes } = this.worked(name, stats);
     if (!keeps) {
@@ -264,7 +264,7 @@ function gzip(...first: readonly string[]): ShellCommand {
 }
 
 export const commands: Commands = {
-  gzip: explained("gzip [OPTION]... [FILE]...", OPTIONS, gzip()),
-  gunzip: explained("gunzip [OPTION]... [FILE]...", OPTIONS, gzip("-d")),
-  zcat: explained("zcat [OPTION]... [FILE]...", OPTIONS, gzip("-dc")),
+  gzip: withUsage("gzip [OPTION]... [FILE]...", OPTIONS, gzip()),
+  gunzip: withUsage("gunzip [OPTION]... [FILE]...", OPTIONS, gzip("-d")),
+  zcat: withUsage("zcat [OPTION]... [FILE]...", OPTIONS, gzip("-dc")),
 };

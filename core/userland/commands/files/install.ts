@@ -2,12 +2,12 @@
 import { posix } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { makeFolder } from "../shared/umask.ts";
+import { makeDirectory } from "../shared/umask.ts";
 import { changedMode } from "../shared/modes.ts";
-import { isFolder, ownStat, statOf } from "../shared/file-lookup.ts";
+import { isDirectoryAt, lstatOf, statOf } from "../shared/file-lookup.ts";
 import { entryPath } from "../../../programs/own-path.ts";
-import { keepBackup, waysOf, type Way } from "./copy-targets.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { keepBackup, copyPairsOf, type CopyPair } from "./copy-targets.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import {
   chmodSync,
@@ -26,17 +26,17 @@ const USUAL_MODE = "755";
 /** With all folders on the way; only the last one gets the mode. */
 function folder(call: Tool, name: string, mode: number, { uid, gid }: Ids): void {
   const missing = [name];
-  while (!isFolder(call.io, posix.dirname(missing[0]!))) missing.unshift(posix.dirname(missing[0]!));
+  while (!isDirectoryAt(call.io, posix.dirname(missing[0]!))) missing.unshift(posix.dirname(missing[0]!));
   for (const one of missing) {
-    if (isFolder(call.io, one)) continue;
-    makeFolder(call.io, one);
+    if (isDirectoryAt(call.io, one)) continue;
+    makeDirectory(call.io, one);
     if (call.has("v")) call.io.stdout.write(`install: creating directory '${one}'\n`);
   }
   chmodSync(call.io.path(name), mode);
   chownSync(call.io.path(name), uid, gid);
 }
 
-async function file(call: Tool, { from, to }: Way, mode: number, { uid, gid }: Ids): Promise<void> {
+async function file(call: Tool, { from, to }: CopyPair, mode: number, { uid, gid }: Ids): Promise<void> {
   const { io } = call;
   const source = statOf(io, from);
   // the programs of /usr/bin are no files of the tree
@@ -44,12 +44,12 @@ async function file(call: Tool, { from, to }: Way, mode: number, { uid, gid }: I
   if (source === undefined && laidOver === undefined)
     return call.fail(`cannot stat ${quoted(from)}: ${missingFileReason(call.io, from)}`);
   if (source?.isDirectory() === true) return call.fail(`omitting directory ${quoted(from)}`);
-  if (source !== undefined && ownStat(io, to)?.ino === source.ino)
+  if (source !== undefined && lstatOf(io, to)?.ino === source.ino)
     return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
   const kept = keepBackup(call, to);
   try {
     // a new file takes the place of the old one, which may run
-    const isOld = ownStat(io, to) !== undefined;
+    const isOld = lstatOf(io, to) !== undefined;
     rmSync(entryPath(io, to), { force: true });
     if (laidOver === undefined) copyFileSync(io.path(from), entryPath(io, to));
     else writeFileSync(entryPath(io, to), laidOver);
@@ -66,17 +66,17 @@ async function file(call: Tool, { from, to }: Way, mode: number, { uid, gid }: I
 async function install(call: Tool): Promise<void> {
   const given = call.value("m") ?? USUAL_MODE;
   const mode = changedMode(given, 0, false, 0);
-  if (mode === undefined) throw new Refusal(`invalid mode ‘${given}’`);
+  if (mode === undefined) throw new ToolError(`invalid mode ‘${given}’`);
   const ids = idsOf(call, call.value("o"), call.value("g"));
   if (call.has("d")) {
-    if (call.words.length === 0) throw new Refusal("missing file operand", true);
+    if (call.words.length === 0) throw new ToolError("missing file operand", true);
     for (const name of call.words) folder(call, name, mode, ids);
     return;
   }
   const target = call.value("t") ?? (call.words.length > 1 ? call.words.at(-1) : undefined);
   if (call.has("D") && target !== undefined)
     mkdirSync(call.io.path(call.has("t") ? target : posix.dirname(target)), { recursive: true });
-  for (const way of waysOf(call)) await file(call, way, mode, ids);
+  for (const way of copyPairsOf(call)) await file(call, way, mode, ids);
 }
 
 const SPEC =

@@ -2,9 +2,9 @@
 import { posix } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { isFolder, ownStat, targetFor } from "../shared/file-lookup.ts";
+import { isDirectoryAt, lstatOf, targetFor } from "../shared/file-lookup.ts";
 import { entryPath } from "../../../programs/own-path.ts";
-import { agreed, keepBackup, TARGET_OPTIONS, waysOf, type Way } from "./copy-targets.ts";
+import { confirmed, keepBackup, TARGET_OPTIONS, copyPairsOf, type CopyPair } from "./copy-targets.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { linkSync, realpathSync, rmSync, symlinkSync } from "../../../base/platform/permissions/fs.ts";
@@ -17,20 +17,20 @@ function relative(call: Tool, target: string, link: string): string {
   return posix.relative(real(posix.dirname(link)), files.shown(call.io.path(target))) || ".";
 }
 
-async function one(call: Tool, { from, to }: Way): Promise<void> {
+async function one(call: Tool, { from, to }: CopyPair): Promise<void> {
   const { io } = call;
   const symbolic = call.has("s");
   const kind = symbolic ? "symbolic link" : "hard link";
-  const source = ownStat(io, from);
+  const source = lstatOf(io, from);
   if (!symbolic && source === undefined)
     return call.fail(`failed to access ${quoted(from)}: ${missingFileReason(call.io, from)}`);
   if (!symbolic && source?.isDirectory() === true) return call.fail(`${from}: hard link not allowed for directory`);
-  const there = ownStat(io, to);
+  const there = lstatOf(io, to);
   let kept = "";
   if (there !== undefined) {
     if (there.isDirectory()) return call.fail(`${to}: cannot overwrite directory`);
     if (!symbolic && source?.ino === there.ino) return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
-    if (call.last("f", "i") === "i" && !(await agreed(io, `ln: replace ${quoted(to)}? `))) return;
+    if (call.last("f", "i") === "i" && !(await confirmed(io, `ln: replace ${quoted(to)}? `))) return;
     kept = keepBackup(call, to);
     if (kept === "" && (call.has("f") || call.has("i"))) rmSync(entryPath(io, to));
   }
@@ -50,13 +50,13 @@ async function ln(call: Tool): Promise<void> {
   const { words, io } = call;
   const last = words.at(-1);
   // a link to a folder is replaced itself, and not filled
-  const isReplaced = call.has("n") && words.length === 2 && ownStat(io, last!)?.isSymbolicLink() === true;
+  const isReplaced = call.has("n") && words.length === 2 && lstatOf(io, last!)?.isSymbolicLink() === true;
   const ways =
     words.length === 1 && !call.has("t")
       ? [{ from: last!, to: posix.basename(last!) }]
-      : isReplaced || (words.length === 2 && !call.has("t") && !isFolder(io, last!))
+      : isReplaced || (words.length === 2 && !call.has("t") && !isDirectoryAt(io, last!))
         ? [{ from: words[0]!, to: last! }]
-        : waysOf(call);
+        : copyPairsOf(call);
   for (const way of ways) await one(call, way);
 }
 

@@ -2,30 +2,30 @@
 import { posix } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { makeFolder, maskOf } from "../shared/umask.ts";
+import { makeDirectory, maskOf } from "../shared/umask.ts";
 import { changedMode } from "../shared/modes.ts";
-import { isFolder, ownStat } from "../shared/file-lookup.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { isDirectoryAt, lstatOf } from "../shared/file-lookup.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 function mkdir(call: Tool): void {
   const { io } = call;
   call.operand(0);
   const given = call.value("m");
   const mode = given === undefined ? undefined : changedMode(given, 0o777, true, maskOf(io));
-  if (given !== undefined && mode === undefined) throw new Refusal(`invalid mode ‘${given}’`);
+  if (given !== undefined && mode === undefined) throw new ToolError(`invalid mode ‘${given}’`);
   const parents = call.has("p");
   for (const name of call.words) {
     // from the outermost that is missing
     const missing = [name];
-    while (parents && ownStat(io, missing[0]!) === undefined) {
+    while (parents && lstatOf(io, missing[0]!) === undefined) {
       const above = posix.dirname(missing[0]!);
-      if (above === missing[0] || isFolder(io, above)) break;
+      if (above === missing[0] || isDirectoryAt(io, above)) break;
       missing.unshift(above);
     }
     for (const one of missing) {
-      if (parents && isFolder(io, one)) continue;
+      if (parents && isDirectoryAt(io, one)) continue;
       try {
-        makeFolder(io, one, one === name ? mode : undefined);
+        makeDirectory(io, one, one === name ? mode : undefined);
         if (call.has("v")) io.stdout.write(`mkdir: created directory '${one}'\n`);
       } catch (error) {
         // what stands in the way of others is no folder

@@ -3,9 +3,9 @@ import { randomInt } from "node:crypto";
 import { closeSync } from "node:fs";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { makeFolder, maskOf, openMade } from "../shared/umask.ts";
-import { ownStat } from "../shared/file-lookup.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { makeDirectory, maskOf, openWithUmask } from "../shared/umask.ts";
+import { lstatOf } from "../shared/file-lookup.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 const TRIES = 100;
@@ -13,13 +13,13 @@ const TRIES = 100;
 function folderOf(call: Tool, template: string): string {
   const temporary = call.io.env["TMPDIR"] || "/tmp";
   if (call.has("t")) {
-    if (template.includes("/")) throw new Refusal(`invalid template, ‘${template}’, contains directory separator`);
+    if (template.includes("/")) throw new ToolError(`invalid template, ‘${template}’, contains directory separator`);
     return call.io.env["TMPDIR"] || call.value("p") || "/tmp";
   }
   const option = call.last("p", "tmpdir");
   if (option !== undefined) {
     if (template.startsWith("/"))
-      throw new Refusal(`invalid template, ‘${template}’; with --tmpdir, it may not be absolute`);
+      throw new ToolError(`invalid template, ‘${template}’; with --tmpdir, it may not be absolute`);
     return call.value(option) || temporary;
   }
   return call.words.length === 0 ? temporary : "";
@@ -27,36 +27,36 @@ function folderOf(call: Tool, template: string): string {
 
 function mktemp(call: Tool): void {
   const { io } = call;
-  if (call.words.length > 1) throw new Refusal("too many templates", true);
+  if (call.words.length > 1) throw new ToolError("too many templates", true);
   const given = call.words[0] ?? "tmp.XXXXXXXXXX";
   const suffix = call.value("suffix");
   if (suffix !== undefined && !given.endsWith("X"))
-    throw new Refusal(`with --suffix, template ‘${given}’ must end in X`);
+    throw new ToolError(`with --suffix, template ‘${given}’ must end in X`);
   const folder = folderOf(call, given);
   const template = given + (suffix ?? "");
   const places = suffix === undefined ? /X{3,}(?=[^X/]*$)/.exec(template) : /X{3,}$/.exec(given);
-  if (places === null) throw new Refusal(`too few X's in template ‘${template}’`);
+  if (places === null) throw new ToolError(`too few X's in template ‘${template}’`);
   const whole = folder === "" ? template : `${folder.replace(/\/$/, "")}/${template}`;
   const at = whole.length - template.length + places.index;
   for (let tries = 0; tries < TRIES; tries++) {
     const drawn = Array.from(places[0], () => LETTERS[randomInt(LETTERS.length)]).join("");
     const path = whole.slice(0, at) + drawn + whole.slice(at + drawn.length);
-    if (ownStat(io, path) !== undefined) continue;
+    if (lstatOf(io, path) !== undefined) continue;
     try {
       if (call.has("u")) {
         // only the name is wanted
-      } else if (call.has("d")) makeFolder(io, path, 0o700 & ~maskOf(io));
-      else closeSync(openMade(io, path, "wx", 0o600));
+      } else if (call.has("d")) makeDirectory(io, path, 0o700 & ~maskOf(io));
+      else closeSync(openWithUmask(io, path, "wx", 0o600));
       io.stdout.write(`${path}\n`);
       return;
     } catch (error) {
       const text = `failed to create ${call.has("d") ? "directory" : "file"} via template ‘${whole}’: ${fileError(error)}`;
-      if (!call.has("q")) throw new Refusal(text);
+      if (!call.has("q")) throw new ToolError(text);
       call.code = 1;
       return;
     }
   }
-  throw new Refusal(`failed to create via template ‘${whole}’: File exists`);
+  throw new ToolError(`failed to create via template ‘${whole}’: File exists`);
 }
 
 export const commands: Commands = {

@@ -5,9 +5,9 @@
 import { sep } from "node:path";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { ownStat } from "../shared/file-lookup.ts";
+import { lstatOf } from "../shared/file-lookup.ts";
 import { entryPath } from "../../../programs/own-path.ts";
-import { keepBackup, mayReplace, TARGET_OPTIONS, waysOf, type Way } from "./copy-targets.ts";
+import { keepBackup, mayReplace, TARGET_OPTIONS, copyPairsOf, type CopyPair } from "./copy-targets.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { cpSync, renameSync, rmSync } from "../../../base/platform/permissions/fs.ts";
@@ -24,9 +24,9 @@ function move(from: string, to: string): void {
   }
 }
 
-async function one(call: Tool, { from, to }: Way): Promise<void> {
+async function one(call: Tool, { from, to }: CopyPair): Promise<void> {
   const { io } = call;
-  const [source, there] = [ownStat(io, from), ownStat(io, to)];
+  const [source, there] = [lstatOf(io, from), lstatOf(io, to)];
   if (source === undefined) return call.fail(`cannot stat ${quoted(from)}: ${missingFileReason(call.io, from)}`);
   const [own, target] = [entryPath(io, from), entryPath(io, to)];
   if (
@@ -59,7 +59,7 @@ async function one(call: Tool, { from, to }: Way): Promise<void> {
 }
 
 async function mv(call: Tool): Promise<void> {
-  for (const way of waysOf(call)) await one(call, way);
+  for (const way of copyPairsOf(call)) await one(call, way);
 }
 
 export const commands: Commands = { mv: tool("mv", `strip-trailing-slashes Z,context ${TARGET_OPTIONS}`, mv) };

@@ -6,7 +6,7 @@ import { posix } from "node:path";
 import { lstatSync } from "../../../base/platform/permissions/fs.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { letters } from "../shared/modes.ts";
+import { permissionString } from "../shared/modes.ts";
 import { targetOf } from "../shared/file-lookup.ts";
 import { entryPath } from "../../../programs/own-path.ts";
 import { type Tool, tool } from "../shared/tool.ts";
@@ -30,7 +30,7 @@ function walk(call: Tool, path: string, from: string, depth: number, steps: Step
       const real = entryPath(call.io, own);
       const stats = lstatSync(real);
       const target = stats.isSymbolicLink() ? targetOf(call.shell.host, real) : undefined;
-      const mode = target === undefined ? `${stats.isDirectory() ? "d" : "-"}${letters(stats.mode)}` : "lrwxrwxrwx";
+      const mode = target === undefined ? `${stats.isDirectory() ? "d" : "-"}${permissionString(stats.mode)}` : "lrwxrwxrwx";
       const facts = [mode, call.accounts.name("passwd", stats.uid), call.accounts.name("group", stats.gid)] as const;
       steps.push({ depth, text: target === undefined ? name : `${name} -> ${target}`, facts });
       at = target === undefined ? own : depth < LINKS_MAX ? walk(call, target, at, depth + 1, steps) : undefined;

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { Tool } from "../shared/tool.ts";
 
-export const ending = (call: Tool): string => (call.has("z") ? "\0" : "\n");
+export const lineTerminator = (call: Tool): string => (call.has("z") ? "\0" : "\n");
 
 /** What may be missing on the way to a file. */
 export type Missing = "nothing" | "last" | "all";

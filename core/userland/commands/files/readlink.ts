@@ -1,8 +1,8 @@
 /** readlink: prints the target of a symbolic link, or a canonical path. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
-import { ending, Unresolved, resolved } from "./path-resolution.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
+import { lineTerminator, Unresolved, resolved } from "./path-resolution.ts";
 
 async function readlink(call: Tool): Promise<void> {
   call.operand(0);
@@ -16,12 +16,12 @@ async function readlink(call: Tool): Promise<void> {
     } catch (error) {
       // without -v it says nothing of a file that is no link
       if (call.has("v"))
-        call.fail(`${named(word)}: ${error instanceof Unresolved ? error.message : "Invalid argument"}`);
+        call.fail(`${quotedIfNeeded(word)}: ${error instanceof Unresolved ? error.message : "Invalid argument"}`);
       call.code = 1;
     }
   }
   const bare = call.has("n") && call.words.length === 1;
-  call.io.stdout.write(texts.map((text) => text + (bare ? "" : ending(call))).join(""));
+  call.io.stdout.write(texts.map((text) => text + (bare ? "" : lineTerminator(call))).join(""));
 }
 
 export const commands: Commands = {

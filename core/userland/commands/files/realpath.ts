@@ -1,9 +1,9 @@
 /** realpath: prints the resolved absolute path. */
 import { posix } from "node:path";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
-import { ending, type Missing, Unresolved, resolved } from "./path-resolution.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
+import { lineTerminator, type Missing, Unresolved, resolved } from "./path-resolution.ts";
 
 async function realpath(call: Tool): Promise<void> {
   call.operand(0);
@@ -20,17 +20,17 @@ async function realpath(call: Tool): Promise<void> {
     try {
       const path = await resolved(call, word, missing, follows);
       const isNear = from !== undefined && (path === within || path.startsWith(within === "/" ? "/" : `${within}/`));
-      call.io.stdout.write(`${isNear ? posix.relative(from, path) || "." : path}${ending(call)}`);
+      call.io.stdout.write(`${isNear ? posix.relative(from, path) || "." : path}${lineTerminator(call)}`);
     } catch (error) {
       if (!(error instanceof Unresolved)) throw error;
       if (call.has("q")) call.code = 1;
-      else call.fail(`${named(word)}: ${error.message}`);
+      else call.fail(`${quotedIfNeeded(word)}: ${error.message}`);
     }
   }
 }
 
 function refused(name: string, error: unknown): never {
-  throw error instanceof Unresolved ? new Refusal(`${named(name)}: ${error.message}`) : error;
+  throw error instanceof Unresolved ? new ToolError(`${quotedIfNeeded(name)}: ${error.message}`) : error;
 }
 
 export const commands: Commands = {

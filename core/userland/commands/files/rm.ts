@@ -1,10 +1,10 @@
 /** rm: removes files and directories. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { ownStat } from "../shared/file-lookup.ts";
+import { lstatOf } from "../shared/file-lookup.ts";
 import { entryPath } from "../../../programs/own-path.ts";
-import { agreed } from "./copy-targets.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { confirmed } from "./copy-targets.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { readdirSync, rmdirSync, type Stats, unlinkSync } from "../../../base/platform/permissions/fs.ts";
 import { missingFileReason } from "../../../programs/why-absent.ts";
@@ -20,7 +20,7 @@ const kindOf = (stats: Stats): string =>
 
 async function remove(call: Tool, name: string): Promise<void> {
   const { io } = call;
-  const stats = ownStat(io, name);
+  const stats = lstatOf(io, name);
   const asks =
     call.last("f", "i", "I") === "i" ||
     (call.last("f", "interactive") === "interactive" && /^(always|yes)?$/.test(call.value("interactive") ?? ""));
@@ -32,14 +32,14 @@ async function remove(call: Tool, name: string): Promise<void> {
   const told = (what: string): void => void (call.has("v") && io.stdout.write(`removed ${what}${quoted(name)}\n`));
   try {
     if (!stats.isDirectory()) {
-      if (asks && !(await agreed(io, `rm: remove ${kindOf(stats)} ${quoted(name)}? `))) return;
+      if (asks && !(await confirmed(io, `rm: remove ${kindOf(stats)} ${quoted(name)}? `))) return;
       unlinkSync(path);
       return told("");
     }
     if (!call.has("r") && !call.has("d")) return call.fail(`cannot remove ${quoted(name)}: Is a directory`);
     const names = readdirSync(path).sort();
     if (names.length > 0 && call.has("r")) {
-      if (asks && !(await agreed(io, `rm: descend into directory ${quoted(name)}? `))) return;
+      if (asks && !(await confirmed(io, `rm: descend into directory ${quoted(name)}? `))) return;
       for (const one of names) {
         if (io.signal.aborted) return;
         await remove(call, `${name.replace(/\/+$/, "")}/${one}`);
@@ -47,7 +47,7 @@ async function remove(call: Tool, name: string): Promise<void> {
       // whatever was kept keeps its folder
       if (readdirSync(path).length > 0 && asks) return;
     }
-    if (asks && !(await agreed(io, `rm: remove directory ${quoted(name)}? `))) return;
+    if (asks && !(await confirmed(io, `rm: remove directory ${quoted(name)}? `))) return;
     rmdirSync(path);
     told("directory ");
   } catch (error) {
@@ -59,10 +59,10 @@ async function remove(call: Tool, name: string): Promise<void> {
 }
 
 async function rm(call: Tool): Promise<void> {
-  if (call.words.length === 0 && !call.has("f")) throw new Refusal("missing operand", true);
+  if (call.words.length === 0 && !call.has("f")) throw new ToolError("missing operand", true);
   const most = call.last("f", "i", "I") === "I" && (call.words.length > 3 || call.has("r"));
   const count = `${call.words.length} argument${call.words.length === 1 ? "" : "s"}`;
-  if (most && !(await agreed(call.io, `rm: remove ${count}${call.has("r") ? " recursively" : ""}? `))) return;
+  if (most && !(await confirmed(call.io, `rm: remove ${count}${call.has("r") ? " recursively" : ""}? `))) return;
   for (const word of call.words) {
     if (/(?:^|\/)\.\.?\/*$/.test(word)) call.fail(`refusing to remove '.' or '..' directory: skipping ${quoted(word)}`);
     else if (call.has("r") && /^\/+$/.test(word) && !call.has("no-preserve-root")) {

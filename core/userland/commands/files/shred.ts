@@ -5,9 +5,9 @@ import { chmodSync, open, unlinkSync } from "../../../base/platform/permissions/
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { entryPath } from "../../../programs/own-path.ts";
-import { named } from "../shared/quoted.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 import { bytesOf } from "../shared/sizes.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const SPEC = "f,force n,iterations: s,size: u remove:: v,verbose x,exact z,zero random-source:";
 const PASSES = 3;
@@ -28,7 +28,7 @@ async function overwrite(call: Tool, name: string, passes: readonly Pass[], want
     const { size: own } = await file.stat();
     const size = wanted ?? (call.has("x") ? own : Math.ceil(own / BLOCK_BYTES) * BLOCK_BYTES);
     for (const [index, pass] of size === 0 ? [] : passes.entries()) {
-      if (call.has("v")) io.stderr.write(`shred: ${named(name)}: pass ${index + 1}/${passes.length} (${pass})...\n`);
+      if (call.has("v")) io.stderr.write(`shred: ${quotedIfNeeded(name)}: pass ${index + 1}/${passes.length} (${pass})...\n`);
       for (let at = 0; at < size; at += CHUNK_BYTES) {
         io.signal.throwIfAborted();
         const length = Math.min(CHUNK_BYTES, size - at);
@@ -43,7 +43,7 @@ async function overwrite(call: Tool, name: string, passes: readonly Pass[], want
 
 function remove(call: Tool, name: string): void {
   const tell = (about: string, what: string): void =>
-    void (call.has("v") && call.io.stderr.write(`shred: ${named(about)}: ${what}\n`));
+    void (call.has("v") && call.io.stderr.write(`shred: ${quotedIfNeeded(about)}: ${what}\n`));
   tell(name, "removing");
   unlinkSync(entryPath(call.io, name));
   // GNU's wipes the name by ever shorter ones; a host's folder keeps no trace of it anyway
@@ -56,10 +56,10 @@ function remove(call: Tool, name: string): void {
 
 async function shred(call: Tool): Promise<void> {
   const [count = String(PASSES), sized] = [call.value("n"), call.value("s")];
-  if (!/^\d{1,6}$/.test(count)) throw new Refusal(`invalid number of passes: ‘${count}’`);
+  if (!/^\d{1,6}$/.test(count)) throw new ToolError(`invalid number of passes: ‘${count}’`);
   const size = sized === undefined ? undefined : bytesOf(sized);
-  if (sized !== undefined && size === undefined) throw new Refusal(`invalid file size: ‘${sized}’`);
-  if (call.words.length === 0) throw new Refusal("missing file operand", true);
+  if (sized !== undefined && size === undefined) throw new ToolError(`invalid file size: ‘${sized}’`);
+  if (call.words.length === 0) throw new ToolError("missing file operand", true);
   const passes = [...Array<Pass>(Number(count)).fill("random"), ...(call.has("z") ? ["000000" as const] : [])];
   for (const name of call.words) {
     let doing = "open for writing";
@@ -69,7 +69,7 @@ async function shred(call: Tool): Promise<void> {
       if (call.has("u") || call.has("remove")) remove(call, name);
     } catch (error) {
       if (call.io.signal.aborted) return;
-      call.fail(`${named(name)}: failed to ${doing}: ${fileError(error)}`);
+      call.fail(`${quotedIfNeeded(name)}: failed to ${doing}: ${fileError(error)}`);
     }
   }
 }

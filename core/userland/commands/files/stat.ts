@@ -3,7 +3,7 @@ import type { Stats } from "node:fs";
 import type { Commands } from "../command.ts";
 import { diskOf } from "../shared/disk-space.ts";
 import { modeText } from "./ls/long.ts";
-import { ownStat, statOf } from "../shared/file-lookup.ts";
+import { lstatOf, statOf } from "../shared/file-lookup.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import type { FileInfo } from "../../host-file-system.ts";
@@ -34,7 +34,7 @@ type Looked = FileInfo &
   Record<"u" | "g" | "U" | "G", string>;
 
 function look({ io, accounts }: Tool, path: string, known: FileInfo, follow: boolean): Looked {
-  const real = (follow ? statOf : ownStat)(io, path);
+  const real = (follow ? statOf : lstatOf)(io, path);
   const time = known.mtime.getTime();
   // what is laid over the host's files has no inode
   const { ino, nlink, dev, blocks, atimeMs, ctimeMs, birthtimeMs } = real ?? {

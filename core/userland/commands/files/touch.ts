@@ -2,10 +2,10 @@
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { timeOf } from "../system/date.ts";
-import { openMade } from "../shared/umask.ts";
-import { ownStat, statOf } from "../shared/file-lookup.ts";
+import { openWithUmask } from "../shared/umask.ts";
+import { lstatOf, statOf } from "../shared/file-lookup.ts";
 import { entryPath } from "../../../programs/own-path.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { closeSync, lutimesSync, utimesSync } from "../../../base/platform/permissions/fs.ts";
 import { missingFileReason } from "../../../programs/why-absent.ts";
@@ -30,28 +30,28 @@ function timesOf(call: Tool): { readonly atime: Date; readonly mtime: Date } {
   const [date, stamp, reference] = [call.value("d"), call.value("t"), call.value("r")];
   const model = reference === undefined ? undefined : statOf(call.io, reference);
   if (reference !== undefined && model === undefined)
-    throw new Refusal(`failed to get attributes of '${reference}': ${missingFileReason(call.io, reference)}`);
+    throw new ToolError(`failed to get attributes of '${reference}': ${missingFileReason(call.io, reference)}`);
   // with a file beside it, a date counts from that file's time
   const base = model?.mtime ?? new Date();
   const at = date !== undefined ? timeOf(date, base) : stamp !== undefined ? stampOf(stamp) : base;
-  if (at === undefined) throw new Refusal(`invalid date format ‘${date ?? stamp!}’`);
+  if (at === undefined) throw new ToolError(`invalid date format ‘${date ?? stamp!}’`);
   return { atime: date === undefined && model !== undefined ? model.atime : at, mtime: at };
 }
 
 function touch(call: Tool): void {
   const { io } = call;
   const { atime, mtime } = timesOf(call);
-  if (call.words.length === 0) throw new Refusal("missing file operand", true);
+  if (call.words.length === 0) throw new ToolError("missing file operand", true);
   const what = call.value("time") ?? "";
   const onlyUse = (call.has("a") && !call.has("m")) || /^(access|atime|use)$/.test(what);
   const onlyChange = (call.has("m") && !call.has("a")) || /^(modify|mtime)$/.test(what);
   for (const name of call.words) {
     try {
-      if ((call.has("h") ? ownStat(io, name) : statOf(io, name)) === undefined) {
+      if ((call.has("h") ? lstatOf(io, name) : statOf(io, name)) === undefined) {
         if (call.has("c") || call.has("h")) continue;
-        closeSync(openMade(io, name, "a"));
+        closeSync(openWithUmask(io, name, "a"));
       }
-      const before = call.has("h") ? ownStat(io, name)! : statOf(io, name)!;
+      const before = call.has("h") ? lstatOf(io, name)! : statOf(io, name)!;
       const times = [onlyChange ? before.atime : atime, onlyUse ? before.mtime : mtime] as const;
       if (call.has("h")) lutimesSync(entryPath(io, name), ...times);
       else utimesSync(io.path(name), ...times);

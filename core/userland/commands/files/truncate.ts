@@ -1,10 +1,10 @@
 /** truncate: sets the size of a file. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { writeMade } from "../shared/umask.ts";
+import { writeWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { bytesOf } from "../shared/sizes.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { truncateSync } from "../../../base/platform/permissions/fs.ts";
 import { missingFileReason } from "../../../programs/why-absent.ts";
@@ -24,19 +24,19 @@ function truncate(call: Tool): void {
   const { io } = call;
   const [given, model] = [call.value("s"), call.value("r")];
   if (given === undefined && model === undefined)
-    throw new Refusal("you must specify either ‘--size’ or ‘--reference’", true);
-  if (call.words.length === 0) throw new Refusal("missing file operand", true);
+    throw new ToolError("you must specify either ‘--size’ or ‘--reference’", true);
+  if (call.words.length === 0) throw new ToolError("missing file operand", true);
   const [, sign, text] = /^([-+<>/%]?)(.*)$/s.exec(given ?? "+0")!;
   const size = bytesOf(text!);
-  if (size === undefined) throw new Refusal(`Invalid number: ‘${given!}’`);
+  if (size === undefined) throw new ToolError(`Invalid number: ‘${given!}’`);
   const known = model === undefined ? undefined : statOf(io, model);
   if (model !== undefined && known === undefined)
-    throw new Refusal(`cannot stat ${quoted(model)}: ${missingFileReason(io, model)}`);
+    throw new ToolError(`cannot stat ${quoted(model)}: ${missingFileReason(io, model)}`);
   for (const name of call.words) {
     const before = statOf(io, name)?.size;
     if (before === undefined && call.has("c")) continue;
     try {
-      if (before === undefined) writeMade(io, name, Buffer.alloc(0));
+      if (before === undefined) writeWithUmask(io, name, Buffer.alloc(0));
       truncateSync(io.path(name), CHANGED[sign!]!(known?.size ?? before ?? 0, size));
     } catch (error) {
       call.fail(`cannot open ${quoted(name)} for writing: ${fileError(error)}`);

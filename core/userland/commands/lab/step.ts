@@ -2,7 +2,7 @@
  * step: controls step mode, in which Raft timers are paused and Raft messages are held until the user delivers them, in
  * any order, or drops them.
  */
-import type { ShellWorld, StepDesk } from "../../world.ts";
+import type { ShellWorld, StepControl } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { asUser, ROOT } from "../../../base/platform/permissions/user.ts";
 
@@ -64,7 +64,7 @@ function perform(world: ShellWorld, verb: string, args: readonly string[]): stri
   }
 }
 
-function listed(steps: StepDesk): string {
+function listed(steps: StepControl): string {
   const letters = steps.letters();
   return letters.length === 0
     ? "no held messages\n"

@@ -2,7 +2,7 @@
  * Shared by dig, nslookup and host: resolves the lab's host names. There are no other zones, and no SRV records for
  * etcd's DNS discovery.
  */
-import { hostCalled } from "../../resolve-host.ts";
+import { resolveHost } from "../../resolve-host.ts";
 import type { ShellControl } from "../command.ts";
 
 export const SERVER = "127.0.0.53";
@@ -25,7 +25,7 @@ export function answer({ name, type }: Question, shell: ShellControl): Answer {
   const address = addressOf(name);
   const host = /^\d+(\.\d+){3}$/.test(name)
     ? undefined
-    : (hostCalled(shell, address ?? name.replace(/\.$/, "")) ?? (name === "localhost" ? shell.host : undefined));
+    : (resolveHost(shell, address ?? name.replace(/\.$/, "")) ?? (name === "localhost" ? shell.host : undefined));
   if (host === undefined) return { known: false, values: [] };
   return {
     known: true,

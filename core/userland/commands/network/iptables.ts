@@ -1,9 +1,9 @@
 /** iptables: a DROP rule between hosts cuts the lab's link between them. Rules with any other meaning are rejected. */
-import { hostCalled } from "../../resolve-host.ts";
+import { resolveHost } from "../../resolve-host.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { Arguments, Refusal } from "../../tools/text/getopt.ts";
+import { Arguments, ToolError } from "../../tools/text/getopt.ts";
 import { addRule, dropped, type LinkRule, removeRules, rulesOf } from "../link-rules.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 
 const OPTIONS =
   "append,A: insert,I: delete,D: check,C: policy,P: new-chain,N: table,t: source,s,src: destination,d,dst: protocol,p,proto: match,m: " +
@@ -23,29 +23,29 @@ interface Rule {
 function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[] {
   const { words } = options;
   if (chain !== "INPUT" && chain !== "OUTPUT")
-    throw new Refusal(`the lab supports only the INPUT and OUTPUT chains, not ${chain}`);
+    throw new ToolError(`the lab supports only the INPUT and OUTPUT chains, not ${chain}`);
   const target = options.value("jump") ?? "";
   if (target === "ACCEPT")
-    throw new Refusal("ACCEPT rules are not supported: the lab accepts all traffic that no DROP rule matches");
+    throw new ToolError("ACCEPT rules are not supported: the lab accepts all traffic that no DROP rule matches");
   if (target !== "DROP")
-    throw new Refusal(`the lab supports only the DROP target, not ${target || "a rule without a target"}`);
-  if (words.includes("!")) throw new Refusal("the lab does not support negation (!) in rules");
+    throw new ToolError(`the lab supports only the DROP target, not ${target || "a rule without a target"}`);
+  if (words.includes("!")) throw new ToolError("the lab does not support negation (!) in rules");
   const match = options.values("match").find((one) => !/^(tcp|comment|multiport)$/.test(one));
-  if (match !== undefined) throw new Refusal(`the lab does not support the match ${match}`);
+  if (match !== undefined) throw new ToolError(`the lab does not support the match ${match}`);
   const protocol = options.value("protocol") ?? "all";
   if (protocol !== "tcp" && protocol !== "all")
-    throw new Refusal(`the lab supports only the protocol tcp, not ${protocol}`);
+    throw new ToolError(`the lab supports only the protocol tcp, not ${protocol}`);
   const [far, near] = chain === "INPUT" ? (["source", "destination"] as const) : (["destination", "source"] as const);
   const here = options.value(near);
   if (here !== undefined && shell.world.host(here.replace(/\/32$/, ""))?.name !== shell.host.name)
-    throw new Refusal(`${here} is not this host`);
+    throw new ToolError(`${here} is not this host`);
   const face = options.value("in-interface") ?? options.value("out-interface") ?? "eth0";
-  if (face !== "eth0") throw new Refusal(`the lab supports only the interface eth0, not ${face}`);
+  if (face !== "eth0") throw new ToolError(`the lab supports only the interface eth0, not ${face}`);
   const port = options.value("dport") ?? options.value("sport") ?? "";
   const side = options.value("dport") === undefined ? "--sport" : "--dport";
   const addresses = options.value(far)?.split(",") ?? [undefined];
   return addresses.map((given) => {
-    const address = given === undefined ? undefined : (hostCalled(shell, given.replace(/\/32$/, ""))?.address ?? given);
+    const address = given === undefined ? undefined : (resolveHost(shell, given.replace(/\/32$/, ""))?.address ?? given);
     const parts = [
       `-A ${chain}`,
       ...(address === undefined ? [] : [`${chain === "INPUT" ? "-s" : "-d"} ${address}/32`]),
@@ -94,12 +94,12 @@ function found(shell: ShellControl, chain: string, options: Arguments): LinkRule
   const [number] = options.words;
   if (number !== undefined && /^\d+$/.test(number)) {
     const rule = there[Number(number) - 1];
-    if (rule === undefined) throw new Refusal("Index of deletion too big.");
+    if (rule === undefined) throw new ToolError("Index of deletion too big.");
     return [rule];
   }
   return rulesFor(shell, chain, options).map(({ text }) => {
     const rule = there.find((one) => one.text === text);
-    if (rule === undefined) throw new Refusal(NO_RULE);
+    if (rule === undefined) throw new ToolError(NO_RULE);
     return rule;
   });
 }
@@ -112,7 +112,7 @@ function perform(shell: ShellControl, options: Arguments): string {
   const isTidy = options.has("delete-chain") || options.has("zero") || (options.has("policy") && words[0] === "ACCEPT");
   if (options.has("flush") ? /^(nat|mangle|raw)$/.test(table) : isTidy && words.length <= Number(options.has("policy")))
     return "";
-  if (table !== "filter") throw new Refusal(`the lab supports only the filter table, not ${table}`);
+  if (table !== "filter") throw new ToolError(`the lab supports only the filter table, not ${table}`);
   const [chain] = words;
   if (options.has("list") || options.has("list-rules")) return listed(shell, chain, options);
   if (options.has("flush")) {
@@ -135,7 +135,7 @@ function perform(shell: ShellControl, options: Arguments): string {
       );
   } else if (deleted !== undefined) removeRules(shell, found(shell, deleted, options));
   else if (checked !== undefined) found(shell, checked, options);
-  else throw new Refusal("the lab supports only appending, inserting, deleting, checking, listing and flushing rules");
+  else throw new ToolError("the lab supports only appending, inserting, deleting, checking, listing and flushing rules");
   return "";
 }
 
@@ -143,16 +143,16 @@ const iptables: ShellCommand = (io, shell) => {
   const options = new Arguments(io.argv, OPTIONS);
   const wrong = options.unknown ?? options.incomplete;
   try {
-    if (io.argv.length === 0) throw new Refusal("no command specified", true);
+    if (io.argv.length === 0) throw new ToolError("no command specified", true);
     if (wrong !== undefined)
-      throw new Refusal(
+      throw new ToolError(
         options.unknown === undefined ? `option "${wrong}" requires an argument` : `unknown option "${wrong}"`,
         true,
       );
     io.stdout.write(perform(shell, options));
     return Promise.resolve(0);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof ToolError)) throw error;
     io.stderr.write(
       `iptables: ${error.message}\n${error.hint ? "Try `iptables -h' or 'iptables --help' for more information.\n" : ""}`,
     );
@@ -161,5 +161,5 @@ const iptables: ShellCommand = (io, shell) => {
 };
 
 export const commands: Commands = {
-  iptables: explained("iptables -A|-I|-D|-C CHAIN RULE | -L|-S|-F [CHAIN] | -P CHAIN TARGET", OPTIONS, iptables),
+  iptables: withUsage("iptables -A|-I|-D|-C CHAIN RULE | -L|-S|-F [CHAIN] | -P CHAIN TARGET", OPTIONS, iptables),
 };

@@ -1,11 +1,11 @@
 /** OpenBSD nc: scans ports (-z) or connects to one. It cannot listen. */
 import type { Socket } from "node:net";
-import { hostCalled } from "../../resolve-host.ts";
+import { resolveHost } from "../../resolve-host.ts";
 import { pause } from "../../../base/platform/pause.ts";
 import { dial, dialError, isInLab } from "../../web/dial.ts";
 import type { Commands } from "../command.ts";
 import { isCut } from "../shared/fault-effects.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const CONNECT_SECONDS = 5;
 const PORT_MAX = 65_535;
@@ -15,14 +15,14 @@ function portsOf(word: string): number[] {
   const [, first = 0, last = first] = (/^(\d+)(?:-(\d+))?$/.exec(word) ?? []).map((one) =>
     one === undefined ? undefined : Number(one),
   );
-  if (last > PORT_MAX) throw new Refusal(`port number too large: ${last}`);
-  if (first < 1 || last < first) throw new Refusal(`port number invalid: ${word}`);
+  if (last > PORT_MAX) throw new ToolError(`port number too large: ${last}`);
+  if (first < 1 || last < first) throw new ToolError(`port number invalid: ${word}`);
   return Array.from({ length: last - first + 1 }, (_, at) => first + at);
 }
 
 /** @returns why there is no connection, where there is none */
 async function connected({ io, shell }: Tool, host: string, port: number, timeoutMs: number): Promise<Socket | string> {
-  const target = hostCalled(shell, host);
+  const target = resolveHost(shell, host);
   if (target?.off === true) return "No route to host";
   if (target === undefined || !isCut(shell, target.name))
     return dial(io.addressBook, { host, port }, AbortSignal.any([io.signal, AbortSignal.timeout(timeoutMs)])).catch(
@@ -62,11 +62,11 @@ async function nc(call: Tool): Promise<number> {
   const { io } = call;
   const [host, ...ports] = call.words;
   if (call.has("l") || call.has("u"))
-    throw new Refusal("the lab supports only outgoing TCP connections, not listening or UDP");
-  if (host === undefined || ports.length === 0) throw new Refusal("usage: nc [-dNvz] [-w timeout] destination port...");
-  if (!/^\d*\.?\d+$/.test(call.value("w") ?? "0")) throw new Refusal(`timeout invalid: ${call.value("w")!}`);
+    throw new ToolError("the lab supports only outgoing TCP connections, not listening or UDP");
+  if (host === undefined || ports.length === 0) throw new ToolError("usage: nc [-dNvz] [-w timeout] destination port...");
+  if (!/^\d*\.?\d+$/.test(call.value("w") ?? "0")) throw new ToolError(`timeout invalid: ${call.value("w")!}`);
   if (!isInLab(io.addressBook.resolve({ host, port: 0 })) && call.shell.world.host(host) === undefined)
-    throw new Refusal(`getaddrinfo for host "${host}" port ${ports[0]!}: Name or service not known`);
+    throw new ToolError(`getaddrinfo for host "${host}" port ${ports[0]!}: Name or service not known`);
   const waitMs = Math.min(2 ** 31 - 1, Math.round(Number(call.value("w") ?? 0) * 1000));
   const tell = (line: string): void => void (call.has("v") && !io.signal.aborted && io.stderr.write(`${line}\n`));
   let code = 1;

@@ -3,7 +3,7 @@ import type { Address } from "../../../base/platform/address-book.ts";
 import { programName } from "../../kernel/usage.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
-import { statesOf, socketsOf, BOTH } from "./socket-list.ts";
+import { statesOf, socketsOf, COMMON_OPTIONS } from "./socket-list.ts";
 
 function netstat(call: Tool): void {
   const states = statesOf(call);
@@ -39,7 +39,7 @@ function netstat(call: Tool): void {
 export const commands: Commands = {
   netstat: tool(
     "netstat",
-    `${BOTH} n,numeric,numeric-hosts,numeric-ports,numeric-users 4,inet,ip 6,inet6 A,protocol: p,programs e,extend W,wide N,symbolic v,verbose o,timers`,
+    `${COMMON_OPTIONS} n,numeric,numeric-hosts,numeric-ports,numeric-users 4,inet,ip 6,inet6 A,protocol: p,programs e,extend W,wide N,symbolic v,verbose o,timers`,
     netstat,
   ),
 };

@@ -3,7 +3,7 @@
  * chains exist as soon as they are named.
  */
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { Refusal } from "../../tools/text/getopt.ts";
+import { ToolError } from "../../tools/text/getopt.ts";
 import { addRule, dropped, type LinkRule, type Match, removeRules, rulesOf } from "../link-rules.ts";
 
 const FAMILIES: ReadonlySet<string> = new Set(["ip", "ip6", "inet", "arp", "bridge", "netdev"]);
@@ -14,7 +14,7 @@ function matchOf(words: readonly string[]): Match {
   const [, address = "", port = "", rest = ""] =
     /^\s*(?:ip [sd]addr (\{[^}]*\}|\S+))?\s*(?:tcp [sd]port (\S+))?\s*(.*?)\s*$/.exec(text) ?? [];
   if (rest !== "drop")
-    throw new Refusal(
+    throw new ToolError(
       `the lab supports only rules such as \`ip saddr ADDRESS drop\` and \`tcp dport 2380 drop\`, not ${words.join(" ")}`,
     );
   return { addresses: address.split(/[{},\s]+/).filter((one) => one !== ""), port };
@@ -56,11 +56,11 @@ function perform(shell: ShellControl, [verb = "", object = "", ...rest]: readonl
     addRule(shell, "nft", words.join(" "), dropped(shell, matchOf(words.slice(3))), verb === "insert");
   else if (verb === "delete" && object === "rule") {
     const gone = below(rules, place).filter(({ number }) => words[3] === "handle" && String(number) === words[4]);
-    if (gone.length === 0) throw new Refusal("Error: Could not process rule: No such file or directory");
+    if (gone.length === 0) throw new ToolError("Error: Could not process rule: No such file or directory");
     removeRules(shell, gone);
   } else if (!((verb === "add" || verb === "create") && known))
-    throw new Refusal(`the lab does not support \`nft ${verb} ${object}\``);
-  else if (/policy drop/.test(words.join(" "))) throw new Refusal("the lab supports only the chain policy accept");
+    throw new ToolError(`the lab does not support \`nft ${verb} ${object}\``);
+  else if (/policy drop/.test(words.join(" "))) throw new ToolError("the lab supports only the chain policy accept");
   return "";
 }
 
@@ -73,7 +73,7 @@ const nft: ShellCommand = (io, shell) => {
     .filter((word) => word !== "");
   try {
     if (flags.includes("-f"))
-      throw new Refusal("the lab does not support reading rules from a file; add them one at a time");
+      throw new ToolError("the lab does not support reading rules from a file; add them one at a time");
     io.stdout.write(
       perform(
         shell,
@@ -83,7 +83,7 @@ const nft: ShellCommand = (io, shell) => {
     );
     return Promise.resolve(0);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof ToolError)) throw error;
     io.stderr.write(error.message.startsWith("Error") ? `${error.message}\n` : `nft: ${error.message}\n`);
     return Promise.resolve(1);
   }

@@ -3,11 +3,11 @@
  * duplication and partitions.
  */
 import { setImmediate } from "node:timers/promises";
-import { hostCalled } from "../../resolve-host.ts";
+import { resolveHost } from "../../resolve-host.ts";
 import { pause } from "../../../base/platform/pause.ts";
 import type { Commands } from "../command.ts";
 import { roundTrips } from "../shared/fault-effects.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 /** After the last packet, while none has been answered. */
 const LINGER_SECONDS = 10;
@@ -19,7 +19,7 @@ const WITHOUT_EFFECT = "4 I: t: M: Q: m: p: S: l: a b B d L r U v";
 
 function numberOf(call: Tool, option: string, usual: number): number {
   const text = call.value(option);
-  if (text !== undefined && !/^\d*\.?\d+$/.test(text)) throw new Refusal(`invalid argument: '${text}'`);
+  if (text !== undefined && !/^\d*\.?\d+$/.test(text)) throw new ToolError(`invalid argument: '${text}'`);
   return text === undefined ? usual : Number(text);
 }
 
@@ -56,9 +56,9 @@ function statistics(
 async function ping(call: Tool): Promise<number> {
   const { io, shell } = call;
   const [name] = call.words;
-  if (name === undefined) throw new Refusal("usage error: Destination address required");
+  if (name === undefined) throw new ToolError("usage error: Destination address required");
   const isLoopback = name === "localhost" || name === "127.0.0.1";
-  const target = isLoopback ? shell.host : hostCalled(shell, name);
+  const target = isLoopback ? shell.host : resolveHost(shell, name);
   if (target === undefined) {
     call.fail(`${name}: Name or service not known`);
     return 2;
@@ -68,7 +68,7 @@ async function ping(call: Tool): Promise<number> {
     numberOf(call, "s", 56),
     numberOf(call, "w", 0) * 1000,
   ];
-  if (count < 1) throw new Refusal(`invalid argument: '${count}': out of range: 1 <= value <= 9223372036854775807`);
+  if (count < 1) throw new ToolError(`invalid argument: '${count}': out of range: 1 <= value <= 9223372036854775807`);
   const [interval, linger] = [
     Math.max(INTERVAL_MS_MIN, numberOf(call, "i", call.has("f") || call.has("A") ? 0 : 1) * 1000),
     numberOf(call, "W", LINGER_SECONDS) * 1000,

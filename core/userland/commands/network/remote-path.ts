@@ -1,7 +1,7 @@
 /** Parses the remote paths of scp and rsync, such as `m2:/root/a.db`. */
-import { hostCalled } from "../../resolve-host.ts";
+import { resolveHost } from "../../resolve-host.ts";
 import { currentUser } from "../../../base/platform/permissions/user.ts";
-import { settingLines } from "../../config-lines.ts";
+import { configLines } from "../../config-lines.ts";
 import { isPattern, matches, namePattern } from "../../tools/text/patterns.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../../world.ts";
@@ -10,7 +10,7 @@ import { shownName } from "../../../base/platform/node/file-names.ts";
 import { unlessPathConflict } from "../../../base/platform/node/in-the-way.ts";
 import { existsSync, readdirSync, statSync } from "../../../base/platform/permissions/fs.ts";
 
-export interface Place {
+export interface RemotePath {
   readonly host: ShellHost;
   /** as that host sees it */
   readonly path: string;
@@ -18,20 +18,20 @@ export interface Place {
   readonly remote: boolean;
 }
 
-export function isFolder(path: string): boolean {
+export function isDirectoryPath(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
 /** As ssh finds it: the first `HostName` of ~/.ssh/config whose `Host` fits counts in the name's place. */
 export function sshHost(shell: ShellControl, name: string): ShellHost | undefined {
   let fits = true;
-  for (const line of settingLines(shell.host.files, `${currentUser().home}/.ssh/config`)) {
+  for (const line of configLines(shell.host.files, `${currentUser().home}/.ssh/config`)) {
     const [word = "", ...values] = line.split(/[\s=]+/);
     if (/^(host|match)$/i.test(word))
       fits = /^host$/i.test(word) && values.some((pattern) => matches(name, pattern, false));
-    else if (fits && /^hostname$/i.test(word)) return hostCalled(shell, (values[0] ?? "").replaceAll("%h", name));
+    else if (fits && /^hostname$/i.test(word)) return resolveHost(shell, (values[0] ?? "").replaceAll("%h", name));
   }
-  return hostCalled(shell, name);
+  return resolveHost(shell, name);
 }
 
 /** What ssh says of a host that is switched off. */
@@ -40,7 +40,7 @@ export function noRoute(host: ShellHost, port = "22"): string {
 }
 
 /** @returns what ssh says when there is no such host, or nobody there */
-export function locate(word: string, io: ProgramIo, shell: ShellControl): Place | string {
+export function locate(word: string, io: ProgramIo, shell: ShellControl): RemotePath | string {
   const match = /^(?:scp:\/\/)?(?:[^@/:]+@)?([^/:@]+):(.*)$/s.exec(word);
   if (match === null) return { host: shell.host, path: word, real: shell.host.files.real(word, io.cwd), remote: false };
   const host = sshHost(shell, match[1]!);
@@ -56,12 +56,12 @@ export function locate(word: string, io: ProgramIo, shell: ShellControl): Place 
 }
 
 /** The other host fills in the stars of a source, which the shell here has left as they are. One that fits nothing stays as it is. */
-export function filledIn(source: Place): Place[] {
+export function expandGlobs(source: RemotePath): RemotePath[] {
   const { host, path, remote } = source;
   if (!remote || !isPattern(path) || existsSync(source.real)) return [source];
   const realOf = (name: string): string => host.files.real(name || ".", "/root");
   const fitting = (folder: string, pattern: string): string[] =>
-    (unlessPathConflict(() => (isFolder(realOf(folder)) ? readdirSync(realOf(folder)) : [])) ?? [])
+    (unlessPathConflict(() => (isDirectoryPath(realOf(folder)) ? readdirSync(realOf(folder)) : [])) ?? [])
       .map(shownName)
       .filter((name) => namePattern(pattern).test(name) && (pattern.startsWith(".") || !name.startsWith(".")))
       .sort();

@@ -6,7 +6,7 @@ import { dirname, join } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { targetFor, targetOf } from "../shared/file-lookup.ts";
-import { filledIn, isFolder, locate, type Place } from "./remote-path.ts";
+import { expandGlobs, isDirectoryPath, locate, type RemotePath } from "./remote-path.ts";
 import {
   cpSync,
   existsSync,
@@ -27,7 +27,7 @@ const scp: ShellCommand = (io, shell) => {
     io.stderr.write("usage: scp [-pqr] source ... target\n");
     return Promise.resolve(1);
   }
-  const places: Place[] = [];
+  const places: RemotePath[] = [];
   for (const word of options.words) {
     const place = locate(word, io, shell);
     if (typeof place === "string") {
@@ -37,32 +37,32 @@ const scp: ShellCommand = (io, shell) => {
     places.push(place);
   }
   const target = places.pop()!;
-  const sources = places.flatMap(filledIn);
-  if (sources.length > 1 && !isFolder(target.real)) {
+  const sources = places.flatMap(expandGlobs);
+  if (sources.length > 1 && !isDirectoryPath(target.real)) {
     io.stderr.write(`scp: ${target.path}: Not a directory\n`);
     return Promise.resolve(1);
   }
   return Promise.resolve(sources.map((source) => copy(source, target, options, io)).includes(false) ? 1 : 0);
 };
 
-function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): boolean {
+function copy(source: RemotePath, target: RemotePath, options: Arguments, io: ProgramIo): boolean {
   const recursive = options.has("r");
   if (!existsSync(source.real)) {
     io.stderr.write(`scp: ${source.path}: ${missingFileReason({ path: () => source.real }, source.path)}\n`);
     return false;
   }
-  if (isFolder(source.real) && !recursive) {
+  if (isDirectoryPath(source.real) && !recursive) {
     io.stderr.write(`scp: ${source.path}: not a regular file\n`);
     return false;
   }
   const name = source.path.replace(/\/+$/, "").split("/").at(-1)!;
-  if (/\/$/.test(target.path) && !isFolder(target.real)) {
+  if (/\/$/.test(target.path) && !isDirectoryPath(target.real)) {
     io.stderr.write(`scp: ${target.path}: No such file or directory\n`);
     return false;
   }
-  const real = isFolder(target.real) ? target.host.files.real(name, target.host.files.shown(target.real)) : target.real;
+  const real = isDirectoryPath(target.real) ? target.host.files.real(name, target.host.files.shown(target.real)) : target.real;
   const folder = dirname(real);
-  if (!isFolder(folder)) {
+  if (!isDirectoryPath(folder)) {
     if (!recursive) {
       io.stderr.write(`scp: ${target.path}: No such file or directory\n`);
       return false;
@@ -77,7 +77,7 @@ function copy(source: Place, target: Place, options: Arguments, io: ProgramIo): 
 }
 
 /** An absolute link is stored with the root of its host, which the copy must not keep. */
-function retargetLinks(source: Place, from: string, target: Place, to: string): void {
+function retargetLinks(source: RemotePath, from: string, target: RemotePath, to: string): void {
   const stats = lstatSync(from);
   if (stats.isDirectory())
     for (const name of readdirSync(from)) retargetLinks(source, join(from, name), target, join(to, name));

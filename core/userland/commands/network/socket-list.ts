@@ -1,6 +1,6 @@
 /** Shared by ss and netstat: selects a host's sockets by state. */
 import { connectionsOf, listenersOf, type Socket } from "../../kernel/sockets.ts";
-import { Refusal, type Tool } from "../shared/tool.ts";
+import { ToolError, type Tool } from "../shared/tool.ts";
 
 export const OTHER_KINDS = ["u", "x", "w", "S", "d", "0"];
 
@@ -23,10 +23,10 @@ export function socketsOf(call: Tool, { listening, connected }: States): Socket[
     return [];
   const connections = connected ? connectionsOf(host, world) : [];
   if (connections === undefined && !listening)
-    throw new Refusal(
+    throw new ToolError(
       "established connections can be listed only when the lab runs on Linux; -l lists listening sockets",
     );
   return [...(listening ? listenersOf(host) : []), ...(connections ?? [])];
 }
 
-export const BOTH = "a,all l,listening t,tcp u,udp x,unix w,raw S,sctp Z,context version,V";
+export const COMMON_OPTIONS = "a,all l,listening t,tcp u,udp x,unix w,raw S,sctp Z,context version,V";

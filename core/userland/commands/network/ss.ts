@@ -3,8 +3,8 @@ import type { Address } from "../../../base/platform/address-book.ts";
 import type { Socket } from "../../kernel/sockets.ts";
 import { programName } from "../../kernel/usage.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { OTHER_KINDS, type States, statesOf, socketsOf, BOTH } from "./socket-list.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { OTHER_KINDS, type States, statesOf, socketsOf, COMMON_OPTIONS } from "./socket-list.ts";
 
 const BACKLOG = 4096;
 
@@ -15,7 +15,7 @@ function conditionOf(call: Tool, text: string): (socket: Socket) => boolean {
   const [, side, comparison = "=", name = "", port] =
     /^(sport|dport|src|dst)\s*(==?|!=|eq|ne)?\s*([\w.-]*)(?::([\w-]+))?$/.exec(text.trim()) ?? [];
   if (side === undefined)
-    throw new Refusal(`the lab supports only the filters state, sport, dport, src and dst, not ${text.trim()}`);
+    throw new ToolError(`the lab supports only the filters state, sport, dport, src and dst, not ${text.trim()}`);
   const [wantedHost, wantedPort] = side.endsWith("port")
     ? ["", port ?? name]
     : [call.shell.world.host(name)?.address ?? name, port];
@@ -80,7 +80,7 @@ function ss(call: Tool): void {
 export const commands: Commands = {
   ss: tool(
     "ss",
-    `${BOTH} n,numeric 4,ipv4 6,ipv6 d,dccp,M,mptcp 0,packet A,f,query,socket,family: p,processes,T,threads H,no-header i,info,m,memory e,extended o,options O,oneline r,resolve`,
+    `${COMMON_OPTIONS} n,numeric 4,ipv4 6,ipv6 d,dccp,M,mptcp 0,packet A,f,query,socket,family: p,processes,T,threads H,no-header i,info,m,memory e,extended o,options O,oneline r,resolve`,
     ss,
   ),
 };

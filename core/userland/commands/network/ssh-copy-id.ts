@@ -2,19 +2,19 @@
 import { quote } from "../../shell/quote.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { TYPES, keysFolder } from "./ssh-key-files.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { TYPES, keysDirectory } from "./ssh-key-files.ts";
 
 async function copyId(call: Tool): Promise<number> {
   const { io, shell } = call;
   const [target, given] = [call.operand(0), call.value("i")];
   const files =
     given === undefined
-      ? TYPES.map((type) => `${keysFolder(call)}/id_${type}.pub`)
+      ? TYPES.map((type) => `${keysDirectory(call)}/id_${type}.pub`)
       : [given.replace(/(\.pub)?$/, ".pub")];
   const file = files.find((one) => statOf(io, one) !== undefined);
   if (file === undefined)
-    throw new Refusal(
+    throw new ToolError(
       `ERROR: ${given === undefined ? "No identities found" : `failed to open ID file '${files[0]!}': No such file`}`,
     );
   let key: string | undefined;

@@ -3,4 +3,4 @@ import type { Tool } from "../shared/tool.ts";
 
 export const TYPES = ["rsa", "ed25519"];
 
-export const keysFolder = ({ io }: Tool): string => `${io.env["HOME"] ?? "/root"}/.ssh`;
+export const keysDirectory = ({ io }: Tool): string => `${io.env["HOME"] ?? "/root"}/.ssh`;

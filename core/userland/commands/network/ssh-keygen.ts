@@ -7,11 +7,11 @@ import { rsaKey } from "../../../base/tls/rsa-key.ts";
 import { readStdinLine } from "../../../programs/password-prompt.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { makeFolder, writeMade } from "../shared/umask.ts";
+import { makeDirectory, writeWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { fingerprintOf, sshKeyFiles } from "./ssh-key-format.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { TYPES, keysFolder } from "./ssh-key-files.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { TYPES, keysDirectory } from "./ssh-key-files.ts";
 
 const RSA_BITS = { least: 1024, usual: 3072, most: 8192 };
 
@@ -24,13 +24,13 @@ async function keygen(call: Tool): Promise<number> {
   const { io, shell } = call;
   const [type, bits] = [call.value("t") ?? "rsa", Number(call.value("b") ?? RSA_BITS.usual)];
   if (!TYPES.includes(type))
-    throw new Refusal(`the lab supports only the key types ${TYPES.join(" and ")}, not ${type}`);
+    throw new ToolError(`the lab supports only the key types ${TYPES.join(" and ")}, not ${type}`);
   if (type === "rsa" && !(Number.isInteger(bits) && bits >= RSA_BITS.least && bits <= RSA_BITS.most))
-    throw new Refusal(`Invalid RSA key length: ${RSA_BITS.least} to ${RSA_BITS.most} bits`);
-  if ((call.value("N") ?? "") !== "") throw new Refusal("the lab supports only keys without a passphrase");
+    throw new ToolError(`Invalid RSA key length: ${RSA_BITS.least} to ${RSA_BITS.most} bits`);
+  if ((call.value("N") ?? "") !== "") throw new ToolError("the lab supports only keys without a passphrase");
   const tell = (text: string): void => void (call.has("q") || io.stdout.write(text));
   tell(`Generating public/private ${type} key pair.\n`);
-  const usual = `${keysFolder(call)}/id_${type}`;
+  const usual = `${keysDirectory(call)}/id_${type}`;
   const file = call.value("f") ?? ((await ask(call, `Enter file in which to save the key (${usual}): `)) || usual);
   if (
     statOf(io, file) !== undefined &&
@@ -43,13 +43,13 @@ async function keygen(call: Tool): Promise<number> {
     comment,
   );
   try {
-    if (posix.dirname(file) === keysFolder(call) && statOf(io, keysFolder(call)) === undefined) {
-      makeFolder(io, keysFolder(call), 0o700);
-      tell(`Created directory '${keysFolder(call)}'.\n`);
+    if (posix.dirname(file) === keysDirectory(call) && statOf(io, keysDirectory(call)) === undefined) {
+      makeDirectory(io, keysDirectory(call), 0o700);
+      tell(`Created directory '${keysDirectory(call)}'.\n`);
     }
-    writeMade(io, file, Buffer.from(secret));
+    writeWithUmask(io, file, Buffer.from(secret));
     chmodSync(io.path(file), 0o600);
-    writeMade(io, `${file}.pub`, Buffer.from(shown));
+    writeWithUmask(io, `${file}.pub`, Buffer.from(shown));
   } catch (error) {
     io.stderr.write(`Saving key "${file}" failed: ${fileError(error)}\n`);
     return 1;

@@ -5,7 +5,7 @@
 import type { LinkFaultKind } from "../../../contract/link-faults/index.ts";
 import { parseSpan } from "../../../base/schedule/time-span.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { Refusal } from "../../tools/text/getopt.ts";
+import { ToolError } from "../../tools/text/getopt.ts";
 import { addRule, outgoing, removeRules, rulesOf } from "../link-rules.ts";
 
 type Amounts = Partial<Record<LinkFaultKind, number>>;
@@ -25,20 +25,20 @@ const RATE_UNITS: Readonly<Record<string, number>> = {
 /** ms; a number alone counts microseconds */
 function timeOf(text = ""): number {
   const ms = parseSpan(/^[\d.]+$/.test(text) ? `${text}us` : text);
-  if (ms === undefined || !Number.isFinite(ms)) throw new Refusal(`Illegal "latency"`);
+  if (ms === undefined || !Number.isFinite(ms)) throw new ToolError(`Illegal "latency"`);
   return ms;
 }
 
 function shareOf(name: string, text = ""): number {
   const percent = /^(\d+(?:\.\d+)?)%$/.exec(text)?.[1];
-  if (percent === undefined || Number(percent) > 100) throw new Refusal(`Illegal "${name}"`);
+  if (percent === undefined || Number(percent) > 100) throw new ToolError(`Illegal "${name}"`);
   return Number(percent) / 100;
 }
 
 function rateOf(text = ""): number {
   const [, count, unit = ""] = /^(\d+(?:\.\d+)?)([a-z]*)$/i.exec(text) ?? [];
   const one = RATE_UNITS[unit.toLowerCase()];
-  if (count === undefined || one === undefined) throw new Refusal(`Illegal "rate"`);
+  if (count === undefined || one === undefined) throw new ToolError(`Illegal "rate"`);
   return Math.max(1, Math.round(Number(count) * one));
 }
 
@@ -58,7 +58,7 @@ function readNetem(words: readonly string[]): Amounts {
     } else if (word === "rate") amounts.bandwidth = rateOf(rest.shift());
     else if (word === "limit") rest.shift();
     else
-      throw new Refusal(
+      throw new ToolError(
         `the lab supports only the netem options delay, loss, duplicate, reorder and rate, not ${word}`,
       );
   }
@@ -77,27 +77,27 @@ function show(shell: ShellControl, device: string | undefined): string {
 function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]): string {
   const at = words.indexOf("dev");
   const device = at < 0 ? undefined : words[at + 1];
-  if (device !== undefined && device !== "eth0" && device !== "lo") throw new Refusal(`Cannot find device "${device}"`);
+  if (device !== undefined && device !== "eth0" && device !== "lo") throw new ToolError(`Cannot find device "${device}"`);
   if (/^(show|list|ls)$/.test(verb)) return show(shell, device);
   if (!/^(add|change|replace|del|delete)$/.test(verb))
-    throw new Refusal(`Command "${verb}" is unknown, try "tc qdisc help".`);
-  if (device !== "eth0") throw new Refusal("the lab supports only the device eth0");
+    throw new ToolError(`Command "${verb}" is unknown, try "tc qdisc help".`);
+  if (device !== "eth0") throw new ToolError("the lab supports only the device eth0");
   const others = words.filter((_, index) => index !== at && index !== at + 1);
   if (others[0] !== "root")
-    throw new Refusal(
+    throw new ToolError(
       "the lab supports only one qdisc, at the root of eth0; to add latency to a single link, use `fault delay A B MS`",
     );
   const there = rulesOf(shell, "tc");
   if (verb.startsWith("del")) {
-    if (there.length === 0) throw new Refusal("Error: Cannot delete qdisc with handle of zero.");
+    if (there.length === 0) throw new ToolError("Error: Cannot delete qdisc with handle of zero.");
     removeRules(shell, there);
     return "";
   }
-  if (verb === "add" && there.length > 0) throw new Refusal("Error: Exclusivity flag on, cannot modify.");
+  if (verb === "add" && there.length > 0) throw new ToolError("Error: Exclusivity flag on, cannot modify.");
   if (verb === "change" && there.length === 0)
-    throw new Refusal("Error: Qdisc not found. To create specify NLM_F_CREATE flag.");
+    throw new ToolError("Error: Qdisc not found. To create specify NLM_F_CREATE flag.");
   const [kind = "", ...netem] = others.slice(others[1] === "handle" ? 3 : 1);
-  if (kind !== "netem") throw new Refusal(`the lab supports only the netem qdisc, not ${kind || "an unspecified one"}`);
+  if (kind !== "netem") throw new ToolError(`the lab supports only the netem qdisc, not ${kind || "an unspecified one"}`);
   const links = outgoing(shell, readNetem(netem));
   removeRules(shell, there);
   addRule(shell, "tc", netem.join(" "), links);
@@ -108,11 +108,11 @@ const tc: ShellCommand = (io, shell) => {
   const [object = "", ...words] = io.argv.filter((word) => !/^-[a-z]+$/.test(word));
   try {
     if (!/^q(disc)?$/.test(object))
-      throw new Refusal(`the lab supports only \`tc qdisc\`, not ${object || "other objects"}`);
+      throw new ToolError(`the lab supports only \`tc qdisc\`, not ${object || "other objects"}`);
     io.stdout.write(qdisc(shell, words));
     return Promise.resolve(0);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof ToolError)) throw error;
     const { message } = error;
     io.stderr.write(/^(Error|Cannot|Command|Illegal)/.test(message) ? `${message}\n` : `tc: ${message}\n`);
     return Promise.resolve(message.startsWith("Error") ? 2 : 1);

@@ -2,8 +2,8 @@
 import { mkdirSync, readFileSync } from "../../../base/platform/permissions/fs.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { curl, lastName } from "./curl/index.ts";
-import { explained } from "../shared/help.ts";
+import { curl, urlFileName } from "./curl/index.ts";
+import { withUsage } from "../shared/help.ts";
 
 /** wget options and their curl equivalents. */
 const PASSED: Readonly<Record<string, string>> = {
@@ -43,7 +43,7 @@ const wget: ShellCommand = async (io, shell) => {
     return flag === undefined ? [] : [flag, ...(value === undefined ? [] : [value])];
   });
   for (const url of urls) {
-    const own = `${options.value("directory-prefix") ?? "."}/${lastName(url) || "index.html"}`;
+    const own = `${options.value("directory-prefix") ?? "."}/${urlFileName(url) || "index.html"}`;
     const name = options.has("spider") ? "/dev/null" : (options.value("output-document") ?? own);
     if (name === own) mkdirSync(io.path(options.value("directory-prefix") ?? "."), { recursive: true });
     const code = await curl(
@@ -57,4 +57,4 @@ const wget: ShellCommand = async (io, shell) => {
   return 0;
 };
 
-export const commands: Commands = { wget: explained("wget [OPTION]... [URL]...", OPTIONS, wget) };
+export const commands: Commands = { wget: withUsage("wget [OPTION]... [URL]...", OPTIONS, wget) };

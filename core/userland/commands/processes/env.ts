@@ -4,7 +4,7 @@ import { Arguments } from "../../tools/text/getopt.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { quoted } from "../shared/quoted.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { missingFileReason } from "../../../programs/why-absent.ts";
 
 const SPEC = "+i,ignore-environment u,unset: C,chdir: S,split-string: 0,null";
@@ -17,7 +17,7 @@ function split(text: string, { io }: Tool): string[] {
   const meant = (escaped: string | undefined, name = ""): string => {
     if (escaped === undefined) return io.env[name] ?? "";
     if (escaped in ESCAPES || /["#$'\\]/.test(escaped)) return ESCAPES[escaped] ?? escaped;
-    throw new Refusal(`invalid sequence '\\${escaped}' in -S`);
+    throw new ToolError(`invalid sequence '\\${escaped}' in -S`);
   };
   return (text.match(/(?:'[^']*'|"(?:[^"\\]|\\.)*"|\\.|\S)+/gs) ?? []).map((word) =>
     word.replace(
@@ -34,7 +34,7 @@ function folderOf({ io }: Tool, folder: string | undefined): string {
   if (folder === undefined) return io.cwd;
   const found = statOf(io, folder);
   if (found?.isDirectory() === true) return posix.resolve(io.cwd, folder);
-  throw new Refusal(
+  throw new ToolError(
     `cannot change directory to ${quoted(folder)}: ${found === undefined ? missingFileReason(io, folder) : "Not a directory"}`,
   );
 }
@@ -43,7 +43,7 @@ async function env(call: Tool): Promise<number> {
   const { io } = call;
   // what -S brings may be options, too
   const more = new Arguments([...call.values("S").flatMap((text) => split(text, call)), ...call.words], SPEC);
-  if (more.problem !== undefined) throw new Refusal(more.problem, true);
+  if (more.problem !== undefined) throw new ToolError(more.problem, true);
   const has = (option: string): boolean => call.has(option) || more.has(option);
   const isBare = more.words[0] === "-";
   const words = more.words.slice(isBare ? 1 : 0);
@@ -58,10 +58,10 @@ async function env(call: Tool): Promise<number> {
     variables.set(name!, value!);
   }
   const folder = more.value("C") ?? call.value("C");
-  if (words.length > 0 && has("0")) throw new Refusal("cannot specify --null (-0) with command", true);
+  if (words.length > 0 && has("0")) throw new ToolError("cannot specify --null (-0) with command", true);
   if (words.length > 0)
     return io.spawn?.(words, Object.fromEntries(variables), { bare: true, cwd: folderOf(call, folder) }) ?? 127;
-  if (folder !== undefined) throw new Refusal("must specify command with --chdir (-C)", true);
+  if (folder !== undefined) throw new ToolError("must specify command with --chdir (-C)", true);
   io.stdout.write([...variables].map(([name, value]) => `${name}=${value}${has("0") ? "\0" : "\n"}`).join(""));
   return 0;
 }

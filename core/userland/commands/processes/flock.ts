@@ -8,7 +8,7 @@ import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { closeSync, constants, openSync } from "../../../base/platform/permissions/fs.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 
 const OPTIONS =
   "timeout,w,wait: conflict-exit-code,E: shared,s exclusive,x,e unlock,u nonblock,n,nb,nonblocking close,o no-fork,F verbose";
@@ -112,5 +112,5 @@ async function take(key: string, owner: object, options: Arguments, io: ProgramI
 }
 
 export const commands: Commands = {
-  flock: explained("flock [OPTION]... FILE COMMAND [ARGUMENT]... | FILE -c LINE | DESCRIPTOR", `+${OPTIONS}`, flock),
+  flock: withUsage("flock [OPTION]... FILE COMMAND [ARGUMENT]... | FILE -c LINE | DESCRIPTOR", `+${OPTIONS}`, flock),
 };

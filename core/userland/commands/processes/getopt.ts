@@ -1,7 +1,7 @@
 /** util-linux getopt: reorders and quotes a script's arguments, for `eval set -- "$(getopt ...)"`. */
-import { Arguments, type Given } from "../../tools/text/getopt.ts";
+import { Arguments, type ParsedOption } from "../../tools/text/getopt.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 /** What `getopt -T` ends with, by which scripts know that long options work. */
 const ENHANCED = 4;
@@ -11,7 +11,7 @@ function getopt(call: Tool): number {
   if (call.has("T")) return ENHANCED;
   const words = [...call.words];
   const letters = call.value("o") ?? words.shift();
-  if (letters === undefined) throw new Refusal("missing optstring argument", true);
+  if (letters === undefined) throw new ToolError("missing optstring argument", true);
   const names = [
     ...(letters.match(/[^-+:]:{0,2}/g) ?? []),
     ...call.values("l").flatMap((list) => list.split(/[\s,]+/)),
@@ -20,7 +20,7 @@ function getopt(call: Tool): number {
   // called as the first getopt was, it quotes as little
   const isPlain = call.has("u") || call.given.length === 0;
   const quoted = (text: string): string => (isPlain ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`);
-  const shown = ({ name, value }: Given): string[] => [
+  const shown = ({ name, value }: ParsedOption): string[] => [
     name.length === 1 ? `-${name}` : `--${name}`,
     ...(value !== undefined || names.includes(`${name}::`) ? [quoted(value ?? "")] : []),
   ];

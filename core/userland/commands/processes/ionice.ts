@@ -1,13 +1,13 @@
 /** ionice: runs a command. The I/O priority has no effect, because all hosts of a lab share one disk. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { starter } from "./wrapper-command.ts";
+import { wrapperCommand } from "./wrapper-command.ts";
 
 const IONICE = "class,c: classdata,n: pid,p: ignore,t";
 const CLASSES: ReadonlySet<string> = new Set(["0", "1", "2", "3", "none", "realtime", "best-effort", "idle"]);
 const usual = "none: prio 0\n";
 
-const start = starter("ionice", IONICE, 1, (options) => {
+const start = wrapperCommand("ionice", IONICE, 1, (options) => {
   const priority = options.value("class");
   return priority === undefined || CLASSES.has(priority)
     ? undefined

@@ -2,7 +2,7 @@
 import type { ProcessRow } from "../../world.ts";
 import type { Commands } from "../command.ts";
 import type { Tool } from "../shared/tool.ts";
-import { named, killer } from "./process-matching.ts";
+import { named, killCommand } from "./process-matching.ts";
 
 function byNames(call: Tool): ProcessRow[] {
   for (const name of call.words.filter((one) => named(call, one).length === 0)) {
@@ -12,4 +12,4 @@ function byNames(call: Tool): ProcessRow[] {
   return call.words.flatMap((name) => named(call, name));
 }
 
-export const commands: Commands = { killall: killer("killall", "q,quiet", byNames) };
+export const commands: Commands = { killall: killCommand("killall", "q,quiet", byNames) };

@@ -1,8 +1,8 @@
 /** nice: runs a command. The niceness has no effect. */
 import type { Commands, ShellCommand } from "../command.ts";
-import { starter } from "./wrapper-command.ts";
+import { wrapperCommand } from "./wrapper-command.ts";
 
-const startNicely = starter("nice", "adjustment,n:", 125, (options) => {
+const startNicely = wrapperCommand("nice", "adjustment,n:", 125, (options) => {
   const by = options.value("adjustment");
   if (by !== undefined && !/^[-+]?\d+$/.test(by)) return `nice: invalid adjustment ‘${by}’\n`;
   return options.words.length === 0

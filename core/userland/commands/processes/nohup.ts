@@ -1,8 +1,8 @@
 /** nohup: checks its arguments and runs the command. */
 import type { Commands } from "../command.ts";
-import { starter } from "./wrapper-command.ts";
+import { wrapperCommand } from "./wrapper-command.ts";
 
-const nohup = starter("nohup", "", 125, ({ words }) =>
+const nohup = wrapperCommand("nohup", "", 125, ({ words }) =>
   words.length === 0 ? "nohup: missing operand\nTry 'nohup --help' for more information.\n" : undefined,
 );
 

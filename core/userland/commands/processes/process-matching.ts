@@ -5,7 +5,7 @@ import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 import type { ProcessRow } from "../../world.ts";
 import type { ShellCommand, ShellControl } from "../command.ts";
 import { expressionOf } from "../shared/regex-argument.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { signalOf } from "../../shell/signals.ts";
 
 /** Lines that only lead to a process which is listed itself, or to the search: bash would have put that in their place. */
@@ -27,14 +27,14 @@ function pidIn({ io }: Tool, file: string): number {
   } catch {
     // procps does not say why
   }
-  throw new Refusal("pidfile not valid", true);
+  throw new ToolError("pidfile not valid", true);
 }
 
 export function matching(call: Tool): ProcessRow[] {
   const [[text], user, file] = [call.words, call.value("u"), call.value("F")];
   const pid = file === undefined ? undefined : pidIn(call, file);
   if (text === undefined && user === undefined && pid === undefined)
-    throw new Refusal("no matching criteria specified");
+    throw new ToolError("no matching criteria specified");
   const pattern = expressionOf(
     text ?? "",
     { extended: true, ignoresCase: call.has("i"), ...(call.has("x") && { at: "all" }) },
@@ -55,10 +55,10 @@ export function matching(call: Tool): ProcessRow[] {
 export const named = (call: Tool, name: string): ProcessRow[] =>
   candidates(call.shell).filter((row) => programName(row) === name.split("/").at(-1));
 
-export function killer(name: string, spec: string, find: (call: Tool) => ProcessRow[]): ShellCommand {
+export function killCommand(name: string, spec: string, find: (call: Tool) => ProcessRow[]): ShellCommand {
   const run = (call: Tool): number => {
     const signal = signalOf(call.value("s") ?? "TERM");
-    if (signal === undefined) throw new Refusal(`Unknown signal "${call.value("s")!}".`);
+    if (signal === undefined) throw new ToolError(`Unknown signal "${call.value("s")!}".`);
     const rows = find(call);
     for (const row of rows) {
       const problem = call.shell.processes.signal(row.pid, `SIG${signal}`);

@@ -1,10 +1,10 @@
 /** setsid: runs a command, in the background with -f. */
 import type { Commands } from "../command.ts";
-import { starter } from "./wrapper-command.ts";
+import { wrapperCommand } from "./wrapper-command.ts";
 
 const SETSID = "ctty,c fork,f wait,w";
 
-const setsid = starter("setsid", SETSID, 1, (options) =>
+const setsid = wrapperCommand("setsid", SETSID, 1, (options) =>
   options.words.length === 0 ? "setsid: no command specified\nTry 'setsid --help' for more information.\n" : undefined,
 );
 

@@ -1,7 +1,7 @@
 /** sleep: waits for a given time. */
 import { pause } from "../../../base/platform/pause.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 import { milliseconds } from "./time-interval.ts";
 
 const sleep: ShellCommand = async (io) => {
@@ -23,4 +23,4 @@ const sleep: ShellCommand = async (io) => {
   return io.signal.aborted ? 143 : 0;
 };
 
-export const commands: Commands = { sleep: explained("sleep NUMBER[s|m|h|d]...", "", sleep) };
+export const commands: Commands = { sleep: withUsage("sleep NUMBER[s|m|h|d]...", "", sleep) };

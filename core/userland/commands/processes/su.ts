@@ -1,8 +1,8 @@
 /** su and runuser: run a shell or a command as another user. No password is required. */
 import { userVariables } from "../../accounts.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { start, entered } from "./switch-user.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { startAs, enterShellAs } from "./switch-user.ts";
 
 /** A login begins at home. */
 const LOGIN =
@@ -14,10 +14,10 @@ function su(call: Tool): Promise<number> | number {
   const name = call.value("u") ?? words[0] ?? "root";
   const user = call.accounts.user(name) && call.accounts.login(name);
   if (user === undefined)
-    throw new Refusal(`user ${name} does not exist or the user entry does not contain all the required fields`);
+    throw new ToolError(`user ${name} does not exist or the user entry does not contain all the required fields`);
   if (call.has("u")) {
-    if (words.length === 0) throw new Refusal("no command was specified");
-    return start(call, user, words, userVariables(user));
+    if (words.length === 0) throw new ToolError("no command was specified");
+    return startAs(call, user, words, userVariables(user));
   }
   const SHELL = call.value("s") ?? user.shell;
   if (/\/(nologin|false)$/.test(SHELL)) {
@@ -25,12 +25,12 @@ function su(call: Tool): Promise<number> | number {
     return 1;
   }
   const line = call.value("c");
-  if (line === undefined && words.length < 2 && entered(call, user)) return 0;
+  if (line === undefined && words.length < 2 && enterShellAs(call, user)) return 0;
   const inner = ["bash", ...(line === undefined ? [] : ["-c", line]), ...words.slice(1)];
   const own = { ...userVariables(user), SHELL };
-  if (!call.has("l") && call.words[0] !== "-") return start(call, user, inner, call.has("p") ? {} : own);
+  if (!call.has("l") && call.words[0] !== "-") return startAs(call, user, inner, call.has("p") ? {} : own);
   const { TERM = "dumb", PATH = "/usr/bin:/bin" } = io.env;
-  return start(call, user, ["bash", "-c", LOGIN, call.name, ...inner], { TERM, PATH, ...own }, true);
+  return startAs(call, user, ["bash", "-c", LOGIN, call.name, ...inner], { TERM, PATH, ...own }, true);
 }
 
 const SU = "c,command,session-command: s,shell: l,login p,m,preserve-environment P,pty";

@@ -2,8 +2,8 @@
 import { userVariables } from "../../accounts.ts";
 import { quote } from "../../shell/quote.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { start, entered } from "./switch-user.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { startAs, enterShellAs } from "./switch-user.ts";
 
 function sudo(call: Tool): Promise<number> | number {
   const { words, accounts } = call;
@@ -13,17 +13,17 @@ function sudo(call: Tool): Promise<number> | number {
   if (passedOver)
     call.shell.remark("ran the command as root: this host has no user etcd; create it with useradd -r etcd");
   const found = accounts.login(passedOver ? "root" : name);
-  if (found === undefined) throw new Refusal(`unknown user ${name}`);
+  if (found === undefined) throw new ToolError(`unknown user ${name}`);
   const gid = call.has("g") && !passedOver ? accounts.id("group", call.value("g")!) : found.gid;
-  if (gid === undefined) throw new Refusal(`unknown group ${call.value("g")!}`);
+  if (gid === undefined) throw new ToolError(`unknown group ${call.value("g")!}`);
   const user = gid === found.gid ? found : { ...found, gid, groups: [gid, ...found.groups] };
   const env = userVariables(user);
   while (/^[A-Za-z_]\w*=/.test(words[0] ?? "")) {
     const [variable, value] = words.shift()!.split(/=(.*)/s);
     env[variable!] = value!;
   }
-  if (words.length > 0) return start(call, user, ["bash", "-c", words.map(quote).join(" ")], env);
-  if (call.has("i") || call.has("s")) return entered(call, user) ? 0 : start(call, user, ["bash"], env);
+  if (words.length > 0) return startAs(call, user, ["bash", "-c", words.map(quote).join(" ")], env);
+  if (call.has("i") || call.has("s")) return enterShellAs(call, user) ? 0 : startAs(call, user, ["bash"], env);
   if (call.has("v") || call.has("k")) return 0;
   call.io.stderr.write("usage: sudo command\n");
   return 1;

@@ -2,7 +2,7 @@
 import { asUser, type User } from "../../../base/platform/permissions/user.ts";
 import type { Tool } from "../shared/tool.ts";
 
-export async function start(
+export async function startAs(
   { io }: Tool,
   user: User,
   command: readonly string[],
@@ -13,7 +13,7 @@ export async function start(
 }
 
 /** At a terminal, the next lines are that user's. @returns whether there is one */
-export function entered({ io, shell }: Tool, user: User): boolean {
+export function enterShellAs({ io, shell }: Tool, user: User): boolean {
   if (!shell.interactive || !io.stdinIsTerminal) return false;
   shell.enter(shell.host, user);
   return true;

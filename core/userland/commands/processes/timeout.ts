@@ -3,7 +3,7 @@ import { pause } from "../../../base/platform/pause.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import { signalOf } from "../../shell/signals.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 import { milliseconds } from "./time-interval.ts";
 
 const OPTIONS = "+preserve-status v,verbose k,kill-after: s,signal: foreground";
@@ -38,5 +38,5 @@ const timeout: ShellCommand = async (io) => {
 };
 
 export const commands: Commands = {
-  timeout: explained("timeout [OPTION]... DURATION COMMAND [ARGUMENT]...", OPTIONS, timeout),
+  timeout: withUsage("timeout [OPTION]... DURATION COMMAND [ARGUMENT]...", OPTIONS, timeout),
 };

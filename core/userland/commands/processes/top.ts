@@ -5,7 +5,7 @@ import { uptimeLine } from "../system/uptime.ts";
 import { allProcesses } from "../../process-list.ts";
 import { programName, usageOf } from "../../kernel/usage.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 
 const OPTIONS = "delay,d: iterations,n: pid,p: sort-override,o: user,u: batch,b cmdline-toggle,c threads-show,H";
 const MIB = 1024 ** 2;
@@ -121,4 +121,4 @@ async function within<T>(
   ]);
 }
 
-export const commands: Commands = { top: explained("top [OPTION]...", OPTIONS, top) };
+export const commands: Commands = { top: withUsage("top [OPTION]...", OPTIONS, top) };

@@ -1,5 +1,5 @@
 /** which: prints the path of the program that a name resolves to. */
-import { mayRun } from "../../may-run.ts";
+import { isExecutableMode } from "../../may-run.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 
 const which: ShellCommand = async (io, shell) => {
@@ -14,7 +14,7 @@ const which: ShellCommand = async (io, shell) => {
   const { fileSystem } = shell;
   const runs = async (path: string): Promise<boolean> =>
     fileSystem.stat(fileSystem.resolvePath(io.cwd, path)).then(
-      ({ isDirectory, mode }) => !isDirectory && mayRun(mode),
+      ({ isDirectory, mode }) => !isDirectory && isExecutableMode(mode),
       () => false,
     );
   let code = names.length === 0 ? 1 : 0;

@@ -2,10 +2,10 @@
 import { quote } from "../../shell/quote.ts";
 import type { ShellCommand } from "../command.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { tellsOfItself, withHelp } from "../shared/help.ts";
+import { printHelpOrVersion, withHelp } from "../shared/help.ts";
 
 /** Options are those in front of the command. */
-export function starter(
+export function wrapperCommand(
   name: string,
   table: string,
   trouble: number,
@@ -13,7 +13,7 @@ export function starter(
 ): ShellCommand {
   return (io, shell) => {
     const options = new Arguments(io.argv, withHelp(table), 1);
-    if (tellsOfItself(options, name, table, io)) return Promise.resolve(0);
+    if (printHelpOrVersion(options, name, table, io)) return Promise.resolve(0);
     const wrong = options.misuse(name) ?? problem(options);
     if (wrong !== undefined) {
       io.stderr.write(wrong);

@@ -4,8 +4,8 @@ import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf } from "../shared/file-chunks.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { named } from "../shared/quoted.ts";
-import { explained } from "../shared/help.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
+import { withUsage } from "../shared/help.ts";
 
 interface Options {
   /** ends a word; undefined: blanks, and quotes count */
@@ -160,7 +160,7 @@ const xargs: ShellCommand = async (io, shell) => {
       const words = made[next++]!;
       const argv =
         place === undefined ? [...command, ...words] : command.map((word) => word.replaceAll(place, words[0]!));
-      if (shown) io.stderr.write(`${argv.map(named).join(" ")}\n`);
+      if (shown) io.stderr.write(`${argv.map(quotedIfNeeded).join(" ")}\n`);
       const code = (await io.spawn?.(argv, {}, options.file === undefined ? nothing : {})) ?? 127;
       if (code === 126 || code === 127) status = code;
       else if (code === 255) {
@@ -173,4 +173,4 @@ const xargs: ShellCommand = async (io, shell) => {
   return status;
 };
 
-export const commands: Commands = { xargs: explained("xargs [OPTION]... [COMMAND [ARGUMENT]...]", SPEC, xargs) };
+export const commands: Commands = { xargs: withUsage("xargs [OPTION]... [COMMAND [ARGUMENT]...]", SPEC, xargs) };

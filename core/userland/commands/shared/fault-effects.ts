@@ -16,7 +16,7 @@ export const skewOf = (place: Place): number => amountOf(place, `clock-skew:${pl
 export const isDiskFull = (place: Place): boolean => amountOf(place, `disk-full:${place.host.name}`) !== undefined;
 
 /** @throws ENOSPC */
-export function mustHaveSpace(place: Place): void {
+export function throwIfDiskFull(place: Place): void {
   if (isDiskFull(place)) throw Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
 }
 

@@ -6,7 +6,7 @@ import type { ShellHost } from "../../world.ts";
 import { lstatSync, type Stats, readlinkSync, statSync } from "../../../base/platform/permissions/fs.ts";
 
 /** @returns undefined where there is nothing */
-export function ownStat(io: ProgramIo, name: string): Stats | undefined {
+export function lstatOf(io: ProgramIo, name: string): Stats | undefined {
   return seen(() => lstatSync(entryPath(io, name), { throwIfNoEntry: false }));
 }
 
@@ -15,7 +15,7 @@ export function statOf(io: ProgramIo, name: string): Stats | undefined {
   return seen(() => statSync(io.path(name), { throwIfNoEntry: false }));
 }
 
-export const isFolder = (io: ProgramIo, name: string): boolean => statOf(io, name)?.isDirectory() === true;
+export const isDirectoryAt = (io: ProgramIo, name: string): boolean => statOf(io, name)?.isDirectory() === true;
 
 function seen(look: () => Stats | undefined): Stats | undefined {
   try {

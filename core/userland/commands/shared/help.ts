@@ -43,7 +43,7 @@ function helpOf(usage: string, spec: string): string {
 }
 
 /** Handles --help and --version. @returns whether either was given */
-export function tellsOfItself(options: Arguments, name: string, spec: string, io: ProgramIo): boolean {
+export function printHelpOrVersion(options: Arguments, name: string, spec: string, io: ProgramIo): boolean {
   const asked = options.last("help", "version");
   if (asked !== undefined)
     io.stdout.write(options.has("help") ? helpOf(`${name} [OPTION]... [ARGUMENT]...`, spec) : versionOf(name));
@@ -55,7 +55,7 @@ export function tellsOfItself(options: Arguments, name: string, spec: string, io
  * it.
  * @param usage starts with the command's name. @param spec in the format of {@link Arguments}
  */
-export function explained(usage: string, spec: string, command: ShellCommand): ShellCommand {
+export function withUsage(usage: string, spec: string, command: ShellCommand): ShellCommand {
   const hasVersion = /\bversion\b/.test(spec);
   return (io, shell) => {
     const options =

@@ -3,18 +3,18 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellCommand, ShellControl } from "../command.ts";
 import { existsSync, readFileSync } from "../../../base/platform/permissions/fs.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained, section } from "./help.ts";
+import { withUsage, section } from "./help.ts";
 
 export type Verb = (io: ProgramIo, shell: ShellControl, words: readonly string[], options: Arguments) => number;
 
 /** @param otherwise what it does when it is told nothing */
-export const manager = (
+export const verbCommand = (
   name: string,
   table: string,
   otherwise: string,
   verbs: Readonly<Record<string, Verb>>,
 ): ShellCommand =>
-  explained(`${name} [OPTION]... COMMAND ...${section("Commands", Object.keys(verbs))}`, table, (io, shell) => {
+  withUsage(`${name} [OPTION]... COMMAND ...${section("Commands", Object.keys(verbs))}`, table, (io, shell) => {
     const options = new Arguments(io.argv, table);
     const [verb = otherwise, ...words] = options.words;
     const run = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
@@ -34,7 +34,7 @@ export function table(io: ProgramIo, rows: readonly (readonly [name: string, val
   return 0;
 }
 
-export function released({ host }: ShellControl, name: string, otherwise: string): string {
+export function osReleaseField({ host }: ShellControl, name: string, otherwise: string): string {
   const file = host.files.real("/etc/os-release");
   const text = existsSync(file) ? readFileSync(file, "utf8") : "";
   return new RegExp(`^${name}="?(.*?)"?$`, "m").exec(text)?.[1] ?? otherwise;

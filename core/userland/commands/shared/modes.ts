@@ -37,7 +37,7 @@ export function changedMode(text: string, before: number, isFolder: boolean, mas
 }
 
 /** rwxr-xr-x */
-export function letters(mode: number): string {
+export function permissionString(mode: number): string {
   const three = [6, 3, 0].map((shift) =>
     ["r", "w", "x"].map((letter, at) => ((mode >> shift) & (4 >> at) ? letter : "-")),
   );

@@ -27,6 +27,6 @@ export function quoted(name: string): string {
 }
 
 /** In quotes where a shell would need them. */
-export function named(name: string): string {
+export function quotedIfNeeded(name: string): string {
   return name === "" || SPECIAL.test(name) ? quoted(name) : name;
 }

@@ -1,13 +1,13 @@
 /** Compiles a regular expression that was passed to a command. */
-import { type Expression, posixExpression, type Wanted } from "../../tools/text/expression.ts";
+import { type Expression, posixExpression, type ExpressionOptions } from "../../tools/text/expression.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
-import { Refusal } from "../../tools/text/getopt.ts";
+import { ToolError } from "../../tools/text/getopt.ts";
 
 /** @param before what the tool says ahead of the reason for which it is none @throws Refusal */
-export function expressionOf(text: string, wanted: Wanted, before = ""): Expression {
+export function expressionOf(text: string, wanted: ExpressionOptions, before = ""): Expression {
   try {
     return posixExpression(text, wanted);
   } catch (error) {
-    throw error instanceof ExpressionError ? new Refusal(before + error.message) : error;
+    throw error instanceof ExpressionError ? new ToolError(before + error.message) : error;
   }
 }

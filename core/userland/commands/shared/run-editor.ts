@@ -11,7 +11,7 @@ export function runEditor(io: ProgramIo, shell: ShellControl, file: string): Pro
   return shell.runLine(`${editor} ${quote(file)}`, io, {});
 }
 
-export const editor =
+export const editorCommand =
   (program: "vi" | "nano"): ShellCommand =>
   async (io, shell) => {
     const { terminal } = shell;

@@ -2,15 +2,15 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ShellCommand, ShellControl } from "../command.ts";
-import { endlessDevice } from "../../tools/text/devices.ts";
+import { infiniteDevice } from "../../tools/text/devices.ts";
 import { mustFit } from "../../tools/text/input.ts";
-import { Arguments, Refusal } from "../../tools/text/getopt.ts";
+import { Arguments, ToolError } from "../../tools/text/getopt.ts";
 import { piecesOf } from "./file-chunks.ts";
-import { named } from "./quoted.ts";
+import { quotedIfNeeded } from "./quoted.ts";
 import { Accounts } from "../../accounts.ts";
-import { tellsOfItself, withHelp } from "./help.ts";
+import { printHelpOrVersion, withHelp } from "./help.ts";
 
-export { Refusal } from "../../tools/text/getopt.ts";
+export { ToolError } from "../../tools/text/getopt.ts";
 
 /** The number of bytes returned when a command reads all of an infinite device. */
 const ENDLESS_BYTES = 1024 * 1024;
@@ -29,7 +29,7 @@ export class Tool extends Arguments {
     private readonly trouble: number,
   ) {
     super(io.argv, withHelp(spec));
-    if (this.problem !== undefined) throw new Refusal(this.problem, true);
+    if (this.problem !== undefined) throw new ToolError(this.problem, true);
     this.accounts = new Accounts(shell.host.files);
   }
 
@@ -48,11 +48,11 @@ export class Tool extends Arguments {
   operand(at: number): string {
     const word = this.words[at];
     if (word !== undefined) return word;
-    throw new Refusal(at === 0 ? "missing operand" : `missing operand after ‘${this.words[at - 1]!}’`, true);
+    throw new ToolError(at === 0 ? "missing operand" : `missing operand after ‘${this.words[at - 1]!}’`, true);
   }
 
   noMoreThan(count: number): void {
-    if (this.words.length > count) throw new Refusal(`extra operand ‘${this.words[count]!}’`, true);
+    if (this.words.length > count) throw new ToolError(`extra operand ‘${this.words[count]!}’`, true);
   }
 
   /** Streams a file, or standard input for "-". @throws a file system error */
@@ -61,7 +61,7 @@ export class Tool extends Arguments {
   }
 
   /** Reads a whole file, or at most `most` bytes. Any excess read from standard input is pushed back. */
-  async bytes(file: string, most = endlessDevice(file) === undefined ? Infinity : ENDLESS_BYTES): Promise<Buffer> {
+  async bytes(file: string, most = infiniteDevice(file) === undefined ? Infinity : ENDLESS_BYTES): Promise<Buffer> {
     const parts: Buffer[] = [];
     let size = 0;
     for await (const piece of this.pieces(file)) {
@@ -81,7 +81,7 @@ export class Tool extends Arguments {
   /** The contents of each file, or of standard input. @param complaint builds the error for an unreadable file */
   async *texts(
     files: readonly string[] = this.words,
-    complaint = (file: string, why: string): string => `${named(file)}: ${why}`,
+    complaint = (file: string, why: string): string => `${quotedIfNeeded(file)}: ${why}`,
   ): AsyncGenerator<string> {
     for (const file of files.length === 0 ? ["-"] : files) {
       const text = await this.text(file).catch((error: unknown) => {
@@ -106,7 +106,7 @@ export class Tool extends Arguments {
         }
       } catch (error) {
         if (this.io.signal.aborted) return;
-        this.fail(`${named(file)}: ${fileError(error)}`);
+        this.fail(`${quotedIfNeeded(file)}: ${fileError(error)}`);
       }
       if (left !== "") yield left;
     }
@@ -122,7 +122,7 @@ export class Tool extends Arguments {
 /** Splits text into lines without their terminators; the last line need not have one. */
 export function linesOf(text: string, end = "\n"): string[] {
   const lines = text.split(end, LINES_MAX + 1);
-  if (lines.length > LINES_MAX) throw new Refusal("memory exhausted");
+  if (lines.length > LINES_MAX) throw new ToolError("memory exhausted");
   if (lines.at(-1) === "") lines.pop();
   return lines;
 }
@@ -144,12 +144,12 @@ export function tool(
   return async (io, shell) => {
     try {
       const call = new Tool(name, io, shell, spec, trouble);
-      if (tellsOfItself(call, name, spec, io)) return 0;
+      if (printHelpOrVersion(call, name, spec, io)) return 0;
       return (await run(call)) ?? call.code;
     } catch (error) {
-      if (!(error instanceof Refusal)) throw error;
+      if (!(error instanceof ToolError)) throw error;
       io.stderr.write(
-        `${named(name)}: ${error.message}\n${error.hint ? `${TWICE.has(name) ? `${name}: ` : ""}Try '${name} --help' for more information.\n` : ""}`,
+        `${quotedIfNeeded(name)}: ${error.message}\n${error.hint ? `${TWICE.has(name) ? `${name}: ` : ""}Try '${name} --help' for more information.\n` : ""}`,
       );
       return trouble;
     }

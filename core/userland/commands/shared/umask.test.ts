@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { makeFolder, openMade, writeMade } from "./umask.ts";
+import { makeDirectory, openWithUmask, writeWithUmask } from "./umask.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "made-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -18,14 +18,14 @@ it.each([
   [0o027, "640", "750"],
 ])("a mask of %o leaves files %s and folders %s", (umask, file, whole) => {
   const io = { path, umask } as unknown as ProgramIo;
-  writeMade(io, `f${umask}`, Buffer.from("a"));
-  makeFolder(io, `d${umask}`);
+  writeWithUmask(io, `f${umask}`, Buffer.from("a"));
+  makeDirectory(io, `d${umask}`);
   expect([modeOf(`f${umask}`), modeOf(`d${umask}`)]).toEqual([file, whole]);
 });
 
 it("a file that is there keeps its mode", () => {
   const io = (umask: number): ProgramIo => ({ path, umask }) as unknown as ProgramIo;
-  writeMade(io(0o077), "kept", Buffer.from("a"));
-  closeSync(openMade(io(0), "kept", "a"));
+  writeWithUmask(io(0o077), "kept", Buffer.from("a"));
+  closeSync(openWithUmask(io(0), "kept", "a"));
   expect(modeOf("kept")).toBe("600");
 });

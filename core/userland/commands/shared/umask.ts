@@ -1,5 +1,5 @@
 /** Creates files and directories with the umask applied to their modes. */
-import { writeWhole } from "../../tools/text/write-all.ts";
+import { writeAll } from "../../tools/text/write-all.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { chmodSync, closeSync, existsSync, mkdirSync, openSync } from "../../../base/platform/permissions/fs.ts";
 
@@ -11,7 +11,7 @@ export function maskOf(io: ProgramIo): number {
 }
 
 /** @param flags such as "w" and "a" @returns the open file */
-export function openMade(io: ProgramIo, name: string, flags: string, mode = 0o666): number {
+export function openWithUmask(io: ProgramIo, name: string, flags: string, mode = 0o666): number {
   const path = io.path(name);
   const isNew = !existsSync(path);
   const file = openSync(path, flags, mode);
@@ -20,16 +20,16 @@ export function openMade(io: ProgramIo, name: string, flags: string, mode = 0o66
   return file;
 }
 
-export function writeMade(io: ProgramIo, name: string, data: Buffer): void {
-  const file = openMade(io, name, "w");
+export function writeWithUmask(io: ProgramIo, name: string, data: Buffer): void {
+  const file = openWithUmask(io, name, "w");
   try {
-    writeWhole(file, data);
+    writeAll(file, data);
   } finally {
     closeSync(file);
   }
 }
 
-export function makeFolder(io: ProgramIo, name: string, mode = 0o777 & ~maskOf(io)): void {
+export function makeDirectory(io: ProgramIo, name: string, mode = 0o777 & ~maskOf(io)): void {
   const path = io.path(name);
   mkdirSync(path);
   chmodSync(path, mode);

@@ -20,7 +20,7 @@ export function refused(call: Tool, why: string, code: number): number {
 }
 
 /** @param edit changes the rows of `call.accounts`, which are written unless it gives an exit code */
-export function editor(
+export function accountCommand(
   program: string,
   spec: string,
   edit: (call: Tool, name: string) => number | undefined,
@@ -49,7 +49,7 @@ export function groupNamed(call: Tool, name: string, id = freeId(call, "group"))
 export const FIELDS = "u,uid: g,gid,ingroup: c,comment,gecos: d,home-dir,home: s,shell: G,groups:";
 
 /** What useradd and usermod have in common. */
-export function fill(call: Tool, row: string[]): number | undefined {
+export function fillUserRow(call: Tool, row: string[]): number | undefined {
   for (const [at, letter] of [..."ugcds"].entries()) row[at + 2] = call.value(letter) ?? row[at + 2]!;
   if (!/^\d+$/.test(row[2]!)) return refused(call, `invalid user ID '${row[2]!}'`, 3);
   row[3] = groupNamed(call, row[3]!)[2]!;

@@ -2,10 +2,10 @@
 import { kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { archiveOf, KUBERNETES_PACKAGES, Packages, packageVersion } from "../../packages.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { ARCHITECTURE, wordsOf } from "./package-manager.ts";
+import { ARCHITECTURE, operandsOf } from "./package-manager.ts";
 
 const aptCache: ShellCommand = async (io, { host }) => {
-  const [verb = "", ...names] = wordsOf(io);
+  const [verb = "", ...names] = operandsOf(io);
   const packages = new Packages(host.files);
   for (const name of names.filter((one) => KUBERNETES_PACKAGES.includes(one))) {
     const available = packages.available();

@@ -1,10 +1,10 @@
 /** apt-mark: holds and releases packages. */
 import { KUBERNETES_PACKAGES, Packages } from "../../packages.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { wordsOf } from "./package-manager.ts";
+import { operandsOf } from "./package-manager.ts";
 
 const aptMark: ShellCommand = async (io, { host }) => {
-  const [verb = "", ...names] = wordsOf(io);
+  const [verb = "", ...names] = operandsOf(io);
   const packages = new Packages(host.files);
   const unknown = names.find((name) => !KUBERNETES_PACKAGES.includes(name));
   if (!/^(show|un)?hold$/.test(verb) || unknown !== undefined) {

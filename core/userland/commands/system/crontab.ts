@@ -5,7 +5,7 @@ import { CrontabError, parseCrontab } from "../../../base/schedule/crontab.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { runEditor } from "../shared/run-editor.ts";
 import { currentUser } from "../../../base/platform/permissions/user.ts";
-import { writeMade } from "../shared/umask.ts";
+import { writeWithUmask } from "../shared/umask.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import * as asCaller from "../../../base/platform/permissions/fs.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
@@ -56,7 +56,7 @@ const crontab: ShellCommand = async (io, shell) => {
     const real = files.real(draft);
     const before = existsSync(table) ? readFileSync(table, "utf8") : EMPTY;
     if (!existsSync(table)) io.stderr.write(`no crontab for ${user} - using an empty one\n`);
-    writeMade(io, draft, Buffer.from(before));
+    writeWithUmask(io, draft, Buffer.from(before));
     try {
       if ((await runEditor(io, shell, draft)) !== 0) {
         io.stderr.write("crontab: the editor failed\n");

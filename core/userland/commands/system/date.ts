@@ -13,7 +13,7 @@ import { statSync } from "../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { linesOf, piecesOf } from "../../tools/text/input.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 
 /** @returns undefined where it is no date */
 export function timeOf(words: string, now: Date): Date | undefined {
@@ -124,4 +124,4 @@ const date: ShellCommand = (io, shell) => {
   return Promise.resolve(sets ? 1 : 0);
 };
 
-export const commands: Commands = { date: explained("date [OPTION]... [+FORMAT]", OPTIONS, date) };
+export const commands: Commands = { date: withUsage("date [OPTION]... [+FORMAT]", OPTIONS, date) };

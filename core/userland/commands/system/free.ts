@@ -3,7 +3,7 @@ import { freemem, totalmem } from "node:os";
 import { SWAP_BYTES, usedSwaps } from "../../kernel/settings.ts";
 import type { Commands } from "../command.ts";
 import { pause } from "../../../base/platform/pause.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const POWERS: Readonly<Record<string, number>> = {
   b: 0,
@@ -53,7 +53,7 @@ function memoryTable(call: Tool): void {
 
 async function free(call: Tool): Promise<void> {
   const [seconds, count] = [Number(call.value("s") ?? 1), Number(call.value("c") ?? (call.has("s") ? Infinity : 1))];
-  if (!(seconds > 0 && count >= 1)) throw new Refusal("seconds and count must be positive numbers");
+  if (!(seconds > 0 && count >= 1)) throw new ToolError("seconds and count must be positive numbers");
   for (let done = 1; !call.io.signal.aborted; done++) {
     memoryTable(call);
     if (done >= count) return;

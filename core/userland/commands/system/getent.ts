@@ -1,9 +1,9 @@
 /** getent: looks up users, groups, and the lab's hosts by name or address. */
 import { isIP } from "node:net";
 import { type HostsLine, lineOf, readHostsFile } from "../../../programs/hosts-file.ts";
-import { hostCalled } from "../../resolve-host.ts";
+import { resolveHost } from "../../resolve-host.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const NOT_FOUND = 2;
 
@@ -13,7 +13,7 @@ function hosts({ shell }: Tool, key: string | undefined): HostsLine[] {
   if (key === undefined) return lines;
   if (key === "localhost" || key === "127.0.0.1") return [{ address: "127.0.0.1", names: ["localhost"] }];
   const line = lineOf(lines, key) ?? lines.find(({ address }) => address === key);
-  const host = hostCalled(shell, key);
+  const host = resolveHost(shell, key);
   if (host === undefined || line?.address === "127.0.0.1") return line === undefined ? [] : [line];
   return [{ address: host.address, names: line?.names ?? [isIP(key) === 0 ? key : host.name] }];
 }
@@ -26,7 +26,7 @@ function linesOf(call: Tool, database: string, key: string | undefined): string[
   if (database === "hosts")
     return hosts(call, key).map(({ address, names }) => `${address.padEnd(15)} ${names.join(" ")}`);
   if (database !== "ahosts" && database !== "ahostsv4")
-    throw new Refusal(`the lab supports only the databases passwd, group, hosts and ahosts, not ${database}`);
+    throw new ToolError(`the lab supports only the databases passwd, group, hosts and ahosts, not ${database}`);
   return hosts(call, key).flatMap(({ address, names }) =>
     [`STREAM ${names[0]!}`, "DGRAM  ", "RAW    "].map((kind) => `${address.padEnd(15)} ${kind}`),
   );

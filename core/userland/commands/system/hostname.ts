@@ -6,15 +6,15 @@ import { currentUser } from "../../../base/platform/permissions/user.ts";
 import { lineOf, readHostsFile } from "../../../programs/hosts-file.ts";
 import { isHostname, shortName } from "../../kernel/hostname.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 async function hostname(call: Tool): Promise<void> {
   const { host } = call.shell;
   const file = call.value("F");
   const given = file === undefined ? call.words[0] : (await call.text(file)).replace(/^#.*/gm, "").trim();
   if (given !== undefined) {
-    if (!isHostname(given)) throw new Refusal("the specified hostname is invalid");
-    if (currentUser().uid !== 0) throw new Refusal("you must be root to change the host name");
+    if (!isHostname(given)) throw new ToolError("the specified hostname is invalid");
+    if (currentUser().uid !== 0) throw new ToolError("you must be root to change the host name");
     host.hostname = given;
     return;
   }

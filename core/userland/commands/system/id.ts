@@ -2,12 +2,12 @@
 import { currentUser } from "../../../base/platform/permissions/user.ts";
 import type { Database } from "../../accounts.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, tool } from "../shared/tool.ts";
+import { ToolError, tool } from "../shared/tool.ts";
 
 export const id = tool("id", "u,user g,group G,groups n,name r,real a", (call) => {
   const { accounts, words } = call;
   const user = words[0] === undefined ? currentUser() : accounts.user(words[0]);
-  if (user === undefined) throw new Refusal(`‘${words[0]!}’: no such user`);
+  if (user === undefined) throw new ToolError(`‘${words[0]!}’: no such user`);
   const only = call.last("u", "g", "G");
   const text = (database: Database, number: number): string =>
     only === undefined

@@ -2,7 +2,7 @@
 import { levelNamed } from "../../kernel/log.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 
 const LOGGER = "tag,t: priority,p: stderr,s id,i";
 
@@ -36,4 +36,4 @@ const logger: ShellCommand = async (io, shell) => {
   return 0;
 };
 
-export const commands: Commands = { logger: explained("logger [OPTION]... [MESSAGE]", LOGGER, logger) };
+export const commands: Commands = { logger: withUsage("logger [OPTION]... [MESSAGE]", LOGGER, logger) };

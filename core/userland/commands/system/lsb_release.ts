@@ -1,7 +1,7 @@
 /** lsb_release: prints the host's distribution. */
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
-import { released } from "../shared/host-settings.ts";
+import { osReleaseField } from "../shared/host-settings.ts";
 
 const RELEASE_LINES = [
   ["i", "Distributor ID", "NAME"],
@@ -13,7 +13,7 @@ const RELEASE_LINES = [
 function release(call: Tool): void {
   for (const [letter, title, name] of RELEASE_LINES)
     if (call.has(letter) || call.has("a"))
-      call.write(`${call.has("s") ? "" : `${title}:\t`}${released(call.shell, name, "n/a")}\n`);
+      call.write(`${call.has("s") ? "" : `${title}:\t`}${osReleaseField(call.shell, name, "n/a")}\n`);
 }
 
 export const commands: Commands = {

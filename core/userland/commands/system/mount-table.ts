@@ -1,6 +1,6 @@
 /** Shared by mount, umount, findmnt and lsblk: table layout, disk sizes and the exit code for a failure. */
 import { diskOf } from "../shared/disk-space.ts";
-import { Refusal, type Tool } from "../shared/tool.ts";
+import { ToolError, type Tool } from "../shared/tool.ts";
 
 export const MOUNT_FAILED = 32;
 const RIGHT = /^(SIZE|USED|AVAIL|USE%|RM|RO|ROTA|FSAVAIL|FSUSE%)$/;
@@ -11,7 +11,7 @@ export type Row = Readonly<Record<string, string>>;
 export function table(call: Tool, usual: string, rows: readonly Row[]): void {
   const names = (call.value("o")?.replace(/^\+/, `${usual},`) ?? usual).toUpperCase().split(",");
   const wrong = names.find((name) => rows[0]![name] === undefined);
-  if (wrong !== undefined) throw new Refusal(`unknown column: ${wrong}`);
+  if (wrong !== undefined) throw new ToolError(`unknown column: ${wrong}`);
   const cells = [...(call.has("n") ? [] : [names]), ...rows.map((row) => names.map((name) => row[name]!))];
   const widths = names.map((_, at) => (call.has("r") ? 0 : Math.max(...cells.map((row) => row[at]!.length))));
   const cell = (text: string, at: number): string =>

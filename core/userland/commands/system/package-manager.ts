@@ -44,7 +44,7 @@ const PREREQUISITES =
 
 export const ARCHITECTURE = MACHINE === "aarch64" ? "arm64" : "amd64";
 
-export const wordsOf = ({ argv }: ProgramIo): string[] => argv.filter((word) => !word.startsWith("-"));
+export const operandsOf = ({ argv }: ProgramIo): string[] => argv.filter((word) => !word.startsWith("-"));
 
 async function install(
   io: ProgramIo,
@@ -96,7 +96,7 @@ async function install(
 }
 
 export async function manage(io: ProgramIo, shell: ShellControl, isDebian: boolean): Promise<number> {
-  const [verb, ...names] = wordsOf(io);
+  const [verb, ...names] = operandsOf(io);
   if (verb === "install") return install(io, shell, names, isDebian);
   if (verb === "update" && shell.host.containers !== undefined) {
     io.stdout.write(

@@ -3,7 +3,7 @@ import { currentUser, asUser, ROOT } from "../../../base/platform/permissions/us
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellControl } from "../command.ts";
 import { removeRules, rulesOf } from "../link-rules.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 /** It returns at once, as systemd's does; the host is gone for all others from then on. */
 export function shutDown(io: ProgramIo, shell: ShellControl, reboots: boolean): number {
@@ -23,7 +23,7 @@ export function shutDown(io: ProgramIo, shell: ShellControl, reboots: boolean): 
 function shutdown(call: Tool): number {
   if (call.has("c")) return 0;
   if (!/^(now|\+0)$/.test(call.words[0] ?? ""))
-    throw new Refusal("the lab does not support scheduled shutdowns: use the time 'now'");
+    throw new ToolError("the lab does not support scheduled shutdowns: use the time 'now'");
   return shutDown(call.io, call.shell, call.has("r"));
 }
 

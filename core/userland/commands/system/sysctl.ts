@@ -1,9 +1,9 @@
 /** sysctl: reads and sets kernel parameters. */
 import { type Expression, posixExpression } from "../../tools/text/expression.ts";
-import { applySetting, linesIn, settingFiles, settingPath, USUAL_SETTINGS } from "../../kernel/settings.ts";
+import { applySetting, linesIn, settingFiles, settingPath, DEFAULT_SYSCTLS } from "../../kernel/settings.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 /** Lines that set something, and names that are asked for. */
 function asked(call: Tool): string[] {
@@ -11,12 +11,12 @@ function asked(call: Tool): string[] {
   const { files } = shell.host;
   const named = call.has("p") ? [call.value("p") ?? words].flat() : [];
   const missing = named.find((name) => statOf(io, name) === undefined);
-  if (missing !== undefined) throw new Refusal(`cannot open "${missing}": No such file or directory`);
+  if (missing !== undefined) throw new ToolError(`cannot open "${missing}": No such file or directory`);
   if (call.has("system") || call.has("p"))
     return (call.has("system") ? settingFiles(files) : named.length > 0 ? named : ["/etc/sysctl.conf"]).flatMap(
       (file) => linesIn(files, file, io.cwd),
     );
-  const known = Object.keys(USUAL_SETTINGS);
+  const known = Object.keys(DEFAULT_SYSCTLS);
   if (call.has("a")) return known;
   return words.flatMap((word) =>
     known.some((name) => name.startsWith(`${word}.`)) ? known.filter((name) => name.startsWith(`${word}.`)) : word,
@@ -27,7 +27,7 @@ function patternOf(text = ""): Expression {
   try {
     return posixExpression(text, { extended: true });
   } catch {
-    throw new Refusal(`bad pattern "${text}"`);
+    throw new ToolError(`bad pattern "${text}"`);
   }
 }
 

@@ -1,10 +1,10 @@
 /** usermod: modifies a user. */
 import type { Commands } from "../command.ts";
-import { refused, editor, FIELDS, fill } from "./account-editing.ts";
+import { refused, accountCommand, FIELDS, fillUserRow } from "./account-editing.ts";
 
-const usermod = editor("usermod", `${FIELDS} a,append`, (call, name) => {
+const usermod = accountCommand("usermod", `${FIELDS} a,append`, (call, name) => {
   const row = call.accounts.row("passwd", name);
-  return row === undefined ? refused(call, `user '${name}' does not exist`, 6) : fill(call, row);
+  return row === undefined ? refused(call, `user '${name}' does not exist`, 6) : fillUserRow(call, row);
 });
 
 export const commands: Commands = { usermod };

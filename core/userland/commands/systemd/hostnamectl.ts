@@ -5,7 +5,7 @@ import { RELEASE } from "../../kernel/machine.ts";
 import { writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { currentUser } from "../../../base/platform/permissions/user.ts";
 import { HOSTNAME_FILE, isHostname, staticHostname } from "../../kernel/hostname.ts";
-import { type Verb, manager, table, released } from "../shared/host-settings.ts";
+import { type Verb, verbCommand, table, osReleaseField } from "../shared/host-settings.ts";
 
 /** systemd takes capitals and blanks too, for a pretty name, and makes a host's name of what is left. */
 const plainName = (given: string): string => given.replace(/[^a-z0-9.-]/gi, "").replace(/^[.-]+|[.-]+$/g, "");
@@ -28,14 +28,14 @@ const naming: Verb = (io, { host }, [given], options) => {
   return 0;
 };
 
-const hostnamectl = manager("hostnamectl", "static transient pretty no-ask-password", "status", {
+const hostnamectl = verbCommand("hostnamectl", "static transient pretty no-ask-password", "status", {
   status: (io, shell, _, options) => {
     if (options.has("static") || options.has("transient")) return naming(io, shell, [], options);
     const [written, now] = [staticHostname(shell.host.files) ?? "(unset)", shell.host.hostname];
     return table(io, [
       ["Static hostname", written],
       ...(now === written ? [] : [["Transient hostname", now] as const]),
-      ["Operating System", released(shell, "PRETTY_NAME", "Linux")],
+      ["Operating System", osReleaseField(shell, "PRETTY_NAME", "Linux")],
       ["Kernel", `Linux ${RELEASE}`],
       ["Architecture", { x64: "x86-64" }[arch() as string] ?? arch()],
     ]);

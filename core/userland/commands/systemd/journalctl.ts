@@ -6,7 +6,7 @@ import type { JournalLine, ShellHost } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { journalText, journalTag, unitPattern, unitTime } from "./unit-status.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 
 const OPTIONS =
   "unit,u: lines,n: since,S: until,U: output,o: grep,g: priority,p: identifier,t: follow,f no-pager reverse,r pager-end,e catalog,x boot: list-boots dmesg,k full,l " +
@@ -245,5 +245,5 @@ function timeOf(text: string | undefined, now: number): number | undefined | nul
 }
 
 export const commands: Commands = {
-  journalctl: explained("journalctl [OPTION]... [FIELD=VALUE]...", OPTIONS, journalctl),
+  journalctl: withUsage("journalctl [OPTION]... [FIELD=VALUE]...", OPTIONS, journalctl),
 };

@@ -1,7 +1,7 @@
 /** service NAME ACTION: the legacy interface to the same service manager as systemctl. */
 import { UnitError } from "../../world.ts";
 import type { Commands, ShellCommand } from "../command.ts";
-import { act, lacksRights, status, told, unitName } from "./systemctl.ts";
+import { act, lacksPermission, status, unitErrorText, unitName } from "./systemctl.ts";
 
 const service: ShellCommand = async (io, shell) => {
   const [name, action] = io.argv;
@@ -22,13 +22,13 @@ const service: ShellCommand = async (io, shell) => {
     case "restart":
     case "--full-restart":
     case "force-reload":
-      if (lacksRights(io, action, name)) return 1;
+      if (lacksPermission(io, action, name)) return 1;
       try {
         await act(shell.host, action === "start" || action === "stop" ? action : "restart", name, io);
         return 0;
       } catch (error) {
         if (!(error instanceof UnitError)) throw error;
-        io.stderr.write(`${told(action, unitName(name), error)[0]}\n`);
+        io.stderr.write(`${unitErrorText(action, unitName(name), error)[0]}\n`);
         return error.code;
       }
     default:

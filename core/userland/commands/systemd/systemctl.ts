@@ -9,7 +9,7 @@ import { journalText, staleWarning, statusBlock, unitPattern } from "./unit-stat
 import { currentUser } from "../../../base/platform/permissions/user.ts";
 import { signalOf } from "../../shell/signals.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { explained, section } from "../shared/help.ts";
+import { withUsage, section } from "../shared/help.ts";
 
 const OPTIONS =
   "signal,s: lines,n: type,t: property,p: state: kill-whom: kill-who: output,o: drop-in: now no-pager full,l quiet,q all,a failed force,f no-legend " +
@@ -48,7 +48,7 @@ const systemctl: ShellCommand = async (io, shell) => {
     io.stderr.write(VERBS.has(verb) ? "Too few arguments.\n" : `Unknown command verb '${verb}'.\n`);
     return 1;
   }
-  if (!/^(list-|is-|get-|status|show|cat)/.test(verb) && lacksRights(io, verb, names[0])) return 1;
+  if (!/^(list-|is-|get-|status|show|cat)/.test(verb) && lacksPermission(io, verb, names[0])) return 1;
   const type = options.value("type");
   const wanted = options.value("state");
   const matches = (name: string): boolean =>
@@ -190,7 +190,7 @@ const systemctl: ShellCommand = async (io, shell) => {
 };
 
 /** Only root changes units; others are told so. */
-export function lacksRights(io: ProgramIo, verb: string, name: string | undefined): boolean {
+export function lacksPermission(io: ProgramIo, verb: string, name: string | undefined): boolean {
   if (currentUser().uid === 0) return false;
   io.stderr.write(`Failed to ${name === undefined ? verb : `${verb} ${unitName(name)}`}: Access denied\n`);
   return true;
@@ -224,7 +224,7 @@ async function eachUnit(
       await run(name);
     } catch (error) {
       if (!(error instanceof UnitError)) throw error;
-      const [text, exit] = told(verb, unitName(name), error);
+      const [text, exit] = unitErrorText(verb, unitName(name), error);
       io.stderr.write(`${text}\n`);
       code = exit;
     }
@@ -233,7 +233,7 @@ async function eachUnit(
 }
 
 /** A job that systemd refuses names itself; what only reads or links files speaks of those. */
-export function told(verb: string, unit: string, { code, message }: UnitError): readonly [text: string, code: number] {
+export function unitErrorText(verb: string, unit: string, { code, message }: UnitError): readonly [text: string, code: number] {
   if (code === 5 && (verb === "enable" || verb === "disable"))
     return [`Failed to ${verb} unit: Unit file ${unit} does not exist.`, 1];
   if (code === 5 && verb === "cat") return [`No files found for ${unit}.`, 1];
@@ -310,4 +310,4 @@ export async function status(io: ProgramIo, host: ShellHost, names: readonly str
 
 const USAGE = `systemctl [OPTION]... COMMAND [UNIT]...${section("Commands", [...WITHOUT_UNIT, ...VERBS, "reboot", "poweroff", "halt"])}`;
 
-export const commands: Commands = { systemctl: explained(USAGE, OPTIONS, systemctl) };
+export const commands: Commands = { systemctl: withUsage(USAGE, OPTIONS, systemctl) };

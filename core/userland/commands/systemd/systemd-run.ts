@@ -8,9 +8,9 @@ import { CalendarError, parseCalendar } from "../../../base/schedule/calendar.ts
 import { parseSpan } from "../../../base/schedule/time-span.ts";
 import { UnitError } from "../../world.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { Arguments, Refusal } from "../../tools/text/getopt.ts";
+import { Arguments, ToolError } from "../../tools/text/getopt.ts";
 import { mkdirSync, rmSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
-import { explained } from "../shared/help.ts";
+import { withUsage } from "../shared/help.ts";
 
 const FOLDER = "/run/systemd/transient";
 /** of those that it waits for, ms */
@@ -43,7 +43,7 @@ async function programOf(name: string, io: ProgramIo, { fileSystem }: ShellContr
     ? [fileSystem.resolvePath(io.cwd, name)]
     : (io.env["PATH"] ?? "/usr/bin").split(":").map((folder) => `${folder}/${name}`);
   for (const place of places) if (await fileSystem.exists(place)) return place;
-  throw new Refusal(`Failed to find executable ${name}: No such file or directory`);
+  throw new ToolError(`Failed to find executable ${name}: No such file or directory`);
 }
 
 function serviceText(options: Arguments, argv: readonly string[], io: ProgramIo): string {
@@ -68,7 +68,7 @@ function serviceText(options: Arguments, argv: readonly string[], io: ProgramIo)
 function timerText(options: Arguments): string | undefined {
   const spans = Object.entries(TIMES).flatMap(([option, key]) =>
     options.values(option).map((span) => {
-      if (parseSpan(span) === undefined) throw new Refusal(`Failed to parse timer value: ${span}`);
+      if (parseSpan(span) === undefined) throw new ToolError(`Failed to parse timer value: ${span}`);
       return `${key}=${span}`;
     }),
   );
@@ -88,7 +88,7 @@ function write({ host }: ShellControl, units: readonly (readonly [name: string, 
   const complaint = files.flatMap((file) => host.services.verify(file).complaints)[0];
   if (complaint === undefined) return;
   for (const file of files) rmSync(host.files.real(file));
-  throw new Refusal(complaint);
+  throw new ToolError(complaint);
 }
 
 /** Until it has ended. @returns its exit code */
@@ -106,21 +106,21 @@ async function end({ host }: ShellControl, name: string, signal: AbortSignal): P
 async function run(io: ProgramIo, shell: ShellControl): Promise<number> {
   const { services } = shell.host;
   const options = new Arguments(io.argv, `+${OPTIONS}`);
-  if (options.problem !== undefined) throw new Refusal(options.problem, true);
+  if (options.problem !== undefined) throw new ToolError(options.problem, true);
   const command = options.words;
   const absent = ABSENT.find((one) => options.has(one));
   if (absent !== undefined)
-    throw new Refusal(`the lab does not support ${absent.length > 1 ? "--" : "-"}${absent}`, true);
-  if (command.length === 0) throw new Refusal("Command line to execute required.");
+    throw new ToolError(`the lab does not support ${absent.length > 1 ? "--" : "-"}${absent}`, true);
+  if (command.length === 0) throw new ToolError("Command line to execute required.");
   if (command.some((one) => one.includes("\n")))
-    throw new Refusal("the lab supports only single-line commands in a unit", true);
+    throw new ToolError("the lab supports only single-line commands in a unit", true);
   const names = new Set(services.list().map(({ name }) => name));
   let count = 1;
   while (names.has(`run-u${count}.service`)) count++;
   const plain = options.value("u")?.replace(/\.(service|timer)$/, "") ?? `run-u${count}`;
   const [service, timer] = [`${plain}.service`, `${plain}.timer`];
   if (names.has(service))
-    throw new Refusal(
+    throw new ToolError(
       `Failed to start transient service unit: Unit ${service} was already loaded or has a fragment file.`,
     );
   const argv = [await programOf(command[0]!, io, shell), ...command.slice(1)];
@@ -148,12 +148,12 @@ const systemdRun: ShellCommand = async (io, shell) => {
   try {
     return await run(io, shell);
   } catch (error) {
-    if (!(error instanceof Refusal || error instanceof UnitError || error instanceof CalendarError)) throw error;
-    io.stderr.write(`${error instanceof Refusal && error.hint ? "systemd-run: " : ""}${error.message}\n`);
+    if (!(error instanceof ToolError || error instanceof UnitError || error instanceof CalendarError)) throw error;
+    io.stderr.write(`${error instanceof ToolError && error.hint ? "systemd-run: " : ""}${error.message}\n`);
     return 1;
   }
 };
 
 export const commands: Commands = {
-  "systemd-run": explained("systemd-run [OPTION]... COMMAND [ARGUMENT]...", `+${OPTIONS}`, systemdRun),
+  "systemd-run": withUsage("systemd-run [OPTION]... COMMAND [ARGUMENT]...", `+${OPTIONS}`, systemdRun),
 };

@@ -2,7 +2,7 @@
 import type { Commands, ShellControl } from "../command.ts";
 import { skewOf } from "../shared/fault-effects.ts";
 import { unitTime } from "./unit-status.ts";
-import { type Verb, manager, table } from "../shared/host-settings.ts";
+import { type Verb, verbCommand, table } from "../shared/host-settings.ts";
 
 const isTrue = (shell: ShellControl): boolean => skewOf(shell) === 0;
 
@@ -16,7 +16,7 @@ const unsettable =
     return 1;
   };
 
-const timedatectl = manager("timedatectl", "no-pager no-ask-password adjust-system-clock property,p: value", "status", {
+const timedatectl = verbCommand("timedatectl", "no-pager no-ask-password adjust-system-clock property,p: value", "status", {
   status: (io, shell) => {
     const now = unitTime(Date.now() + skewOf(shell));
     return table(io, [

@@ -1,8 +1,8 @@
 /** GNU base64 and base32, which wrap their output at 76 characters. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 
 const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
@@ -68,7 +68,7 @@ async function read(call: Tool, file: string, { decode, whole, foreign }: Code):
   // what can be read of the rest comes out before the complaint
   const rest = /^[A-Za-z0-9+/]*/.exec(text.slice(right.length))![0];
   call.io.stdout.write(decode(right + rest));
-  if (right !== text) throw new Refusal("invalid input");
+  if (right !== text) throw new ToolError("invalid input");
 }
 
 const coder =
@@ -76,14 +76,14 @@ const coder =
   async (call: Tool): Promise<void> => {
     call.noMoreThan(1);
     const width = call.value("w") ?? "76";
-    if (!/^\d+$/.test(width)) throw new Refusal(`invalid wrap size: ‘${width}’`);
+    if (!/^\d+$/.test(width)) throw new ToolError(`invalid wrap size: ‘${width}’`);
     const file = call.words[0] ?? "-";
     try {
       await (call.has("d") ? read(call, file, code) : written(call, file, code.encode, Number(width)));
     } catch (error) {
-      if (error instanceof Refusal || call.io.signal.aborted) throw error;
+      if (error instanceof ToolError || call.io.signal.aborted) throw error;
       const why = fileError(error);
-      throw new Refusal(why === "Is a directory" ? `read error: ${why}` : `${named(file)}: ${why}`);
+      throw new ToolError(why === "Is a directory" ? `read error: ${why}` : `${quotedIfNeeded(file)}: ${why}`);
     }
   };
 

@@ -2,7 +2,7 @@
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 
 /** A byte that has no picture: ^A, M-C */
 function picture(byte: number): string {
@@ -67,7 +67,7 @@ async function cat(call: Tool): Promise<number | void> {
         if (io.signal.aborted) return 130;
       }
     } catch (error) {
-      call.fail(`${named(file)}: ${fileError(error)}`);
+      call.fail(`${quotedIfNeeded(file)}: ${fileError(error)}`);
     }
   }
   if (shown !== undefined) call.write(shown.end());

@@ -3,7 +3,7 @@ import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { bytesOf } from "../shared/sizes.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 /** A byte as `cmp -b` shows it. */
 function shown(byte: number): string {
@@ -28,7 +28,7 @@ class Side {
   async fill(): Promise<void> {
     while (this.data.length === 0) {
       const next = await this.pieces.next().catch((error: unknown) => {
-        throw new Refusal(`${this.name}: ${fileError(error)}`);
+        throw new ToolError(`${this.name}: ${fileError(error)}`);
       });
       if (next.done === true) return;
       this.data = next.value.subarray(this.skip);
@@ -119,14 +119,14 @@ async function compare(call: Tool, one: Side, other: Side, limit: number): Promi
 
 async function cmp(call: Tool): Promise<number> {
   const [first, second = "-", skipFirst, skipSecond] = call.words;
-  if (first === undefined) throw new Refusal("missing operand after 'cmp'", true);
+  if (first === undefined) throw new ToolError("missing operand after 'cmp'", true);
   const [, a, b] = /^([^:]*)(?::(.*))?$/.exec(call.value("i") ?? "0")!;
   const one = new Side(call, first, bytesOf(skipFirst ?? a!) ?? 0);
   const other = new Side(call, second, bytesOf(skipSecond ?? b ?? a!) ?? 0);
   try {
     return await compare(call, one, other, bytesOf(call.value("n") ?? "") ?? Infinity);
   } catch (error) {
-    if (error instanceof Refusal && call.has("s")) return 2;
+    if (error instanceof ToolError && call.has("s")) return 2;
     throw error;
   } finally {
     await Promise.all([one.close(), other.close()]);

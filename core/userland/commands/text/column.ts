@@ -2,8 +2,8 @@
 import { textWidth } from "../../line-editor/width.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 
 const USUAL_COLUMNS = 80;
 const TAB = 8;
@@ -70,7 +70,7 @@ async function column(call: Tool): Promise<void> {
     try {
       text += (await call.bytes(file)).toString();
     } catch (error) {
-      throw new Refusal(`${named(file)}: ${fileError(error)}`);
+      throw new ToolError(`${quotedIfNeeded(file)}: ${fileError(error)}`);
     }
   }
   const lines = text.split("\n").filter((line) => line.trim() !== "");

@@ -5,9 +5,9 @@ import { textOf } from "../../tools/text/bytes.ts";
 import type { Expression } from "../../tools/text/expression.ts";
 import type { Commands } from "../command.ts";
 import { expressionOf } from "../shared/regex-argument.ts";
-import { writeMade } from "../shared/umask.ts";
+import { writeWithUmask } from "../shared/umask.ts";
 import { quoted } from "../shared/quoted.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 interface Cut {
   /** as errors name it */
@@ -24,14 +24,14 @@ function cutOf(word: string): Cut {
   const shown = `‘${word.replaceAll("\\", "\\\\")}’`;
   const mark = /^[/%]/.exec(word)?.[0];
   if (mark === undefined) {
-    if (!/^\d+$/.test(word)) throw new Refusal(`${shown}: invalid pattern`);
-    if (Number(word) === 0) throw new Refusal(`${word}: line number must be greater than zero`);
+    if (!/^\d+$/.test(word)) throw new ToolError(`${shown}: invalid pattern`);
+    if (Number(word) === 0) throw new ToolError(`${word}: line number must be greater than zero`);
     return { shown, at: Number(word), offset: 0, skips: false, repeats: 0 };
   }
   const end = word.lastIndexOf(mark);
-  if (end === 0) throw new Refusal(`${word}: closing delimiter '${mark}' missing`);
+  if (end === 0) throw new ToolError(`${word}: closing delimiter '${mark}' missing`);
   const at = expressionOf(word.slice(1, end), { extended: false }, `${shown}: invalid regular expression: `);
-  if (!/^([+-]?\d+)?$/.test(word.slice(end + 1))) throw new Refusal(`${shown}: integer expected after delimiter`);
+  if (!/^([+-]?\d+)?$/.test(word.slice(end + 1))) throw new ToolError(`${shown}: integer expected after delimiter`);
   return { shown, at, offset: Number(word.slice(end + 1)), skips: mark === "%", repeats: 0 };
 }
 
@@ -49,7 +49,7 @@ function cutsOf(words: readonly string[]): Cut[] {
     cuts.push(cut);
     if (typeof cut.at !== "number") continue;
     if (cut.at < lastLine)
-      throw new Refusal(`line number ${cut.shown} is smaller than preceding line number, ${lastLine}`);
+      throw new ToolError(`line number ${cut.shown} is smaller than preceding line number, ${lastLine}`);
     lastLine = cut.at;
   }
   return cuts;
@@ -116,22 +116,22 @@ class Cutter {
       String(made.length).padStart(Number(width), zero || " "),
     );
     made.push((call.value("f") ?? "xx") + suffix);
-    writeMade(call.io, made.at(-1)!, Buffer.from(text, "latin1"));
+    writeWithUmask(call.io, made.at(-1)!, Buffer.from(text, "latin1"));
     if (!call.has("s") && !call.has("q")) call.io.stdout.write(`${text.length}\n`);
   }
 
   private fail({ shown }: Cut, why: string, time = 0): never {
     if (!this.call.has("k")) for (const name of this.made) unlinkSync(this.call.io.path(name));
-    throw new Refusal(`${shown}: ${why}${time === 0 ? "" : ` on repetition ${time}`}`);
+    throw new ToolError(`${shown}: ${why}${time === 0 ? "" : ` on repetition ${time}`}`);
   }
 }
 
 async function csplit(call: Tool): Promise<void> {
   const [file, words] = [call.operand(0), call.words.slice(1)];
-  if (words.length === 0) throw new Refusal(`missing operand after ‘${file}’`, true);
-  if (!/%0?\d*[diu]/.test(call.value("b") ?? "%d")) throw new Refusal("missing % conversion specification in suffix");
+  if (words.length === 0) throw new ToolError(`missing operand after ‘${file}’`, true);
+  if (!/%0?\d*[diu]/.test(call.value("b") ?? "%d")) throw new ToolError("missing % conversion specification in suffix");
   const text = await call.text(file).catch((error: unknown) => {
-    throw new Refusal(`cannot open ${quoted(file)} for reading: ${fileError(error)}`);
+    throw new ToolError(`cannot open ${quoted(file)} for reading: ${fileError(error)}`);
   });
   await new Cutter(call, text.match(/[^\n]*\n|[^\n]+/g) ?? []).run(cutsOf(words));
 }

@@ -1,6 +1,6 @@
 /** cut: selects fields, characters or bytes from each line. */
 import type { Commands } from "../command.ts";
-import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
+import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
 
 /** Places from 1, both ends included. */
 type Range = readonly [from: number, to: number];
@@ -10,12 +10,12 @@ function rangesOf(list: string, isField: boolean): Range[] {
   const ranges = list.split(/[, ]/).map((one): Range => {
     const [, from, dash, to] = /^(\d*)(-?)(\d*)$/.exec(one) ?? [];
     if (from === undefined)
-      throw new Refusal(isField ? `invalid field value ‘${one}’` : `invalid byte/character position ‘${one}’`, true);
-    if (dash === "-" && from === "" && to === "") throw new Refusal("invalid range with no endpoint: -", true);
+      throw new ToolError(isField ? `invalid field value ‘${one}’` : `invalid byte/character position ‘${one}’`, true);
+    if (dash === "-" && from === "" && to === "") throw new ToolError("invalid range with no endpoint: -", true);
     if (from === "0" || to === "0" || one === "")
-      throw new Refusal(isField ? "fields are numbered from 1" : "byte/character positions are numbered from 1", true);
+      throw new ToolError(isField ? "fields are numbered from 1" : "byte/character positions are numbered from 1", true);
     const range: Range = [Number(from || 1), dash === "" ? Number(from) : Number(to || Infinity)];
-    if (range[0] > range[1]) throw new Refusal("invalid decreasing range", true);
+    if (range[0] > range[1]) throw new ToolError("invalid decreasing range", true);
     return range;
   });
   const merged: Range[] = [];
@@ -36,17 +36,17 @@ function othersThan(ranges: readonly Range[]): Range[] {
 function cutter(call: Tool): (line: string) => string | undefined {
   const kinds = call.given.filter(({ name }) => /^[bcf]$/.test(name));
   const kind = kinds[0];
-  if (kind === undefined) throw new Refusal("you must specify a list of bytes, characters, or fields", true);
-  if (kinds.length > 1) throw new Refusal("only one list may be specified", true);
+  if (kind === undefined) throw new ToolError("you must specify a list of bytes, characters, or fields", true);
+  if (kinds.length > 1) throw new ToolError("only one list may be specified", true);
   const isField = kind.name === "f";
   const listed = rangesOf(kind.value!, isField);
   const given = call.value("d");
   if (given !== undefined && !isField)
-    throw new Refusal("an input delimiter may be specified only when operating on fields", true);
+    throw new ToolError("an input delimiter may be specified only when operating on fields", true);
   if (call.has("s") && !isField)
-    throw new Refusal("suppressing non-delimited lines makes sense\n\tonly when operating on fields", true);
+    throw new ToolError("suppressing non-delimited lines makes sense\n\tonly when operating on fields", true);
   const delimiter = Buffer.from(given === "" ? "\0" : (given ?? "\t")).toString("latin1");
-  if ([...(given ?? "\t")].length > 1) throw new Refusal("the delimiter must be a single character", true);
+  if ([...(given ?? "\t")].length > 1) throw new ToolError("the delimiter must be a single character", true);
   const between = call.value("output-delimiter");
   const ranges = call.has("complement") ? othersThan(listed) : listed;
   if (!isField) return (line) => ranges.flatMap(([from, to]) => line.slice(from - 1, to) || []).join(between ?? "");

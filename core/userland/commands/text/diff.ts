@@ -9,9 +9,9 @@ import { sameBytes } from "./cmp.ts";
 import type { Commands } from "../command.ts";
 import { expressionOf } from "../shared/regex-argument.ts";
 import { namePattern } from "../../tools/text/patterns.ts";
-import { isFolder, statOf } from "../shared/file-lookup.ts";
+import { isDirectoryAt, statOf } from "../shared/file-lookup.ts";
 import { Columns } from "./diff-columns.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { readdirSync } from "../../../base/platform/permissions/fs.ts";
 import { missingFileReason } from "../../../programs/why-absent.ts";
 
@@ -183,8 +183,8 @@ class Comparison {
 
   constructor(private readonly call: Tool) {
     const context = call.value("U") ?? call.value("C");
-    if (context !== undefined && !/^\d+$/.test(context)) throw new Refusal(`invalid context length '${context}'`, true);
-    if (!/^[1-9]\d*$/.test(call.value("W") ?? "1")) throw new Refusal(`invalid width '${call.value("W")!}'`, true);
+    if (context !== undefined && !/^\d+$/.test(context)) throw new ToolError(`invalid context length '${context}'`, true);
+    if (!/^[1-9]\d*$/.test(call.value("W") ?? "1")) throw new ToolError(`invalid width '${call.value("W")!}'`, true);
     this.context = context !== undefined ? Number(context) : call.has("u") || call.has("c") ? 3 : undefined;
     this.excluded = call.values("x").map((one) => namePattern(one));
     this.ignored = call.values("I").map((text) => expressionOf(text, { extended: false }, `${text}: `));
@@ -194,8 +194,8 @@ class Comparison {
     const { call } = this;
     const { io, words } = call;
     const [a, b] = words;
-    if (a === undefined || b === undefined) throw new Refusal(`missing operand after '${a ?? "diff"}'`, true);
-    if (words.length > 2) throw new Refusal(`extra operand '${words[2]!}'`, true);
+    if (a === undefined || b === undefined) throw new ToolError(`missing operand after '${a ?? "diff"}'`, true);
+    if (words.length > 2) throw new ToolError(`extra operand '${words[2]!}'`, true);
     const missing = [a, b].filter(
       (name) => name !== "-" && statOf(io, name) === undefined && !name.startsWith("/dev/"),
     );
@@ -203,7 +203,7 @@ class Comparison {
       for (const name of missing) call.fail(`${name}: ${missingFileReason(io, name)}`);
       return 2;
     }
-    const [isFolderA, isFolderB] = [a !== "-" && isFolder(io, a), b !== "-" && isFolder(io, b)];
+    const [isFolderA, isFolderB] = [a !== "-" && isDirectoryAt(io, a), b !== "-" && isDirectoryAt(io, b)];
     if (isFolderA && isFolderB) return this.folders(a, b);
     // a folder stands for its file of the other's name
     return this.files(
@@ -296,7 +296,7 @@ class Comparison {
     const { call } = this;
     const { io } = call;
     const namesIn = (folder: string): string[] =>
-      (isFolder(io, folder) ? readdirSync(io.path(folder)).map(shownName) : []).filter(
+      (isDirectoryAt(io, folder) ? readdirSync(io.path(folder)).map(shownName) : []).filter(
         (name) => !this.excluded.some((one) => one.test(name)),
       );
     const [inA, inB] = [namesIn(a), namesIn(b)];
@@ -305,7 +305,7 @@ class Comparison {
     for (const name of [...new Set([...inA, ...inB])].sort()) {
       const [one, other] = [posix.join(a, name), posix.join(b, name)];
       const isAlone = !(inA.includes(name) && inB.includes(name));
-      const [isFolderA, isFolderB] = [isFolder(io, one), isFolder(io, other)];
+      const [isFolderA, isFolderB] = [isDirectoryAt(io, one), isDirectoryAt(io, other)];
       if (isAlone && (!call.has("N") || ((isFolderA || isFolderB) && !call.has("r")))) {
         io.stdout.write(`Only in ${inA.includes(name) ? a : b}: ${name}\n`);
         status = Math.max(status, 1);

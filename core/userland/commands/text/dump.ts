@@ -1,8 +1,8 @@
 /** Shared by od, xxd and hexdump: reads input in rows of bytes. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import { bytesOf } from "../shared/sizes.ts";
-import { Refusal, type Tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
+import { ToolError, type Tool } from "../shared/tool.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 
 export const visible = (row: Buffer): string => row.toString("latin1").replace(/[^\x20-\x7e]/g, ".");
 
@@ -13,7 +13,7 @@ export function numberOf(text: string | undefined, otherwise: number): number {
     : /^0[0-7]+$/.test(text)
       ? Number.parseInt(text, 8)
       : bytesOf(text);
-  if (value === undefined) throw new Refusal(`invalid number ‘${text}’`);
+  if (value === undefined) throw new ToolError(`invalid number ‘${text}’`);
   return value;
 }
 
@@ -86,7 +86,7 @@ export class Dump {
         }
       } catch (error) {
         if (call.io.signal.aborted) throw error;
-        call.fail(`${named(file)}: ${fileError(error)}`);
+        call.fail(`${quotedIfNeeded(file)}: ${fileError(error)}`);
       }
     }
   }

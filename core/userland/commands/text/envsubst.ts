@@ -1,16 +1,16 @@
 /** envsubst: substitutes environment variables in a template, such as a unit file or a manifest. */
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const VARIABLE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g;
 
 async function envsubst(call: Tool): Promise<void> {
   const [wanted, ...more] = call.words;
-  if (more.length > 0) throw new Refusal("too many arguments");
+  if (more.length > 0) throw new ToolError("too many arguments");
   const names =
     wanted === undefined ? undefined : [...wanted.matchAll(VARIABLE)].map(([, bare, braced]) => bare ?? braced!);
   if (call.has("v")) {
-    if (names === undefined) throw new Refusal("missing arguments");
+    if (names === undefined) throw new ToolError("missing arguments");
     return call.write(names.map((name) => `${name}\n`).join(""));
   }
   const filled = (whole: string, bare: string | undefined, braced: string): string => {

@@ -1,7 +1,7 @@
 /** expr: evaluates arithmetic, comparison and string expressions. */
 import type { Commands, ShellCommand } from "../command.ts";
 import { expressionOf } from "../shared/regex-argument.ts";
-import { Refusal } from "../../tools/text/getopt.ts";
+import { ToolError } from "../../tools/text/getopt.ts";
 
 const INTEGER = /^-?\d+$/;
 const isTrue = (value: string): boolean => value !== "" && !/^-?0+$/.test(value);
@@ -29,7 +29,7 @@ class Expression {
 
   all(): string {
     const value = this.either();
-    if (this.at < this.words.length) throw new Refusal(`syntax error: unexpected argument ‘${this.words[this.at]!}’`);
+    if (this.at < this.words.length) throw new ToolError(`syntax error: unexpected argument ‘${this.words[this.at]!}’`);
     return value;
   }
 
@@ -41,7 +41,7 @@ class Expression {
   }
   private next(): string {
     const word = this.words[this.at++];
-    if (word === undefined) throw new Refusal(`syntax error: missing argument after ‘${this.words.at(-1)!}’`);
+    if (word === undefined) throw new ToolError(`syntax error: missing argument after ‘${this.words.at(-1)!}’`);
     return word;
   }
 
@@ -86,7 +86,7 @@ class Expression {
     let value = this.match();
     for (let operator = this.taken(["*", "/", "%"]); operator !== undefined; operator = this.taken(["*", "/", "%"])) {
       const [a, b] = this.numbers(value, this.match());
-      if (operator !== "*" && b === 0n) throw new Refusal("division by zero");
+      if (operator !== "*" && b === 0n) throw new ToolError("division by zero");
       value = String(operator === "*" ? a * b : operator === "/" ? a / b : a % b);
     }
     return value;
@@ -97,7 +97,7 @@ class Expression {
     return value;
   }
   private numbers(a: string, b: string): [bigint, bigint] {
-    if (!INTEGER.test(a) || !INTEGER.test(b)) throw new Refusal("non-integer argument");
+    if (!INTEGER.test(a) || !INTEGER.test(b)) throw new ToolError("non-integer argument");
     return [BigInt(a), BigInt(b)];
   }
 
@@ -107,14 +107,14 @@ class Expression {
       case "(": {
         const value = this.either();
         if (this.words[this.at] === undefined)
-          throw new Refusal(`syntax error: expecting ')' after ‘${this.words.at(-1)!}’`);
+          throw new ToolError(`syntax error: expecting ')' after ‘${this.words.at(-1)!}’`);
         if (this.words[this.at] !== ")")
-          throw new Refusal(`syntax error: expecting ')' instead of ‘${this.words[this.at]!}’`);
+          throw new ToolError(`syntax error: expecting ')' instead of ‘${this.words[this.at]!}’`);
         this.at++;
         return value;
       }
       case ")":
-        throw new Refusal("syntax error: unexpected ')'");
+        throw new ToolError("syntax error: unexpected ')'");
       case "+":
         return this.next();
       case "length":
@@ -138,12 +138,12 @@ class Expression {
 const expr: ShellCommand = (io) => {
   const words = io.argv[0] === "--" ? io.argv.slice(1) : io.argv;
   try {
-    if (words.length === 0) throw new Refusal("missing operand", true);
+    if (words.length === 0) throw new ToolError("missing operand", true);
     const value = new Expression(words).all();
     io.stdout.write(`${value}\n`);
     return Promise.resolve(isTrue(value) ? 0 : 1);
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof ToolError)) throw error;
     io.stderr.write(`expr: ${error.message}\n${error.hint ? "Try 'expr --help' for more information.\n" : ""}`);
     return Promise.resolve(2);
   }

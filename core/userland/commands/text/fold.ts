@@ -1,8 +1,8 @@
 /** fold: wraps long lines, including an infinite one: `tr -dc a-z < /dev/urandom | fold -w 32 | head -n 1`. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 
 const TAB = 8;
 
@@ -56,7 +56,7 @@ class Folding {
 
 async function fold(call: Tool): Promise<void> {
   const width = call.value("w") ?? "80";
-  if (!/^[1-9]\d*$/.test(width)) throw new Refusal(`invalid number of columns: ‘${width}’`);
+  if (!/^[1-9]\d*$/.test(width)) throw new ToolError(`invalid number of columns: ‘${width}’`);
   const folding = new Folding(Number(width), call.has("b"), call.has("s"));
   for (const file of call.words.length === 0 ? ["-"] : call.words) {
     try {
@@ -65,7 +65,7 @@ async function fold(call: Tool): Promise<void> {
         await call.io.stdout.drained?.();
       }
     } catch (error) {
-      call.fail(`${named(file)}: ${fileError(error)}`);
+      call.fail(`${quotedIfNeeded(file)}: ${fileError(error)}`);
     }
     call.write(folding.end());
   }

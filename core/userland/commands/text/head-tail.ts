@@ -98,7 +98,7 @@ export async function rest({ io, pieces, count, bytes }: Excerpt): Promise<void>
 }
 
 /** Holds back no more than the end, and shows either that or what is in front of it. */
-export async function parted({ io, pieces, count, bytes }: Excerpt, shown: "front" | "end"): Promise<void> {
+export async function splitAtTail({ io, pieces, count, bytes }: Excerpt, shown: "front" | "end"): Promise<void> {
   const held: { readonly chunk: Buffer; readonly size: number }[] = [];
   let all = 0;
   for await (const chunk of pieces) {
@@ -117,12 +117,12 @@ export async function parted({ io, pieces, count, bytes }: Excerpt, shown: "fron
 }
 
 export const headOf = (excerpt: Excerpt, sign: string): Promise<void> =>
-  sign === "-" ? parted(excerpt, "front") : first(excerpt);
+  sign === "-" ? splitAtTail(excerpt, "front") : first(excerpt);
 
-export const ENDS = "lines,n: bytes,c: sleep-interval,s: pid: quiet,q,silent verbose,v retry";
-export const TAIL = `${ENDS} follow,f:: F`;
+export const HEAD_OPTIONS = "lines,n: bytes,c: sleep-interval,s: pid: quiet,q,silent verbose,v retry";
+export const TAIL_OPTIONS = `${HEAD_OPTIONS} follow,f:: F`;
 
-export function ends(program: "head" | "tail", part: typeof headOf): ShellCommand {
+export function headOrTailCommand(program: "head" | "tail", part: typeof headOf): ShellCommand {
   return async (io, shell) => {
     const refuse = (why: string): number => {
       io.stderr.write(`${program}: ${why}\n`);
@@ -133,7 +133,7 @@ export function ends(program: "head" | "tail", part: typeof headOf): ShellComman
     const argv = io.argv.map((word, at) =>
       /^-[ncs]$/.test(io.argv[at - 1] ?? "") ? word : word.replace(old, "--lines=$1"),
     );
-    const options = new Arguments(argv, program === "tail" ? TAIL : ENDS);
+    const options = new Arguments(argv, program === "tail" ? TAIL_OPTIONS : HEAD_OPTIONS);
     const follows = options.has("follow") || options.has("F");
     if (options.problem !== undefined)
       return refuse(`${options.problem}\nTry '${program} --help' for more information.`);

@@ -1,7 +1,7 @@
 /** hexdump and hd: print bytes in a built-in format or a given one, as in `hexdump -ve '1/1 "%02x"'`. */
 import type { Commands } from "../command.ts";
 import { Dump, visible } from "./dump.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const ROW = 16;
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", "0": "\0", "\\": "\\", '"': '"' };
@@ -21,7 +21,7 @@ function unitsOf(text: string): Unit[] {
       .join("")
       .trim() !== text.trim()
   )
-    throw new Refusal(`bad format {${text}}`);
+    throw new ToolError(`bad format {${text}}`);
   return units.map(([, times, bytes, format]) => {
     const takes = /%(?!_a|%)/.test(format!);
     return {
@@ -99,7 +99,7 @@ async function hexdump(call: Tool): Promise<void> {
   const units = call.values("e").flatMap(unitsOf);
   if (units.length === 0) return rows(call, dump);
   const round = units.reduce((sum, { times, bytes }) => sum + times * bytes, 0);
-  if (round === 0) throw new Refusal("the format consumes no bytes");
+  if (round === 0) throw new ToolError("the format consumes no bytes");
   for await (const batch of dump.batches(round)) call.write(formatted(batch, dump.at, units));
 }
 

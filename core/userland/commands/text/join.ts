@@ -1,6 +1,6 @@
 /** join: joins the lines of two sorted files on a common field. */
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { byBytes, readLines } from "./sorted-lines.ts";
 
 interface Row {
@@ -15,7 +15,7 @@ async function join(call: Tool): Promise<void> {
   const end = call.has("z") ? "\0" : "\n";
   const both = call.value("j") ?? "1";
   const keys = [call.value("1") ?? both, call.value("2") ?? both].map((text) => {
-    if (!/^[1-9]\d*$/.test(text)) throw new Refusal(`invalid field number: ‘${text}’`);
+    if (!/^[1-9]\d*$/.test(text)) throw new ToolError(`invalid field number: ‘${text}’`);
     return Number(text) - 1;
   });
   const rows = async (at: 0 | 1): Promise<Row[]> =>

@@ -1,5 +1,5 @@
 /** nano, also installed as `editor`. The implementation is in editors/. */
 import type { Commands } from "../command.ts";
-import { editor } from "../shared/run-editor.ts";
+import { editorCommand } from "../shared/run-editor.ts";
 
-export const commands: Commands = { nano: editor("nano"), editor: editor("nano") };
+export const commands: Commands = { nano: editorCommand("nano"), editor: editorCommand("nano") };

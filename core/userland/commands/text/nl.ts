@@ -2,13 +2,13 @@
 import { textOf } from "../../tools/text/bytes.ts";
 import type { Commands } from "../command.ts";
 import { expressionOf } from "../shared/regex-argument.ts";
-import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
+import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
 import { latin1 } from "./latin1.ts";
 
 function numberOf(call: Tool, option: string, otherwise: number, what: string): number {
   const text = call.value(option);
   if (text === undefined) return otherwise;
-  if (!/^-?\d+$/.test(text)) throw new Refusal(`${what}: ‘${text}’`);
+  if (!/^-?\d+$/.test(text)) throw new ToolError(`${what}: ‘${text}’`);
   return Number(text);
 }
 
@@ -23,14 +23,14 @@ async function nl(call: Tool): Promise<void> {
   };
   for (const [part, style] of Object.entries(styles))
     if (!/^(?:[atn]$|p)/.test(style))
-      throw new Refusal(`invalid ${{ 1: "footer", 2: "body", 3: "header" }[part]!} numbering style: ‘${style}’`, true);
+      throw new ToolError(`invalid ${{ 1: "footer", 2: "body", 3: "header" }[part]!} numbering style: ‘${style}’`, true);
   const width = numberOf(call, "w", 6, "invalid line number field width");
   const step = numberOf(call, "i", 1, "invalid line number increment");
   const start = numberOf(call, "v", 1, "invalid starting line number");
   const blanks = numberOf(call, "l", 1, "invalid line number of blank lines");
   const between = latin1(call.value("s") ?? "\t");
   const format = call.value("n") ?? "rn";
-  if (!/^(ln|rn|rz)$/.test(format)) throw new Refusal(`invalid line numbering format: ‘${format}’`, true);
+  if (!/^(ln|rn|rz)$/.test(format)) throw new ToolError(`invalid line numbering format: ‘${format}’`, true);
   const shown = (number: number): string =>
     format === "ln" ? String(number).padEnd(width) : String(number).padStart(width, format === "rz" ? "0" : " ");
   let [number, part, empty] = [start, 2, 0];

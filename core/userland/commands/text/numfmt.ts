@@ -1,6 +1,6 @@
 /** numfmt: converts numbers to and from human-readable sizes. */
 import type { Commands } from "../command.ts";
-import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
+import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
 import { decimals } from "./decimals.ts";
 
 const UNITS = "KMGTPEZY";
@@ -9,10 +9,10 @@ function read(call: Tool, text: string): number {
   const [, digits, unit = "", i = ""] = /^(-?\d+(?:\.\d+)?)(?: ?([KMGTPEZYk])(i?))?$/.exec(text) ?? [];
   const from = call.value("from") ?? "none";
   if (digits === undefined)
-    throw new Refusal(/^-?\d/.test(text) ? `invalid suffix in input: ‘${text}’` : `invalid number: ‘${text}’`);
-  if (unit !== "" && from === "none") throw new Refusal(`rejecting suffix in input: ‘${text}’ (consider using --from)`);
+    throw new ToolError(/^-?\d/.test(text) ? `invalid suffix in input: ‘${text}’` : `invalid number: ‘${text}’`);
+  if (unit !== "" && from === "none") throw new ToolError(`rejecting suffix in input: ‘${text}’ (consider using --from)`);
   if (from === "iec-i" && unit !== "" && i === "")
-    throw new Refusal(`missing 'i' suffix in input: ‘${text}’ (e.g Ki/Mi/Gi)`);
+    throw new ToolError(`missing 'i' suffix in input: ‘${text}’ (e.g Ki/Mi/Gi)`);
   const base = from === "si" || (from === "auto" && i === "") ? 1000 : 1024;
   return Number(digits) * base ** (UNITS.indexOf(unit.toUpperCase() || "-") + 1) * Number(call.value("from-unit") ?? 1);
 }
@@ -91,7 +91,7 @@ async function numfmt(call: Tool): Promise<number> {
       call.io.stdout.write(`${at < header && call.words.length === 0 ? text : line(text)}\n`);
     } catch (error) {
       const how = call.value("invalid") ?? "abort";
-      if (!(error instanceof Refusal) || how === "abort") throw error;
+      if (!(error instanceof ToolError) || how === "abort") throw error;
       if (how !== "ignore") call.fail(error.message);
       call.io.stdout.write(`${text}\n`);
       code = how === "fail" ? 2 : 0;

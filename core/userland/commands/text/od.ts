@@ -1,6 +1,6 @@
 /** od: prints bytes as numbers and characters. */
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { visible, numberOf, Dump } from "./dump.ts";
 
 /** How one kind of number is shown, and how wide. */
@@ -50,7 +50,7 @@ function kindOf(text: string): Kind {
     };
   const bytes = SIZES[size] ?? Number(size);
   if (letter === "" || ![1, 2, 4, 8].includes(bytes))
-    throw new Refusal(`invalid character '${text[0]!}' in type string ‘${text}’`);
+    throw new ToolError(`invalid character '${text[0]!}' in type string ‘${text}’`);
   if (letter === "f")
     return {
       bytes: size === "" ? 8 : bytes,
@@ -100,7 +100,7 @@ async function od(call: Tool): Promise<void> {
   const kinds = (types.length > 0 ? types : ["o2"]).map(kindOf);
   const radix = call.value("A") ?? "o";
   if (!/^[doxn]$/.test(radix))
-    throw new Refusal(`invalid output address radix '${radix}'; it must be one character from [doxn]`);
+    throw new ToolError(`invalid output address radix '${radix}'; it must be one character from [doxn]`);
   const address = (at: number): string =>
     radix === "n" ? "" : at.toString({ d: 10, o: 8, x: 16 }[radix]).padStart(radix === "x" ? 6 : 7, "0");
   const dump = new Dump(call, call.value("j"), call.value("N"));

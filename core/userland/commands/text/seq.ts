@@ -1,7 +1,7 @@
 /** seq: prints a sequence of numbers. */
 import { exponential, fixed, general } from "../../tools/text/number-format.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { decimals } from "./decimals.ts";
 
 const NUMBER = /^[+-]?(?:inf(?:inity)?|\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/;
@@ -35,21 +35,21 @@ function formatted(format: string, value: number): string {
 
 async function seq(call: Tool): Promise<number> {
   const { words } = call;
-  if (words.length === 0) throw new Refusal("missing operand", true);
+  if (words.length === 0) throw new ToolError("missing operand", true);
   call.noMoreThan(3);
   for (const word of words)
-    if (!NUMBER.test(word)) throw new Refusal(`invalid floating point argument: ‘${word}’`, true);
+    if (!NUMBER.test(word)) throw new ToolError(`invalid floating point argument: ‘${word}’`, true);
   const [from, step, to] = [words.length > 1 ? words[0]! : "1", words.length > 2 ? words[1]! : "1", words.at(-1)!];
-  if (Number(step) === 0) throw new Refusal(`invalid Zero increment value: ‘${step}’`, true);
+  if (Number(step) === 0) throw new ToolError(`invalid Zero increment value: ‘${step}’`, true);
   const format = call.value("f");
   if (format !== undefined && !/^(?:[^%]|%%)*%[-+ 0#]*\d*(?:\.\d+)?[aefgAEFG](?:[^%]|%%)*$/.test(format))
-    throw new Refusal(
+    throw new ToolError(
       /%/.test(format.replaceAll("%%", ""))
         ? `format ‘${format}’ has unknown %${/%[-+ 0#]*[\d.]*(.?)/.exec(format)![1]!} directive`
         : `format ‘${format}’ has no % directive`,
     );
   if (format !== undefined && call.has("w"))
-    throw new Refusal("format string may not be specified when printing equal width strings", true);
+    throw new ToolError("format string may not be specified when printing equal width strings", true);
   const places = Math.max(decimals(from), decimals(step));
   // counted in the last place, so that no fractions add up
   const scale = 10 ** Math.max(places, decimals(to));

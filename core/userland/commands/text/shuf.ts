@@ -1,8 +1,8 @@
 /** shuf: prints lines in random order. */
 import { randomInt } from "node:crypto";
 import type { Commands } from "../command.ts";
-import { writeMade } from "../shared/umask.ts";
-import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
+import { writeWithUmask } from "../shared/umask.ts";
+import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
 import { latin1 } from "./latin1.ts";
 
 /** So many lines are drawn before one waits for who reads. */
@@ -13,16 +13,16 @@ async function shuf(call: Tool): Promise<void> {
   const range = call.value("i");
   const [, low, high] = /^(\d+)-(\d+)$/.exec(range ?? "") ?? [];
   if (range !== undefined && (low === undefined || Number(low) > Number(high) + 1))
-    throw new Refusal(`invalid input range: ‘${range}’`);
+    throw new ToolError(`invalid input range: ‘${range}’`);
   const count = call.value("n");
-  if (count !== undefined && !/^\d+$/.test(count)) throw new Refusal(`invalid line count: ‘${count}’`);
+  if (count !== undefined && !/^\d+$/.test(count)) throw new ToolError(`invalid line count: ‘${count}’`);
   if (!call.has("e")) call.noMoreThan(range === undefined ? 1 : 0);
   const lines = low !== undefined ? [] : call.has("e") ? call.words.map(latin1) : linesOf(await call.allText(), end);
   // the numbers of a range are not made before they are drawn
   const lineAt = (at: number): string => (low === undefined ? lines[at]! : String(Number(low) + at));
   let left = low === undefined ? lines.length : Number(high) - Number(low) + 1;
   const most = count === undefined ? Infinity : Number(count);
-  if (call.has("r") && left === 0 && most > 0) throw new Refusal("no lines to repeat");
+  if (call.has("r") && left === 0 && most > 0) throw new ToolError("no lines to repeat");
   const drawn: string[] = [];
   const moved = new Map<number, number>();
   for (let done = 0; left > 0 && done < most; done++) {
@@ -38,7 +38,7 @@ async function shuf(call: Tool): Promise<void> {
   const text = drawn.map((line) => line + end).join("");
   const output = call.value("o");
   if (output === undefined) call.write(text);
-  else writeMade(call.io, output, Buffer.from(text, "latin1"));
+  else writeWithUmask(call.io, output, Buffer.from(text, "latin1"));
 }
 
 export const commands: Commands = {

@@ -2,9 +2,9 @@
 import { createHash, randomBytes } from "node:crypto";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { writeMade } from "../shared/umask.ts";
-import { named } from "../shared/quoted.ts";
-import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
+import { writeWithUmask } from "../shared/umask.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
+import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
 import { compareVersions } from "../shared/version-order.ts";
 
 const SPEC =
@@ -83,7 +83,7 @@ function drawn(): Order {
 
 function orderOf(letters: string): Order {
   const kinds = [...new Set(letters)].filter((letter) => letter in ORDERS || letter === "R");
-  if (kinds.length > 1) throw new Refusal(`options '-${kinds.sort().join("")}' are incompatible`);
+  if (kinds.length > 1) throw new ToolError(`options '-${kinds.sort().join("")}' are incompatible`);
   const { value, compare } = kinds[0] === "R" ? drawn() : (ORDERS[kinds[0] ?? ""] ?? { value: asIs, compare: byBytes });
   const seen = (text: string): string => {
     const left = letters.includes("d")
@@ -118,15 +118,15 @@ function keyOf(text: string, separator: string | undefined, general: string): Ke
     /^(\d+)(?:\.(\d+))?([bdfghiMnRrV]*)(?:,(\d+)(?:\.(\d+))?([bdfghiMnRrV]*))?$/.exec(text) ?? [];
   if (field === undefined) {
     const bad = /^\d+(?:\.\d+)?[a-zA-Z]*(.*)$/s.exec(text);
-    throw new Refusal(
+    throw new ToolError(
       bad === null
         ? `invalid number at field start: invalid count at start of ‘${text}’`
         : `stray character in field spec: invalid field specification ‘${text}’`,
     );
   }
   if (field === "0" || endField === "0")
-    throw new Refusal(`field number is zero: invalid field specification ‘${text}’`);
-  if (char === "0") throw new Refusal(`character offset is zero: invalid field specification ‘${text}’`);
+    throw new ToolError(`field number is zero: invalid field specification ‘${text}’`);
+  if (char === "0") throw new ToolError(`character offset is zero: invalid field specification ‘${text}’`);
   const own = flags + endFlags;
   const letters = own === "" ? general : own;
   const [skipsStart, skipsEnd] =
@@ -152,9 +152,9 @@ function keyOf(text: string, separator: string | undefined, general: string): Ke
 
 function separatorOf(text: string | undefined): string | undefined {
   if (text === undefined) return undefined;
-  if (text === "") throw new Refusal("empty tab");
+  if (text === "") throw new ToolError("empty tab");
   const bytes = text === "\\0" ? "\0" : Buffer.from(text).toString("latin1");
-  if (bytes.length > 1) throw new Refusal(`multi-character tab ‘${text}’`);
+  if (bytes.length > 1) throw new ToolError(`multi-character tab ‘${text}’`);
   return bytes;
 }
 
@@ -174,7 +174,7 @@ async function read(call: Tool, files: readonly string[], end: string): Promise<
       lines.push(linesOf(await call.text(file), end));
     } catch (error) {
       const why = fileError(error);
-      throw new Refusal(`${why === "Is a directory" ? "read failed" : "cannot read"}: ${named(file)}: ${why}`);
+      throw new ToolError(`${why === "Is a directory" ? "read failed" : "cannot read"}: ${quotedIfNeeded(file)}: ${why}`);
     }
   }
   return lines.flat();
@@ -249,9 +249,9 @@ async function sort(call: Tool): Promise<number> {
   if (output === undefined) call.write(text);
   else {
     try {
-      writeMade(call.io, output, Buffer.from(text, "latin1"));
+      writeWithUmask(call.io, output, Buffer.from(text, "latin1"));
     } catch (error) {
-      throw new Refusal(`open failed: ${output}: ${fileError(error)}`);
+      throw new ToolError(`open failed: ${output}: ${fileError(error)}`);
     }
   }
   return 0;

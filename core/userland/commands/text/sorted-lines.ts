@@ -1,7 +1,7 @@
 /** Shared by comm and join: reading lines and comparing them bytewise. */
 import { fileError } from "../../../base/platform/system-words.ts";
-import { linesOf, Refusal, type Tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
+import { linesOf, ToolError, type Tool } from "../shared/tool.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 
 export const byBytes = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
 
@@ -9,6 +9,6 @@ export async function readLines(call: Tool, file: string, end: string): Promise<
   try {
     return linesOf(await call.text(file), end);
   } catch (error) {
-    throw new Refusal(`${named(file)}: ${fileError(error)}`);
+    throw new ToolError(`${quotedIfNeeded(file)}: ${fileError(error)}`);
   }
 }

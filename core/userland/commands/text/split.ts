@@ -1,10 +1,10 @@
 /** split: splits a file into several files. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { writeMade } from "../shared/umask.ts";
+import { writeWithUmask } from "../shared/umask.ts";
 import { bytesOf } from "../shared/sizes.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { named, quoted } from "../shared/quoted.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { quotedIfNeeded, quoted } from "../shared/quoted.ts";
 
 const SPEC =
   "a,suffix-length: additional-suffix: b,bytes: C,line-bytes: d,numeric-suffixes:: x,hex-suffixes:: e,elide-empty-files l,lines: n,number: t,separator: verbose";
@@ -19,20 +19,20 @@ function suffixOf(at: number, length: number, digits: string): string {
     text = digits[left % digits.length]! + text;
     left = Math.floor(left / digits.length);
   }
-  if (left > 0) throw new Refusal("output file suffixes exhausted");
+  if (left > 0) throw new ToolError("output file suffixes exhausted");
   return text;
 }
 
 function amount(text: string, what: string): number {
   const size = bytesOf(text);
   if (size === undefined || size === 0)
-    throw new Refusal(`invalid number of ${what}: ‘${text}’${size === 0 ? ": Numerical result out of range" : ""}`);
+    throw new ToolError(`invalid number of ${what}: ‘${text}’${size === 0 ? ": Numerical result out of range" : ""}`);
   return size;
 }
 
 function partsOf(call: Tool, data: string): string[] {
   const how = call.given.filter(({ name }) => ["b", "C", "l", "n"].includes(name));
-  if (how.length > 1) throw new Refusal("cannot split in more than one way", true);
+  if (how.length > 1) throw new ToolError("cannot split in more than one way", true);
   const { name, value } = how[0] ?? { name: "l", value: "1000" };
   const pieces = (size: number): string[] =>
     Array.from({ length: Math.ceil(data.length / size) }, (_, at) => data.slice(at * size, (at + 1) * size));
@@ -55,7 +55,7 @@ function partsOf(call: Tool, data: string): string[] {
   }
   const [, kind, digits] = /^(?:([lr])\/)?(\d+)$/.exec(value!) ?? [];
   const count = Number(digits);
-  if (!(count > 0 && count <= PARTS_MAX)) throw new Refusal(`invalid number of chunks: ‘${value!}’`);
+  if (!(count > 0 && count <= PARTS_MAX)) throw new ToolError(`invalid number of chunks: ‘${value!}’`);
   if (kind === "r")
     return Array.from({ length: count }, (_, at) => lines.filter((_line, index) => index % count === at).join(""));
   const size = Math.max(1, Math.floor(data.length / count));
@@ -77,8 +77,8 @@ async function split(call: Tool): Promise<void> {
   const file = call.words[0] ?? "-";
   const data = await call.text(file).catch((error: unknown) => {
     const why = fileError(error);
-    throw new Refusal(
-      why === "Is a directory" ? `${named(file)}: ${why}` : `cannot open ${quoted(file)} for reading: ${why}`,
+    throw new ToolError(
+      why === "Is a directory" ? `${quotedIfNeeded(file)}: ${why}` : `cannot open ${quoted(file)} for reading: ${why}`,
     );
   });
   const numbered = call.last("d", "x");
@@ -87,13 +87,13 @@ async function split(call: Tool): Promise<void> {
   const first = Number(call.value(numbered ?? "") ?? 0);
   const given = call.value("a");
   let length = Number(given ?? 2);
-  if (!(length >= 0 && length <= NAME_MAX)) throw new Refusal(`invalid suffix length: ‘${given!}’`);
+  if (!(length >= 0 && length <= NAME_MAX)) throw new ToolError(`invalid suffix length: ‘${given!}’`);
   // without a length, more names are longer ones
   if (given === undefined && numbered !== undefined) while (digits.length ** length < parts.length + first) length++;
   for (const [at, part] of parts.entries()) {
     const name = `${call.words[1] ?? "x"}${suffixOf(first + at, length, digits)}${call.value("additional-suffix") ?? ""}`;
     if (call.has("verbose")) call.io.stdout.write(`creating file ${quoted(name)}\n`);
-    writeMade(call.io, name, Buffer.from(part, "latin1"));
+    writeWithUmask(call.io, name, Buffer.from(part, "latin1"));
     await call.io.job?.heed();
   }
 }

@@ -1,14 +1,14 @@
 /** strings: prints the printable character sequences in a binary file. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const USUAL_LENGTH = "4";
 const BASES: Readonly<Record<string, number>> = { d: 10, o: 8, x: 16 };
 
 async function strings(call: Tool): Promise<void> {
   const least = call.value("n") ?? USUAL_LENGTH;
-  if (!/^[1-9]\d*$/.test(least)) throw new Refusal(`invalid minimum string length ${least}`);
+  if (!/^[1-9]\d*$/.test(least)) throw new ToolError(`invalid minimum string length ${least}`);
   const radix = BASES[call.value("t") ?? ""];
   for (const file of call.words.length === 0 ? ["-"] : call.words) {
     try {

@@ -1,11 +1,11 @@
 /** tee: copies its input to standard output and to files as it arrives. */
-import { writeWhole } from "../../tools/text/write-all.ts";
+import { writeAll } from "../../tools/text/write-all.ts";
 import { closeSync } from "node:fs";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { openMade } from "../shared/umask.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
+import { openWithUmask } from "../shared/umask.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 
 async function tee(call: Tool): Promise<void> {
   const { io } = call;
@@ -16,17 +16,17 @@ async function tee(call: Tool): Promise<void> {
     else if (file === "/dev/stdout") outputs.push((data) => io.stdout.write(data));
     else if (file !== "/dev/null") {
       try {
-        const number = openMade(io, file, call.has("a") ? "a" : "w");
+        const number = openWithUmask(io, file, call.has("a") ? "a" : "w");
         opened.push(number);
         outputs.push((data) => {
           try {
-            writeWhole(number, data);
+            writeAll(number, data);
           } catch (error) {
-            throw new Refusal(`${named(file)}: ${fileError(error)}`);
+            throw new ToolError(`${quotedIfNeeded(file)}: ${fileError(error)}`);
           }
         });
       } catch (error) {
-        call.fail(`${named(file)}: ${fileError(error)}`);
+        call.fail(`${quotedIfNeeded(file)}: ${fileError(error)}`);
       }
     }
   }

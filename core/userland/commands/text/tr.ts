@@ -1,7 +1,7 @@
 /** tr: translates, squeezes or deletes characters. */
 import { addAll } from "../../../base/platform/long-lists.ts";
 import type { Commands } from "../command.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const ESCAPES: Readonly<Record<string, number>> = { a: 7, b: 8, f: 12, n: 10, r: 13, t: 9, v: 11, "\\": 92 };
 const CLASSES: Readonly<Record<string, RegExp>> = {
@@ -45,7 +45,7 @@ function listOf(text: string): Listed {
     const named = /^\[:(\w*):\]/.exec(set.slice(at));
     if (named !== null) {
       const known = CLASSES[named[1]!];
-      if (known === undefined) throw new Refusal(`invalid character class ‘${named[1]!}’`);
+      if (known === undefined) throw new ToolError(`invalid character class ‘${named[1]!}’`);
       bytes.push(...BYTES.filter((byte) => known.test(String.fromCharCode(byte))));
       at += named[0].length;
       continue;
@@ -73,7 +73,7 @@ function listOf(text: string): Listed {
     at++;
     const to = one();
     if (to < from)
-      throw new Refusal(`range-endpoints of '${set.slice(start, at)}' are in reverse collating sequence order`);
+      throw new ToolError(`range-endpoints of '${set.slice(start, at)}' are in reverse collating sequence order`);
     bytes.push(...BYTES.slice(from, to + 1));
   }
   return filler === undefined ? { bytes } : { bytes, filler };
@@ -81,19 +81,19 @@ function listOf(text: string): Listed {
 
 function operands(call: Tool): readonly [string, string | undefined] {
   const [first, second, more] = call.words;
-  if (first === undefined) throw new Refusal("missing operand", true);
+  if (first === undefined) throw new ToolError("missing operand", true);
   const [deletes, squeezes] = [call.has("d"), call.has("s")];
   if (second === undefined && deletes === squeezes)
-    throw new Refusal(
+    throw new ToolError(
       `missing operand after ‘${first}’\n${deletes ? "Two strings must be given when both deleting and squeezing repeats." : "Two strings must be given when translating."}`,
       true,
     );
   if (second !== undefined && deletes && !squeezes)
-    throw new Refusal(
+    throw new ToolError(
       `extra operand ‘${second}’\nOnly one string may be given when deleting without squeezing repeats.`,
       true,
     );
-  if (more !== undefined) throw new Refusal(`extra operand ‘${more}’`, true);
+  if (more !== undefined) throw new ToolError(`extra operand ‘${more}’`, true);
   return [first, second];
 }
 
@@ -103,7 +103,7 @@ function tableOf(call: Tool, from: readonly number[], second: string): number[] 
   const to = [...bytes];
   if (filler !== undefined)
     to.splice(filler.at, 0, ...Array.from({ length: Math.max(0, from.length - to.length) }, () => filler.byte));
-  if (to.length === 0 && !call.has("t")) throw new Refusal("when not truncating set1, string2 must be non-empty");
+  if (to.length === 0 && !call.has("t")) throw new ToolError("when not truncating set1, string2 must be non-empty");
   const table = [...BYTES];
   for (const [at, byte] of from.entries()) if (at < to.length || !call.has("t")) table[byte] = to[at] ?? to.at(-1)!;
   return table;

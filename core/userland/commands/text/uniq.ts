@@ -1,11 +1,11 @@
 /** uniq: reports or omits adjacent repeated lines. */
 import type { Commands } from "../command.ts";
-import { writeMade } from "../shared/umask.ts";
-import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
+import { writeWithUmask } from "../shared/umask.ts";
+import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
 
 function countOf(call: Tool, option: string, what: string): number {
   const text = call.value(option) ?? "0";
-  if (!/^\d+$/.test(text)) throw new Refusal(`${text}: invalid number of ${what}`);
+  if (!/^\d+$/.test(text)) throw new ToolError(`${text}: invalid number of ${what}`);
   return Number(text);
 }
 
@@ -44,7 +44,7 @@ async function uniq(call: Tool): Promise<void> {
     write(made);
   }
   if (group.length > 0) write(shown(group));
-  if (output !== "-") writeMade(call.io, output, Buffer.from(parts.join(""), "latin1"));
+  if (output !== "-") writeWithUmask(call.io, output, Buffer.from(parts.join(""), "latin1"));
 }
 
 export const commands: Commands = {

@@ -1,5 +1,5 @@
 /** vi, vim and view. The implementation is in editors/. */
 import type { Commands } from "../command.ts";
-import { editor } from "../shared/run-editor.ts";
+import { editorCommand } from "../shared/run-editor.ts";
 
-export const commands: Commands = { vi: editor("vi"), vim: editor("vi"), view: editor("vi") };
+export const commands: Commands = { vi: editorCommand("vi"), vim: editorCommand("vi"), view: editorCommand("vi") };

@@ -3,8 +3,8 @@ import { StringDecoder } from "node:string_decoder";
 import { textWidth } from "../../line-editor/width.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { Commands } from "../command.ts";
-import { linesOf, Refusal, type Tool, tool } from "../shared/tool.ts";
-import { named } from "../shared/quoted.ts";
+import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
+import { quotedIfNeeded } from "../shared/quoted.ts";
 import { statOf } from "../shared/file-lookup.ts";
 
 const COLUMNS = ["l", "w", "m", "c", "L"] as const;
@@ -60,7 +60,7 @@ function widthFor(call: Tool, files: readonly string[], columns: number): number
 async function wc(call: Tool): Promise<void> {
   const from = call.value("files0-from");
   if (from !== undefined && call.words.length > 0)
-    throw new Refusal(`extra operand ‘${call.words[0]!}’\nfile operands cannot be combined with --files0-from`, true);
+    throw new ToolError(`extra operand ‘${call.words[0]!}’\nfile operands cannot be combined with --files0-from`, true);
   const files = from === undefined ? call.words : linesOf(await call.text(from), "\0");
   const asked = COLUMNS.filter((column) => call.has(column));
   const columns = asked.length > 0 ? asked : (["l", "w", "c"] as const);
@@ -82,7 +82,7 @@ async function wc(call: Tool): Promise<void> {
     } catch (error) {
       if (call.io.signal.aborted) return;
       const why = fileError(error);
-      call.fail(`${named(file)}: ${why}`);
+      call.fail(`${quotedIfNeeded(file)}: ${why}`);
       if (why === "Is a directory") show({ l: 0, w: 0, m: 0, c: 0, L: 0 }, file);
     }
   }

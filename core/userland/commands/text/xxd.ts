@@ -1,9 +1,9 @@
 /** xxd: prints a hex dump. */
 import { closeSync } from "node:fs";
-import { writeWhole } from "../../tools/text/write-all.ts";
+import { writeAll } from "../../tools/text/write-all.ts";
 import type { Commands } from "../command.ts";
-import { openMade } from "../shared/umask.ts";
-import { Refusal, type Tool, tool } from "../shared/tool.ts";
+import { openWithUmask } from "../shared/umask.ts";
+import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { visible, Dump } from "./dump.ts";
 
 /** What xxd wrote, as bytes again: the characters behind two blanks are for people. */
@@ -19,7 +19,7 @@ async function* xxdTexts(call: Tool, file: string): AsyncGenerator<string> {
   const [plain, bits, forC] = [call.has("p"), call.has("b"), call.has("i") && !call.has("p")];
   const given = Number(call.value("c") ?? (plain ? 30 : bits ? 6 : forC ? 12 : 16));
   if (!(given >= 0 && (plain || forC || given <= COLUMNS_MAX)))
-    throw new Refusal(`invalid number of columns (max. ${COLUMNS_MAX}).`);
+    throw new ToolError(`invalid number of columns (max. ${COLUMNS_MAX}).`);
   // -c 0: all in one line
   const wide = given || 16;
   const upper = (text: string): string => (call.has("u") ? text.toUpperCase() : text);
@@ -50,8 +50,8 @@ async function* xxdTexts(call: Tool, file: string): AsyncGenerator<string> {
 
 async function xxd(call: Tool): Promise<void> {
   const [file = "-", output] = call.words;
-  const target = output === undefined ? undefined : openMade(call.io, output, "w");
-  const put = (data: Buffer): void => (target === undefined ? call.io.stdout.write(data) : writeWhole(target, data));
+  const target = output === undefined ? undefined : openWithUmask(call.io, output, "w");
+  const put = (data: Buffer): void => (target === undefined ? call.io.stdout.write(data) : writeAll(target, data));
   try {
     if (call.has("r")) for await (const text of call.texts([file])) put(reverted(text, call.has("p")));
     else for await (const text of xxdTexts(call, file)) put(Buffer.from(text));

@@ -6,7 +6,7 @@ import type { Lookup } from "../lookup.ts";
 import type { Processes } from "../processes.ts";
 import type { Shell } from "../shell.ts";
 import type { Source } from "../syntax.ts";
-import type { Given } from "../variables.ts";
+import type { ExpandedAssignment } from "../variables.ts";
 
 /** What built-ins ask of the evaluator. */
 export interface Runner {
@@ -33,7 +33,7 @@ export interface BuiltinCall {
   /** with its own name first */
   readonly argv: readonly string[];
   /** of `declare` and its like: what stands between the flags */
-  readonly given: readonly (string | Given)[];
+  readonly given: readonly (string | ExpandedAssignment)[];
   readonly shell: Shell;
   readonly run: Runner;
   out(text: string | Buffer): void;

@@ -1,9 +1,9 @@
 /** Builtins for variables and their attributes: declare, local, export, readonly, unset, shift, let and getopts. */
-import { givenBy } from "../assignments.ts";
+import { expandAssignment } from "../assignments.ts";
 import { ShellError } from "../control-flow.ts";
-import { store, sumOf } from "../parameters.ts";
+import { store, evaluateArithmetic } from "../parameters.ts";
 import { listIn } from "../syntax.ts";
-import { type Attributes, declaration, type Given, listing } from "../variables.ts";
+import { type Attributes, declaration, type ExpandedAssignment, listing } from "../variables.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 
 const ATTRIBUTES: Readonly<Record<string, keyof Attributes>> = {
@@ -21,10 +21,10 @@ interface Flags {
   /** letters behind - and + */
   readonly on: string;
   readonly off: string;
-  readonly rest: readonly (string | Given)[];
+  readonly rest: readonly (string | ExpandedAssignment)[];
 }
 
-function flagsOf(given: readonly (string | Given)[]): Flags {
+function flagsOf(given: readonly (string | ExpandedAssignment)[]): Flags {
   let [on, off] = ["", ""];
   let at = 0;
   for (; at < given.length; at++) {
@@ -37,7 +37,7 @@ function flagsOf(given: readonly (string | Given)[]): Flags {
 }
 
 /** `name=value` that was no assignment when the line was read, as `"$1=$2"`. */
-function givenOf(word: string | Given): Given | string {
+function givenOf(word: string | ExpandedAssignment): ExpandedAssignment | string {
   if (typeof word !== "string") return word;
   const [, name, index, append, value] = /^([A-Za-z_]\w*)(?:\[([^\]]*)\])?(\+?)=([\s\S]*)$/.exec(word) ?? [];
   return name === undefined ? word : { name, index, append: append === "+", value: value! };
@@ -47,7 +47,7 @@ function functionText(text: string): string {
   return `${text.replace(/^function\s+([^\s(]+)\s*(\(\s*\))?\s*/, "$1 () ").replace(/^([^\s(]+)\s*\(\s*\)\s*/, "$1 () ")}\n`;
 }
 
-function listed(call: BuiltinCall, on: string, rest: readonly (string | Given)[]): number {
+function listed(call: BuiltinCall, on: string, rest: readonly (string | ExpandedAssignment)[]): number {
   const { shell, out, fail } = call;
   if (/[fF]/.test(on)) {
     const names = rest.length > 0 ? rest.map(String) : [...shell.functions.keys()].sort();
@@ -79,7 +79,7 @@ function listed(call: BuiltinCall, on: string, rest: readonly (string | Given)[]
   return status;
 }
 
-function declared(call: BuiltinCall, given: readonly (string | Given)[], more: string, local: boolean): number {
+function declared(call: BuiltinCall, given: readonly (string | ExpandedAssignment)[], more: string, local: boolean): number {
   const { shell, fail } = call;
   const { on: typed, off, rest } = flagsOf(given);
   const on = typed + more;
@@ -122,15 +122,15 @@ function declared(call: BuiltinCall, given: readonly (string | Given)[], more: s
 }
 
 /** `declare -a list="(a 'b c')"`: a text in brackets is read as the list that it spells. */
-async function withLists({ given, run }: BuiltinCall): Promise<readonly (string | Given)[]> {
+async function withLists({ given, run }: BuiltinCall): Promise<readonly (string | ExpandedAssignment)[]> {
   if (!/[aA]/.test(flagsOf(given).on)) return given;
-  const read: (string | Given)[] = [];
+  const read: (string | ExpandedAssignment)[] = [];
   for (const word of given.map(givenOf)) {
     const list = typeof word !== "string" && typeof word.value === "string" ? listIn(word.value) : undefined;
     read.push(
       typeof word === "string" || list === undefined
         ? word
-        : { ...word, value: (await givenBy(list, run.words)).value },
+        : { ...word, value: (await expandAssignment(list, run.words)).value },
     );
   }
   return read;
@@ -178,7 +178,7 @@ async function unset({ argv, shell, run }: BuiltinCall): Promise<number> {
     else if (index !== undefined) {
       const isMap = shell.variables.get(name)?.map !== undefined;
       if (/^[@*]$/.test(index) && !isMap) shell.variables.unset(name);
-      else shell.variables.unsetElement(name, isMap ? index : Number(sumOf(shell, index)));
+      else shell.variables.unsetElement(name, isMap ? index : Number(evaluateArithmetic(shell, index)));
     } else if (shell.variables.itself(name) === undefined && !flags.includes("v")) shell.functions.delete(name);
     else {
       try {
@@ -205,7 +205,7 @@ function shift({ argv, shell, fail }: BuiltinCall): number {
 function sums({ argv, shell, fail }: BuiltinCall): number {
   if (argv.length === 1) return fail("expression expected");
   let last = 0n;
-  for (const expression of argv.slice(1)) last = sumOf(shell, expression);
+  for (const expression of argv.slice(1)) last = evaluateArithmetic(shell, expression);
   return last === 0n ? 1 : 0;
 }
 

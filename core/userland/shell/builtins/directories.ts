@@ -106,7 +106,7 @@ function popd(call: BuiltinCall): number {
   return stack(call);
 }
 
-export const folders: Builtins = {
+export const directories: Builtins = {
   cd,
   pwd: (call) => {
     call.out(`${pathOf(call, ".")}\n`);

@@ -2,8 +2,8 @@
 import { posix } from "node:path";
 import { statAt } from "../../../base/platform/node/in-the-way.ts";
 import { scriptFrom } from "../devices.ts";
-import { ExitJump, LoopJump, ReturnJump } from "../control-flow.ts";
-import { isShellsOwn, SHELLS } from "../programs.ts";
+import { ShellExit, LoopControl, FunctionReturn } from "../control-flow.ts";
+import { isProvidedByShell, SHELLS } from "../programs.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
 import { wholeQuoted } from "../quote.ts";
 import type { Builtin, BuiltinCall, Builtins } from "./builtin.ts";
@@ -18,14 +18,14 @@ function leave(kind: "break" | "continue"): Builtin {
     const levels = Number(argv[1] ?? 1);
     if (!Number.isInteger(levels)) {
       fail(`${argv[1]}: numeric argument required`);
-      throw new ExitJump(128);
+      throw new ShellExit(128);
     }
     if (levels < 1) return fail(`${argv[1]}: loop count out of range`);
     if (shell.loops === 0) {
       shell.complain(`${kind}: only meaningful in a \`for', \`while', or \`until' loop`);
       return 0;
     }
-    throw new LoopJump(kind, Math.min(levels, shell.loops));
+    throw new LoopControl(kind, Math.min(levels, shell.loops));
   };
 }
 
@@ -58,7 +58,7 @@ async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> 
   try {
     return await run.runText({ text, line: 1, file: name });
   } catch (jump) {
-    if (!(jump instanceof ReturnJump)) throw jump;
+    if (!(jump instanceof FunctionReturn)) throw jump;
     return jump.status;
   } finally {
     shell.calls = calls;
@@ -79,12 +79,12 @@ async function exec({ argv, run, shell, fail }: BuiltinCall): Promise<number> {
   if (words[0] === "--") words.shift();
   if (words.length === 0) return 0;
   const name = words[0]!;
-  const found = isShellsOwn(name) ? undefined : run.lookup.find(name, shell.variables.text("PATH"), shell.cwd);
+  const found = isProvidedByShell(name) ? undefined : run.lookup.find(name, shell.variables.text("PATH"), shell.cwd);
   if (found?.kind === "problem")
-    throw new ExitJump(
+    throw new ShellExit(
       fail(`${name}: ${found.message === "command not found" ? "not found" : found.message}`, found.code),
     );
-  throw new ExitJump(await run.call(words, { functions: false, builtins: false }));
+  throw new ShellExit(await run.call(words, { functions: false, builtins: false }));
 }
 
 /** What a name is, as `type`, `command -v` and `which` say it. */
@@ -101,7 +101,7 @@ function kindOf(
   if (defined !== undefined) return { kind: "function", text: `${name} is a function\n${defined.text}`, brief: name };
   if (names.has(name)) return { kind: "builtin", text: `${name} is a shell builtin`, brief: name };
   if (SHELLS.has(name)) return { kind: "file", text: `${name} is /usr/bin/${name}`, brief: `/usr/bin/${name}` };
-  if (isShellsOwn(name)) return { kind: "file", text: `${name} is ${name}`, brief: name };
+  if (isProvidedByShell(name)) return { kind: "file", text: `${name} is ${name}`, brief: name };
   const found = run.lookup.find(name, shell.variables.text("PATH"), shell.cwd);
   return found.kind === "problem" ? undefined : { kind: "file", text: `${name} is ${found.path}`, brief: found.path };
 }
@@ -148,13 +148,13 @@ export function flow(names: ReadonlySet<string>): Builtins {
     continue: leave("continue"),
     return: (call) => {
       if (call.shell.calls.length === 0) return call.fail("can only `return' from a function or sourced script", 2);
-      throw new ReturnJump(codeOf(call));
+      throw new FunctionReturn(codeOf(call));
     },
     exit: (call) => {
-      throw new ExitJump(codeOf(call));
+      throw new ShellExit(codeOf(call));
     },
     logout: (call) => {
-      throw new ExitJump(codeOf(call));
+      throw new ShellExit(codeOf(call));
     },
     eval: ({ argv, run, shell }) =>
       run.runText({ text: argv.slice(argv[1] === "--" ? 2 : 1).join(" "), line: shell.line, label: "eval: " }),

@@ -3,7 +3,7 @@ import type { Builtin } from "./builtin.ts";
 import { completion } from "./completion.ts";
 import { declarations } from "./declarations.ts";
 import { flow } from "./flow.ts";
-import { folders } from "./directories.ts";
+import { directories } from "./directories.ts";
 import { input } from "./input.ts";
 import { jobControl } from "./jobs.ts";
 import { output } from "./output.ts";
@@ -17,7 +17,7 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map(
     ...completion,
     ...declarations,
     ...flow(names),
-    ...folders,
+    ...directories,
     ...input,
     ...jobControl,
     ...output,

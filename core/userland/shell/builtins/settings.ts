@@ -39,7 +39,7 @@ const SHOPTS =
   );
 
 /** Turns options of `set` on and off. @returns undefined where there is no such one */
-export function turnOption(options: Set<string>, name: string, on: boolean): boolean | undefined {
+export function setShellOption(options: Set<string>, name: string, on: boolean): boolean | undefined {
   const found = OPTIONS.find(([long, letter]) => long === name || (name.length === 1 && letter === name))?.[0];
   if (found === undefined) return undefined;
   if (on) options.add(found);
@@ -74,7 +74,7 @@ function set({ argv, shell, out }: BuiltinCall): number {
     }
     for (const letter of word.slice(1)) {
       if (letter !== "o") {
-        turnOption(shell.options, letter, on);
+        setShellOption(shell.options, letter, on);
         continue;
       }
       const name = words.shift();
@@ -85,7 +85,7 @@ function set({ argv, shell, out }: BuiltinCall): number {
               ? `${long.padEnd(15)}\t${shell.options.has(long) ? "on" : "off"}\n`
               : `set ${shell.options.has(long) ? "-" : "+"}o ${long}\n`,
           );
-      } else if (turnOption(shell.options, name, on) === undefined) {
+      } else if (setShellOption(shell.options, name, on) === undefined) {
         shell.complain(`set: ${name}: invalid option name`);
         return 2;
       }

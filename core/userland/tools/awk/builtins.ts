@@ -3,28 +3,28 @@
  */
 import { after, type Code, type Later } from "./code.ts";
 import { characters, charactersBefore, lengthOf } from "./characters.ts";
-import { Fault } from "./errors.ts";
-import type { Machine } from "./runtime.ts";
+import { AwkError } from "./errors.ts";
+import type { Runtime } from "./runtime.ts";
 import { entriesOf } from "./order.ts";
 import { locationOf, partsOf } from "./lvalues.ts";
-import { FormatFault, formatted } from "./printf.ts";
+import { FormatError, formatted } from "./printf.ts";
 import type { Scope } from "./scope.ts";
 import { splitterOf } from "./splitter.ts";
 import { replacementOf, substitute } from "./substitution.ts";
-import { type Expression, type Place, SyntaxFault } from "./syntax.ts";
+import { type Expression, type Lvalue, AwkSyntaxError } from "./syntax.ts";
 import { CALCULATIONS, TEXTS, TIMES } from "./pure-functions.ts";
-import { fromOutside, type Table, type Value } from "./values.ts";
+import { inputValue, type Table, type Value } from "./values.ts";
 
 type Call = Extract<Expression, { readonly kind: "builtin" }>;
 type Maker = (call: Call, scope: Scope) => Code;
 
-const RECORD: Place = { kind: "field", index: { kind: "number", value: 0 } };
+const RECORD: Lvalue = { kind: "field", index: { kind: "number", value: 0 } };
 
 export function builtinCode(call: Call, scope: Scope): Code {
   const { name, values } = call;
   const [least, most] = COUNTS[name] ?? [1, 1];
   if (values.length < least || values.length > most)
-    throw new SyntaxFault(`line ${call.line}: wrong number of arguments in call to ${name}`);
+    throw new AwkSyntaxError(`line ${call.line}: wrong number of arguments in call to ${name}`);
   const special = SPECIAL[name];
   if (special !== undefined) return special(call, scope);
   const { codes } = scope;
@@ -211,7 +211,7 @@ const SPECIAL: Readonly<Record<string, Maker>> = {
 function named(
   values: readonly Expression[],
   scope: Scope,
-  run: (machine: Machine, text: string) => Later<number>,
+  run: (machine: Runtime, text: string) => Later<number>,
 ): Code {
   const { codes, machine } = scope;
   return codes.combine([scope.expression(values[0]!)], ([text]) =>
@@ -220,13 +220,13 @@ function named(
 }
 
 function tableOf(value: Expression | undefined, line: number, scope: Scope): () => Table {
-  if (value?.kind !== "name") throw new SyntaxFault(`line ${line}: an array is required here`);
+  if (value?.kind !== "name") throw new AwkSyntaxError(`line ${line}: an array is required here`);
   return scope.table(value.name);
 }
 
 function fill(table: Table, texts: readonly string[], first = 1): number {
   table.clear();
-  for (let at = 0; at < texts.length; at++) table.set(String(at + first), fromOutside(texts[at]!));
+  for (let at = 0; at < texts.length; at++) table.set(String(at + first), inputValue(texts[at]!));
   return texts.length;
 }
 
@@ -279,7 +279,7 @@ function substitution({ values: [sought, by, target] }: Call, scope: Scope, whic
 }
 
 /** printf's and sprintf's work. */
-export function formattedBy({ variables }: Machine, name: string, format: Code, values: readonly Code[]): string {
+export function formattedBy({ variables }: Runtime, name: string, format: Code, values: readonly Code[]): string {
   const text = format.text();
   try {
     return formatted(
@@ -288,7 +288,7 @@ export function formattedBy({ variables }: Machine, name: string, format: Code, 
       variables.textOf,
     );
   } catch (error) {
-    if (!(error instanceof FormatFault)) throw error;
-    throw new Fault(`run time error: not enough arguments passed to ${name}("${text}")`, { cause: error });
+    if (!(error instanceof FormatError)) throw error;
+    throw new AwkError(`run time error: not enough arguments passed to ${name}("${text}")`, { cause: error });
   }
 }

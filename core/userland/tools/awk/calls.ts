@@ -2,20 +2,20 @@
 import type { Code, Later } from "./code.ts";
 import { newFrame } from "./runtime.ts";
 import type { Scope } from "./scope.ts";
-import { type Expression, SyntaxFault } from "./syntax.ts";
+import { type Expression, AwkSyntaxError } from "./syntax.ts";
 import type { Value } from "./values.ts";
 
 export function callCode({ name, values, line }: Extract<Expression, { readonly kind: "call" }>, scope: Scope): Code {
   const { codes, machine, names, bodies } = scope;
   const { pace } = machine;
   const target = scope.syntax.functions.get(name);
-  if (target === undefined) throw new SyntaxFault(`line ${line}: function ${name} never defined`);
+  if (target === undefined) throw new AwkSyntaxError(`line ${line}: function ${name} never defined`);
   if (values.length > target.parameters.length)
-    throw new SyntaxFault(`line ${line}: too many arguments in call to ${name}`);
+    throw new AwkSyntaxError(`line ${line}: too many arguments in call to ${name}`);
   const isTable = target.parameters.map((parameter) => names.isTable(parameter, target));
   const tables = values.map((value, at) => {
     if (isTable[at] !== true) return undefined;
-    if (value.kind !== "name") throw new SyntaxFault(`line ${line}: type error in arg(${at + 1}) in call to ${name}`);
+    if (value.kind !== "name") throw new AwkSyntaxError(`line ${line}: type error in arg(${at + 1}) in call to ${name}`);
     return scope.table(value.name);
   });
   const scalars = values.flatMap((value, at) => (isTable[at] === true ? [] : [{ at, code: scope.expression(value) }]));

@@ -2,7 +2,7 @@
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { textOfBytes } from "./bytes.ts";
-import { Fault } from "./errors.ts";
+import { AwkError } from "./errors.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 
 export interface CommandLine {
@@ -50,9 +50,9 @@ export async function readCommandLine({ argv, path, stdin }: ProgramIo): Promise
       ? [word.split("=")[0]!, word.includes("=") ? word.slice(word.indexOf("=") + 1) : ""]
       : [undefined, word.slice(2)];
     const option = long === undefined ? word.slice(0, 2) : LONG[long];
-    if (option === undefined || !/^-[FvfW]$/.test(option)) throw new Fault(`not an option: ${word}`);
+    if (option === undefined || !/^-[FvfW]$/.test(option)) throw new AwkError(`not an option: ${word}`);
     const value = joined === "" ? argv[++at] : joined;
-    if (value === undefined) throw new Fault(`option ${option} lacks argument`);
+    if (value === undefined) throw new AwkError(`option ${option} lacks argument`);
     if (option === "-F") assignments.push(`FS=${value}`);
     else if (option === "-v") assignments.push(value);
     else if (option === "-f")
@@ -67,7 +67,7 @@ function programFile(path: ProgramIo["path"], name: string): string {
   try {
     return textOfBytes(readFileSync(path(name)));
   } catch (error) {
-    throw new Fault(`cannot open ${name} (${fileError(error)})`, { cause: error });
+    throw new AwkError(`cannot open ${name} (${fileError(error)})`, { cause: error });
   }
 }
 

@@ -1,7 +1,7 @@
 /** Exceptions that interrupt a running awk program. */
 
 /** Something that awk cannot go on from. The message has no program name in front. */
-export class Fault extends Error {}
+export class AwkError extends Error {}
 
 /** `exit` */
 export class Exit extends Error {}

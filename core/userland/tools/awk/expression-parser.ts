@@ -1,6 +1,6 @@
 /** Parses expressions, with one method per precedence level, from lowest to highest. */
 import type { Token } from "./lexer.ts";
-import { type Comparison, type Expression, type Operator, type Place, SyntaxFault } from "./syntax.ts";
+import { type Comparison, type Expression, type Operator, type Lvalue, AwkSyntaxError } from "./syntax.ts";
 
 const COMPARISONS = new Set(["<", "<=", "==", "!=", ">", ">="]);
 const ASSIGNMENTS = new Set(["=", "+=", "-=", "*=", "/=", "%=", "^="]);
@@ -41,7 +41,7 @@ export class ExpressionParser {
     const { kind, text, line } = this.token;
     const word =
       kind === "newline" ? "end of line" : kind === "string" ? `"${text}"` : kind === "pattern" ? `/${text}/` : text;
-    throw new SyntaxFault(`line ${line}: syntax error at or near ${word}`);
+    throw new AwkSyntaxError(`line ${line}: syntax error at or near ${word}`);
   }
   protected atEnd(): boolean {
     return this.token.kind === "newline" || this.token.kind === "end" || this.is(";");
@@ -250,7 +250,7 @@ export class ExpressionParser {
     return this.is("++") || this.is("--") ? this.stepped() : this.primary();
   }
 
-  private optionalPlace(): { readonly place?: Place } {
+  private optionalPlace(): { readonly place?: Lvalue } {
     if (this.token.kind !== "name" && !this.is("$")) return {};
     const place = this.primary();
     return isPlace(place) ? { place } : this.fail();
@@ -283,6 +283,6 @@ export class ExpressionParser {
   }
 }
 
-function isPlace(expression: Expression): expression is Place {
+function isPlace(expression: Expression): expression is Lvalue {
   return expression.kind === "name" || expression.kind === "field" || expression.kind === "element";
 }

@@ -1,7 +1,7 @@
 /** Parses POSIX extended regular expressions, with gawk's \s \S \w \W \y \< \>. */
 import type { Node } from "../../../base/expressions/tree.ts";
 
-export class PatternFault extends Error {}
+export class PatternError extends Error {}
 
 const LETTERS = "\\p{L}\\p{M}";
 const MARKS = "!-\\/:-@\\[-`\\{-~\\p{P}\\p{S}";
@@ -136,6 +136,6 @@ class Reader {
   }
 
   private fail(why: string): never {
-    throw new PatternFault(`regular expression compile failed (${why})\n${this.text}`);
+    throw new PatternError(`regular expression compile failed (${why})\n${this.text}`);
   }
 }

@@ -3,9 +3,9 @@ import { builtinCode } from "./builtins.ts";
 import { callCode } from "./calls.ts";
 import { type Code, evaluate, after } from "./code.ts";
 import { getlineCode } from "./getline.ts";
-import { locationOf, partsOf, readPlace, subscriptOf, variableOf } from "./lvalues.ts";
+import { locationOf, partsOf, readLvalue, subscriptOf, variableOf } from "./lvalues.ts";
 import type { Scope } from "./scope.ts";
-import { type Comparison, type Expression, type Operator, SyntaxFault } from "./syntax.ts";
+import { type Comparison, type Expression, type Operator, AwkSyntaxError } from "./syntax.ts";
 import { compare, compareNumbers, numberOf, truthOf } from "./values.ts";
 
 type Kind<K extends Expression["kind"]> = Extract<Expression, { readonly kind: K }>;
@@ -16,7 +16,7 @@ export function expressionCode(node: Expression, scope: Scope): Code {
     case "name":
     case "field":
     case "element":
-      return readPlace(node, scope);
+      return readLvalue(node, scope);
     case "number": {
       const { value } = node;
       return codes.number(() => value);
@@ -81,14 +81,14 @@ export function expressionCode(node: Expression, scope: Scope): Code {
     case "getline":
       return getlineCode(node, scope);
     case "list":
-      throw new SyntaxFault("syntax error at or near ,");
+      throw new AwkSyntaxError("syntax error at or near ,");
   }
 }
 
 function assignment({ place, operator, value }: Kind<"assign">, scope: Scope): Code {
   const { codes } = scope;
   if (place.kind === "name" && scope.isTable(place.name))
-    throw new SyntaxFault(`illegal reference to array ${place.name}`);
+    throw new AwkSyntaxError(`illegal reference to array ${place.name}`);
   return codes.combine([...partsOf(place, scope), scope.expression(value)], (parts) => {
     const to = locationOf(place, parts.slice(0, -1), scope);
     const from = parts.at(-1)!;

@@ -3,7 +3,7 @@
  * asynchronous steps.
  */
 import { type Code, evaluate, type Later, after } from "./code.ts";
-import type { Pace } from "./yielder.ts";
+import type { Yielder } from "./yielder.ts";
 import { truthOf } from "./values.ts";
 
 /** Gives the place of the next step. */
@@ -17,7 +17,7 @@ export interface Label {
 export class Flow {
   private readonly steps: Step[] = [];
 
-  constructor(private readonly pace: Pace) {}
+  constructor(private readonly pace: Yielder) {}
 
   label(): Label {
     return { at: -1 };

@@ -4,7 +4,7 @@ import { locationOf, partsOf } from "./lvalues.ts";
 import type { RecordReader } from "./record-reader.ts";
 import type { Scope } from "./scope.ts";
 import type { Expression } from "./syntax.ts";
-import { fromOutside } from "./values.ts";
+import { inputValue } from "./values.ts";
 
 export function getlineCode(
   { from, source, place }: Extract<Expression, { readonly kind: "getline" }>,
@@ -35,7 +35,7 @@ export function getlineCode(
       return after(next, (text) => {
         if (text === undefined) return 0;
         if (to === undefined) record.text = text;
-        else to.set(key!, fromOutside(text));
+        else to.set(key!, inputValue(text));
         return 1;
       });
     });

@@ -2,10 +2,10 @@
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { readCommandLine } from "./command-line.ts";
-import { PatternFault } from "./expression-syntax.ts";
-import { Fault, Interrupted } from "./errors.ts";
+import { PatternError } from "./expression-syntax.ts";
+import { AwkError, Interrupted } from "./errors.ts";
 import { Interpreter } from "./interpreter.ts";
-import { SyntaxFault } from "./syntax.ts";
+import { AwkSyntaxError } from "./syntax.ts";
 
 const INTERRUPTED = 130;
 const USAGE =
@@ -22,9 +22,9 @@ export const awk: Program = async (io) => {
     if (error instanceof Interrupted) return INTERRUPTED;
     if (error instanceof RangeError) return refuse(io, "out of memory");
     if (!(
-      error instanceof Fault ||
-      error instanceof SyntaxFault ||
-      error instanceof PatternFault ||
+      error instanceof AwkError ||
+      error instanceof AwkSyntaxError ||
+      error instanceof PatternError ||
       error instanceof ExpressionError
     ))
       throw error;

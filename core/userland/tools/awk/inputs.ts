@@ -1,7 +1,7 @@
 /** The sources of `getline`: files and commands, each opened on first use, and the shared standard input. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { Fault } from "./errors.ts";
+import { AwkError } from "./errors.ts";
 import type { PatternStore } from "./pattern.ts";
 import { Pipe } from "./pipe.ts";
 import { RecordReader, type Source } from "./record-reader.ts";
@@ -99,7 +99,7 @@ function readInto(file: number, bytes: Buffer): number {
   try {
     return readSync(file, bytes);
   } catch (error) {
-    throw new Fault(`read error (${fileError(error)})`, { cause: error });
+    throw new AwkError(`read error (${fileError(error)})`, { cause: error });
   }
 }
 

@@ -2,18 +2,18 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { CommandLine } from "./command-line.ts";
 import { unescaped } from "./escapes.ts";
-import { Exit, Fault, NextRecord } from "./errors.ts";
+import { Exit, AwkError, NextRecord } from "./errors.ts";
 import { Flow } from "./flow.ts";
-import { Machine, newFrame } from "./runtime.ts";
+import { Runtime, newFrame } from "./runtime.ts";
 import { namesOf } from "./names.ts";
 import { parse } from "./parser.ts";
 import { Scope } from "./scope.ts";
-import { StatementMaker } from "./statements.ts";
+import { StatementCompiler } from "./statements.ts";
 import type { UserFunction } from "./syntax.ts";
-import { fromOutside } from "./values.ts";
+import { inputValue } from "./values.ts";
 
 export class Interpreter {
-  private readonly machine: Machine;
+  private readonly machine: Runtime;
   private readonly begin: Flow;
   private readonly rules: Flow;
   private readonly end: Flow;
@@ -22,12 +22,12 @@ export class Interpreter {
 
   constructor(io: ProgramIo, program: string, { assignments, operands }: CommandLine) {
     const syntax = parse(program);
-    const machine = new Machine(io);
+    const machine = new Runtime(io);
     this.machine = machine;
     const names = namesOf(syntax);
     const bodies = new Map([...syntax.functions.keys()].map((name) => [name, new Flow(machine.pace)]));
-    const make = (flow: Flow, place?: UserFunction): StatementMaker =>
-      new StatementMaker(new Scope(machine, syntax, names, bodies, place), flow);
+    const make = (flow: Flow, place?: UserFunction): StatementCompiler =>
+      new StatementCompiler(new Scope(machine, syntax, names, bodies, place), flow);
     for (const one of syntax.functions.values()) make(bodies.get(one.name)!, one).body([one.body]);
     [this.begin, this.rules, this.end] = [new Flow(machine.pace), new Flow(machine.pace), new Flow(machine.pace)];
     make(this.begin).body(syntax.begin);
@@ -40,13 +40,13 @@ export class Interpreter {
   private setUp(env: ProgramIo["env"], assignments: readonly string[], operands: readonly string[]): void {
     const { variables } = this.machine;
     for (const [name, value] of Object.entries(env))
-      if (value !== undefined) variables.ENVIRON.set(name, fromOutside(value));
-    for (const [at, word] of ["awk", ...operands].entries()) variables.ARGV.set(String(at), fromOutside(word));
+      if (value !== undefined) variables.ENVIRON.set(name, inputValue(value));
+    for (const [at, word] of ["awk", ...operands].entries()) variables.ARGV.set(String(at), inputValue(word));
     variables.ARGC.value = operands.length + 1;
     for (const assignment of assignments) {
       const [, name, value] = /^([A-Za-z_]\w*)=([^]*)$/.exec(assignment) ?? [];
-      if (name === undefined) throw new Fault(`improper assignment: -v ${assignment}`);
-      variables.assign(name, fromOutside(unescaped(value!)));
+      if (name === undefined) throw new AwkError(`improper assignment: -v ${assignment}`);
+      variables.assign(name, inputValue(unescaped(value!)));
     }
   }
 

@@ -1,6 +1,6 @@
 /** Splits a program's text into tokens. */
 import { unescaped } from "./escapes.ts";
-import { SyntaxFault } from "./syntax.ts";
+import { AwkSyntaxError } from "./syntax.ts";
 
 type TokenKind =
   | "number"
@@ -95,7 +95,7 @@ export function tokensOf(source: string): readonly Token[] {
       else if (name !== undefined) add(kindOf(name, source[at]), name);
       else {
         const sign = read(SIGN);
-        if (sign === undefined) throw new SyntaxFault(`line ${line}: unexpected character '${char}'`);
+        if (sign === undefined) throw new AwkSyntaxError(`line ${line}: unexpected character '${char}'`);
         add("sign", sign === "**" ? "^" : sign === "**=" ? "^=" : sign);
       }
     }
@@ -132,7 +132,7 @@ function endOf(source: string, start: number, quote: string, line: number): numb
     else if (char === "[" && quote === "/") bracket = source[at + 1] === "^" ? at + 2 : at + 1;
   }
   const begun = source.slice(start, start + 10).split("\n")[0]!;
-  throw new SyntaxFault(
+  throw new AwkSyntaxError(
     quote === '"'
       ? `line ${line}: runaway string constant ${begun} ...`
       : `line ${line}: runaway regular expression ${begun} ...`,

@@ -1,8 +1,8 @@
 /** Reads and assigns variables, fields and array elements. */
 import type { Code } from "./code.ts";
-import { Fault } from "./errors.ts";
+import { AwkError } from "./errors.ts";
 import type { Scope } from "./scope.ts";
-import { type Place, SyntaxFault } from "./syntax.ts";
+import { type Lvalue, AwkSyntaxError } from "./syntax.ts";
 import { numberOf, type Table, type Value } from "./values.ts";
 import type { Variable } from "./variables.ts";
 
@@ -16,7 +16,7 @@ export interface Location {
 }
 
 /** The subscripts or the index of a place. */
-export function partsOf(place: Place, scope: Scope): readonly Code[] {
+export function partsOf(place: Lvalue, scope: Scope): readonly Code[] {
   if (place.kind === "name") return [];
   return place.kind === "field"
     ? [scope.expression(place.index)]
@@ -24,7 +24,7 @@ export function partsOf(place: Place, scope: Scope): readonly Code[] {
 }
 
 /** @param parts those of `partsOf`, none of which waits */
-export function locationOf(place: Place, parts: readonly Code[], scope: Scope): Location {
+export function locationOf(place: Lvalue, parts: readonly Code[], scope: Scope): Location {
   const { machine } = scope;
   const { record } = machine;
   if (place.kind === "field") {
@@ -54,13 +54,13 @@ export function locationOf(place: Place, parts: readonly Code[], scope: Scope): 
 }
 
 /** The variable itself, where the place is a plain one: loops count with these. */
-export function variableOf(place: Place, scope: Scope): Variable | undefined {
+export function variableOf(place: Lvalue, scope: Scope): Variable | undefined {
   return place.kind === "name" && place.name !== "NF" && scope.localOf(place.name) < 0
     ? scope.machine.variables.variable(place.name)
     : undefined;
 }
 
-export function readPlace(place: Place, scope: Scope): Code {
+export function readLvalue(place: Lvalue, scope: Scope): Code {
   const { codes, machine } = scope;
   const { record } = machine;
   if (place.kind === "element")
@@ -81,7 +81,7 @@ export function readPlace(place: Place, scope: Scope): Code {
       };
     });
   if (place.name === "NF") return codes.number(() => record.count);
-  if (scope.isTable(place.name)) throw new SyntaxFault(`illegal reference to array ${place.name}`);
+  if (scope.isTable(place.name)) throw new AwkSyntaxError(`illegal reference to array ${place.name}`);
   const local = scope.localOf(place.name);
   if (local >= 0) return codes.value(() => machine.frame.values[local]);
   const variable = machine.variables.variable(place.name);
@@ -95,8 +95,8 @@ const constant =
 
 function fieldIndex(index: number): number {
   const whole = Math.trunc(index);
-  if (whole < 0) throw new Fault(`run time error: negative field index $${whole}`);
-  if (whole > FIELDS_MAX) throw new Fault(`run time error: field index ${whole} is too big`);
+  if (whole < 0) throw new AwkError(`run time error: negative field index $${whole}`);
+  if (whole > FIELDS_MAX) throw new AwkError(`run time error: field index ${whole} is too big`);
   return whole;
 }
 

@@ -1,11 +1,11 @@
 /** Reads the records of the files in ARGV, or of standard input if there are none. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import { unescaped } from "./escapes.ts";
-import { Fault } from "./errors.ts";
+import { AwkError } from "./errors.ts";
 import type { Inputs } from "./inputs.ts";
 import type { RecordReader } from "./record-reader.ts";
 import type { Variables } from "./variables.ts";
-import { fromOutside, numberOf, textOf, sixDigits } from "./values.ts";
+import { inputValue, numberOf, textOf, sixDigits } from "./values.ts";
 
 /** `name=value` among the files */
 const ASSIGNMENT = /^([A-Za-z_]\w*)=([^]*)$/;
@@ -53,7 +53,7 @@ export class MainInput {
     while (this.next < numberOf(ARGC.value)) {
       const name = textOf(ARGV.get(String(this.next++)), sixDigits);
       const assignment = ASSIGNMENT.exec(name);
-      if (assignment !== null) this.variables.assign(assignment[1]!, fromOutside(unescaped(assignment[2]!)));
+      if (assignment !== null) this.variables.assign(assignment[1]!, inputValue(unescaped(assignment[2]!)));
       else if (name !== "") {
         this.open(name);
         return true;
@@ -70,7 +70,7 @@ export class MainInput {
       this.reader = input.reader;
       this.close = () => input.close();
     } catch (error) {
-      throw new Fault(`cannot open ${name} (${fileError(error)})`, { cause: error });
+      throw new AwkError(`cannot open ${name} (${fileError(error)})`, { cause: error });
     }
     this.anyFile = true;
     this.variables.FILENAME.value = name;

@@ -1,9 +1,9 @@
 /** The destinations of `print`: standard streams, files and commands. */
 import { fileError } from "../../../base/platform/system-words.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { writeWhole } from "../text/write-all.ts";
+import { writeAll } from "../text/write-all.ts";
 import { bytesOfText } from "./bytes.ts";
-import { Fault } from "./errors.ts";
+import { AwkError } from "./errors.ts";
 import { Pipe } from "./pipe.ts";
 import type { Direction } from "./syntax.ts";
 import { closeSync, openSync } from "../../../base/platform/permissions/fs.ts";
@@ -99,7 +99,7 @@ export class Outputs {
 
   private command(line: string): Output {
     const { spawn } = this.io;
-    if (spawn === undefined) throw new Fault(`cannot open "${line}" for output`);
+    if (spawn === undefined) throw new AwkError(`cannot open "${line}" for output`);
     this.flushAll();
     const stdin = new Pipe();
     const done = spawn(["sh", "-c", line], {}, { stdin });
@@ -122,15 +122,15 @@ export class Outputs {
         () => (closeSync(file), 0),
       );
     } catch (error) {
-      throw new Fault(`cannot open "${name}" for output (${fileError(error)})`, { cause: error });
+      throw new AwkError(`cannot open "${name}" for output (${fileError(error)})`, { cause: error });
     }
   }
 }
 
 function writeNamed(file: number, bytes: Buffer, name: string): void {
   try {
-    writeWhole(file, bytes);
+    writeAll(file, bytes);
   } catch (error) {
-    throw new Fault(`write failure on "${name}" (${fileError(error)})`, { cause: error });
+    throw new AwkError(`write failure on "${name}" (${fileError(error)})`, { cause: error });
   }
 }

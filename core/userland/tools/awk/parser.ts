@@ -6,7 +6,7 @@ import {
   type Expression,
   type Rule,
   type Statement,
-  SyntaxFault,
+  AwkSyntaxError,
   type Syntax,
   type UserFunction,
 } from "./syntax.ts";
@@ -32,7 +32,7 @@ class Parser extends ExpressionParser {
       this.place = "rule";
       if (this.accept("function") || this.accept("func")) {
         const one = this.userFunction();
-        if (functions.has(one.name)) throw new SyntaxFault(`line ${this.token.line}: redefinition of ${one.name}`);
+        if (functions.has(one.name)) throw new AwkSyntaxError(`line ${this.token.line}: redefinition of ${one.name}`);
         functions.set(one.name, one);
       } else if (this.is("BEGIN") || this.is("END")) {
         this.place = this.advance().text as "BEGIN" | "END";
@@ -71,7 +71,7 @@ class Parser extends ExpressionParser {
     this.expect("{");
     const statements: Statement[] = [];
     for (this.skipEnds(); !this.accept("}"); this.skipEnds()) {
-      if (this.token.kind === "end") throw new SyntaxFault(`line ${this.token.line}: missing } near end of file`);
+      if (this.token.kind === "end") throw new AwkSyntaxError(`line ${this.token.line}: missing } near end of file`);
       statements.push(this.statement());
     }
     return { kind: "block", statements };
@@ -159,15 +159,15 @@ class Parser extends ExpressionParser {
     if (this.accept("delete")) return this.deletion();
     if (text === "exit" || text === "return") {
       if (text === "return" && this.place !== "function")
-        throw new SyntaxFault(`line ${line}: return outside function body`);
+        throw new AwkSyntaxError(`line ${line}: return outside function body`);
       this.advance();
       return this.atEnd() || this.is("}") ? { kind: text } : { kind: text, value: this.expression() };
     }
     if (!SIMPLE.has(text)) this.fail();
     if (text.startsWith("next") && (this.place === "BEGIN" || this.place === "END"))
-      throw new SyntaxFault(`line ${line}: improper use of ${text}`);
+      throw new AwkSyntaxError(`line ${line}: improper use of ${text}`);
     if ((text === "break" || text === "continue") && this.loops === 0)
-      throw new SyntaxFault(`line ${line}: ${text} statement outside of loop`);
+      throw new AwkSyntaxError(`line ${line}: ${text} statement outside of loop`);
     this.advance();
     return { kind: text as "next" | "nextfile" | "break" | "continue" };
   }

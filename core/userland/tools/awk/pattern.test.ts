@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { PatternFault } from "./expression-syntax.ts";
+import { PatternError } from "./expression-syntax.ts";
 import { Pattern } from "./pattern.ts";
 
 const found = (source: string, text: string): string | undefined => {
@@ -38,7 +38,7 @@ describe("a pattern", () => {
   });
 
   it("says what is wrong with it", () => {
-    expect(() => new Pattern("a(b")).toThrow(PatternFault);
+    expect(() => new Pattern("a(b")).toThrow(PatternError);
     expect(() => new Pattern("[a")).toThrow("missing ']'");
   });
 

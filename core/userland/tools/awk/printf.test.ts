@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { exponential, fixed, general } from "../text/number-format.ts";
-import { FormatFault, formatted } from "./printf.ts";
+import { FormatError, formatted } from "./printf.ts";
 
 const print = (format: string, ...values: (string | number)[]): string => formatted(format, values, String);
 
@@ -36,6 +36,6 @@ describe("printf", () => {
   });
   it("takes widths from the values, and misses what is not there", () => {
     expect(print("%-*d|%0*.1f", 4, 7, 6, 2.25)).toBe("7   |0002.2");
-    expect(() => print("%d %d", 1)).toThrow(FormatFault);
+    expect(() => print("%d %d", 1)).toThrow(FormatError);
   });
 });

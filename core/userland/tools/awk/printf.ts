@@ -45,13 +45,13 @@ function partsOf(format: string): readonly Part[] {
   return parts;
 }
 
-export class FormatFault extends Error {}
+export class FormatError extends Error {}
 
 /** @param textOf how a value that is no text becomes one */
 export function formatted(format: string, values: readonly Value[], textOf: (value: Value) => string): string {
   let next = 0;
   const take = (): Value => {
-    if (next >= values.length) throw new FormatFault(format);
+    if (next >= values.length) throw new FormatError(format);
     return values[next++];
   };
   let out = "";

@@ -1,6 +1,6 @@
 /** $0, its fields and NF. Fields are split on first access, and joined again when $0 is read. */
 import type { Splitter } from "./splitter.ts";
-import { fromOutside, numberOf, numberOfText, type Value } from "./values.ts";
+import { inputValue, numberOf, numberOfText, type Value } from "./values.ts";
 import type { Variables } from "./variables.ts";
 
 export class CurrentRecord {
@@ -57,10 +57,10 @@ export class CurrentRecord {
   }
 
   value(index: number): Value {
-    if (index === 0) return fromOutside(this.text);
+    if (index === 0) return inputValue(this.text);
     // text, and not a value that was never set: `$9 == 0` is false on a short line
     if (index > this.count) return "";
-    return this.assigned?.has(index) === true ? this.assigned.get(index) : fromOutside(this.field(index));
+    return this.assigned?.has(index) === true ? this.assigned.get(index) : inputValue(this.field(index));
   }
 
   number(index: number): number {

@@ -3,7 +3,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { Inputs } from "./inputs.ts";
 import { MainInput } from "./main-input.ts";
 import { Outputs } from "./outputs.ts";
-import { Pace } from "./yielder.ts";
+import { Yielder } from "./yielder.ts";
 import { PatternStore } from "./pattern.ts";
 import { Random } from "./random.ts";
 import { CurrentRecord } from "./record.ts";
@@ -21,7 +21,7 @@ export interface Frame {
 
 export const newFrame = (): Frame => ({ values: [], tables: [], loops: [] });
 
-export class Machine {
+export class Runtime {
   readonly patterns = new PatternStore();
   readonly random = new Random();
   readonly variables: Variables;
@@ -29,7 +29,7 @@ export class Machine {
   readonly outputs: Outputs;
   readonly inputs: Inputs;
   readonly main: MainInput;
-  readonly pace: Pace;
+  readonly pace: Yielder;
   frame = newFrame();
   /** what `return` gave */
   result: Value;
@@ -43,7 +43,7 @@ export class Machine {
     this.outputs = new Outputs(io);
     this.inputs = new Inputs(io, this.patterns, () => this.outputs.flushAll());
     this.main = new MainInput(this.variables, this.inputs);
-    this.pace = new Pace(io);
+    this.pace = new Yielder(io);
   }
 
   /** @param fields a value of FS. The last splitter is kept, as nearly all records are cut alike */

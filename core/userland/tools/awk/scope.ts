@@ -2,7 +2,7 @@
 import { type Code, Codes } from "./code.ts";
 import { expressionCode } from "./expressions.ts";
 import type { Flow } from "./flow.ts";
-import type { Machine } from "./runtime.ts";
+import type { Runtime } from "./runtime.ts";
 import type { Names } from "./names.ts";
 import type { Pattern } from "./pattern.ts";
 import type { Expression, Syntax, UserFunction } from "./syntax.ts";
@@ -14,7 +14,7 @@ export class Scope {
   loops = 0;
 
   constructor(
-    readonly machine: Machine,
+    readonly machine: Runtime,
     readonly syntax: Syntax,
     readonly names: Names,
     /** the bodies of all functions, which are made after those who call them */

@@ -21,7 +21,7 @@ interface Exits {
   readonly again?: Label;
 }
 
-export class StatementMaker {
+export class StatementCompiler {
   constructor(
     private readonly scope: Scope,
     private readonly flow: Flow,

@@ -4,13 +4,13 @@ export type Operator = "+" | "-" | "*" | "/" | "%" | "^";
 export type Comparison = "<" | "<=" | "==" | "!=" | ">" | ">=";
 
 /** What can be assigned to. */
-export type Place =
+export type Lvalue =
   | { readonly kind: "name"; readonly name: string }
   | { readonly kind: "field"; readonly index: Expression }
   | { readonly kind: "element"; readonly table: string; readonly subscripts: readonly Expression[] };
 
 export type Expression =
-  | Place
+  | Lvalue
   | { readonly kind: "number"; readonly value: number }
   | { readonly kind: "string"; readonly value: string }
   | { readonly kind: "pattern"; readonly source: string }
@@ -18,11 +18,11 @@ export type Expression =
   | {
       readonly kind: "assign";
       readonly operator: Operator | undefined;
-      readonly place: Place;
+      readonly place: Lvalue;
       readonly value: Expression;
     }
   /** `++` and `--`; `before` the place stands the new value, after it the old one */
-  | { readonly kind: "step"; readonly by: 1 | -1; readonly before: boolean; readonly place: Place }
+  | { readonly kind: "step"; readonly by: 1 | -1; readonly before: boolean; readonly place: Lvalue }
   | { readonly kind: "sign" | "minus" | "not"; readonly of: Expression }
   | { readonly kind: "arithmetic"; readonly operator: Operator; readonly left: Expression; readonly right: Expression }
   | { readonly kind: "compare"; readonly operator: Comparison; readonly left: Expression; readonly right: Expression }
@@ -37,7 +37,7 @@ export type Expression =
       readonly kind: "getline";
       readonly from: "input" | "file" | "command";
       readonly source?: Expression;
-      readonly place?: Place;
+      readonly place?: Lvalue;
     }
   /** `(a, b)`: only `print` and `in` take it */
   | { readonly kind: "list"; readonly values: readonly Expression[] };
@@ -91,4 +91,4 @@ export interface Syntax {
 }
 
 /** A program that cannot be run. The message has no program name in front. */
-export class SyntaxFault extends Error {}
+export class AwkSyntaxError extends Error {}

@@ -16,7 +16,7 @@ export type Table = Map<string, Value>;
 const NUMERIC = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?[ \t\n\r\f\v]*$/;
 
 /** A value that was read: from a record, an operand or the environment. */
-export function fromOutside(text: string): Value {
+export function inputValue(text: string): Value {
   // nearly all words begin with a letter
   return text.length === 0 || text.charCodeAt(0) > 0x39 || !NUMERIC.test(text)
     ? text

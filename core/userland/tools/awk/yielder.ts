@@ -9,7 +9,7 @@ const QUESTIONS = 512;
 /** Calls within calls, after which the stack is left and a new one begun. */
 const DEPTH_MAX = 150;
 
-export class Pace {
+export class Yielder {
   depth = 0;
   private questions = 0;
   private until = performance.now() + TURN_MS;

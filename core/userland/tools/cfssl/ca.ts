@@ -1,9 +1,9 @@
 /** Self-signed CA certificates: with a new key, with an existing key, or renewed. */
 import { type KeyObject, createPublicKey } from "node:crypto";
-import type { Call, Log, Made } from "./call.ts";
+import type { Call, Log, PemOutput } from "./call.ts";
 import { certificateOf, keyOf, readCredential } from "./credentials.ts";
 import { CfsslError, numbered } from "./errors.ts";
-import { type Profile, USUAL, millisecondsOf, policyOf } from "./policy.ts";
+import { type Profile, DEFAULT_PROFILE, millisecondsOf, policyOf } from "./policy.ts";
 import { type Request, keyFor, lacksSubject, requestFor, signingRequestFor } from "./request.ts";
 import { issue } from "./sign.ts";
 
@@ -13,10 +13,10 @@ function profileFor({ ca }: Request, log: Log): Profile {
   millisecondsOf(expiry);
   if (pathlen !== 0 && pathlenzero) log("INFO", "ignore invalid 'pathlenzero' value");
   const ca_constraint = { is_ca: true, max_path_len: pathlen, max_path_len_zero: pathlenzero };
-  return { ...USUAL, usages: ["cert sign", "crl sign"], expiry: expiry || "43800h", ca_constraint };
+  return { ...DEFAULT_PROFILE, usages: ["cert sign", "crl sign"], expiry: expiry || "43800h", ca_constraint };
 }
 
-export async function newAuthority(request: Request, call: Call): Promise<Made> {
+export async function newCa(request: Request, call: Call): Promise<PemOutput> {
   const { log } = call;
   const profile = { ...profileFor(request, log), backdate: request.ca?.backdate ?? "", crl_url: request.crl_url };
   millisecondsOf(profile.backdate);
@@ -38,7 +38,7 @@ export async function newAuthority(request: Request, call: Call): Promise<Made> 
   };
 }
 
-function withKey(request: Request, key: KeyObject, call: Call): Required<Omit<Made, "key">> {
+function withKey(request: Request, key: KeyObject, call: Call): Required<Omit<PemOutput, "key">> {
   const { log } = call;
   const profile = profileFor(request, log);
   const csr = signingRequestFor(request, key, log);
@@ -46,7 +46,7 @@ function withKey(request: Request, key: KeyObject, call: Call): Required<Omit<Ma
 }
 
 /** These two say twice what went wrong. */
-function logged(log: Log, what: string, step: () => Made): Made {
+function logged(log: Log, what: string, step: () => PemOutput): PemOutput {
   log("INFO", `re-generate a CA certificate from ${what}`);
   try {
     return step();
@@ -56,13 +56,13 @@ function logged(log: Log, what: string, step: () => Made): Made {
   }
 }
 
-export function authorityWithKey(call: Call, request: Request): Made {
+export function caWithKey(call: Call, request: Request): PemOutput {
   const { io, flags, log } = call;
   return logged(log, "CSR and CA key", () => withKey(request, keyOf(readCredential(io, flags.value("ca-key"))), call));
 }
 
 /** The same name and key, and as long a life from now on: all that it has signed stays good. */
-export function renewedAuthority(call: Call): Made {
+export function renewedCa(call: Call): PemOutput {
   const { io, flags, log } = call;
   return logged(log, "CA cert and key", () => {
     const certificate = certificateOf(readCredential(io, flags.value("ca")));

@@ -57,14 +57,14 @@ export const tooManyArguments = (): CfsslError =>
   new CfsslError("too many arguments are provided, please check with usage");
 
 /** Each is PEM. */
-export interface Made {
+export interface PemOutput {
   readonly cert?: string;
   readonly csr?: string;
   readonly key?: string;
 }
 
 /** For cfssljson. */
-export function print({ io }: Call, { cert, csr, key }: Made): void {
+export function print({ io }: Call, { cert, csr, key }: PemOutput): void {
   io.stdout.write(`${JSON.stringify({ cert, csr, key })}\n`);
 }
 

@@ -70,10 +70,10 @@ export function keyOf(text: string, passphrase = ""): KeyObject {
 }
 
 /** Only the key of an authority that signs may be locked. */
-export const authorityKeyOf = (io: ProgramIo, text: string): KeyObject => keyOf(text, io.env["CFSSL_CA_PK_PASSWORD"]);
+export const caKeyOf = (io: ProgramIo, text: string): KeyObject => keyOf(text, io.env["CFSSL_CA_PK_PASSWORD"]);
 
 /** @throws CfsslError */
-export function readAuthority(io: ProgramIo, ca: string, caKey: string): Signer {
+export function readCa(io: ProgramIo, ca: string, caKey: string): Signer {
   if (caKey === "") throw numbered(2000, "Unknown private key error");
   const certificateText = readCredential(io, ca);
   let keyText: string;
@@ -82,7 +82,7 @@ export function readAuthority(io: ProgramIo, ca: string, caKey: string): Signer 
   } catch (error) {
     throw numbered(1001, (error as Error).message);
   }
-  return { certificate: certificateOf(certificateText), key: authorityKeyOf(io, keyText) };
+  return { certificate: certificateOf(certificateText), key: caKeyOf(io, keyText) };
 }
 
 /** @throws CfsslError */

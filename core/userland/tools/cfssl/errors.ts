@@ -15,4 +15,4 @@ export const numbered = (code: number, message: string): CfsslError =>
   new CfsslError(JSON.stringify({ code, message }));
 
 /** For what the real one has, and asks a server or a database for. */
-export const notHere = (what: string): CfsslError => new CfsslError(`${what} is not supported in the lab`);
+export const unsupported = (what: string): CfsslError => new CfsslError(`${what} is not supported in the lab`);

@@ -9,7 +9,7 @@ import { authorityKeyId, derExtensions } from "../../../base/tls/extensions.ts";
 import { signerOf } from "../../../base/tls/signed.ts";
 import { goQuote } from "../../../programs/go/quote.ts";
 import { type Call, readInput } from "./call.ts";
-import { authorityKeyOf, certificateOf } from "./credentials.ts";
+import { caKeyOf, certificateOf } from "./credentials.ts";
 import { CfsslError } from "./errors.ts";
 import { signerBySize } from "./keys.ts";
 import { subjectOf } from "./names.ts";
@@ -45,7 +45,7 @@ export async function gencrl({ io, flags: { args } }: Call): Promise<void> {
   const now = new Date(hostTime(io));
   const next = new Date(now.getTime() + 1000 * secondsOf(args[3]?.trim() ?? "0"));
   const { subject, extensions } = partsOf(certificateOf(certificate));
-  const key = authorityKeyOf(io, keyText);
+  const key = caKeyOf(io, keyText);
   const signer = key.asymmetricKeyType === "rsa" ? signerOf(key) : signerBySize(key);
   const lines = serials.split("\n").map((line) => line.trim());
   const revoked = lines.filter((line) => line !== "").map((line) => der(TAG.sequence, serialOf(line), derTime(now)));

@@ -1,13 +1,13 @@
 /** The commands that take a JSON request: gencert, genkey, gencsr and selfsign. */
 import { randomBytes } from "node:crypto";
 import { readName } from "../../../base/tls/distinguished-name.ts";
-import { authorityWithKey, newAuthority, renewedAuthority } from "./ca.ts";
+import { caWithKey, newCa, renewedCa } from "./ca.ts";
 import { type Call, print, readInput, tooManyArguments } from "./call.ts";
 import { certificateFrom } from "./certificate.ts";
 import { certificateOf, keyOf, readCredential, signingRequestOf } from "./credentials.ts";
 import { CfsslError } from "./errors.ts";
 import { subjectOf } from "./names.ts";
-import { USUAL, millisecondsOf, profileOf } from "./policy.ts";
+import { DEFAULT_PROFILE, millisecondsOf, profileOf } from "./policy.ts";
 import {
   type Request,
   givenRequest,
@@ -17,7 +17,7 @@ import {
   signingRequestFor,
   withHostname,
 } from "./request.ts";
-import { BACKDATE_MS, issueAsCalled, missingAuthority } from "./sign.ts";
+import { BACKDATE_MS, issueAsCalled, missingCa } from "./sign.ts";
 import { hostTime } from "../../../programs/host-time.ts";
 
 const NO_HOSTS = `This certificate lacks a "hosts" field. This makes it unsuitable for
@@ -45,16 +45,16 @@ function ofNoAuthority(request: Request): Request {
 
 export async function gencert(call: Call): Promise<void> {
   const { flags, log } = call;
-  if (flags.has("renewca")) return print(call, renewedAuthority(call));
+  if (flags.has("renewca")) return print(call, renewedCa(call));
   const given = await givenRequest(call);
   const named = { ...given, CN: flags.value("cn") || given.CN };
   if (flags.has("initca")) {
-    if (flags.value("ca-key") !== "") return print(call, authorityWithKey(call, named));
+    if (flags.value("ca-key") !== "") return print(call, caWithKey(call, named));
     log("INFO", "generating a new CA key and certificate from CSR");
-    return print(call, await newAuthority(named, call));
+    return print(call, await newCa(named, call));
   }
   const request = withHostname(ofNoAuthority(named), call);
-  const missing = missingAuthority(call);
+  const missing = missingCa(call);
   if (missing !== undefined) return log("ERROR", `need a ${missing}`);
   const { key, csr } = await keyFor(request, log);
   const cert = issueAsCalled(call, csr, { crlUrl: flags.value("crl") });
@@ -66,7 +66,7 @@ export async function genkey(call: Call): Promise<void> {
   const request = await givenRequest(call);
   print(
     call,
-    await (call.flags.has("initca") ? newAuthority(request, call) : keyFor(ofNoAuthority(request), call.log)),
+    await (call.flags.has("initca") ? newCa(request, call) : keyFor(ofNoAuthority(request), call.log)),
   );
 }
 
@@ -90,7 +90,7 @@ export async function selfsign(call: Call): Promise<void> {
   if (more.length > 0) throw tooManyArguments();
   const { privateKey, key, csr } = await keyFor(requestOf(await readInput(io, file)), log);
   const { subject, publicKey, extensions } = signingRequestOf(csr);
-  const profile = policy === undefined ? { ...USUAL, expiry: THREE_MONTHS } : profileOf(policy, flags.value("profile"));
+  const profile = policy === undefined ? { ...DEFAULT_PROFILE, expiry: THREE_MONTHS } : profileOf(policy, flags.value("profile"));
   const serial = randomBytes(8);
   serial[0]! &= 0x7f;
   const draft = {

@@ -3,7 +3,7 @@ import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { type Call, finish, logTo, readFile } from "./call.ts";
 import { certinfo } from "./certinfo.ts";
 import { VERSION, printDefaults } from "./defaults.ts";
-import { CfsslError, notHere, numbered } from "./errors.ts";
+import { CfsslError, unsupported, numbered } from "./errors.ts";
 import { type FlagKinds, readFlags } from "./flags.ts";
 import { gencrl } from "./gencrl.ts";
 import { gencert, gencsr, genkey, selfsign } from "./generate.ts";
@@ -75,7 +75,7 @@ async function run(io: ProgramIo, [name, ...argv]: readonly string[]): Promise<v
   if (command === undefined) throw new CfsslError(`Command ${name} is not defined.\n${USAGE}`);
   const flags = readFlags(argv, FLAGS, forms.map((form) => `\tcfssl ${name} ${form}`).join("\n"));
   const elsewhere = FLAGS_ELSEWHERE.find((flag) => flags.value(flag) !== "");
-  if (elsewhere !== undefined) throw notHere(`-${elsewhere}`);
+  if (elsewhere !== undefined) throw unsupported(`-${elsewhere}`);
   let policy: Policy | undefined;
   try {
     if (flags.value("config") !== "") policy = loadPolicy(io, flags.value("config"));

@@ -15,7 +15,7 @@ import {
   time,
   unmarshal,
 } from "../../../programs/go/unmarshal.ts";
-import { CfsslError, notHere, numbered } from "./errors.ts";
+import { CfsslError, unsupported, numbered } from "./errors.ts";
 
 /** Parts of a profile that ask for what is not here. */
 const ELSEWHERE = { auth_key: any, remote: any, auth_remote: any, name_whitelist: any, ct_log_servers: any };
@@ -53,7 +53,7 @@ export interface Policy {
   readonly profiles: ReadonlyMap<string, Profile>;
 }
 
-export const USUAL: Profile = {
+export const DEFAULT_PROFILE: Profile = {
   ...PROFILE.zero,
   usages: ["signing", "key encipherment", "server auth", "client auth"],
   expiry: "8760h",
@@ -111,7 +111,7 @@ export function millisecondsOf(duration: string): number {
 function checked(profile: Profile | undefined): Profile {
   if (profile === undefined) throw new CfsslError("can't parse nil profile");
   const elsewhere = Object.keys(ELSEWHERE).find((name) => profile[name as keyof typeof ELSEWHERE] !== undefined);
-  if (elsewhere !== undefined) throw notHere(`"${elsewhere}"`);
+  if (elsewhere !== undefined) throw unsupported(`"${elsewhere}"`);
   if (profile.expiry === "") throw new CfsslError("empty expiry string");
   for (const duration of [profile.expiry, profile.backdate]) millisecondsOf(duration);
   if (profile.Policies.some(({ ID }) => !/^\d+(\.\d+)+$/.test(ID))) throw new CfsslError("Invalid OID");
@@ -127,7 +127,7 @@ export function readPolicy(text: string): Policy {
     const { signing } = unmarshal(text, CONFIG);
     if (signing !== undefined) {
       const policy = {
-        default: checked(signing.default ?? USUAL),
+        default: checked(signing.default ?? DEFAULT_PROFILE),
         profiles: new Map([...signing.profiles].map(([name, one]) => [name, checked(one)])),
       };
       if (millisecondsOf(policy.default.expiry) === 0 || ![...policy.profiles.values()].every(hasUsage))

@@ -8,10 +8,10 @@ import type { ReadRequest } from "../../../base/tls/signed.ts";
 import { unmarshal } from "../../../programs/go/unmarshal.ts";
 import { type Call, print, readFile, readInput, tooManyArguments } from "./call.ts";
 import { certificateFrom, constraintsIn, policiesExtension } from "./certificate.ts";
-import { type Signer, readAuthority, signingRequestOf } from "./credentials.ts";
+import { type Signer, readCa, signingRequestOf } from "./credentials.ts";
 import { numbered } from "./errors.ts";
 import { HOST, hostsIn, hostsOf, isKnown, subjectOf } from "./names.ts";
-import { type Policy, type Profile, USUAL, millisecondsOf, policyOf, profileOf } from "./policy.ts";
+import { type Policy, type Profile, DEFAULT_PROFILE, millisecondsOf, policyOf, profileOf } from "./policy.ts";
 import { SUBJECT, partsNamed, pathLengthOf } from "./request.ts";
 import { hostTime } from "../../../programs/host-time.ts";
 
@@ -121,8 +121,8 @@ export function issue(
 export function issueAsCalled({ io, flags, policy, log }: Call, csr: string, wishes: Wishes): string {
   return issue(
     csr,
-    readAuthority(io, flags.value("ca"), flags.value("ca-key")),
-    policy ?? policyOf(USUAL),
+    readCa(io, flags.value("ca"), flags.value("ca-key")),
+    policy ?? policyOf(DEFAULT_PROFILE),
     { io, log },
     {
       profile: flags.value("profile"),
@@ -133,7 +133,7 @@ export function issueAsCalled({ io, flags, policy, log }: Call, csr: string, wis
 }
 
 /** A policy may name a server that signs, so with one this is not asked. @returns what is missing, for a line of the log; the exit code stays 0 */
-export function missingAuthority({ flags, policy }: Call): string | undefined {
+export function missingCa({ flags, policy }: Call): string | undefined {
   if (policy !== undefined) return undefined;
   if (flags.value("ca") === "") return "CA certificate (provide one with -ca)";
   return flags.value("ca-key") === "" ? "CA key (provide one with -ca-key)" : undefined;
@@ -146,7 +146,7 @@ export async function sign(call: Call): Promise<void> {
   const wishes =
     subjectFile === undefined ? {} : { subject: partsNamed(unmarshal(readFile(io, subjectFile), SUBJECT)) };
   const csr = await readInput(io, file);
-  const missing = missingAuthority(call);
+  const missing = missingCa(call);
   if (missing !== undefined) log("ERROR", `need ${missing}`);
   else print(call, { cert: issueAsCalled(call, csr, wishes), csr });
 }

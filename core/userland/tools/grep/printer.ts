@@ -1,5 +1,5 @@
 /** Prints one line of grep's output, with its prefix and colors. */
-import { hasStrays, sizeOf } from "../text/bytes.ts";
+import { hasInvalidBytes, sizeOf } from "../text/bytes.ts";
 import type { TextOutput } from "../text/output.ts";
 import type { Matcher, Span } from "./matcher.ts";
 import type { GrepOptions } from "./options.ts";
@@ -33,7 +33,7 @@ export class Printer {
     const { onlyMatching, inverts, binary, end } = this.options;
     const matches = selected !== inverts;
     if (onlyMatching) return !matches || this.parts(line, name, selected);
-    if (binary !== "text" && hasStrays(line.text)) return false;
+    if (binary !== "text" && hasInvalidBytes(line.text)) return false;
     const text = matches && this.colored ? this.marked(line.text) : line.text;
     this.output.write(`${this.head(line, name, selected ? ":" : "-")}${text}${end}`);
     return true;
@@ -57,7 +57,7 @@ export class Printer {
     let [counted, at] = [0, offset];
     for (const { start, end } of this.spans(text)) {
       const part = text.slice(start, end);
-      if (this.options.binary !== "text" && hasStrays(part)) return false;
+      if (this.options.binary !== "text" && hasInvalidBytes(part)) return false;
       if (this.options.offsets) [counted, at] = [start, at + sizeOf(text.slice(counted, start))];
       this.output.write(
         `${this.head({ text: part, number, offset: at }, name, selected ? ":" : "-")}${this.color("match", part)}${this.options.end}`,

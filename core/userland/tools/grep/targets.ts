@@ -3,7 +3,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { isStandardInput } from "../text/input.ts";
 import { shownName } from "../../../base/platform/node/file-names.ts";
 import { fileError } from "../../../base/platform/system-words.ts";
-import { isLeftOut } from "./globs.ts";
+import { isExcluded } from "./globs.ts";
 import type { Glob, GrepOptions } from "./options.ts";
 import { readdirSync, statSync, type Stats } from "../../../base/platform/permissions/fs.ts";
 
@@ -35,8 +35,8 @@ export function* targetsOf(options: GrepOptions, io: ProgramIo, complain: (text:
       const info: Pick<Stats, "isDirectory" | "isFile"> | undefined =
         entry.isSymbolicLink() && followsLinks ? statSync(io.path(path), { throwIfNoEntry: false }) : entry;
       if (info?.isDirectory() === true) {
-        if (!isLeftOut(own, folders, true)) yield* inside(path, name);
-      } else if (info?.isFile() === true && !isLeftOut(own, options.fileGlobs, true))
+        if (!isExcluded(own, folders, true)) yield* inside(path, name);
+      } else if (info?.isFile() === true && !isExcluded(own, options.fileGlobs, true))
         yield { path, name, isInFolder: true };
     }
   }
@@ -48,10 +48,10 @@ export function* targetsOf(options: GrepOptions, io: ProgramIo, complain: (text:
         ? undefined
         : statSync(io.path(name), { throwIfNoEntry: false });
     if (info?.isDirectory() === true) {
-      if (isLeftOut(name.replace(/(?<=.)\/+$/, ""), folders, false)) continue;
+      if (isExcluded(name.replace(/(?<=.)\/+$/, ""), folders, false)) continue;
       if (directories === "recurse") yield* inside(name, name);
       else if (directories === "read") complain(`${name}: Is a directory`);
-    } else if (name === "-" || !isLeftOut(name, options.fileGlobs, false))
+    } else if (name === "-" || !isExcluded(name, options.fileGlobs, false))
       yield { path: name, name: name === "-" ? options.label : name, isInFolder: false };
   }
 }

@@ -16,7 +16,7 @@ export const IN_GLOBAL = among(`
   spread-checks stats strict-limits thread-groups? uid ulimit-n unix-bind unsetenv user zero-warning`);
 
 /** Of a frontend, a backend or the defaults. */
-export const IDLE = among(`
+export const IGNORED_KEYWORDS = among(`
   (?:cli|srv)tcpka-.+ acl backlog bind-process capture compression cookie declare description email-alert enabled errorfiles? errorloc\\d* error-log-format
   external-check filter force-persist fullconn hash-balance-factor hash-type http-after-response http-error http-request http-response http-reuse
   http-send-name-header id ignore-persist load-server-state-from-file log log-format log-format-sd log-tag max-keep-alive-queue maxconn monitor monitor-uri

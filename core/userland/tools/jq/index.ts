@@ -1,6 +1,6 @@
 /** Runs the real jq with the caller's files and streams. */
 import type { ProgramIo } from "../../../programs/program.ts";
-import { type Answer, type Question, runInThread } from "./threads.ts";
+import { type ThreadResponse, type ThreadRequest, runInThread } from "./threads.ts";
 
 const INTERRUPTED = 130;
 
@@ -15,7 +15,7 @@ export async function jq(io: ProgramIo, piecesOf: (name: string) => AsyncIterabl
   const files = new Map<number, Reading>();
   let last = 2;
 
-  async function open(name: string): Promise<Answer> {
+  async function open(name: string): Promise<ThreadResponse> {
     const pieces = piecesOf(name)[Symbol.asyncIterator]();
     // what is wrong with a file shows with its first piece
     const first = await pieces.next();
@@ -23,7 +23,7 @@ export async function jq(io: ProgramIo, piecesOf: (name: string) => AsyncIterabl
     return { descriptor: last };
   }
 
-  async function read(descriptor: number): Promise<Answer> {
+  async function read(descriptor: number): Promise<ThreadResponse> {
     const file = files.get(descriptor) ?? { pieces: io.stdin[Symbol.asyncIterator]() };
     files.set(descriptor, file);
     let piece = file.first ?? (await file.pieces.next());
@@ -39,7 +39,7 @@ export async function jq(io: ProgramIo, piecesOf: (name: string) => AsyncIterabl
     files.delete(descriptor);
   }
 
-  async function answer(question: Question): Promise<Answer> {
+  async function answer(question: ThreadRequest): Promise<ThreadResponse> {
     if (question.kind === "open") return open(question.name).catch(failure);
     if (question.kind === "read") return read(question.descriptor).catch(failure);
     if (question.kind === "write") {
@@ -61,4 +61,4 @@ export async function jq(io: ProgramIo, piecesOf: (name: string) => AsyncIterabl
   }
 }
 
-const failure = (error: unknown): Answer => ({ error: (error as NodeJS.ErrnoException).code ?? "EIO" });
+const failure = (error: unknown): ThreadResponse => ({ error: (error as NodeJS.ErrnoException).code ?? "EIO" });

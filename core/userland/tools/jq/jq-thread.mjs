@@ -43,7 +43,7 @@ const code = new WebAssembly.Module(
   readFileSync(existsSync(beside) ? beside : createRequire(import.meta.url).resolve("jq-wasm/jq.wasm")),
 );
 
-/** @param {import("./threads.ts").Question} question @returns {import("./threads.ts").Answer} */
+/** @param {import("./threads.ts").ThreadRequest} question @returns {import("./threads.ts").ThreadResponse} */
 function ask(question) {
   const { answered, answers } = workerData;
   parentPort.postMessage(question);

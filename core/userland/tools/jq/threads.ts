@@ -13,13 +13,13 @@ export interface Run {
 }
 
 /** What jq waits for. */
-export type Question =
+export type ThreadRequest =
   | { readonly kind: "open"; readonly name: string }
   | { readonly kind: "read" | "close"; readonly descriptor: number }
   | { readonly kind: "write"; readonly descriptor: number; readonly bytes: Uint8Array };
 
 /** No bytes are the end of a file; an error is a code such as ENOENT. */
-export interface Answer {
+export interface ThreadResponse {
   readonly descriptor?: number;
   readonly bytes?: Uint8Array;
   readonly error?: string;
@@ -42,7 +42,7 @@ class JqThread {
   });
   private resting: NodeJS.Timeout | undefined;
 
-  run(run: Run, answer: (question: Question) => Promise<Answer>, signal: AbortSignal): Promise<number | undefined> {
+  run(run: Run, answer: (question: ThreadRequest) => Promise<ThreadResponse>, signal: AbortSignal): Promise<number | undefined> {
     const { worker } = this;
     idle.delete(this);
     clearTimeout(this.resting);
@@ -63,7 +63,7 @@ class JqThread {
         resolve(undefined);
       };
       signal.addEventListener("abort", abort);
-      worker.on("error", fail).on("message", (said: Question | { readonly kind: "exit"; readonly code: number }) => {
+      worker.on("error", fail).on("message", (said: ThreadRequest | { readonly kind: "exit"; readonly code: number }) => {
         if (said.kind !== "exit") return void answer(said).then((one) => this.tell(one), fail);
         leave(true);
         resolve(said.code);
@@ -72,7 +72,7 @@ class JqThread {
     });
   }
 
-  private tell(answer: Answer): void {
+  private tell(answer: ThreadResponse): void {
     this.channel.port1.postMessage(answer);
     Atomics.store(this.answered, 0, 1);
     Atomics.notify(this.answered, 0);
@@ -94,7 +94,7 @@ class JqThread {
 /** @returns the exit code; undefined where `signal` has ended it */
 export function runInThread(
   run: Run,
-  answer: (question: Question) => Promise<Answer>,
+  answer: (question: ThreadRequest) => Promise<ThreadResponse>,
   signal: AbortSignal,
 ): Promise<number | undefined> {
   if (signal.aborted) return Promise.resolve(undefined);

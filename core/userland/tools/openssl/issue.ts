@@ -12,12 +12,12 @@ import { loadPrivateKey } from "./private-keys.ts";
 
 const DAY_MS = 86_400_000;
 
-export interface Authority {
+export interface CertificateAuthority {
   readonly certificate: X509Certificate;
   readonly key: KeyObject;
 }
 
-export interface Wanted {
+export interface CertificateTemplate {
   /** as DER */
   readonly subject: Buffer;
   readonly publicKey: KeyObject;
@@ -31,7 +31,7 @@ export interface Wanted {
 }
 
 /** @param by an authority, or the key that signs for itself */
-export function issue(wanted: Wanted, by: Authority | KeyObject): X509Certificate {
+export function issue(wanted: CertificateTemplate, by: CertificateAuthority | KeyObject): X509Certificate {
   const { subject, publicKey, serial, config, notBefore } = wanted;
   const authority = "certificate" in by ? by : undefined;
   const key = "certificate" in by ? by.key : by;
@@ -88,7 +88,7 @@ export function certificateIn(data: Buffer): X509Certificate | undefined {
 }
 
 /** -CA and -CAkey. @throws OpensslError */
-export async function loadAuthority(io: ProgramIo, options: OpensslOptions): Promise<Authority> {
+export async function loadCa(io: ProgramIo, options: OpensslOptions): Promise<CertificateAuthority> {
   const file = options.value("CA")!;
   const text = await loadText(io, file, "CA certificate", "Unable to load CA certificate");
   const certificate = certificateIn(Buffer.from(text, "latin1"));

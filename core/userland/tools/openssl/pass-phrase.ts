@@ -35,14 +35,14 @@ const ask = async (io: ProgramIo, prompt: string): Promise<string> => {
 };
 
 /** For a key that is locked. */
-export function openingPhrase(io: ProgramIo, source: string | undefined, file: string): Promise<string> {
+export function inputPassphrase(io: ProgramIo, source: string | undefined, file: string): Promise<string> {
   return source === undefined ? ask(io, `Enter pass phrase for ${file}:`) : Promise.resolve(passPhraseFrom(io, source));
 }
 
 const LEAST = 4;
 
 /** For a key that is to be locked: asked for twice. */
-export async function lockingPhrase(io: ProgramIo, source: string | undefined): Promise<string> {
+export async function outputPassphrase(io: ProgramIo, source: string | undefined): Promise<string> {
   if (source !== undefined) return passPhraseFrom(io, source);
   const first = await ask(io, "Enter PEM pass phrase:");
   if (first.length < LEAST)

@@ -5,7 +5,7 @@ import { rsaKey } from "../../../base/tls/rsa-key.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { loadText } from "./files.ts";
 import { CIPHERS, OpensslError, type OpensslOptions } from "./options.ts";
-import { lockingPhrase, openingPhrase } from "./pass-phrase.ts";
+import { outputPassphrase, inputPassphrase } from "./pass-phrase.ts";
 
 const generate = promisify(generateKeyPair);
 
@@ -62,7 +62,7 @@ export async function loadKey(
 ): Promise<KeyObject> {
   const text = await loadText(io, file, what);
   const locked = /ENCRYPTED/.test(text);
-  const passphrase = locked ? await openingPhrase(io, passIn, file ?? "<stdin>") : undefined;
+  const passphrase = locked ? await inputPassphrase(io, passIn, file ?? "<stdin>") : undefined;
   try {
     if (!text.includes("-----BEGIN")) return keyOfDer(Buffer.from(text, "latin1"));
     if (!/PRIVATE KEY-----/.test(text))
@@ -96,6 +96,6 @@ export async function privateKeyText(
 ): Promise<string> {
   const own = key.asymmetricKeyType === "rsa" ? "pkcs1" : key.asymmetricKeyType === "ec" ? "sec1" : "pkcs8";
   const type = form === "pkcs8" ? "pkcs8" : own;
-  const lock = cipher === undefined ? {} : { cipher, passphrase: await lockingPhrase(io, passOut) };
+  const lock = cipher === undefined ? {} : { cipher, passphrase: await outputPassphrase(io, passOut) };
   return key.export({ type, format: "pem", ...lock }).toString();
 }

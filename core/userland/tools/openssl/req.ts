@@ -9,7 +9,7 @@ import { certificateText, requestText } from "./certificate-text.ts";
 import { CONFIG_PATH, type Config, DEFAULT_CONFIG, readConfig } from "./config.ts";
 import { type ExtensionSource, checkExtensions, extensionsOf, withExtensions } from "./extension-config.ts";
 import { openInput, writeOutput, writePrivate } from "./files.ts";
-import { type Wanted, digestOf, issue, loadAuthority, randomSerial, serialOf } from "./issue.ts";
+import { type CertificateTemplate, digestOf, issue, loadCa, randomSerial, serialOf } from "./issue.ts";
 import { modulusLine } from "./key-text.ts";
 import { nameText, subjectText } from "./name-text.ts";
 import { DIGESTS, OpensslError, type OpensslOptions, readOpenssl } from "./options.ts";
@@ -128,10 +128,10 @@ async function selfSigned(
   publicKey: KeyObject | undefined,
   extensions: MadeExtensions,
 ): Promise<X509Certificate> {
-  const signer = options.has("CA") ? await loadAuthority(io, options) : key;
+  const signer = options.has("CA") ? await loadCa(io, options) : key;
   if (signer === undefined) throw new OpensslError("Must provide a signature key using -key or provide -CA / -CAkey");
   const serial = options.value("set_serial");
-  const wanted: Wanted = {
+  const wanted: CertificateTemplate = {
     subject,
     publicKey: publicKey ?? createPublicKey(key!),
     serial: serial === undefined ? randomSerial() : serialOf("req", serial),

@@ -5,7 +5,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { readConfig } from "./config.ts";
 import { checkExtensions, extensionsOf, withExtensions } from "./extension-config.ts";
 import { openInput, writeOutput } from "./files.ts";
-import { digestOf, issue, loadAuthority, randomSerial, serialOf } from "./issue.ts";
+import { digestOf, issue, loadCa, randomSerial, serialOf } from "./issue.ts";
 import { nameText } from "./name-text.ts";
 import { OpensslError, type OpensslOptions } from "./options.ts";
 import { loadPrivateKey } from "./private-keys.ts";
@@ -62,7 +62,7 @@ export async function signRequested(io: ProgramIo, options: OpensslOptions): Pro
   const own =
     keyFile === undefined ? undefined : await loadPrivateKey(io, keyFile, "private key", options.value("passin"));
   const request = await checkedRequest(io, options.value("in"));
-  const signer = options.has("CA") ? await loadAuthority(io, options) : own;
+  const signer = options.has("CA") ? await loadCa(io, options) : own;
   if (signer === undefined)
     throw new OpensslError("We need a private key to sign with, use -key or -CAkey or -CA with private key");
   return issue(

@@ -18,7 +18,7 @@ export interface Current {
   matches(pattern: Pattern | undefined): boolean;
 }
 
-export class Place {
+export class AddressRange {
   /** a range has begun, and goes on after this line */
   isOpen = false;
   /** the line that ends it, where that is known */

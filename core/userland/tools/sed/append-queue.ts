@@ -5,7 +5,7 @@ import { isStandardInput } from "../text/input.ts";
 import type { LineOutput } from "./outputs.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 
-export class Added {
+export class AppendQueue {
   private readonly waiting: (() => string)[] = [];
   /** what is left of files that are read line by line */
   private readonly rests = new Map<string, string>();

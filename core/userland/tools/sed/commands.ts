@@ -1,5 +1,5 @@
 /** The parsed form of a sed script. */
-import type { Place } from "./addresses.ts";
+import type { AddressRange } from "./addresses.ts";
 import type { Substitution } from "./substitution.ts";
 
 export type Action =
@@ -16,7 +16,7 @@ export type Action =
 
 export interface Command {
   /** undefined: it is for every line */
-  readonly place: Place | undefined;
+  readonly place: AddressRange | undefined;
   /** it must know whether another line follows */
   readonly looksAhead: boolean;
   readonly action: Action;

@@ -6,7 +6,7 @@ import { isStandardInput, piecesOf, wholeOf } from "../text/input.ts";
 import { SedError } from "./errors.ts";
 import { HELP, VERSION } from "./help.ts";
 import { Input } from "./input.ts";
-import { Machine } from "./interpreter.ts";
+import { Interpreter } from "./interpreter.ts";
 import { readCommandLine, type ScriptPart, type SedOptions, UsageError } from "./options.ts";
 import { readScript } from "./script.ts";
 import type { Part } from "./script-text.ts";
@@ -33,7 +33,7 @@ async function edit(options: SedOptions, io: ProgramIo): Promise<number> {
     ({ action }) => action.letter === "r" && isStandardInput(action.file) && action.file !== "-",
   );
   const input = new Input(io, options);
-  const code = await new Machine(script, options, input, io, insertsInput ? await wholeText(io, "-") : "").run();
+  const code = await new Interpreter(script, options, input, io, insertsInput ? await wholeText(io, "-") : "").run();
   return code || input.code;
 }
 

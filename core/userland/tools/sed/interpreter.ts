@@ -1,7 +1,7 @@
 /** Runs a script over its input. */
 import { setImmediate } from "node:timers/promises";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { Added } from "./append-queue.ts";
+import { AppendQueue } from "./append-queue.ts";
 import type { Command, Script } from "./commands.ts";
 import { SedError } from "./errors.ts";
 import type { Input, OpenedFile } from "./input.ts";
@@ -26,7 +26,7 @@ interface Space {
   isWhole: boolean;
 }
 
-export class Machine implements Current {
+export class Interpreter implements Current {
   number = 0;
   private pattern: Space = { text: "", isWhole: true };
   private hold: Space = { text: "", isWhole: true };
@@ -43,7 +43,7 @@ export class Machine implements Current {
   private edited: EditedFile | undefined;
   private readonly standard: LineOutput;
   private readonly written: WrittenFiles;
-  private readonly added: Added;
+  private readonly added: AppendQueue;
 
   /** @param standardInput what `r /dev/stdin` gives */
   constructor(
@@ -55,7 +55,7 @@ export class Machine implements Current {
   ) {
     this.standard = new LineOutput(io.stdout, options.end);
     this.written = new WrittenFiles(script.written, io, this.standard, options.end);
-    this.added = new Added(io, standardInput);
+    this.added = new AppendQueue(io, standardInput);
   }
 
   get isLast(): boolean {

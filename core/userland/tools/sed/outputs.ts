@@ -1,5 +1,5 @@
 /** sed's outputs: standard output, the files of `w`, and files edited in place. */
-import { writeWhole } from "../text/write-all.ts";
+import { writeAll } from "../text/write-all.ts";
 import { randomBytes } from "node:crypto";
 import { basename } from "node:path";
 import type { ProgramIo, ProgramOutput } from "../../../programs/program.ts";
@@ -48,7 +48,7 @@ export class LineOutput {
 function intoFile(path: string, name: string): ProgramOutput & { close(): void } {
   try {
     const file = openSync(path, "w");
-    const write = (data: Buffer | string): void => writeWhole(file, Buffer.from(data as Buffer));
+    const write = (data: Buffer | string): void => writeAll(file, Buffer.from(data as Buffer));
     return { isTerminal: false, write, close: () => closeSync(file) };
   } catch (error) {
     throw new SedError(`couldn't open file ${name}: ${fileError(error)}`);

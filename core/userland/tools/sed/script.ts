@@ -6,7 +6,7 @@ import type { Action, Command, Script } from "./commands.ts";
 import { SedError } from "./errors.ts";
 import type { SedOptions } from "./options.ts";
 import { type Pattern, patternOf } from "./pattern.ts";
-import { type Address, type EndAddress, Place } from "./addresses.ts";
+import { type Address, type EndAddress, AddressRange } from "./addresses.ts";
 import { Replacement } from "./replacement.ts";
 import { type Part, ScriptText } from "./script-text.ts";
 import type { Substitution } from "./substitution.ts";
@@ -18,7 +18,7 @@ const UNTERMINATED = "unterminated `s' command";
 
 /** A command whose target is not known before all of the script is read. */
 interface Draft {
-  readonly place: Place | undefined;
+  readonly place: AddressRange | undefined;
   readonly action: Action | { readonly letter: "b" | "t" | "T"; readonly label: string } | { readonly letter: "{" };
   target?: number;
 }
@@ -81,7 +81,7 @@ class ScriptReader {
     const inverts = char === "!";
     if (inverts) char = text.nextVisible();
     if (inverts && char === "!") text.fail("multiple `!'s");
-    const place = from === undefined ? undefined : new Place(from, to, inverts);
+    const place = from === undefined ? undefined : new AddressRange(from, to, inverts);
     if (char === "#") {
       if (from !== undefined) text.fail("comments don't accept any addresses");
       text.skip(/[^\n]*/y);

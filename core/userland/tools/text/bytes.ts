@@ -23,7 +23,7 @@ export function textOf(bytes: Buffer): string {
 }
 
 export function bytesOf(text: string): Buffer {
-  if (!hasStrays(text)) return Buffer.from(text);
+  if (!hasInvalidBytes(text)) return Buffer.from(text);
   const parts = text.split(STRAYS);
   return Buffer.concat(
     parts.map((part, at) =>
@@ -33,11 +33,11 @@ export function bytesOf(text: string): Buffer {
 }
 
 /** Whether there are bytes that are no text. */
-export function hasStrays(text: string): boolean {
+export function hasInvalidBytes(text: string): boolean {
   return HALVES.test(text) && STRAYS.test(text);
 }
 
 /** How many bytes the text has. */
 export function sizeOf(text: string): number {
-  return hasStrays(text) ? bytesOf(text).length : Buffer.byteLength(text);
+  return hasInvalidBytes(text) ? bytesOf(text).length : Buffer.byteLength(text);
 }

@@ -8,6 +8,6 @@ const ENDLESS: Readonly<Record<string, (size: number) => Buffer>> = {
 };
 
 /** @returns what makes its bytes; undefined for a file that has an end */
-export function endlessDevice(name: string): ((size: number) => Buffer) | undefined {
+export function infiniteDevice(name: string): ((size: number) => Buffer) | undefined {
   return Object.hasOwn(ENDLESS, name) ? ENDLESS[name] : undefined;
 }

@@ -158,7 +158,7 @@ export class Expression {
   }
 }
 
-export interface Wanted {
+export interface ExpressionOptions {
   readonly extended: boolean;
   readonly ignoresCase?: boolean;
   /** where it has to match; default: anywhere */
@@ -166,7 +166,7 @@ export interface Wanted {
 }
 
 /** As the programs read it that leave this to the C library. @throws ExpressionError */
-export function posixExpression(text: string, { extended, ignoresCase = false, at }: Wanted): Expression {
+export function posixExpression(text: string, { extended, ignoresCase = false, at }: ExpressionOptions): Expression {
   return new Expression((wide) => {
     const { source, mayFallShort } = translate(text, { extended, ofSed: false, ofLibrary: true }, wide);
     return {

@@ -5,7 +5,7 @@
 import { addAll } from "../../../base/platform/long-lists.ts";
 
 /** The program was called wrongly, or cannot go on. */
-export class Refusal extends Error {
+export class ToolError extends Error {
   /** @param hint whether the program points to its --help */
   constructor(
     message: string,
@@ -22,7 +22,7 @@ interface Known {
   readonly value: "none" | "needed" | "possible";
 }
 
-export interface Given {
+export interface ParsedOption {
   readonly name: string;
   readonly value: string | undefined;
   readonly wordsBefore?: number;
@@ -42,7 +42,7 @@ function tableOf(spec: string): readonly Known[] {
 export class Arguments {
   readonly words: string[] = [];
   /** in the order in which they were given */
-  readonly given: Given[] = [];
+  readonly given: ParsedOption[] = [];
   /** the first thing that is wrong, in the words of the C library */
   problem: string | undefined;
   /** for programs with words of their own: the first option that there is not, and one whose value is missing */

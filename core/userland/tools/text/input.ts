@@ -2,7 +2,7 @@
 import { constants } from "node:buffer";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { closeSync, fstatSync, openSync, readSync } from "../../../base/platform/permissions/fs.ts";
-import { endlessDevice } from "./devices.ts";
+import { infiniteDevice } from "./devices.ts";
 
 const PIECE_BYTES = 96 * 1024;
 
@@ -27,7 +27,7 @@ export async function* piecesOf(io: ProgramIo, name: string, from = 0): AsyncGen
 }
 
 function piecesOfDevice(name: string): Iterable<Buffer> | undefined {
-  const make = endlessDevice(name);
+  const make = infiniteDevice(name);
   return make && { [Symbol.iterator]: () => ({ next: () => ({ value: make(PIECE_BYTES) }) }) };
 }
 

@@ -8,7 +8,7 @@ const LOOK_BYTES = 4 * 1024 ** 2;
 let unseen = 0;
 
 /** @param position in the file, where that is not its own @throws an error of the file system */
-export function writeWhole(file: number, bytes: Buffer, position?: number): void {
+export function writeAll(file: number, bytes: Buffer, position?: number): void {
   unseen += bytes.length;
   if (unseen >= LOOK_BYTES) {
     unseen = 0;

@@ -3,7 +3,7 @@ import type { ProgramIo } from "../../../../programs/program.ts";
 import type { ShellControl } from "../../command.ts";
 import { formatted as dateText } from "../../../tools/dates/format.ts";
 import { modeText } from "../ls/long.ts";
-import { ownStat } from "../../shared/file-lookup.ts";
+import { lstatOf } from "../../shared/file-lookup.ts";
 import { type Found, kindOf, nameOf } from "./file.ts";
 import type { Accounts } from "../../../accounts.ts";
 
@@ -38,7 +38,7 @@ export async function formatted(
 ): Promise<string> {
   const { info, path, start, depth, whole } = file;
   const { fileSystem } = shell;
-  const stats = ownStat(io, whole);
+  const stats = lstatOf(io, whole);
   const times: Readonly<Record<string, Date>> = {
     T: info.mtime,
     A: stats?.atime ?? info.mtime,

@@ -1,8 +1,8 @@
 /** find: selects files by name, age, size and type, and runs actions on them, for example to delete old backups. */
 import { quote } from "../../../shell/quote.ts";
 import type { Commands, ShellCommand } from "../../command.ts";
-import { ownStat, statOf } from "../../shared/file-lookup.ts";
-import { agreed } from "../copy-targets.ts";
+import { lstatOf, statOf } from "../../shared/file-lookup.ts";
+import { confirmed } from "../copy-targets.ts";
 import { type Actions, type Expression, FindError, readExpression } from "./expression.ts";
 import { type Found, listed } from "./file.ts";
 import { formatted } from "./format.ts";
@@ -10,7 +10,7 @@ import { Accounts } from "../../../accounts.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
 import type { FileInfo } from "../../../host-file-system.ts";
 import { missingFileReason } from "../../../../programs/why-absent.ts";
-import { explained, section } from "../../shared/help.ts";
+import { withUsage, section } from "../../shared/help.ts";
 
 /** Most arguments of one command of `-exec ... +`. */
 const GATHERED_MAX = 5000;
@@ -39,7 +39,7 @@ const find: ShellCommand = async (io, shell) => {
   const accounts = new Accounts(shell.host.files);
   const actions: Actions = {
     accounts,
-    owner: ({ whole }, database) => ownStat(io, whole)?.[database === "passwd" ? "uid" : "gid"] ?? 0,
+    owner: ({ whole }, database) => lstatOf(io, whole)?.[database === "passwd" ? "uid" : "gid"] ?? 0,
     may: async ({ whole }, test) => (await io.spawn?.(["test", test, whole], {})) === 0,
     now: Date.now(),
     print: (text) => io.stdout.write(text),
@@ -48,7 +48,7 @@ const find: ShellCommand = async (io, shell) => {
       void io.stdout.write(
         listed(
           file,
-          ownStat(io, file.whole)?.ino ?? 0,
+          lstatOf(io, file.whole)?.ino ?? 0,
           await actions.formatted("%-8u %-8g", file),
           file.info.isSymbolicLink ? await fs.readlink(file.whole) : "",
         ),
@@ -78,18 +78,18 @@ const find: ShellCommand = async (io, shell) => {
         )) === 0
       );
     },
-    agreed: ([name = ""], { path }) => agreed(io, `< ${name} ... ${path} > ? `),
+    agreed: ([name = ""], { path }) => confirmed(io, `< ${name} ... ${path} > ? `),
     gather: (command, { path }) => void gathered.set(command, [...(gathered.get(command) ?? []), path]),
     isEmpty: async ({ info, whole }) =>
       info.isDirectory ? (await fs.readdir(whole)).length === 0 : !info.isSymbolicLink && info.size === 0,
     prune: () => (pruned = true),
     quit: () => (ended = true),
-    time: ({ info, whole }, kind) => (follow ? statOf : ownStat)(io, whole)?.[`${kind}timeMs`] ?? info.mtime.getTime(),
+    time: ({ info, whole }, kind) => (follow ? statOf : lstatOf)(io, whole)?.[`${kind}timeMs`] ?? info.mtime.getTime(),
     changedAt: (name) => statOf(io, name)?.mtimeMs,
     behind: ({ whole }) => fs.stat(whole).catch(() => undefined),
     target: ({ info, whole }) => (info.isSymbolicLink ? fs.readlink(whole) : Promise.resolve("")),
-    links: ({ whole }) => ownStat(io, whole) ?? { nlink: 1, ino: 0 },
-    numberOf: (name) => ownStat(io, name)?.ino,
+    links: ({ whole }) => lstatOf(io, whole) ?? { nlink: 1, ino: 0 },
+    numberOf: (name) => lstatOf(io, name)?.ino,
   };
 
   const visit = async (expression: Expression, file: Found): Promise<void> => {
@@ -149,4 +149,4 @@ const USAGE =
   section("Actions", ["-print -print0 -printf -ls -delete -exec -execdir -ok -prune -quit"]) +
   section("Operators", ["( ) ! -not -a -and -o -or"]);
 
-export const commands: Commands = { find: explained(USAGE, "+", find) };
+export const commands: Commands = { find: withUsage(USAGE, "+", find) };

@@ -1,7 +1,7 @@
 /** The file metadata that ls uses, and its sort orders. */
 import type { Stats } from "node:fs";
 import { type Tool } from "../../shared/tool.ts";
-import { ownStat, statOf } from "../../shared/file-lookup.ts";
+import { lstatOf, statOf } from "../../shared/file-lookup.ts";
 import { compareVersions } from "../../shared/version-order.ts";
 import type { FileInfo } from "../../../host-file-system.ts";
 
@@ -32,7 +32,7 @@ export async function entryOf(call: Tool, name: string, path: string, follows: b
     target,
     // a list of names does without
     get stats() {
-      return (stats ??= (info.isSymbolicLink ? ownStat : statOf)(call.io, path));
+      return (stats ??= (info.isSymbolicLink ? lstatOf : statOf)(call.io, path));
     },
   };
 }

@@ -2,7 +2,7 @@
 import { textWidth } from "../../../line-editor/width.ts";
 import type { Commands } from "../../command.ts";
 import { namePattern } from "../../../tools/text/patterns.ts";
-import { isFolder } from "../../shared/file-lookup.ts";
+import { isDirectoryAt } from "../../shared/file-lookup.ts";
 import { type Tool, tool } from "../../shared/tool.ts";
 import { type Entry, entryOf, ordered } from "./entry.ts";
 import { blocksOf, longList, sizeText } from "./long.ts";
@@ -112,10 +112,10 @@ async function ls(call: Tool): Promise<number> {
     const path = shell.fileSystem.resolvePath(io.cwd, name);
     // a link to a folder is followed, unless its own look is asked for
     const isOwn = (call.has("l") || call.has("d") || call.has("F")) && !name.endsWith("/");
-    const entry = await entryOf(call, name, path, call.has("L") || call.has("H") || (!isOwn && isFolder(io, name)));
+    const entry = await entryOf(call, name, path, call.has("L") || call.has("H") || (!isOwn && isDirectoryAt(io, name)));
     if (entry === undefined) {
       call.fail(`cannot access ${quoted(name)}: ${missingFileReason(call.io, name)}`);
-    } else if (name.endsWith("/") && !entry.info.isDirectory && !isFolder(io, name))
+    } else if (name.endsWith("/") && !entry.info.isDirectory && !isDirectoryAt(io, name))
       call.fail(`cannot access ${quoted(name)}: Not a directory`);
     else if (entry.info.isDirectory && !call.has("d")) folders.push(entry);
     else files.push(entry);

@@ -1,7 +1,7 @@
 /** `ls -l`: modes, link counts, owners, sizes and times in columns. */
 import { largest } from "../../../../base/platform/long-lists.ts";
 import { formatted as dateText } from "../../../tools/dates/format.ts";
-import { letters } from "../../shared/modes.ts";
+import { permissionString } from "../../shared/modes.ts";
 import { bytesOf, shortSize } from "../../shared/sizes.ts";
 import type { Tool } from "../../shared/tool.ts";
 import { type Entry, timeOf } from "./entry.ts";
@@ -15,7 +15,7 @@ const STYLES: Readonly<Record<string, string>> = {
 };
 
 export function modeText(info: FileInfo): string {
-  return (info.isDirectory ? "d" : info.isSymbolicLink ? "l" : "-") + letters(info.isSymbolicLink ? 0o777 : info.mode);
+  return (info.isDirectory ? "d" : info.isSymbolicLink ? "l" : "-") + permissionString(info.isSymbolicLink ? 0o777 : info.mode);
 }
 
 function timeText(call: Tool, entry: Entry): string {

@@ -37,7 +37,7 @@ export interface Arguments {
   values(option: string): readonly string[];
 }
 
-export class Misuse extends Error {
+export class UsageError extends Error {
   constructor(
     message: string,
     readonly code = 64,
@@ -66,12 +66,12 @@ export function readArguments(argv: readonly string[], linesOf: (file: string) =
     .value("use-compress-program")
     ?.replace(/^\s*(?:\S*\/)?(\S*).*/s, (_, name: string) => (/^(?:gzip|gunzip|pigz)$/.test(name) ? "--gzip" : "--xz"));
   const options = packer === undefined ? first : new Options([packer, ...withDashes(argv)], SPEC);
-  if (options.problem !== undefined) throw new Misuse(options.problem);
+  if (options.problem !== undefined) throw new UsageError(options.problem);
   const verbs = VERBS.filter((verb) => options.has(verb));
   if (verbs.length === 0)
-    throw new Misuse("You must specify one of the '-Acdtrux', '--delete' or '--test-label' options", 2);
+    throw new UsageError("You must specify one of the '-Acdtrux', '--delete' or '--test-label' options", 2);
   if (verbs.length > 1)
-    throw new Misuse("You may not specify more than one '-Acdtrux', '--delete' or  '--test-label' option", 2);
+    throw new UsageError("You may not specify more than one '-Acdtrux', '--delete' or  '--test-label' option", 2);
   const members: Member[] = [];
   const late: string[] = [];
   let excluded: readonly string[] = [];

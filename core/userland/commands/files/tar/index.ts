@@ -3,15 +3,15 @@ import { addAll } from "../../../../base/platform/long-lists.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { GzipError } from "../../../gzip-stream.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
-import { ArchiveError, CutArchiveError } from "../../../tar-archive.ts";
+import { ArchiveError, TruncatedArchiveError } from "../../../tar-archive.ts";
 import type { Commands, ShellCommand } from "../../command.ts";
 import { piecesOf } from "../../../tools/text/input.ts";
-import { SPEC, type Arguments, type Member, Misuse, readArguments } from "./arguments.ts";
+import { SPEC, type Arguments, type Member, UsageError, readArguments } from "./arguments.ts";
 import { pack } from "./pack.ts";
 import { Fatal, Run } from "./run.ts";
 import { unpack } from "./unpack.ts";
 import { readFileSync } from "../../../../base/platform/permissions/fs.ts";
-import { explained } from "../../shared/help.ts";
+import { withUsage } from "../../shared/help.ts";
 
 const USAGE = "Try 'tar --help' or 'tar --usage' for more information.";
 const PREVIOUS = "Exiting with failure status due to previous errors";
@@ -24,7 +24,7 @@ const tar: ShellCommand = async (io, shell) => {
     return await started(new Run(io, asked, shell.host.files));
   } catch (error) {
     if (io.signal.aborted) return 130;
-    if (error instanceof Misuse) {
+    if (error instanceof UsageError) {
       io.stderr.write(`tar: ${error.message}\n${USAGE}\n`);
       return error.code;
     }
@@ -40,7 +40,7 @@ function lastWords(error: Error): string | undefined {
   const end = "tar: Error is not recoverable: exiting now\n";
   if (error instanceof Fatal) return `tar: ${error.message}\n${end}`;
   if (error instanceof GzipError) return `\ngzip: stdin: ${error.message}\ntar: Child returned status 1\n${end}`;
-  if (error instanceof CutArchiveError) return `tar: Unexpected EOF in archive\n${end}`;
+  if (error instanceof TruncatedArchiveError) return `tar: Unexpected EOF in archive\n${end}`;
   return undefined;
 }
 
@@ -58,13 +58,13 @@ async function started(run: Run): Promise<number> {
     throw new Fatal("the lab supports only gzip compression");
   const writes = asked.verb === "create" || asked.verb === "append" || asked.verb === "update";
   if (asked.verb === "create" && asked.members.length === 0)
-    throw new Misuse("Cowardly refusing to create an empty archive", 2);
-  if (writes && asked.verb !== "create" && asked.has("gzip")) throw new Misuse("Cannot update compressed archives", 2);
+    throw new UsageError("Cowardly refusing to create an empty archive", 2);
+  if (writes && asked.verb !== "create" && asked.has("gzip")) throw new UsageError("Cannot update compressed archives", 2);
   const members = await named(run.io, asked);
   try {
     await (writes ? pack : unpack)(run, members);
   } catch (error) {
-    if (!(error instanceof ArchiveError) || error instanceof CutArchiveError) throw error;
+    if (!(error instanceof ArchiveError) || error instanceof TruncatedArchiveError) throw error;
     run.fail("This does not look like a tar archive");
     for (const { name } of members) run.fail(`${name}: Not found in archive`);
   }
@@ -102,4 +102,4 @@ async function named(io: ProgramIo, asked: Arguments): Promise<readonly Member[]
   return members;
 }
 
-export const commands: Commands = { tar: explained("tar -c|-x|-t|-r|-u|-d [OPTION]... [FILE]...", SPEC, tar) };
+export const commands: Commands = { tar: withUsage("tar -c|-x|-t|-r|-u|-d [OPTION]... [FILE]...", SPEC, tar) };

@@ -5,7 +5,7 @@ import { pipeline } from "node:stream/promises";
 import { shownName, storedName } from "../../../../base/platform/node/file-names.ts";
 import { readDate } from "../../../tools/dates/read.ts";
 import { zoneOf } from "../../../tools/dates/zones.ts";
-import { isPacked, packed } from "../../../gzip-stream.ts";
+import { isGzip, gzipStream } from "../../../gzip-stream.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
 import { type AddEntry, readTar, type TarEntry, type TarOwner, writeTar } from "../../../tar-archive.ts";
 import { noFollowPath } from "../../../../programs/unfollowed.ts";
@@ -46,7 +46,7 @@ export async function pack(run: Run, members: readonly Member[]): Promise<void> 
     writeTar((add) => packer.all(members, add)),
     target?.start ?? 0,
   );
-  const bytes = zips ? packed(source, LEVEL) : source;
+  const bytes = zips ? gzipStream(source, LEVEL) : source;
   if (target !== undefined)
     await pipeline(bytes, createWriteStream("", { fd: target.number, start: target.start }), { signal: run.io.signal });
   else
@@ -77,7 +77,7 @@ function endOf(number: number): number {
   const head = Buffer.alloc(BLOCK);
   for (let at = 0; ;) {
     const size = readSync(number, head, 0, BLOCK, at);
-    if (at === 0 && isPacked(head)) {
+    if (at === 0 && isGzip(head)) {
       closeSync(number);
       throw new Fatal("Cannot update compressed archives");
     }

@@ -4,7 +4,7 @@ import { readCommandLine } from "../../../tools/sed/options.ts";
 import { readScript } from "../../../tools/sed/script.ts";
 import { substituted } from "../../../tools/sed/substitution.ts";
 import type { TarEntry } from "../../../tar-archive.ts";
-import { Misuse } from "./arguments.ts";
+import { UsageError } from "./arguments.ts";
 
 const EXPRESSION = /(s(.)(?:(?:\\.|(?!\2)[^\\])*\2){2})([gixrshRSH\d]*)(?:;|$)/gsy;
 /** tar's own flags, which spare names, and the targets of links and of twins. */
@@ -31,7 +31,7 @@ function changesOf(text: string): Change[] {
   } catch (error) {
     if (!(error instanceof SedError)) throw error;
   }
-  throw new Misuse("Invalid transform expression", 2);
+  throw new UsageError("Invalid transform expression", 2);
 }
 
 /** @throws Misuse */

@@ -1,9 +1,9 @@
 /** tar -x, -t and -d: extracts, lists or compares the members of an archive. */
 import { dirname } from "node:path";
-import { begun, GzipError, isPacked, unpacked } from "../../../gzip-stream.ts";
+import { peekStart, GzipError, isGzip, gunzipStream } from "../../../gzip-stream.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
 import { isPattern, matches } from "../../../tools/text/patterns.ts";
-import { ArchiveError, CutArchiveError, readTar, type TarEntry } from "../../../tar-archive.ts";
+import { ArchiveError, TruncatedArchiveError, readTar, type TarEntry } from "../../../tar-archive.ts";
 import { noFollowPath } from "../../../../programs/unfollowed.ts";
 import type { Member } from "./arguments.ts";
 import { compare } from "./compare.ts";
@@ -60,7 +60,7 @@ export async function unpack(run: Run, members: readonly Member[]): Promise<void
       else if (!lists) await compare(run, entry, data);
     }
   } catch (error) {
-    if (!isInside || !(error instanceof GzipError || error instanceof CutArchiveError)) throw error;
+    if (!isInside || !(error instanceof GzipError || error instanceof TruncatedArchiveError)) throw error;
     if (error instanceof GzipError) io.stderr.write(`\ngzip: stdin: ${error.message}\n`);
     // of the member that was being unpacked, and then of the archive
     if (extracts) run.note("Unexpected EOF in archive");
@@ -89,15 +89,15 @@ function mustOpen({ io, file }: Run): void {
 async function bytesOf({ io, asked, file }: Run): Promise<AsyncIterable<Buffer>> {
   if (file === "-" && io.stdinIsTerminal)
     throw new Fatal("Refusing to read archive contents from terminal (missing -f option?)");
-  const { start, all } = await begun(
+  const { start, all } = await peekStart(
     file === "-" ? io.stdin : (createReadStream(io.path(file)) as AsyncIterable<Buffer>),
   );
   if (OTHER_PACKERS.test(start.toString("latin1"))) throw new Fatal("the lab supports only gzip compression");
-  if (asked.has("gzip")) return unpacked(all);
+  if (asked.has("gzip")) return gunzipStream(all);
   if (start.length === 0) throw new ArchiveError("the archive is empty");
-  if (!isPacked(start)) return all;
+  if (!isGzip(start)) return all;
   if (file === "-") throw new Fatal("Archive is compressed. Use -z option");
-  return unpacked(all);
+  return gunzipStream(all);
 }
 
 /** Members that were asked for by name. */

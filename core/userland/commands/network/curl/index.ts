@@ -7,10 +7,10 @@ import type { ProgramIo } from "../../../../programs/program.ts";
 import { Arguments } from "../../../tools/text/getopt.ts";
 import { CURL_VERSION, WebError } from "../../../web/request.ts";
 import type { Commands, ShellCommand, ShellControl } from "../../command.ts";
-import { type Given, readGiven, OPTIONS } from "./options.ts";
+import { type RequestOptions, readRequestOptions, OPTIONS } from "./options.ts";
 import { Report } from "./report.ts";
 import { transfer } from "./transfer.ts";
-import { explained } from "../../shared/help.ts";
+import { withUsage } from "../../shared/help.ts";
 
 const PASSING: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
 const DELAY_MAX_S = 600;
@@ -33,7 +33,7 @@ function substituteEtcd(unavailable: string, shell: ShellControl): string {
 async function fetched(
   address: string,
   target: string | undefined,
-  given: Given,
+  given: RequestOptions,
   io: ProgramIo,
   shell: ShellControl,
 ): Promise<number> {
@@ -73,7 +73,7 @@ function misuseOf({ unknown, incomplete }: Arguments, addresses: readonly string
 }
 
 /** The last path segment of a URL. */
-export const lastName = (address: string): string => address.split(/[?#]/)[0]!.split("/").at(-1)!;
+export const urlFileName = (address: string): string => address.split(/[?#]/)[0]!.split("/").at(-1)!;
 
 export const curl: ShellCommand = async (io, shell) => {
   const options = new Arguments(io.argv, OPTIONS);
@@ -87,9 +87,9 @@ export const curl: ShellCommand = async (io, shell) => {
     io.stderr.write(`curl: ${misuse}\ncurl: try 'curl --help' for more information\n`);
     return 2;
   }
-  let given: Given;
+  let given: RequestOptions;
   try {
-    given = await readGiven(options, io);
+    given = await readRequestOptions(options, io);
   } catch (error) {
     if (!(error instanceof WebError)) throw error;
     io.stderr.write(`curl: ${error.message}\n`);
@@ -99,7 +99,7 @@ export const curl: ShellCommand = async (io, shell) => {
   const targets = options.given.filter(({ name }) => name === "output" || name === "remote-name");
   let code = 0;
   for (const [at, address] of addresses.entries()) {
-    const name = targets[at] && (targets[at].value ?? lastName(address));
+    const name = targets[at] && (targets[at].value ?? urlFileName(address));
     code = await fetched(
       address,
       name === undefined || name === "-" ? name : posix.join(options.value("output-dir") ?? "", name),
@@ -111,4 +111,4 @@ export const curl: ShellCommand = async (io, shell) => {
   return code;
 };
 
-export const commands: Commands = { curl: explained("curl [OPTION]... URL...", OPTIONS, curl) };
+export const commands: Commands = { curl: withUsage("curl [OPTION]... URL...", OPTIONS, curl) };

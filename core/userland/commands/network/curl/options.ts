@@ -19,7 +19,7 @@ const WITHOUT_EFFECT =
 
 export const OPTIONS = [REQUEST, CONNECTION, OUTPUT, WITHOUT_EFFECT].join(" ");
 
-export interface Given {
+export interface RequestOptions {
   readonly options: Arguments;
   /** a later one takes the place of an earlier one of its name; "" leaves it out */
   readonly headers: readonly (readonly [string, string])[];
@@ -57,7 +57,7 @@ async function partOf(option: string, value: string, io: ProgramIo): Promise<Buf
 }
 
 /** @throws WebError */
-export async function readGiven(options: Arguments, io: ProgramIo): Promise<Given> {
+export async function readRequestOptions(options: Arguments, io: ProgramIo): Promise<RequestOptions> {
   const parts: Buffer[] = [];
   for (const { name, value = "" } of options.given) {
     const part = await partOf(name, value, io);

@@ -3,12 +3,12 @@ import type { IncomingMessage } from "node:http";
 import { posix } from "node:path";
 import { closeSync, mkdirSync } from "../../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
-import { writeWhole } from "../../../tools/text/write-all.ts";
+import { writeAll } from "../../../tools/text/write-all.ts";
 import { systemCaBundle } from "../../../../programs/trusted-authorities.ts";
 import { type EtcdSubstitute, releaseAt } from "../../../web/releases.ts";
 import { send, WebError } from "../../../web/request.ts";
-import { openMade } from "../../shared/umask.ts";
-import type { Given } from "./options.ts";
+import { openWithUmask } from "../../shared/umask.ts";
+import type { RequestOptions } from "./options.ts";
 import type { Report } from "./report.ts";
 import { hostTime } from "../../../../programs/host-time.ts";
 
@@ -40,7 +40,7 @@ class Sink {
     try {
       if (this.file === undefined && this.makesFolders)
         mkdirSync(io.path(posix.dirname(name)), { recursive: true, mode: 0o750 });
-      writeWhole((this.file ??= openMade(io, name, "w")), data);
+      writeAll((this.file ??= openWithUmask(io, name, "w")), data);
     } catch {
       throw new WebError(23, `Failure writing output to destination: ${name}`);
     }
@@ -55,7 +55,7 @@ class Sink {
 export async function transfer(
   address: string,
   target: string | undefined,
-  given: Given,
+  given: RequestOptions,
   report: Report,
   io: ProgramIo,
   substitute: EtcdSubstitute,
@@ -91,7 +91,7 @@ export async function transfer(
 
 async function followed(
   first: URL,
-  { options, headers, data }: Given,
+  { options, headers, data }: RequestOptions,
   report: Report,
   io: ProgramIo,
   onHead: (head: Buffer) => void,

@@ -7,13 +7,13 @@ import { existsSync, lstatSync, mkdirSync, readFileSync } from "../../../../base
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { Accounts } from "../../../accounts.ts";
 import type { Commands, ShellCommand, ShellControl } from "../../command.ts";
-import { filledIn, isFolder, locate, type Place } from "../remote-path.ts";
+import { expandGlobs, isDirectoryPath, locate, type RemotePath } from "../remote-path.ts";
 import { Filters } from "./filters.ts";
-import { HEEDED, Options, RsyncError } from "./options.ts";
+import { EFFECTIVE_OPTIONS, Options, RsyncError } from "./options.ts";
 import { type Destination, Receiver } from "./receiver.ts";
 import { Report } from "./report.ts";
 import { Sender } from "./sender.ts";
-import { explained } from "../../shared/help.ts";
+import { withUsage } from "../../shared/help.ts";
 
 const VERSION = "3.2.7";
 const ENDS = {
@@ -51,7 +51,7 @@ async function filtersOf({ given }: Options, io: ProgramIo): Promise<Filters> {
   return filters;
 }
 
-function placesOf({ words }: Options, io: ProgramIo, shell: ShellControl): Place[] {
+function placesOf({ words }: Options, io: ProgramIo, shell: ShellControl): RemotePath[] {
   if (words.length < 2)
     throw new RsyncError(
       1,
@@ -68,7 +68,7 @@ function placesOf({ words }: Options, io: ProgramIo, shell: ShellControl): Place
   return places;
 }
 
-async function send(sender: Sender, sources: readonly Place[], options: Options, io: ProgramIo): Promise<void> {
+async function send(sender: Sender, sources: readonly RemotePath[], options: Options, io: ProgramIo): Promise<void> {
   const list = options.value("files-from");
   const listed = list === undefined ? undefined : await linesOf(list, "files-from", io);
   for (const { host, path, remote } of sources) {
@@ -80,7 +80,7 @@ async function send(sender: Sender, sources: readonly Place[], options: Options,
   if (options.has("prune-empty-dirs")) sender.prune();
 }
 
-function destinationOf(source: Place, { host: { files } }: Place, folder: string): Destination {
+function destinationOf(source: RemotePath, { host: { files } }: RemotePath, folder: string): Destination {
   const [senders, receivers] = [new Accounts(source.host.files), new Accounts(files)];
   return {
     files,
@@ -101,7 +101,7 @@ async function copy(options: Options, io: ProgramIo, shell: ShellControl): Promi
   const report = new Report(options, io, target.remote ? "<" : ">");
   const sender = new Sender(options, filters, report);
   if (options.keeps("recursive")) report.verbose(`${isPulled ? "receiving" : "sending"} incremental file list`);
-  await send(sender, sources.flatMap(filledIn), options, io);
+  await send(sender, sources.flatMap(expandGlobs), options, io);
 
   const { top, entries } = sender;
   const [first] = entries.values();
@@ -117,10 +117,10 @@ async function copy(options: Options, io: ProgramIo, shell: ShellControl): Promi
   if (top !== undefined || first !== undefined) {
     if (!isOneFile && there?.isDirectory() === false)
       throw new RsyncError(3, "ERROR: destination must be a directory when copying more than 1 file");
-    if (!isFolder(folder)) {
+    if (!isDirectoryPath(folder)) {
       if (isOneFile && !options.has("mkpath"))
         throw new RsyncError(3, `rsync: [Receiver] change_dir#3 "${to.folder}" ${NOT_THERE}`);
-      if (!isFolder(dirname(folder)) && !options.has("mkpath"))
+      if (!isDirectoryPath(dirname(folder)) && !options.has("mkpath"))
         throw new RsyncError(11, `rsync: [Receiver] mkdir "${to.folder}" ${NOT_THERE}`);
       if (!options.has("dry-run")) mkdirSync(folder, { recursive: true });
       report.verbose(
@@ -129,7 +129,7 @@ async function copy(options: Options, io: ProgramIo, shell: ShellControl): Promi
       );
     }
     for (const earlier of options.values("link-dest"))
-      if (!isFolder(to.files.real(earlier, to.folder)))
+      if (!isDirectoryPath(to.files.real(earlier, to.folder)))
         io.stderr.write(
           `--link-dest arg does not exist: ${earlier.startsWith("/") ? "" : `${to.folder}/`}${earlier}\n`,
         );
@@ -159,5 +159,5 @@ const rsync: ShellCommand = async (io, shell) => {
 };
 
 export const commands: Commands = {
-  rsync: explained("rsync [OPTION]... [HOST:]SOURCE... [HOST:]TARGET", HEEDED, rsync),
+  rsync: withUsage("rsync [OPTION]... [HOST:]SOURCE... [HOST:]TARGET", EFFECTIVE_OPTIONS, rsync),
 };

@@ -13,7 +13,7 @@ export class RsyncError extends Error {
   }
 }
 
-export const HEEDED =
+export const EFFECTIVE_OPTIONS =
   "archive,a recursive,r dirs,d links,l perms,p times,t group,g owner,o copy-links,L relative,R prune-empty-dirs,m mkpath chmod: " +
   "no-recursive,no-r no-links,no-l no-perms,no-p no-times,no-t no-group,no-g no-owner,no-o omit-dir-times,O " +
   "verbose,v quiet,q itemize-changes,i progress,P human-readable,h dry-run,n version,V " +
@@ -28,7 +28,7 @@ const PASSED_OVER =
 export class Options extends Arguments {
   /** @throws RsyncError */
   constructor(argv: readonly string[]) {
-    super(argv, `${HEEDED} ${PASSED_OVER}`);
+    super(argv, `${EFFECTIVE_OPTIONS} ${PASSED_OVER}`);
     if (this.incomplete !== undefined) throw new RsyncError(1, `rsync: ${this.incomplete}: missing argument`);
     if (this.unknown !== undefined) throw new RsyncError(1, `rsync: ${this.unknown}: unknown option`);
     this.mode(0, false);

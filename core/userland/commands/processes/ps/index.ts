@@ -5,7 +5,7 @@ import { programName, usageOf } from "../../../kernel/usage.ts";
 import { Accounts } from "../../../accounts.ts";
 import { allProcesses, loginsOf } from "../../../process-list.ts";
 import type { Commands, ShellCommand, ShellControl } from "../../command.ts";
-import { Refusal } from "../../shared/tool.ts";
+import { ToolError } from "../../shared/tool.ts";
 import { type Column, COLUMNS, type Listed } from "./columns.ts";
 import { columnsOf, listOf, optionsOf } from "./options.ts";
 import type { ProcessRow } from "../../../world.ts";
@@ -27,7 +27,7 @@ function chosen(options: Arguments, { host }: ShellControl): Listed[] {
   const [accounts, services, logins] = [new Accounts(host.files), host.processes(), loginsOf(host)];
   const pids = listOf(options, "p");
   if (options.has("p") && (pids.length === 0 || pids.some((pid) => !/^\d+$/.test(pid))))
-    throw new Refusal("process ID list syntax error");
+    throw new ToolError("process ID list syntax error");
   const groupOf = (row: Listed): number => accounts.user(row.user)?.gid ?? 0;
   const namesOf: Readonly<Record<string, (row: Listed) => readonly (string | number)[]>> = {
     p: (row) => [row.pid],
@@ -61,7 +61,7 @@ function chosen(options: Arguments, { host }: ShellControl): Listed[] {
 
 function columnOf(name: string): Column {
   if (!Object.hasOwn(COLUMNS, name))
-    throw new Refusal(
+    throw new ToolError(
       `unknown user-defined format specifier "${name}"; the lab supports ${Object.keys(COLUMNS).join(", ")}`,
     );
   return COLUMNS[name]!;
@@ -103,7 +103,7 @@ const ps: ShellCommand = async (io, shell) => {
     io.stdout.write(tableOf(rows, options));
     return rows.length > 0 ? 0 : 1;
   } catch (error) {
-    if (!(error instanceof Refusal)) throw error;
+    if (!(error instanceof ToolError)) throw error;
     io.stderr.write(`error: ${error.message}\n`);
     return 1;
   }

@@ -1,5 +1,5 @@
 /** Parses the UNIX (-ef), BSD (aux) and GNU (--sort) options of ps, and derives the columns to print. */
-import { Arguments, Refusal } from "../../../tools/text/getopt.ts";
+import { Arguments, ToolError } from "../../../tools/text/getopt.ts";
 
 const CHOOSING = "e,A d a x N,deselect p,q,pid,quick-pid,s,sid: ppid: C: u,U,user,User: g,G,group,Group: t,tty:";
 const SHOWING = "f F l L T j c y P M,context o,format: O: sort: no-headers,no-heading,no-header";
@@ -34,7 +34,7 @@ export function optionsOf(argv: readonly string[]): Arguments {
     words.push(...(new Arguments(words, OPTIONS).incomplete === undefined ? fromBsd(word) : [word]));
   const options = new Arguments(words, OPTIONS);
   const wrong = options.unknown ?? options.incomplete ?? options.words[0];
-  if (wrong !== undefined) throw new Refusal(`option ${wrong} is not supported in the lab, or its value is missing`);
+  if (wrong !== undefined) throw new ToolError(`option ${wrong} is not supported in the lab, or its value is missing`);
   return options;
 }
 

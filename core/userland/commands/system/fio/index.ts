@@ -5,15 +5,15 @@
 import { closeSync, existsSync, rmSync } from "../../../../base/platform/permissions/fs.ts";
 import { yieldIfDue } from "../../../../base/platform/turns.ts";
 import { fileError } from "../../../../base/platform/system-words.ts";
-import { writeWhole } from "../../../tools/text/write-all.ts";
+import { writeAll } from "../../../tools/text/write-all.ts";
 import type { Commands } from "../../command.ts";
-import { mustHaveSpace, syncFile } from "../../shared/fault-effects.ts";
-import { openMade, writeMade } from "../../shared/umask.ts";
-import { isFolder } from "../../shared/file-lookup.ts";
-import { Refusal, type Tool, tool } from "../../shared/tool.ts";
+import { throwIfDiskFull, syncFile } from "../../shared/fault-effects.ts";
+import { openWithUmask, writeWithUmask } from "../../shared/umask.ts";
+import { isDirectoryAt } from "../../shared/file-lookup.ts";
+import { ToolError, type Tool, tool } from "../../shared/tool.ts";
 import { isOn, type Job, jobOf, OPTIONS } from "./job.ts";
 import { Latencies } from "./latencies.ts";
-import { asJson, forPeople, heading, type Result } from "./report.ts";
+import { asJson, asText, heading, type Result } from "./report.ts";
 
 const ERRORS: Readonly<Record<string, number>> = { EIO: 5, EACCES: 13, ENOSPC: 28 };
 const PROGRESS_MS = 1000;
@@ -32,15 +32,15 @@ async function run(call: Tool, job: Job, showsProgress: boolean): Promise<Result
     : undefined;
   let [file, error] = [undefined as number | undefined, 0];
   try {
-    const open = openMade(io, job.file, existsSync(io.path(job.file)) ? "r+" : "w");
+    const open = openWithUmask(io, job.file, existsSync(io.path(job.file)) ? "r+" : "w");
     file = open;
     const sync = (): Promise<number> => syncFile(shell, open, signal);
     const count = (latencies: Latencies, ms: number): void =>
       void (signal.aborted || latencies.add(Math.max(1, Math.round(ms * 1e6))));
     while (share() < 1 && !signal.aborted) {
-      mustHaveSpace(shell);
+      throwIfDiskFull(shell);
       const before = performance.now();
-      writeWhole(
+      writeAll(
         open,
         block,
         job.blockSize * (job.rw === "write" ? writes.count % blocks : Math.floor(Math.random() * blocks)),
@@ -67,9 +67,9 @@ async function fio(call: Tool): Promise<void> {
   const { io, shell } = call;
   const [job, format, output] = [jobOf(call), call.value("output-format") ?? "normal", call.value("output")];
   if (format !== "normal" && format !== "json")
-    throw new Refusal(`the lab supports only --output-format=normal and json, not ${format}`);
-  if (job.directory !== undefined && !isFolder(io, job.directory))
-    throw new Refusal(`${job.directory} is not a directory\nfio: failed parsing directory=${job.directory}`);
+    throw new ToolError(`the lab supports only --output-format=normal and json, not ${format}`);
+  if (job.directory !== undefined && !isDirectoryAt(io, job.directory))
+    throw new ToolError(`${job.directory} is not a directory\nfio: failed parsing directory=${job.directory}`);
   let text = "";
   const say = (more: string): void => void (output === undefined ? io.stdout.write(more) : (text += more));
   if (format === "normal") {
@@ -78,9 +78,9 @@ async function fio(call: Tool): Promise<void> {
       say(`${job.name}: Laying out IO file (1 file / ${Math.floor(job.size / 1024 ** 2)}MiB)\n`);
   }
   const result = await run(call, job, format === "normal" && io.stdout.isTerminal && call.value("eta") !== "never");
-  say(format === "json" ? asJson(job, result) : forPeople(job, result, shell.processes.make().pid));
+  say(format === "json" ? asJson(job, result) : asText(job, result, shell.processes.make().pid));
   try {
-    if (output !== undefined) writeMade(io, output, Buffer.from(text));
+    if (output !== undefined) writeWithUmask(io, output, Buffer.from(text));
   } catch (error) {
     call.fail(`${output!}: ${fileError(error)}`);
   }

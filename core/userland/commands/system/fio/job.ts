@@ -3,7 +3,7 @@
  * syncs.
  */
 import { posix } from "node:path";
-import { Refusal, type Tool } from "../../shared/tool.ts";
+import { ToolError, type Tool } from "../../shared/tool.ts";
 
 export interface Job {
   readonly name: string;
@@ -34,7 +34,7 @@ function numberOf(call: Tool, option: string, usual: number, units: Readonly<Rec
   if (text === undefined) return usual;
   const [, digits, unit = ""] = /^(\d+)([a-z]?)(?:i?b)?$/i.exec(text) ?? [];
   const one = unit === "" || unit.toLowerCase() === "b" ? 1 : units[unit.toLowerCase()];
-  if (digits === undefined || one === undefined) throw new Refusal(`failed parsing ${option}=${text}`);
+  if (digits === undefined || one === undefined) throw new ToolError(`failed parsing ${option}=${text}`);
   return Number(digits) * one;
 }
 
@@ -54,16 +54,16 @@ export function jobOf(call: Tool): Job {
     numberOf(call, "numjobs", 1) > 1 ||
     numberOf(call, "iodepth", 1) > 1
   )
-    throw new Refusal(
+    throw new ToolError(
       "the lab supports only one job with one write at a time (as etcd writes its WAL), defined by options starting with --name",
     );
   if (rw !== "write" && rw !== "randwrite")
-    throw new Refusal(`the lab supports only --rw=write and randwrite, not ${rw}`);
+    throw new ToolError(`the lab supports only --rw=write and randwrite, not ${rw}`);
   const [directory, file] = [call.value("directory"), call.value("filename") ?? `${name}.0.0`];
   const [size, blockSize] = [numberOf(call, "size", 0, BYTES), numberOf(call, "bs", 4096, BYTES)];
-  if (size === 0) throw new Refusal(`${name}: you need to specify size=`);
+  if (size === 0) throw new ToolError(`${name}: you need to specify size=`);
   if (blockSize === 0 || blockSize > Math.min(size, BLOCK_BYTES_MAX))
-    throw new Refusal(`${name}: blocksize must be greater than 0 and must not exceed size or 64m`);
+    throw new ToolError(`${name}: blocksize must be greater than 0 and must not exceed size or 64m`);
   const limitMs = numberOf(call, "runtime", 0, SECONDS) * 1000;
   return {
     name,

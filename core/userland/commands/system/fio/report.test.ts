@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
 import type { Job } from "./job.ts";
 import { Latencies } from "./latencies.ts";
-import { forPeople } from "./report.ts";
+import { asText } from "./report.ts";
 
 it("has three percentiles in a row where the largest has seven digits, as fio 3.33 has", () => {
   const writes = new Latencies();
   for (const nanos of [10, 20, 4_014_080]) writes.add(nanos);
-  const text = forPeople(
+  const text = asText(
     { name: "job", blockSize: 512 } as Job,
     { writes, syncs: new Latencies(), ms: 5, error: 0 },
     1,

@@ -60,7 +60,7 @@ export function heading({ name, rw, blockSize, engine }: Job): string {
 
 const TIME = "%a %b %e %T %Y";
 
-export function forPeople(job: Job, { writes, syncs, ms, error }: Result, pid: number): string {
+export function asText(job: Job, { writes, syncs, ms, error }: Result, pid: number): string {
   const bytes = writes.count * job.blockSize;
   const [speed, alike] = [binary, decimal].map((form) => `${form((1000 * bytes) / ms)}/s`) as [string, string];
   const rate = short((1000 * writes.count) / ms, 1000, ["", "k", "M"]);

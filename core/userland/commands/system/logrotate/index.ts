@@ -10,7 +10,7 @@ import type { Commands, ShellControl } from "../../command.ts";
 import { type Tool, tool } from "../../shared/tool.ts";
 import { Configuration, type ConfigurationSource, type LogBlock } from "./configuration.ts";
 import { HOUR_MS, readState, reasonToWait, stateText } from "./due.ts";
-import { oldFolderOf, Rotation, RotationError } from "./rotation.ts";
+import { oldDirectoryOf, Rotation, RotationError } from "./rotation.ts";
 import {
   chmodSync,
   existsSync,
@@ -85,7 +85,7 @@ class Run implements ConfigurationSource {
     if (twice !== undefined) return void this.fail(`${block.from} duplicate log entry for ${twice}`);
     for (const log of logs) {
       this.named.add(log);
-      const folder = oldFolderOf(log, block);
+      const folder = oldDirectoryOf(log, block);
       if (existsSync(this.io.path(folder))) continue;
       if (block.oldDirMode === undefined)
         return void this.fail(`${block.to} error verifying olddir path ${folder}: No such file or directory`);

@@ -92,7 +92,7 @@ const KNOWN: Readonly<Record<string, (x: Decimal, scale: number) => Decimal>> = 
   a: arctangent,
 };
 
-export function called(name: string, x: Decimal, scale: number): Decimal {
+export function callMathFunction(name: string, x: Decimal, scale: number): Decimal {
   const known = KNOWN[name];
   if (known === undefined) throw new BcError(`Function ${name} not defined.`);
   return x.digits === 0n && name !== "e" && name !== "c" && name !== "l"

@@ -1,5 +1,5 @@
 /** Compiles the bc language to functions and runs them. */
-import { called } from "./functions.ts";
+import { callMathFunction } from "./functions.ts";
 import {
   add,
   compare,
@@ -301,7 +301,7 @@ export class BcProgram {
     if (name === "scale") return () => whole(value().scale);
     if (name === "length")
       return () => whole(Math.max(value().scale, value().digits.toString().replace("-", "").length));
-    return () => called(this.hasFunctions ? name : `${name}()`, value(), this.scale);
+    return () => callMathFunction(this.hasFunctions ? name : `${name}()`, value(), this.scale);
   }
 
   private variable(name: string, before: string | undefined): Value {

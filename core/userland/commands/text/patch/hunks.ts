@@ -1,6 +1,6 @@
 /** Parses the hunks of a patch and finds where they apply. */
 import { parsePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
-import { Refusal } from "../../../tools/text/getopt.ts";
+import { ToolError } from "../../../tools/text/getopt.ts";
 
 /** Lines with their ends, so that a last one without is another. */
 export const linesOf = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
@@ -16,7 +16,7 @@ function sidesOf(hunk: StructuredPatchHunk): { readonly before: string[]; readon
   return { before, after };
 }
 
-export interface Fitted {
+export interface AppliedHunk {
   readonly lines: readonly string[];
   /** where it went, from 0 */
   readonly at: number;
@@ -25,12 +25,12 @@ export interface Fitted {
 }
 
 /** Puts a hunk near to where it was, and with as few strange lines as possible. @param shift how far it is to be from there */
-export function fitted(
+export function applyHunk(
   lines: readonly string[],
   hunk: StructuredPatchHunk,
   shift: number,
   most: number,
-): Fitted | undefined {
+): AppliedHunk | undefined {
   const { before, after } = sidesOf(hunk);
   const expected = Math.max(0, hunk.oldStart - 1 + shift);
   const shown = hunk.lines.filter((line) => !line.startsWith("\\"));
@@ -81,11 +81,11 @@ export function patchesOf(text: string): StructuredPatch[] {
   try {
     found = parsePatch(text).filter(({ hunks }) => hunks.length > 0);
   } catch {
-    throw new Refusal("**** malformed patch");
+    throw new ToolError("**** malformed patch");
   }
   if (found.length > 0) return found;
   const normal = normalPatch(text);
-  if (normal === undefined) throw new Refusal("**** Only garbage was found in the patch input.");
+  if (normal === undefined) throw new ToolError("**** Only garbage was found in the patch input.");
   return [normal];
 }
 

@@ -3,9 +3,9 @@ import { posix } from "node:path";
 import { reversePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
 import { fileError } from "../../../../base/platform/system-words.ts";
 import type { Commands } from "../../command.ts";
-import { writeMade } from "../../shared/umask.ts";
-import { Refusal, type Tool, tool } from "../../shared/tool.ts";
-import { fitted, linesOf, patchesOf, written } from "./hunks.ts";
+import { writeWithUmask } from "../../shared/umask.ts";
+import { ToolError, type Tool, tool } from "../../shared/tool.ts";
+import { applyHunk, linesOf, patchesOf, written } from "./hunks.ts";
 import { existsSync, rmSync } from "../../../../base/platform/permissions/fs.ts";
 
 /** So many lines of a hunk's edges may be others. */
@@ -43,13 +43,13 @@ class Patching {
     if (failed.length > 0) call.code = 1;
     if (this.isTrial) return;
     if (failed.length > 0)
-      writeMade(io, `${name}.rej`, Buffer.from(`--- ${shown}\n+++ ${shown}\n${written(failed)}`, "latin1"));
+      writeWithUmask(io, `${name}.rej`, Buffer.from(`--- ${shown}\n+++ ${shown}\n${written(failed)}`, "latin1"));
     const output = call.value("o") ?? name;
     const keeps = call.has("b") || ((moved || failed.length > 0) && !call.has("no-backup-if-mismatch"));
     if (isThere && keeps && output === name)
-      writeMade(io, name + (call.value("z") ?? ".orig"), Buffer.from(text, "latin1"));
+      writeWithUmask(io, name + (call.value("z") ?? ".orig"), Buffer.from(text, "latin1"));
     if (patch.newFileName === "/dev/null" && lines.length === 0) rmSync(io.path(name), { force: true });
-    else writeMade(io, output, Buffer.from(lines.join(""), "latin1"));
+    else writeWithUmask(io, output, Buffer.from(lines.join(""), "latin1"));
   }
 
   private say(line: string): void {
@@ -65,7 +65,7 @@ class Patching {
       .flatMap((name) => (name === "" || name === "/dev/null" ? [] : [name]))
       .map((name) => (strip === undefined ? posix.basename(name) : name.split(/\/+/).slice(Number(strip)).join("/")));
     const name = names.find((one) => existsSync(call.io.path(this.folder + one))) ?? names.at(-1);
-    if (name === undefined || name === "") throw new Refusal("**** I can't seem to find a patch in there anywhere.");
+    if (name === undefined || name === "") throw new ToolError("**** I can't seem to find a patch in there anywhere.");
     return name;
   }
 
@@ -75,8 +75,8 @@ class Patching {
         `${failed} out of ${hunks.length} hunk${hunks.length === 1 ? "" : "s"} ${how}${this.isTrial ? "" : ` -- saving rejects to file ${shown}.rej`}`,
       );
     const isPutAlready =
-      fitted(text, hunks[0]!, 0, this.fuzz) === undefined &&
-      fitted(text, reversePatch({ ...patch, hunks }).hunks[0]!, 0, 0) !== undefined;
+      applyHunk(text, hunks[0]!, 0, this.fuzz) === undefined &&
+      applyHunk(text, reversePatch({ ...patch, hunks }).hunks[0]!, 0, 0) !== undefined;
     if (isPutAlready) {
       // nobody is there to be asked
       this.say(
@@ -88,7 +88,7 @@ class Patching {
     const failed: StructuredPatchHunk[] = [];
     let [lines, moved, added, offset] = [text, false, 0, 0];
     for (const [index, hunk] of hunks.entries()) {
-      const found = fitted(lines, hunk, added + offset, this.fuzz);
+      const found = applyHunk(lines, hunk, added + offset, this.fuzz);
       if (found === undefined) {
         this.say(`Hunk #${index + 1} FAILED at ${hunk.oldStart}.`);
         failed.push(hunk);
@@ -114,7 +114,7 @@ async function patch(call: Tool): Promise<void> {
   const folder = call.value("d");
   const input = call.value("i") ?? call.words[1] ?? "-";
   const text = await call.text(input).catch((error: unknown) => {
-    throw new Refusal(`**** Can't open patch file ${input} : ${fileError(error)}`);
+    throw new ToolError(`**** Can't open patch file ${input} : ${fileError(error)}`);
   });
   if (text === "") return;
   const patching = new Patching(call, folder === undefined ? "" : `${folder.replace(/\/$/, "")}/`);
