@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { protocol } from "electron";
 import { contentSecurityPolicy } from "../core/lab/ui-server/guard.ts";
 import { responseBody, StaticFiles } from "../core/lab/ui-server/static-files.ts";
-import type { UiSettingsFile } from "../core/lab/ui-server/window-settings.ts";
+import type { UiSettingsFile } from "../core/lab/ui-server/ui-settings.ts";
 import { SCHEME } from "./channels.ts";
 
 /**

@@ -6,8 +6,8 @@
 import { ipcMain } from "electron";
 import type { IpcMainEvent, WebContents } from "electron";
 import { WindowSession } from "../core/lab/ui-server/window-session.ts";
-import type { UiSettingsFile } from "../core/lab/ui-server/window-settings.ts";
-import type { LabBackend, MultiLabBackend } from "../core/contract/host.ts";
+import type { UiSettingsFile } from "../core/lab/ui-server/ui-settings.ts";
+import type { LabBackend, MultiLabBackend } from "../core/contract/backend.ts";
 import type { BackendFrame } from "../core/contract/protocol.ts";
 import { COMMAND, FRAME, HELLO, ORIGIN, TAKEN } from "./channels.ts";
 

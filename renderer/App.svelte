@@ -12,14 +12,14 @@
   import Rail from "./frame/Rail.svelte";
   import TimeStrip from "./frame/TimeStrip.svelte";
   import TopBar from "./frame/TopBar.svelte";
-  import { handleShortcut } from "./keys.ts";
-  import { dialogPart, drillPart, prefetchComponents, viewParts, welcomePart } from "./later.ts";
+  import { handleShortcut } from "./shortcuts.ts";
+  import { dialogPart, drillPart, prefetchComponents, viewParts, welcomePart } from "./lazy.ts";
   import Palette from "./overlay/Palette.svelte";
-  import Lazy from "./parts/Later.svelte";
+  import Lazy from "./parts/Lazy.svelte";
   import Splitter from "./parts/Splitter.svelte";
   import MenuLayer from "./parts/MenuLayer.svelte";
   import DropRecording from "./rewind/DropRecording.svelte";
-  import NotRecorded from "./rewind/NotThen.svelte";
+  import NotRecorded from "./rewind/NotRecorded.svelte";
   import { drills, lab, preferences, rewind, screen, terminals, watching, welcome } from "./state/app.ts";
   import { text } from "./text/index.ts";
   import ClusterView from "./views/cluster/ClusterView.svelte";

@@ -43,7 +43,7 @@ const UNIT = ["core/", "electron/", "test/repository/"];
 const SLOW_UNIT = [
   "core/lab/eight-hours.test.ts",
   "core/lab/killed.test.ts",
-  "core/lab/spoilt.test.ts",
+  "core/lab/damaged-hosts.test.ts",
   "core/lab/library/same-lab.test.ts",
   "core/userland/endless.test.ts",
   "test/repository/bench.test.ts",

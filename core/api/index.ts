@@ -2,9 +2,9 @@
 import { rmSync } from "node:fs";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { createLab, PLAIN_SHAPE, spawnNodeMember } from "../lab/index.ts";
-import { etcdProgram } from "../cli/folders.ts";
+import { etcdProgram } from "../cli/directories.ts";
 import type { StartCluster } from "./contract.ts";
-import { clusterDirectory } from "./cluster-folder.ts";
+import { clusterDirectory } from "./cluster-directory.ts";
 import { LabCluster } from "./lab-cluster.ts";
 
 export const startCluster: StartCluster = async ({

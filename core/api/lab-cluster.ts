@@ -2,7 +2,7 @@
 import { readFileSync, rmSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { ADMIN_CONFIG } from "../hosts/apiserver/kubernetes-pki.ts";
-import type { SimulatedHost } from "../hosts/lab-host.ts";
+import type { SimulatedHost } from "../hosts/simulated-host.ts";
 import type { Lab } from "../lab/index.ts";
 import type { ClientCertificates, Cluster } from "./contract.ts";
 

@@ -1,6 +1,6 @@
 /** The program quorum-lab: `dist/bin/quorum-lab`. */
 import { describeUnexpected, nameSources } from "../base/platform/node/source-stack.ts";
-import { CommandError } from "../contract/host.ts";
+import { CommandError } from "../contract/backend.ts";
 import { LabDirectoryError } from "../lab/index.ts";
 import { readArguments, USAGE, UsageError } from "./arguments.ts";
 

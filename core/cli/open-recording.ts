@@ -1,9 +1,9 @@
 /** quorum-lab open FILE: serves a recording in the UI, without a cluster, until interrupted. */
 import { RecordingError } from "../contract/recording-pack.ts";
-import { serveUi } from "../lab/ui-server/serve-window.ts";
-import { openRecordingFile, type RecordingBackend } from "../lab/recording/recording-host.ts";
+import { serveUi } from "../lab/ui-server/serve-ui.ts";
+import { openRecordingFile, type RecordingBackend } from "../lab/recording/recording-backend.ts";
 import type { OpenArguments } from "./arguments.ts";
-import { uiDirectory, windowSettings } from "./folders.ts";
+import { uiDirectory, windowSettings } from "./directories.ts";
 import { openBrowser } from "./open-browser.ts";
 import { plainLine } from "./plain-line.ts";
 

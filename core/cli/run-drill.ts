@@ -30,7 +30,7 @@ import { withInstalledPrograms } from "../userland/programs.ts";
 import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
 import { TerminalSession } from "../userland/terminal-session.ts";
 import type { DrillArguments } from "./arguments.ts";
-import { builtInDrillsDirectory, progressFile, etcdProgram } from "./folders.ts";
+import { builtInDrillsDirectory, progressFile, etcdProgram } from "./directories.ts";
 
 export const SEEDS = 1_000_000;
 

@@ -5,7 +5,7 @@ import { DrillLibrary, Exam, saveAttempt } from "../drills/index.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import type { ExamView } from "../contract/drills.ts";
 import type { ExamArguments } from "./arguments.ts";
-import { builtInDrillsDirectory, progressFile } from "./folders.ts";
+import { builtInDrillsDirectory, progressFile } from "./directories.ts";
 import { runInteractively, runSolutionScript, reportingErrors, SEEDS, withDrill } from "./run-drill.ts";
 
 /** @returns 0 if the exam is passed */

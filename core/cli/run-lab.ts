@@ -1,13 +1,13 @@
 /** quorum-lab lab: manages the library of labs without the UI. */
 import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
-import { CommandError } from "../contract/host.ts";
+import { CommandError } from "../contract/backend.ts";
 import type { LabShape } from "../contract/labs.ts";
 import { LabCatalog, type LabEntry, LabDirectoryError } from "../lab/index.ts";
 import { ARCHIVE_EXTENSION } from "../lab/library/archive.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
-import { libraryDirectory, savedLabsDirectory } from "./folders.ts";
+import { libraryDirectory, savedLabsDirectory } from "./directories.ts";
 
 export function openCatalogue(library: string | undefined, version: string): LabCatalog {
   return new LabCatalog({

@@ -9,10 +9,10 @@ import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import { runScript } from "../userland/script-runner.ts";
 import { type ShArguments, UsageError } from "./arguments.ts";
-import { etcdProgram, otherApiserver } from "./folders.ts";
+import { etcdProgram, otherApiserver } from "./directories.ts";
 import { processTerminal } from "./process-terminal.ts";
 import { openCatalogue } from "./run-lab.ts";
-import { resolveLabDirectory } from "./which-lab.ts";
+import { resolveLabDirectory } from "./resolve-lab.ts";
 
 const LEADER_WAIT_MS = 30_000;
 /** The shorter wait for a lab that was closed without a quorum. */

@@ -1,11 +1,11 @@
 /** quorum-lab start: runs the lab and serves its UI on a loopback port, until interrupted. */
-import { surviveUncaughtErrors } from "../base/platform/node/own-faults.ts";
-import { serveUi } from "../lab/ui-server/serve-window.ts";
+import { surviveUncaughtErrors } from "../base/platform/node/uncaught-errors.ts";
+import { serveUi } from "../lab/ui-server/serve-ui.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import type { ServeArguments } from "./arguments.ts";
-import { builtInDrillsDirectory, etcdProgram, uiDirectory, windowSettings } from "./folders.ts";
+import { builtInDrillsDirectory, etcdProgram, uiDirectory, windowSettings } from "./directories.ts";
 import { openBrowser } from "./open-browser.ts";
-import { openManager } from "./open-desk.ts";
+import { openManager } from "./open-manager.ts";
 
 /** @returns 0, or 1 if an internal error occurred */
 export async function serveApp(args: ServeArguments, version: string, signal: AbortSignal): Promise<number> {

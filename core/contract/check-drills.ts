@@ -1,6 +1,6 @@
 /** Validates the arguments of the drill commands. */
 import { DRILL_TOPICS, type DrillCommands, EXAM_TASKS_MAX } from "./drills.ts";
-import { anyText, bad, type Check, integer, list, oneOf, record, text } from "./shapes.ts";
+import { anyText, bad, type Check, integer, list, oneOf, record, text } from "./validators.ts";
 
 const RECORDS_MAX = 200;
 /** Total for all learners' records. A frame has its own limit. */

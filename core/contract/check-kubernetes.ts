@@ -13,7 +13,7 @@ import {
   record,
   revision,
   text,
-} from "./shapes.ts";
+} from "./validators.ts";
 
 type Args<K extends keyof KubernetesCommands> = KubernetesCommands[K]["args"];
 

@@ -1,6 +1,6 @@
 /** Validates the arguments of the lab library's commands. */
 import { type LabShape, type LabsCommands, nameProblem, PLAIN_SHAPE, normalizeShape, shapeProblem } from "./labs.ts";
-import { anyText, bad, type Check, integer, oneOf, record, text, bool } from "./shapes.ts";
+import { anyText, bad, type Check, integer, oneOf, record, text, bool } from "./validators.ts";
 
 const PATH_CHARS_MAX = 4096;
 const count = integer(0, 9);

@@ -19,7 +19,7 @@ import {
   record,
   text,
   bool,
-} from "./shapes.ts";
+} from "./validators.ts";
 import { PART_BYTES, type SnapshotCommands, type SnapshotSide } from "./snapshots.ts";
 import type { WatchingCommands } from "./watching.ts";
 

@@ -6,10 +6,10 @@ import { drillChecks } from "./check-drills.ts";
 import { kubernetesChecks } from "./check-kubernetes.ts";
 import { labsChecks } from "./check-labs.ts";
 import { viewChecks } from "./check-views.ts";
-import { CommandError } from "./host.ts";
+import { CommandError } from "./backend.ts";
 import { diskFaultKinds } from "./host-faults/index.ts";
 import { linkFaultKinds, linkFaults } from "./link-faults/index.ts";
-import { COMPONENT_NAMES } from "./parts.ts";
+import { COMPONENT_NAMES } from "./components.ts";
 import type { CommandName, Commands } from "./protocol.ts";
 import {
   amount,
@@ -27,7 +27,7 @@ import {
   record,
   revision,
   bool,
-} from "./shapes.ts";
+} from "./validators.ts";
 import { SKEW_MS_MAX, SLOWDOWN_MAX } from "./state.ts";
 import { INPUT_CHARS_MAX } from "./terminal-input.ts";
 

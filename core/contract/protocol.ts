@@ -25,7 +25,7 @@ import type {
   TimelineEvent,
 } from "./state.ts";
 import type { WatchingCommands, WatchingView } from "./watching.ts";
-import type { ComponentName } from "./parts.ts";
+import type { ComponentName } from "./components.ts";
 
 /** A key in a list. Keys and values are bytes, so they are sent as base64. */
 export interface KeySummary {

@@ -1,8 +1,8 @@
 /** The recording file format: header, segments, and the checks that reject a corrupt, truncated or foreign file. */
-import { CommandError } from "./host.ts";
-import { KeyChangeLog, type RecordedKey } from "./key-book.ts";
+import { CommandError } from "./backend.ts";
+import { KeyChangeLog, type RecordedKey } from "./key-change-log.ts";
 import { type PackedMember, pack, readMember, RecordingError, unpack } from "./recording-pack.ts";
-import { checkFacts, checkFrame, checkRecordedKey, checkKeyFrame } from "./recording-shapes.ts";
+import { checkFacts, checkFrame, checkRecordedKey, checkKeyFrame } from "./recording-schema.ts";
 import type { KeyFrame, RecordedFrame, RecordingFacts, Segment, SegmentSpan } from "./recording.ts";
 
 const FORMAT = "quorum-lab-recording";

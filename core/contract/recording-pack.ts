@@ -4,7 +4,7 @@
  * ("QL"), so that corruption can be reported with an offset and a segment can be found without reading earlier ones.
  * Pure, except for the platform's compression streams.
  */
-import { CommandError } from "./host.ts";
+import { CommandError } from "./backend.ts";
 
 /** 10 bytes of gzip header, 2 for the extra field's length, 4 for the subfield header, 4 for the member's length. */
 const HEAD = 20;

@@ -3,7 +3,7 @@
  * the full state, so seeking to any time reads only one segment.
  */
 import type { MeterSample } from "./member-page.ts";
-import type { TimeResolution, KeySpan } from "./key-book.ts";
+import type { TimeResolution, KeySpan } from "./key-change-log.ts";
 import type { Change, Commands } from "./protocol.ts";
 import type { SnapshotView } from "./snapshots.ts";
 import type { LabState, RaftRequestTrace } from "./state.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { readBytes, readDuration } from "./checks/args.ts";
 import { checkKinds, evaluate } from "./checks/evaluate.ts";
-import type { ClusterInspector } from "./checks/eyes.ts";
+import type { ClusterInspector } from "./checks/cluster-inspector.ts";
 import { type DrillFiles, readDrill } from "./format/read-drill.ts";
 import { draw, readVariables, substitute } from "./format/variables.ts";
 import { overview } from "./overview.ts";

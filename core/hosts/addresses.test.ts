@@ -1,7 +1,7 @@
 /** Tests address allocation and the address book of a host. */
 import { createServer } from "node:net";
 import { describe, expect, it } from "vitest";
-import { mapToLoopback, MAPPED_PORTS } from "../base/platform/folded-addresses.ts";
+import { mapToLoopback, MAPPED_PORTS } from "../base/platform/port-mapping.ts";
 import { hostAddressBook } from "../programs/host-address-book.ts";
 import { hostAddresses, planAddresses } from "./addresses.ts";
 

@@ -6,7 +6,7 @@
  * files specify distinct ports.
  */
 import { createServer, type Server } from "node:net";
-import { mapToLoopback, MAPPED_PORTS } from "../base/platform/folded-addresses.ts";
+import { mapToLoopback, MAPPED_PORTS } from "../base/platform/port-mapping.ts";
 import type { HostAddresses } from "../base/probe/channel.ts";
 
 const CLIENT_PORT = 2379;

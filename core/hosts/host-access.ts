@@ -1,6 +1,6 @@
 /** How clients connect to a host's member: its URL, and the TLS files named in its configuration. */
 import { dirname } from "node:path/posix";
-import { statAt } from "../base/platform/node/in-the-way.ts";
+import { statAt } from "../base/platform/node/path-conflicts.ts";
 import { TlsDialer } from "../base/tls/tls-dial.ts";
 import { noTls } from "../base/tls/tls-info.ts";
 import type { HostAddress } from "./addresses.ts";

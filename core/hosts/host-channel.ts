@@ -11,7 +11,7 @@ import {
   type MemberChannel,
 } from "../etcd/client/index.ts";
 import type { AddressBook } from "../base/platform/address-book.ts";
-import { statAt } from "../base/platform/node/in-the-way.ts";
+import { statAt } from "../base/platform/node/path-conflicts.ts";
 import type { MethodInfo } from "../base/proto/wire.ts";
 import { TlsError } from "../base/tls/tls-info.ts";
 import { type ClientAccess, dialerOf } from "./host-access.ts";

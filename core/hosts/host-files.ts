@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import type { HostAddress } from "./addresses.ts";
 import type { HostTree } from "./files/host-tree.ts";
 import { programFile } from "../userland/web/releases.ts";
-import { UnitDirectories } from "./units/unit-folder.ts";
+import { UnitDirectories } from "./units/unit-directories.ts";
 import { provisionPackages } from "./kubelet/kubelet-files.ts";
 import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
 import type { Flavour } from "../contract/labs.ts";
@@ -22,7 +22,7 @@ import { FIRST_ACCOUNTS } from "../userland/accounts.ts";
 import { replaceFile } from "../base/platform/node/replace-file.ts";
 import { CONFIG_PATH, DEFAULT_CONFIG } from "../userland/tools/openssl/config.ts";
 import { chmodSync, existsSync, mkdirSync } from "../base/platform/permissions/fs.ts";
-import { unlessPathConflict } from "../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../base/platform/node/path-conflicts.ts";
 
 export const UNIT_DIRECTORY = "/etc/systemd/system";
 const ETCD_UNIT = `${UNIT_DIRECTORY}/etcd.service`;

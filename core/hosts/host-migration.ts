@@ -1,6 +1,6 @@
 /** Migrates the files of a stored host when its lab is opened. File owners are migrated in files/host-owners.ts. */
 import { existsSync, readFileSync, rmSync } from "node:fs";
-import { unlessPathConflict } from "../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../base/platform/node/path-conflicts.ts";
 import type { HostFiles } from "../userland/world.ts";
 import { APISERVER_UNIT } from "./apiserver/apiserver-unit.ts";
 

@@ -1,17 +1,17 @@
 /** Executes the UI's commands on a lab. The arguments have already been validated by the transport. */
-import { CommandError } from "../contract/host.ts";
+import { CommandError } from "../contract/backend.ts";
 import type { CommandName, Commands } from "../contract/protocol.ts";
 import type { DrillCommands } from "../contract/drills.ts";
 import type { LabsCommands } from "../contract/labs.ts";
 import { UnitError } from "../userland/world.ts";
 import type { DataDir } from "./disk/data-dir.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
-import type { StepMode } from "./faults/mail.ts";
+import type { StepMode } from "./faults/step-mode.ts";
 import type { Keys } from "./keys/keys.ts";
 import type { LabTerminals } from "./lab-terminals.ts";
 import { configurationOf } from "./member-page/configuration.ts";
 import type { MemberLogs } from "./member-page/member-logs.ts";
-import type { ViewSubscriptions } from "./observation/lookouts.ts";
+import type { ViewSubscriptions } from "./observation/view-subscriptions.ts";
 import type { Observation } from "./observation/observation.ts";
 import type { LabHosts } from "./startup/lab-hosts.ts";
 import type { PastKeys } from "./recording/past-keys.ts";

@@ -2,12 +2,12 @@
 export { createLab, Lab } from "./lab.ts";
 export type { LabOptions } from "./startup/lab-options.ts";
 export type { PublishedPort } from "./published-ports.ts";
-export { openRecordingFile } from "./recording/recording-host.ts";
+export { openRecordingFile } from "./recording/recording-backend.ts";
 export { LabDirectoryError } from "./library/lab-file.ts";
-export { LabCatalog, type LabEntry } from "./library/catalogue.ts";
-export { kindOfFile } from "./library/handed-file.ts";
-export { LabManager } from "./library/desk.ts";
-export type { LabManagerAccess, DrillBackend, DrillBackendFactory } from "./library/drills-host.ts";
+export { LabCatalog, type LabEntry } from "./library/catalog.ts";
+export { kindOfFile } from "./library/opened-file.ts";
+export { LabManager } from "./library/lab-manager.ts";
+export type { LabManagerAccess, DrillBackend, DrillBackendFactory } from "./library/drill-backend.ts";
 export {
   type MemberProcess,
   type MemberSpawn,

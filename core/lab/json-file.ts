@@ -1,7 +1,7 @@
 /** The JSON files of a lab, which a person may have saved with an editor that writes a byte order mark. */
 import { existsSync, readFileSync } from "node:fs";
 import { decodeText } from "../base/platform/decode-text.ts";
-import { CommandError } from "../contract/host.ts";
+import { CommandError } from "../contract/backend.ts";
 import { LabDirectoryError } from "./library/lab-file.ts";
 
 /**

@@ -11,7 +11,7 @@ import { blockOf } from "../hosts/addresses.ts";
 import type { LabShape } from "../contract/labs.ts";
 import { createLab, type Lab } from "./lab.ts";
 import { readLabFile } from "./library/lab-file.ts";
-import { LabCatalog } from "./library/catalogue.ts";
+import { LabCatalog } from "./library/catalog.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 import { killedAt } from "./testing/killed-at.ts";
 

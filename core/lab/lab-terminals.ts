@@ -1,10 +1,10 @@
 /** A lab's terminals: shell sessions by ID, each with its latest output for a window that reattaches. */
 import { History } from "../userland/line-editor/history.ts";
 import { TerminalSession } from "../userland/terminal-session.ts";
-import type { SimulatedHost } from "../hosts/lab-host.ts";
+import type { SimulatedHost } from "../hosts/simulated-host.ts";
 import type { ShellWorld } from "../userland/world.ts";
 import type { ChangeFeed } from "./observation/change-feed.ts";
-import { CommandError } from "../contract/host.ts";
+import { CommandError } from "../contract/backend.ts";
 import { TERMINAL_REPLAY_BYTES } from "../contract/protocol.ts";
 
 const TERMINALS_MAX = 32;

@@ -4,16 +4,16 @@
  * `startup/` assembles it.
  */
 import type { Clock } from "../base/platform/clock.ts";
-import type { SimulatedHost } from "../hosts/lab-host.ts";
+import type { SimulatedHost } from "../hosts/simulated-host.ts";
 import type { ShellWorld } from "../userland/world.ts";
 import { executeCommand } from "./commands.ts";
-import type { ChangesFrame, LabBackend } from "../contract/host.ts";
+import type { ChangesFrame, LabBackend } from "../contract/backend.ts";
 import type { CommandName } from "../contract/protocol.ts";
 import type { LabState } from "../contract/state.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
 import type { Keys } from "./keys/keys.ts";
 import type { Observation } from "./observation/observation.ts";
-import { LabDirectory } from "./startup/lab-folder.ts";
+import { LabDirectory } from "./startup/lab-directory.ts";
 import type { LabOptions } from "./startup/lab-options.ts";
 import { assemble, type LabParts } from "./startup/lab-parts.ts";
 import { type PublishedPort, PublishedPorts } from "./published-ports.ts";

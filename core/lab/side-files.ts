@@ -8,7 +8,7 @@ import { REGISTER_FILE, REGISTER_VERSION } from "../base/platform/node/address-r
 import { OWNERS_VERSION } from "../base/platform/permissions/owners.ts";
 import { JOURNAL_VERSION } from "../hosts/units/journal.ts";
 import { laterFormat } from "../contract/later-format.ts";
-import { readAt } from "./disk/weak-spots.ts";
+import { readAt } from "./disk/damage-targets.ts";
 import { FAULTS_FILE, FAULTS_VERSION } from "./faults/undo-records.ts";
 import { LabDirectoryError } from "./library/lab-file.ts";
 import { STATE_FILE, STATE_VERSION } from "./startup/state-file.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it } from "vitest";
 import type { HostAddressBook } from "../base/platform/address-book.ts";
-import { mapToLoopback } from "../base/platform/folded-addresses.ts";
+import { mapToLoopback } from "../base/platform/port-mapping.ts";
 import { hostAddressBook } from "./host-address-book.ts";
 
 let folder: string;

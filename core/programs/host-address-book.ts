@@ -4,7 +4,7 @@
  */
 import type { Address, HostAddressBook } from "../base/platform/address-book.ts";
 import { plainAddressBook } from "../base/platform/address-book.ts";
-import { mapToLoopback } from "../base/platform/folded-addresses.ts";
+import { mapToLoopback } from "../base/platform/port-mapping.ts";
 import { isWildcardHost } from "../base/platform/listening.ts";
 import { HOST_ADDRESSES, type HostAddresses } from "../base/probe/channel.ts";
 import { AddressRegister } from "../base/platform/node/address-register.ts";

@@ -83,7 +83,7 @@ export class Completer {
     if (["-f", "--filename"].includes(args.at(-1) ?? "")) return undefined;
     const { kubectlCompletions } = await import("../programs/kubectl/completion.ts");
     const ask = (argv: readonly string[]): Promise<string> => answerOf(this.world, this.session.host, argv);
-    return (await kubectlWords(positional, args, typed, ask))?.map((word) =>
+    return (await kubectlCompletions(positional, args, typed, ask))?.map((word) =>
       word.endsWith("=") || word.endsWith("/") ? word : `${word} `,
     );
   }

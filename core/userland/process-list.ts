@@ -1,6 +1,6 @@
 /** All processes of a host: init, its services, and the processes of its shells. */
 import { procOf } from "./kernel/proc-files.ts";
-import { ProcDirectory } from "./kernel/proc-folder.ts";
+import { ProcDirectory } from "./kernel/proc-directory.ts";
 import { shellProcesses } from "./shell/processes.ts";
 import type { ProcessRow, ShellHost } from "./world.ts";
 

@@ -19,7 +19,7 @@ import type { ShellTerminal } from "./terminal.ts";
 import type { ShellHost, ShellWorld } from "./world.ts";
 import { existsSync, readdirSync } from "../base/platform/permissions/fs.ts";
 import { ROOT, type User } from "../base/platform/permissions/user.ts";
-import { unlessPathConflict } from "../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../base/platform/node/path-conflicts.ts";
 import { userVariables } from "./accounts.ts";
 import { shortName } from "./kernel/hostname.ts";
 import { loginVariables } from "./login-variables.ts";

@@ -8,7 +8,7 @@ import type { ShellControl } from "./commands/command.ts";
 import type { RestoreCommand } from "./corrections/correction.ts";
 import { isRunning, controlStaticPod, whenReady } from "./static-pods.ts";
 import { type ShellHost, UnitError } from "./world.ts";
-import { isPathConflict } from "../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../base/platform/node/path-conflicts.ts";
 import { existsSync, renameSync } from "../base/platform/permissions/fs.ts";
 
 /** Repeats on the other hosts the restore that has just run on this one. */

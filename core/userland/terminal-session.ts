@@ -1,7 +1,7 @@
 /** An interactive shell: `write` receives the user's input, and `onOutput` emits what the terminal displays. */
 import { StringDecoder } from "node:string_decoder";
 import { addAll } from "../base/platform/long-lists.ts";
-import { TerminalFlowControl } from "./terminal-pace.ts";
+import { TerminalFlowControl } from "./terminal-flow-control.ts";
 import { Completer } from "./completion.ts";
 import { History } from "./line-editor/history.ts";
 import { type Key, KeyDecoder } from "./line-editor/keys.ts";

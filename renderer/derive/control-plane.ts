@@ -1,5 +1,5 @@
 /** Finds the most severe Kubernetes control-plane problem, and what still works, for the status bar. */
-import { isComponent, type ComponentName, type ComponentView } from "../../core/contract/parts.ts";
+import { isComponent, type ComponentName, type ComponentView } from "../../core/contract/components.ts";
 import type { ServiceView } from "../../core/contract/state.ts";
 import { text } from "../text/index.ts";
 

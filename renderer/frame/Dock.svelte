@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import Icon from "../parts/Icon.svelte";
   import Splitter from "../parts/Splitter.svelte";
-  import { shapeOf, termClass, memberLabel } from "../derive/member-look.ts";
+  import { shapeOf, termClass, memberLabel } from "../derive/member-display.ts";
   import type { MemberView } from "../../core/contract/state.ts";
   import { lab, preferences, terminals } from "../state/app.ts";
   import { DOCK_MIN } from "./arrangement.ts";

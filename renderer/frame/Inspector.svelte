@@ -1,14 +1,14 @@
 <!-- The side pane with the selection, the recent events and the active faults. -->
 <script lang="ts">
-  import { detailsPart } from "../later.ts";
-  import Lazy from "../parts/Later.svelte";
+  import { detailsPart } from "../lazy.ts";
+  import Lazy from "../parts/Lazy.svelte";
   import Splitter from "../parts/Splitter.svelte";
   import { lab, preferences, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
   import { SIDE_MIN } from "./arrangement.ts";
-  import ActiveFaults from "./FaultsInForce.svelte";
-  import RecentEvents from "./WhatHappened.svelte";
-  import CauseHint from "./WhyHint.svelte";
+  import ActiveFaults from "./ActiveFaults.svelte";
+  import RecentEvents from "./RecentEvents.svelte";
+  import CauseHint from "./CauseHint.svelte";
 
   interface Props {
     readonly stale: boolean;

@@ -5,7 +5,7 @@
 <script lang="ts">
   import { preferences, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
-  import { keyPressLabel, TEXT_FIELDS } from "./key-words.ts";
+  import { keyPressLabel, TEXT_FIELDS } from "./key-label.ts";
 
   const SHOWN_MS = 1800;
   const KEYS_MAX = 6;

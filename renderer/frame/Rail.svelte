@@ -1,7 +1,7 @@
 <!-- The navigation rail, with a button for each view. -->
 <script lang="ts">
-  import { goAction } from "../actions.ts";
-  import { windowAction } from "../pane-actions.ts";
+  import { goAction } from "../actions/index.ts";
+  import { windowAction } from "../actions/panes.ts";
   import Icon from "../parts/Icon.svelte";
   import { preferences, screen, welcome } from "../state/app.ts";
   import { type View, views } from "../views/index.ts";

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { clock, clockMinute, span as spanOf } from "../derive/format.ts";
-  import { termClass } from "../derive/member-look.ts";
+  import { termClass } from "../derive/member-display.ts";
   import Icon from "../parts/Icon.svelte";
   import { rewindAction, saveRecordingAction } from "../rewind/actions.ts";
   import { lab, rewind } from "../state/app.ts";

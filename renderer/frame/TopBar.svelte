@@ -1,7 +1,7 @@
 <!-- The status bar: the lab's name, the cluster's status, and buttons to heal all faults and to open the palette. -->
 <script lang="ts">
-  import { healAction } from "../actions.ts";
-  import { hasLibrary, openLabMenu } from "../lab-actions.ts";
+  import { healAction } from "../actions/index.ts";
+  import { hasLibrary, openLabMenu } from "../actions/labs.ts";
   import Icon from "../parts/Icon.svelte";
   import { lab, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";

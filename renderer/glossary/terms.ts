@@ -1,7 +1,7 @@
 /** Glossary entries for labels that depend on the lab's state. */
 import type { GlossaryId } from "../../core/contract/glossary.ts";
 import type { MemberView } from "../../core/contract/state.ts";
-import { roleOf } from "../derive/member-look.ts";
+import { roleOf } from "../derive/member-display.ts";
 
 /** Undefined while the member has no role, for example because it is stopped. */
 export function roleTerm(member: MemberView): GlossaryId | undefined {

@@ -1,6 +1,6 @@
 <!-- The inspector panel for the current selection. -->
 <script lang="ts">
-  import NotRecordedPanel from "../rewind/NotThenPanel.svelte";
+  import NotRecordedPanel from "../rewind/NotRecordedPanel.svelte";
   import { lab, rewind, screen } from "../state/app.ts";
   import DifferencePanel from "./DifferencePanel.svelte";
   import EntryPanel from "./EntryPanel.svelte";

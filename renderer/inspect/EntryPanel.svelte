@@ -9,7 +9,7 @@
   import { explainSafety } from "../views/log/entry-safety.ts";
   import { entryStatusOf, storeKeyOf } from "../views/log/lanes.ts";
   import PanelHead from "./PanelHead.svelte";
-  import RequestTrace from "./RequestWay.svelte";
+  import RequestTrace from "./RequestTrace.svelte";
   import Term from "../glossary/Term.svelte";
 
   const { selection }: { selection: Extract<Selection, { kind: "entry" }> } = $props();

@@ -1,6 +1,6 @@
 <!-- A lease: its TTL, and the keys that are deleted when it expires. -->
 <script lang="ts">
-  import { act } from "../act.ts";
+  import { act } from "../actions/act.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
   import { remainingTtlMs } from "../derive/lease.ts";

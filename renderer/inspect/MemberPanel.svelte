@@ -1,11 +1,11 @@
 <!-- A member: its status, its actions, its services and its links in both directions. -->
 <script lang="ts">
-  import { LEADS } from "../../core/contract/parts.ts";
+  import { LEADS } from "../../core/contract/components.ts";
   import type { MemberView } from "../../core/contract/state.ts";
-  import { linkActions, memberActions, memberMenu, openMemberPage } from "../actions.ts";
+  import { linkActions, memberActions, memberMenu, openMemberPage } from "../actions/index.ts";
   import { count, milliseconds, size } from "../derive/format.ts";
   import { marksOf } from "../derive/fault-marks.ts";
-  import { isLive, memberLabel } from "../derive/member-look.ts";
+  import { isLive, memberLabel } from "../derive/member-display.ts";
   import Icon from "../parts/Icon.svelte";
   import TermChip from "../parts/TermChip.svelte";
   import { lab, screen } from "../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- Asks for confirmation before a key is deleted. -->
 <script lang="ts">
-  import { act } from "../act.ts";
+  import { act } from "../actions/act.ts";
   import { printableKey } from "../derive/bytes.ts";
   import Dialog from "../parts/Dialog.svelte";
   import { lab } from "../state/app.ts";

@@ -1,7 +1,7 @@
 <!-- The dialog that is open, if any. -->
 <script lang="ts">
   import { screen } from "../state/app.ts";
-  import InjectFaultDialog from "./BreakDialog.svelte";
+  import InjectFaultDialog from "./InjectFaultDialog.svelte";
   import DeleteDialog from "./DeleteDialog.svelte";
   import FaultDialog from "./FaultDialog.svelte";
   import FlipDialog from "./FlipDialog.svelte";

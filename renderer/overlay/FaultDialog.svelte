@@ -3,8 +3,8 @@
   import { untrack } from "svelte";
   import { diskFaults } from "../../core/contract/host-faults/index.ts";
   import { linkFaults } from "../../core/contract/link-faults/index.ts";
-  import { act } from "../act.ts";
-  import { faultOn } from "../actions.ts";
+  import { act } from "../actions/act.ts";
+  import { faultOn } from "../actions/index.ts";
   import Dialog from "../parts/Dialog.svelte";
   import { lab } from "../state/app.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";

@@ -3,7 +3,7 @@
   import { untrack } from "svelte";
   import type { DataFile } from "../../core/contract/data-dir.ts";
   import type { FileRegion } from "../../core/contract/file-faults.ts";
-  import { act } from "../act.ts";
+  import { act } from "../actions/act.ts";
   import { size } from "../derive/format.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Segments from "../parts/Segments.svelte";

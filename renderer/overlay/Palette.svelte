@@ -1,7 +1,7 @@
 <!-- The command palette: a combobox over all actions, keys, log indexes and glossary terms. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { allActions } from "../actions.ts";
+  import { allActions } from "../actions/index.ts";
   import Icon from "../parts/Icon.svelte";
   import { onScreen } from "./on-screen.ts";
   import { keys, preferences, screen } from "../state/app.ts";

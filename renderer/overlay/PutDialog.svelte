@@ -7,7 +7,7 @@
   import type { DialogRequest } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
-  import { Attempt } from "../welcome/attempt.svelte.ts";
+  import { Attempt } from "../state/attempt.svelte.ts";
 
   const { request, onclose }: { request: Extract<DialogRequest, { kind: "put" }>; onclose: () => void } = $props();
   const t = text.keys;

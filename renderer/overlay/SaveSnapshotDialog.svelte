@@ -6,7 +6,7 @@
   import { lab, preferences, screen } from "../state/app.ts";
   import { text } from "../text/index.ts";
   import DialogFooter from "../parts/DialogFooter.svelte";
-  import { Attempt } from "../welcome/attempt.svelte.ts";
+  import { Attempt } from "../state/attempt.svelte.ts";
 
   const { onclose }: { onclose: () => void } = $props();
   const t = text.snapshots;

@@ -1,7 +1,7 @@
 <!-- The UI's settings, and information about the displayed lab. -->
 <script lang="ts">
   import { clock } from "../derive/format.ts";
-  import { presentAction } from "../pane-actions.ts";
+  import { presentAction } from "../actions/panes.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Icon from "../parts/Icon.svelte";
   import Segments from "../parts/Segments.svelte";

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from "svelte";
   import { SKEW_MS_MAX } from "../../core/contract/state.ts";
-  import { act } from "../act.ts";
+  import { act } from "../actions/act.ts";
   import Dialog from "../parts/Dialog.svelte";
   import Segments from "../parts/Segments.svelte";
   import { lab } from "../state/app.ts";

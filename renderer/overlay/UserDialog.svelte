@@ -3,7 +3,7 @@
   import Dialog from "../parts/Dialog.svelte";
   import { keys, lab } from "../state/app.ts";
   import { text } from "../text/index.ts";
-  import { Attempt } from "../welcome/attempt.svelte.ts";
+  import { Attempt } from "../state/attempt.svelte.ts";
 
   const { onclose }: { onclose: () => void } = $props();
   const t = text.keys;

@@ -1,6 +1,6 @@
 <!-- A Raft term, shown by its color and always by its number too. -->
 <script lang="ts">
-  import { termClass } from "../derive/member-look.ts";
+  import { termClass } from "../derive/member-display.ts";
   import Term from "../glossary/Term.svelte";
   import { text } from "../text/index.ts";
 

@@ -2,7 +2,7 @@
  * The sources of a recording: the backend (a lab's last minutes, or a file that it serves), or a file opened in this
  * window.
  */
-import { CommandError } from "../../core/contract/host.ts";
+import { CommandError } from "../../core/contract/backend.ts";
 import {
   FILE_BYTES_MAX,
   type OpenedRecording,

@@ -1,6 +1,6 @@
 /** Creates the UI's stores, one instance of each. */
-import { connectToBackend } from "../link/host-link.ts";
-import { createLinkResolver } from "../terminal/link-desk.ts";
+import { connectToBackend } from "../link/backend-connection.ts";
+import { createLinkResolver } from "../terminal/link-resolver.ts";
 import { DrillsStore } from "./drills.svelte.ts";
 import { KeysStore } from "./keys.svelte.ts";
 import { LabStore } from "./lab.svelte.ts";

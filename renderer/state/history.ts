@@ -3,7 +3,7 @@
  * observed state after that. Pure functions over short lists.
  */
 import type { ActiveFault, LabState, TimelineEvent } from "../../core/contract/state.ts";
-import { clusterStatusOf } from "../derive/sentence.ts";
+import { clusterStatusOf } from "../derive/cluster-status.ts";
 
 /** A term, with or without a leader, starting at `at`. */
 export interface TermSpan {

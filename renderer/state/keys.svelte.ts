@@ -5,7 +5,7 @@
 import type { KeySummary } from "../../core/contract/protocol.ts";
 import { bytesOf, printableKey } from "../derive/bytes.ts";
 import type { LabStore } from "./lab.svelte.ts";
-import { ThrottledReload } from "./rereading.ts";
+import { ThrottledReload } from "./throttled-reload.ts";
 
 export interface KeyRow extends KeySummary {
   /** The key in printable form. */

@@ -15,7 +15,7 @@ import type { RecordedReplies, Views } from "../../core/contract/recording.ts";
 import type { LabState, StepModeView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
 import type { ViewTopic } from "../../core/contract/watching.ts";
 import { faultRows } from "../derive/fault-rows.ts";
-import { statusMessageOf, clusterStatusOf } from "../derive/sentence.ts";
+import { statusMessageOf, clusterStatusOf } from "../derive/cluster-status.ts";
 import { CommandChannel } from "../link/commands.ts";
 import { spansOfTimeline, withFaults, withObservation } from "./history.ts";
 import type { FaultSpan, TermSpan } from "./history.ts";

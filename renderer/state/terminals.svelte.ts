@@ -1,5 +1,5 @@
 /** This window's terminals, one per host and created when first shown, and the active one. */
-import type { LinkResolver } from "../terminal/link-desk.ts";
+import type { LinkResolver } from "../terminal/link-resolver.ts";
 import type { TerminalLink } from "../terminal/links-in-line.ts";
 import type { TerminalSession } from "../terminal/terminal-session.ts";
 import type { LabStore } from "./lab.svelte.ts";

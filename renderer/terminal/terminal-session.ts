@@ -11,7 +11,7 @@ import { inputParts, PASTE_CHARS_MAX } from "../../core/contract/terminal-input.
 import type { LabStore } from "../state/lab.svelte.ts";
 import { text } from "../text/index.ts";
 import { onInsertedText } from "./inserted-text.ts";
-import type { LinkResolver } from "./link-desk.ts";
+import type { LinkResolver } from "./link-resolver.ts";
 import { linksIn } from "./links-in-line.ts";
 import type { TerminalLink } from "./links-in-line.ts";
 import { monospace, resolveColor, xtermTheme } from "./xterm-theme.ts";

@@ -2,7 +2,7 @@
 import type { FaultKind, MessageMark, ProcessState, Role } from "../../core/contract/state.ts";
 import type { HostFaultKind } from "../../core/contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../core/contract/link-faults/index.ts";
-import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/parts.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/components.ts";
 import type { FaultRow } from "../derive/fault-rows.ts";
 import { count, milliseconds } from "../derive/format.ts";
 import { labsText } from "./labs.ts";

@@ -4,7 +4,7 @@
   import { lab, welcome } from "../state/app.ts";
   import type { Progress } from "../state/welcome.svelte.ts";
   import { welcomeText as t } from "../text/welcome.ts";
-  import { Attempt } from "./attempt.svelte.ts";
+  import { Attempt } from "../state/attempt.svelte.ts";
   import { beginTour, leaveTour } from "./offers.ts";
   import TourStep from "./TourStep.svelte";
   import { tours } from "./tours/index.ts";

@@ -1,10 +1,10 @@
 <!-- The current tour step. It opens the right view, gives the instructions, and waits for the result. -->
 <script lang="ts">
   import { onMount } from "svelte";
-  import { offlineOr } from "../act.ts";
+  import { offlineOr } from "../actions/act.ts";
   import { lab, preferences, screen, terminals } from "../state/app.ts";
   import { welcomeText as t } from "../text/welcome.ts";
-  import { Attempt } from "./attempt.svelte.ts";
+  import { Attempt } from "../state/attempt.svelte.ts";
   import { awaitStep } from "./await-step.ts";
   import Pointer from "./Pointer.svelte";
   import type { Step } from "./tour.ts";

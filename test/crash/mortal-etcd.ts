@@ -9,7 +9,7 @@ import { run } from "../../core/programs/etcd/run.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { nodeDisk } from "../../core/base/platform/node/disk.ts";
 import { Wal } from "../../core/etcd/wal/wal.ts";
-import { type CrashTrigger, CrashDisk } from "./mortal-disk.ts";
+import { type CrashTrigger, CrashDisk } from "./crash-disk.ts";
 
 const SEGMENT_BYTES = 8 * 1024;
 /** period of clearing away, and how long a log stays whole after a snapshot was sent */

@@ -1,6 +1,6 @@
 /** Derives the plan of a round from its seed. */
 import { type Random, seededRandom } from "../../core/base/platform/random.ts";
-import type { CrashTrigger } from "./mortal-disk.ts";
+import type { CrashTrigger } from "./crash-disk.ts";
 import { type CrashCondition, points } from "./points.ts";
 
 export interface Plan {

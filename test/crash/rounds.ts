@@ -1,5 +1,5 @@
 /** Runs rounds in sequence, reusing a cluster until a round needs a new one. Several sequences can run in parallel. */
-import { CrashCluster } from "./cluster-life.ts";
+import { CrashCluster } from "./crash-cluster.ts";
 import { type Plan, describePlan, planOf } from "./plan.ts";
 import { CrashProgram } from "./program.ts";
 

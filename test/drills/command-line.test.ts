@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import type { Report } from "../../core/drills/index.ts";
-import { library, program } from "./judge.ts";
+import { library, program } from "./verify-solution.ts";
 
 describe.skipIf(!existsSync(program))("quorum-lab drill (npm run build)", { timeout: 300_000 }, () => {
   let directory: string;

@@ -5,7 +5,7 @@
  */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { verifySolution, library, program } from "./judge.ts";
+import { verifySolution, library, program } from "./verify-solution.ts";
 
 /** Two quick drills: one without a workload and one with. */
 const SHORT = ["first-key", "restore-one-member"];

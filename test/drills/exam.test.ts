@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { library, program } from "./judge.ts";
+import { library, program } from "./verify-solution.ts";
 
 const exam = (...args: string[]): string => {
   const { stdout, stderr, status } = spawnSync(

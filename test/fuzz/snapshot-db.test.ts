@@ -38,8 +38,8 @@ import { Permission, Permission_Type, Role, User } from "../../core/base/proto/g
 import { Lease } from "../../core/base/proto/gen/leasepb.ts";
 import { KeyValue } from "../../core/base/proto/gen/mvccpb.ts";
 import { ConfState } from "../../core/base/proto/gen/raftpb.ts";
-import { consistentTermOf } from "../../core/etcd/server/database-marks.ts";
-import { validateSchema } from "../../core/etcd/server/schema-version.ts";
+import { consistentTermOf } from "../../core/etcd/server/storage/meta-bucket.ts";
+import { validateSchema } from "../../core/etcd/server/storage/schema-version.ts";
 import { silentLog } from "../../core/etcd/server/log.ts";
 import { CASES, FUZZ_TIMEOUT_MS } from "./mutate.ts";
 

@@ -10,9 +10,9 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as pause } from "node:timers/promises";
 import { Client, connect } from "../../core/etcd/client/index.ts";
-import { newPrivateKey } from "../../core/base/tls/authority.ts";
+import { newPrivateKey } from "../../core/base/tls/certificate-authority.ts";
 import { freePorts } from "../peers/harness/ports.ts";
-import type { ApiRequest } from "./questions/question.ts";
+import type { ApiRequest } from "./requests/api-request.ts";
 import { ownProgram, Servers } from "./servers.ts";
 
 export interface Answer {

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { LEADS } from "../../core/contract/parts.ts";
+import { LEADS } from "../../core/contract/components.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 
 describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () => {

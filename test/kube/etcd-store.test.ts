@@ -1,8 +1,8 @@
 /** Tests the API server's store on a member that has no other writers. */
 import { expect, it } from "vitest";
 import { Client, connect, Watches } from "../../core/etcd/client/index.ts";
-import { EtcdStore } from "../../core/kubernetes/server/etcd-store.ts";
-import type { EventLeases } from "../../core/kubernetes/server/event-leases.ts";
+import { EtcdStore } from "../../core/kubernetes/server/storage/etcd-store.ts";
+import type { EventLeases } from "../../core/kubernetes/server/storage/event-leases.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 
 it("a watch reports progress while another waits for a future revision", async () => {

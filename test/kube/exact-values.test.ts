@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { yamlText } from "../../core/kubernetes/schema/index.ts";
 import { jsonText, jsonValue } from "../../core/kubernetes/schema/json-text.ts";
-import { parseObjectYaml } from "../../core/kubernetes/server/yaml-object.ts";
+import { parseObjectYaml } from "../../core/kubernetes/server/objects/yaml-object.ts";
 import { prettyJson } from "../../renderer/derive/bytes.ts";
 import { ApiServer } from "./api-server.ts";
 import { realKubectls } from "./real-kubectl.ts";

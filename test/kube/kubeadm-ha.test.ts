@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { causesOf } from "../../core/contract/causes.ts";
-import { LEADS } from "../../core/contract/parts.ts";
+import { LEADS } from "../../core/contract/components.ts";
 import { certificateMap } from "../../core/lab/registry/certificate-map.ts";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 import { isLoopback, listening } from "../member/harness/listeners.ts";

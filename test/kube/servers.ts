@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { CertificateAuthority, newPrivateKey, validity } from "../../core/base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../core/base/tls/certificate-authority.ts";
 
 const project = join(import.meta.dirname, "../..");
 

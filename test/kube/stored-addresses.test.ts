@@ -19,7 +19,7 @@ import { runScript } from "../../core/userland/script-runner.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { PLAIN_SHAPE } from "../../core/contract/labs.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
-import { LabCatalog } from "../../core/lab/library/catalogue.ts";
+import { LabCatalog } from "../../core/lab/library/catalog.ts";
 import { ApiServer } from "./api-server.ts";
 import { ownProgram } from "./servers.ts";
 

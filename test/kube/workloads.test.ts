@@ -12,13 +12,13 @@ import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { KubeClient } from "../../core/kubernetes/client/kube-client.ts";
 import { readAccess } from "../../core/kubernetes/client/kubeconfig.ts";
 import { Cluster } from "../../core/kubernetes/controllers/cluster.ts";
-import { RemoteApiAccess } from "../../core/kubernetes/controllers/outer-door.ts";
+import { RemoteApiAccess } from "../../core/kubernetes/controllers/remote-access.ts";
 import { SimulatedNode } from "../../core/kubernetes/controllers/simulated/node.ts";
 import { SimulatedPods } from "../../core/kubernetes/controllers/simulated/pods.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import { ApiServer } from "./api-server.ts";
 import { isBuilt } from "./empty-hosts.ts";
-import { summarizeNamespace } from "./portrait.ts";
+import { summarizeNamespace } from "./namespace-summary.ts";
 import { realKubectl, realKubectls } from "./real-kubectl.ts";
 
 /** Each poll makes eleven list requests per scenario, so polling more often would slow the server down. */

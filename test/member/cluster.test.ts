@@ -2,7 +2,7 @@
  * Tests our member processes with the real etcdctl: the basic API, restarts, failover, leases and leadership transfer.
  */
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { memberHashes } from "../peers/harness/kept-hashes.ts";
+import { memberHashes } from "../peers/harness/member-hashes.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { etcdctl, needsPeers, realEtcdctl } from "../peers/harness/programs.ts";
 import { Writer, missingFrom } from "../peers/harness/writer.ts";

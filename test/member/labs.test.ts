@@ -6,7 +6,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { LabCatalog } from "../../core/lab/library/catalogue.ts";
+import { LabCatalog } from "../../core/lab/library/catalog.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";

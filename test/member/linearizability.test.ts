@@ -11,10 +11,10 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { Client, connectAll } from "../../core/etcd/client/index.ts";
 import { seededRandom } from "../../core/base/platform/random.ts";
 import { violationsOf } from "../linearizability/key-model.ts";
-import { memberHashes } from "../peers/harness/kept-hashes.ts";
+import { memberHashes } from "../peers/harness/member-hashes.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { PREFIX, StormClients } from "./storm/clients.ts";
-import { revisionOrderViolations, lostOrPhantomWrites } from "./storm/judge.ts";
+import { revisionOrderViolations, lostOrPhantomWrites } from "./storm/invariants.ts";
 import { Nemesis } from "./storm/nemesis.ts";
 import { StormWatcher, wholeHistory } from "./storm/watchers.ts";
 

@@ -12,7 +12,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { LAB_TEMPLATES } from "../../core/contract/labs.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
 import type { PublishedPort } from "../../core/lab/published-ports.ts";
-import { LabCatalog } from "../../core/lab/library/catalogue.ts";
+import { LabCatalog } from "../../core/lab/library/catalog.ts";
 import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { labPrograms } from "../../core/userland/programs.ts";

@@ -10,7 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { connect } from "../../core/etcd/client/index.ts";
 import { dialerOf } from "../../core/hosts/host-access.ts";
 import { createLab, type Lab } from "../../core/lab/lab.ts";
-import { LabCatalog } from "../../core/lab/library/catalogue.ts";
+import { LabCatalog } from "../../core/lab/library/catalog.ts";
 import { spawnNodeMember } from "../../core/hosts/member/member-process.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { AuthService } from "../../core/base/proto/gen/etcdserverpb.ts";

@@ -1,7 +1,7 @@
 /** In mixed clusters, users, roles and tokens that are created through one implementation are valid on the other. */
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import { memberHashes } from "./harness/kept-hashes.ts";
+import { memberHashes } from "./harness/member-hashes.ts";
 import type { MemberProcess } from "./harness/member-process.ts";
 import { etcdctl } from "./harness/programs.ts";
 import { describeWithEach } from "./harness/real-etcds.ts";

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { WatchCreateRequest, WatchRequest } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "./harness/cluster-processes.ts";
-import { memberHashes } from "./harness/kept-hashes.ts";
+import { memberHashes } from "./harness/member-hashes.ts";
 import type { MemberProcess } from "./harness/member-process.ts";
 import { type Outcome, etcdctl } from "./harness/programs.ts";
 import { describeWithEach } from "./harness/real-etcds.ts";

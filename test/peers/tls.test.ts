@@ -14,7 +14,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest
 import type { ProgramIo } from "../../core/programs/program.ts";
 import { etcdctl as ourEtcdctl } from "../../core/programs/etcdctl/index.ts";
 import { plainAddressBook } from "../../core/base/platform/address-book.ts";
-import { type Pair, TestCa, hasOpenssl, replacePair } from "../../core/base/tls/testing/authority.ts";
+import { type Pair, TestCa, hasOpenssl, replacePair } from "../../core/base/tls/testing/test-ca.ts";
 import { MemberProcess } from "./harness/member-process.ts";
 import { freePorts } from "./harness/ports.ts";
 import { type Outcome, needsPeers, realEtcd, realEtcdctl } from "./harness/programs.ts";

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { replaceRealPaths } from "../../core/hosts/files/shown-place.ts";
+import { replaceRealPaths } from "../../core/hosts/files/replace-real-paths.ts";
 import { skipReason } from "./systems.ts";
 
 const project = join(import.meta.dirname, "../..");

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { DrillLibrary } from "../../core/drills/index.ts";
-import { FAULT_USAGE } from "../../core/userland/commands/fault.ts";
+import { FAULT_USAGE } from "../../core/userland/commands/lab/fault.ts";
 import { ownCommands } from "../../core/userland/commands/index.ts";
 import { USAGE } from "../../core/cli/arguments.ts";
 import { text } from "../../renderer/text/index.ts";

@@ -11,7 +11,7 @@ import { awk } from "../../core/userland/tools/awk/index.ts";
 import { type AwkCase, FIELD_CASES, FILES } from "./awk-cases.ts";
 import { LANGUAGE_CASES } from "./awk-language-cases.ts";
 import { SCRIPT_CASES } from "./awk-script-cases.ts";
-import { runInDirectory } from "./program-in-folder.ts";
+import { runInDirectory } from "./run-in-directory.ts";
 import { outcomeOf } from "../peers/harness/run.ts";
 
 const ENV = { LC_ALL: "C.UTF-8", TZ: "UTC", PATH: process.env.PATH ?? "" };

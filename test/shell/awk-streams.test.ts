@@ -4,7 +4,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { awk } from "../../core/userland/tools/awk/index.ts";
 import { Pipe } from "../../core/userland/tools/awk/pipe.ts";
-import { type Outcome, runInDirectory } from "./program-in-folder.ts";
+import { type Outcome, runInDirectory } from "./run-in-directory.ts";
 
 const ENV = { PATH: process.env.PATH ?? "", LC_ALL: "C.UTF-8" };
 

@@ -8,7 +8,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, describe, expect, it } from "vitest";
 import { PURPOSE } from "../../core/base/tls/chain-problem.ts";
-import { hasOpenssl, needsOpenssl, openssl } from "../../core/base/tls/testing/authority.ts";
+import { hasOpenssl, needsOpenssl, openssl } from "../../core/base/tls/testing/test-ca.ts";
 import { labPrograms } from "../../core/userland/programs.ts";
 import { ShellSession } from "../../core/userland/shell-session.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";

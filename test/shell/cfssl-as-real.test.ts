@@ -12,13 +12,13 @@ import { createServer } from "node:tls";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { TAG, readDer } from "../../core/base/tls/der.ts";
 import { revokedSerials } from "../../core/base/tls/revocation-list.ts";
-import { hasOpenssl, needsOpenssl } from "../../core/base/tls/testing/authority.ts";
+import { hasOpenssl, needsOpenssl } from "../../core/base/tls/testing/test-ca.ts";
 import { readPair } from "../../core/base/tls/tls-info.ts";
 import { cfssljson } from "../../core/userland/tools/cfssl/cfssljson.ts";
 import { cfssl } from "../../core/userland/tools/cfssl/index.ts";
 import { isBuilt, realCfssl } from "../peers/go-programs.ts";
 import { outcomeOf, run } from "../peers/harness/run.ts";
-import { runInDirectory } from "./program-in-folder.ts";
+import { runInDirectory } from "./run-in-directory.ts";
 
 interface Said {
   readonly out: string;

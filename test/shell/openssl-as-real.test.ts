@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { connect, createServer } from "node:tls";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { plainAddressBook } from "../../core/base/platform/address-book.ts";
-import { hasOpenssl, needsOpenssl } from "../../core/base/tls/testing/authority.ts";
+import { hasOpenssl, needsOpenssl } from "../../core/base/tls/testing/test-ca.ts";
 import { openssl } from "../../core/userland/tools/openssl/index.ts";
 
 interface Said {

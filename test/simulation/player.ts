@@ -1,5 +1,5 @@
 /** The worker process. `runner.ts` bundles it, with or without a reintroduced bug, and sends it one seed at a time. */
-import { play } from "./play.ts";
+import { play } from "./run-seed.ts";
 
 export interface SeedRequest {
   readonly scenario: string;

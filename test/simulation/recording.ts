@@ -5,7 +5,7 @@ import { writeFileParts } from "../../core/contract/recording-file.ts";
 import type { MemberView, RaftView } from "../../core/contract/state.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";
-import { RaftRequestTraces } from "../../core/lab/observation/request-ways.ts";
+import { RaftRequestTraces } from "../../core/lab/observation/request-traces.ts";
 import { Telemetry } from "../../core/lab/observation/telemetry.ts";
 import { Timeline } from "../../core/lab/observation/timeline.ts";
 import type { Clock } from "../../core/base/platform/clock.ts";

@@ -4,7 +4,7 @@ import { rmSync } from "node:fs";
 import { bundleWorker, project } from "./bundle.ts";
 import type { Bug } from "./bugs/bug.ts";
 import { limitProcess } from "./limit.ts";
-import type { Outcome } from "./play.ts";
+import type { Outcome } from "./run-seed.ts";
 import type { SeedRequest } from "./player.ts";
 
 export interface RunOptions {

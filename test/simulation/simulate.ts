@@ -6,10 +6,10 @@
 import { availableParallelism } from "node:os";
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { bugNamed, bugNames, scenarioNames, scenarioOf } from "./catalogue.ts";
+import { bugNamed, bugNames, scenarioNames, scenarioOf } from "./catalog.ts";
 import { onceFailed } from "./once-failed.ts";
-import { firstFailingTest } from "./outside.ts";
-import type { Outcome } from "./play.ts";
+import { firstFailingTest } from "./unsimulated-bugs.ts";
+import type { Outcome } from "./run-seed.ts";
 import { runSeeds } from "./runner.ts";
 
 function refuse(text: string): never {

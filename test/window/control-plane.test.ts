@@ -4,8 +4,8 @@ import { commandsOf } from "../../core/contract/kube-commands.ts";
 import type { ApiserverView, EtcdOperation, FollowedRequest, KubeRequest } from "../../core/contract/kubernetes.ts";
 import { causeTree } from "../../renderer/views/kubernetes/cause-tree.ts";
 import { experiments } from "../../renderer/views/kubernetes/experiments.ts";
-import { commandStages } from "../../renderer/views/kubernetes/journey.ts";
-import { apiserverHealth } from "../../renderer/views/kubernetes/judge.ts";
+import { commandStages } from "../../renderer/views/kubernetes/command-stages.ts";
+import { apiserverHealth } from "../../renderer/views/kubernetes/apiserver-health.ts";
 
 let ids = 0;
 function request(what: Partial<KubeRequest>): KubeRequest {

@@ -2,7 +2,7 @@
  * A recorded lab with any write rate. Its changes pass through the real change feed, which batches and samples them.
  */
 import { ChangeFeed } from "../../core/lab/observation/change-feed.ts";
-import type { ChangesFrame, LabBackend } from "../../core/contract/host.ts";
+import type { ChangesFrame, LabBackend } from "../../core/contract/backend.ts";
 import type { CommandName } from "../../core/contract/protocol.ts";
 import type { LabState } from "../../core/contract/state.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";

@@ -3,7 +3,7 @@
  * is emitted as a change, and the state is reduced from those changes.
  */
 import { linkFaults } from "../../core/contract/link-faults/index.ts";
-import { CommandError } from "../../core/contract/host.ts";
+import { CommandError } from "../../core/contract/backend.ts";
 import type { Change, Commands } from "../../core/contract/protocol.ts";
 import { reduce } from "../../core/contract/reduce.ts";
 import type {

@@ -1,5 +1,5 @@
 /** A small fake key-value store for the recorded lab, with sorted keys, revisions and history. */
-import { CommandError } from "../../core/contract/host.ts";
+import { CommandError } from "../../core/contract/backend.ts";
 import type { Commands, KeyDetail, KeyRevision, KeySummary } from "../../core/contract/protocol.ts";
 
 interface Step {

@@ -4,10 +4,10 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { diskFaults } from "../../core/contract/host-faults/index.ts";
-import { CommandError } from "../../core/contract/host.ts";
-import type { ChangesFrame, LabBackend } from "../../core/contract/host.ts";
+import { CommandError } from "../../core/contract/backend.ts";
+import type { ChangesFrame, LabBackend } from "../../core/contract/backend.ts";
 import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
-import { RECORDED_VALUE_BYTES_MAX, KeyChangeLog } from "../../core/contract/key-book.ts";
+import { RECORDED_VALUE_BYTES_MAX, KeyChangeLog } from "../../core/contract/key-change-log.ts";
 import { type RecordedReplies, RECORDING_MS_MAX, SAMPLES_RECORDED, TRACES_RECORDED } from "../../core/contract/recording.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { PastKeys } from "../../core/lab/recording/past-keys.ts";

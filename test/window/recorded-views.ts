@@ -1,5 +1,5 @@
 /** The recorded lab's fake data for the Snapshots, Members and Watchers views, including one corrupt snapshot. */
-import { CommandError } from "../../core/contract/host.ts";
+import { CommandError } from "../../core/contract/backend.ts";
 import type { DataFile, PageRow, PairRow, WalRow } from "../../core/contract/data-dir.ts";
 import type { LogLineView, MeterSample } from "../../core/contract/member-page.ts";
 import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";

@@ -6,7 +6,7 @@
 import { mkdirSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Browser, Page } from "playwright-core";
-import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import { launchChromium } from "./browser.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 import type { RecordedLabOptions } from "./recorded-lab.ts";

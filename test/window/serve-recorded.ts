@@ -1,6 +1,6 @@
 /** `node tools/run-ts.mjs test/window/serve-recorded.ts [MEMBERS] [PORT]`: serves the built UI on the recorded lab. */
 import { resolve } from "node:path";
-import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import { RecordedLab } from "./recorded-lab.ts";
 
 const lab = new RecordedLab({ members: Number(process.argv[2] ?? 3), keys: 500 });

@@ -2,7 +2,7 @@
 import { resolve } from "node:path";
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { serveUi } from "../../core/lab/ui-server/serve-window.ts";
+import { serveUi } from "../../core/lab/ui-server/serve-ui.ts";
 import { REDUCED_MOTION, chromiumPath } from "./browser.ts";
 import { FloodedLab } from "./flooded-lab.ts";
 import { browserForWindow, RecordedWindow } from "./recorded-window.ts";

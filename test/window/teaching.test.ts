@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { sideAt, sidesOf } from "../../renderer/derive/partition.ts";
 import { arrange, type Panes } from "../../renderer/frame/arrangement.ts";
-import { keyPressLabel } from "../../renderer/frame/key-words.ts";
+import { keyPressLabel } from "../../renderer/frame/key-label.ts";
 import { linksIn } from "../../renderer/terminal/links-in-line.ts";
 
 const hosts = ["m1", "m2", "m3", "m4", "m5"];

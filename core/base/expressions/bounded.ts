@@ -3,7 +3,7 @@
  * the whole lab.
  */
 import { createContext, Script } from "node:vm";
-import { NfaMatcher } from "./all-ways.ts";
+import { NfaMatcher } from "./nfa-matcher.ts";
 import { isAmbiguous } from "./ambiguity.ts";
 import { ExpressionError } from "./expression-error.ts";
 import { type Node, REPEATED_GROUP, treeOf } from "./tree.ts";

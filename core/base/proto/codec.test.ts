@@ -10,7 +10,7 @@ import * as mvccpb from "./gen/mvccpb.ts";
 import * as raftpb from "./gen/raftpb.ts";
 import * as v2pb from "./gen/v2pb.ts";
 import * as walpb from "./gen/walpb.ts";
-import { encodeIncrementally } from "./in-turns.ts";
+import { encodeIncrementally } from "./incremental-encoding.ts";
 import { jsonPieces, toJson } from "./json.ts";
 import { type Codec, type FieldInfo, Reader, sizeBig, sizeInt, WireError, Writer } from "./wire.ts";
 

@@ -5,7 +5,7 @@ import { cipherList, cipherSuiteProblem } from "./cipher-suites.ts";
 import { DerError, TAG, der, derInteger, derTime, readDer } from "./der.ts";
 import { hostProblem } from "./peer-host-names.ts";
 import { revokedSerials } from "./revocation-list.ts";
-import { tlsErrorText } from "./tls-words.ts";
+import { tlsErrorText } from "./tls-errors.ts";
 
 const names = (dnsNames: string[], ipAddresses: string[], commonName = ""): CertificateNames => ({
   dnsNames,

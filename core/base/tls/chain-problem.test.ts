@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { connect, createServer } from "node:tls";
 import { expect, it } from "vitest";
-import { CertificateAuthority, newPrivateKey, validity } from "./authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "./certificate-authority.ts";
 import { PURPOSE, chainProblem, type PeerChain, peerChain } from "./chain-problem.ts";
 
 const DAY_MS = 86_400_000;

@@ -4,7 +4,7 @@
  */
 import { X509Certificate } from "node:crypto";
 import type { DetailedPeerCertificate, TLSSocket } from "node:tls";
-import { verificationErrorText } from "./tls-words.ts";
+import { verificationErrorText } from "./tls-errors.ts";
 
 /** Extended key usages. */
 export const PURPOSE = { server: "1.3.6.1.5.5.7.3.1", client: "1.3.6.1.5.5.7.3.2" } as const;

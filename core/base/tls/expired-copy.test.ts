@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { expiredCopy } from "./expired-copy.ts";
-import { hasOpenssl, needsOpenssl, TestCa } from "./testing/authority.ts";
+import { hasOpenssl, needsOpenssl, TestCa } from "./testing/test-ca.ts";
 
 describe.skipIf(!hasOpenssl)(`an expired copy of a certificate (${needsOpenssl})`, () => {
   let folder: string;

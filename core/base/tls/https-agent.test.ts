@@ -6,9 +6,9 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { dialErrorText } from "./dial-words.ts";
+import { dialErrorText } from "./dial-errors.ts";
 import { HttpsAgent } from "./https-agent.ts";
-import { type Pair, TestCa, hasOpenssl, needsOpenssl } from "./testing/authority.ts";
+import { type Pair, TestCa, hasOpenssl, needsOpenssl } from "./testing/test-ca.ts";
 
 describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () => {
   let folder: string;

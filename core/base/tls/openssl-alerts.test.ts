@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { connect } from "node:tls";
 import { expect, it } from "vitest";
 import { plainAlert } from "./alert.ts";
-import { dialErrorText } from "./dial-words.ts";
+import { dialErrorText } from "./dial-errors.ts";
 import { opensslAlert } from "./openssl-alerts.ts";
 
 /** An error as Electron reports it. */

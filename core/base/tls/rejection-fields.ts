@@ -1,5 +1,5 @@
 /** A rejected connection as etcd logs it (embed/config_logging.go). */
-import type { Rejection } from "./tls-gate.ts";
+import type { Rejection } from "./tls-acceptor.ts";
 
 interface RejectionLine {
   /** a client that just disconnects is logged at debug level */

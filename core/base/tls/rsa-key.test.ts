@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { createPublicKey, sign, verify } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { rsaKey } from "./rsa-key.ts";
-import { hasOpenssl, needsOpenssl } from "./testing/authority.ts";
+import { hasOpenssl, needsOpenssl } from "./testing/test-ca.ts";
 
 describe("a new RSA key", () => {
   it.each([1024, 2048, 2050])("has %i bits, and signs", async (bits) => {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { namesOf } from "./certificate-names.ts";
 import { selfSigned } from "./self-signed.ts";
-import { hasOpenssl, needsOpenssl, openssl } from "./testing/authority.ts";
+import { hasOpenssl, needsOpenssl, openssl } from "./testing/test-ca.ts";
 
 const now = new Date("2026-11-24T09:30:00.123Z");
 

@@ -5,7 +5,7 @@
 import { isIP, type Socket } from "node:net";
 import { connect, createSecureContext, type SecureContext, type TLSSocket } from "node:tls";
 import { ALERT, TrafficSecrets } from "./alert.ts";
-import { systemCas, withoutBundledCas } from "./authorities.ts";
+import { systemCas, withoutBundledCas } from "./trust-store.ts";
 import { hostnameProblem, namesOf } from "./certificate-names.ts";
 import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
 import {
@@ -18,7 +18,7 @@ import {
   readPair,
   readTlsFile,
 } from "./tls-info.ts";
-import { tlsErrorText } from "./tls-words.ts";
+import { tlsErrorText } from "./tls-errors.ts";
 import { processTime } from "../platform/node/process-time.ts";
 
 /** The handshake failed; the message is Go's. */

@@ -7,7 +7,7 @@ import { createPrivateKey, X509Certificate } from "node:crypto";
 import type { SecureContextOptions, SecureVersion } from "node:tls";
 import { cipherList } from "./cipher-suites.ts";
 import { readFileSync } from "../platform/permissions/fs.ts";
-import { readErrorText } from "../platform/system-words.ts";
+import { readErrorText } from "../platform/errno-text.ts";
 
 /** An invalid TLS configuration; the message is Go's or etcd's. */
 export class TlsError extends Error {

@@ -4,7 +4,7 @@
  */
 import type { DiskFault } from "../../base/probe/faults.ts";
 import type { Amount } from "../link-faults/entry.ts";
-import type { ComponentName } from "../parts.ts";
+import type { ComponentName } from "../components.ts";
 
 interface Common {
   /** sort position in lists */

@@ -3,7 +3,7 @@
  * until it is fixed. Records when each fault was found and fixed, and counts wrong reports for the score.
  */
 import type { Timer } from "../../base/platform/clock.ts";
-import type { ChaosState } from "../checks/eyes.ts";
+import type { ChaosState } from "../checks/cluster-inspector.ts";
 import { faultInjectors, type InjectedFault, type FaultContext } from "./kinds.ts";
 import { isNamedBy, type PlannedFault, takesMemberDown } from "./plan.ts";
 

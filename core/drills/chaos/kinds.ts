@@ -4,13 +4,13 @@
 import { X509Certificate } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { WalRecords } from "../../lab/disk/wal-records.ts";
-import { findDamageTarget } from "../../lab/disk/weak-spots.ts";
+import { findDamageTarget } from "../../lab/disk/damage-targets.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { ClusterService } from "../../base/proto/gen/etcdserverpb.ts";
 import { expiredCopy } from "../../base/tls/expired-copy.ts";
 import type { ChaosKind } from "../format/chaos-spec.ts";
-import type { LabInspector } from "../run/lab-eyes.ts";
+import type { LabInspector } from "../run/lab-inspector.ts";
 import type { PlannedFault } from "./plan.ts";
 
 export interface FaultContext {

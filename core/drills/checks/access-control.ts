@@ -1,5 +1,5 @@
 /** Compares a cluster's authentication, authorization and admission with their state at the start of a drill. Pure. */
-import { at, listAt, textAt } from "../../kubernetes/server/kube-object.ts";
+import { at, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 
 /** A kind of access that a cluster allows. */
 export interface Exposure {

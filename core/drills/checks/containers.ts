@@ -1,7 +1,7 @@
 /** Inspects the running containers of a host through the container runtime. A manifest shows only what should run. */
 import { posix } from "node:path";
-import { listAt, textAt } from "../../kubernetes/server/kube-object.ts";
-import type { ClusterInspector } from "./eyes.ts";
+import { listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
+import type { ClusterInspector } from "./cluster-inspector.ts";
 import { lastErrorLine, quoteArgument } from "./kubectl.ts";
 
 export interface ContainerMount {

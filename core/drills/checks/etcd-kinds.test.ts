@@ -8,7 +8,7 @@ import { readChecks } from "../format/read-checks.ts";
 import { Ledger } from "../run/ledger.ts";
 import type { MemberStart } from "../run/member-history.ts";
 import { type CheckSpec, evaluate } from "./evaluate.ts";
-import type { ClusterInspector, MemberRow, MemberStatus } from "./eyes.ts";
+import type { ClusterInspector, MemberRow, MemberStatus } from "./cluster-inspector.ts";
 
 const HOSTS = ["m1", "m2"];
 

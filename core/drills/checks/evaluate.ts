@@ -1,6 +1,6 @@
 /** Evaluates a check. Every verdict has a reason, whether the check passes or fails. */
 import type { Args } from "./args.ts";
-import type { ClusterInspector } from "./eyes.ts";
+import type { ClusterInspector } from "./cluster-inspector.ts";
 import type { CheckKind } from "./kind.ts";
 import * as catalogue from "./kinds/catalogue.ts";
 import { bad, type Verdict } from "./verdict.ts";

@@ -1,5 +1,5 @@
 /** Helpers for checks that run `kubectl` or `crictl` on a host: quoting arguments and reading the output. */
-import type { CommandResult } from "./eyes.ts";
+import type { CommandResult } from "./cluster-inspector.ts";
 import { short } from "./verdict.ts";
 
 /** `spec.containers[0].image` or `metadata.labels.app`; a dot in a name is written `\.`. */

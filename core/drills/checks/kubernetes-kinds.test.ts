@@ -5,7 +5,7 @@ import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { Ledger } from "../run/ledger.ts";
 import { Args, problemsOfArgs } from "./args.ts";
 import { checkKinds, evaluate } from "./evaluate.ts";
-import type { CommandResult, ClusterInspector } from "./eyes.ts";
+import type { CommandResult, ClusterInspector } from "./cluster-inspector.ts";
 
 const HOSTS = ["m1", "m2", "m3"];
 const STARTED_AT = 1000;

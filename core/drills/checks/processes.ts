@@ -1,7 +1,7 @@
 /** Inspects the running processes of a host: their flags, and whether a file has changed since they started. */
 import { posix } from "node:path";
 import type { ProcessRow } from "../../userland/world.ts";
-import type { ClusterInspector } from "./eyes.ts";
+import type { ClusterInspector } from "./cluster-inspector.ts";
 
 export function processOf(inspector: ClusterInspector, host: string, program: string): ProcessRow | undefined {
   return inspector.processes(host).find(({ command }) => posix.basename(command.split(" ")[0]!) === program);

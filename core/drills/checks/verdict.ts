@@ -1,6 +1,6 @@
 /** The result of a check (passed or failed, with a reason), and helpers for writing reasons. */
 import type { Args } from "./args.ts";
-import type { ClusterInspector } from "./eyes.ts";
+import type { ClusterInspector } from "./cluster-inspector.ts";
 
 export interface Verdict {
   readonly passed: boolean;

@@ -1,6 +1,6 @@
 /** Records each start of an etcd member during a drill, for checks of what must hold throughout or at the moment of a restore. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import { statAt } from "../../base/platform/node/in-the-way.ts";
+import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { apiserverProcesses, type Host } from "./kubernetes-clients.ts";
 
 /** Shorter than the time that etcd needs to start. */

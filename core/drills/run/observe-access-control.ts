@@ -2,7 +2,7 @@
 import { sectionOf } from "../../hosts/host-access.ts";
 import { ApiError } from "../../kubernetes/server/api-error.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
-import { at, listAt } from "../../kubernetes/server/kube-object.ts";
+import { at, listAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { type AccessControl, type Exposure, rbacExposures } from "../checks/access-control.ts";
 import { flagValues } from "../checks/processes.ts";
 import { apiserverProcesses, apiserverUrl, type Host, type KubernetesClients } from "./kubernetes-clients.ts";

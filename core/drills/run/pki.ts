@@ -3,7 +3,7 @@ import { X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import type { ShellHost } from "../../userland/world.ts";
-import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { expiredCopy } from "../../base/tls/expired-copy.ts";
 
 const PKI_DIRECTORY = "/etc/etcd/pki";

@@ -4,8 +4,8 @@ import { userInfo } from "node:os";
 import type { LabManagerAccess, DrillBackend } from "../../lab/index.ts";
 import { DrillLibrary } from "../format/library.ts";
 import { DrillRun } from "../run/drill-run.ts";
-import { DrillManager } from "./drills-desk.ts";
-import type { DrillLabOptions } from "./seat.ts";
+import { DrillManager } from "./drill-manager.ts";
+import type { DrillLabOptions } from "./drill-session.ts";
 
 const SEEDS = 1_000_000;
 

@@ -5,7 +5,7 @@
 import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream } from "./channel.ts";
 import type { Credentials } from "./credentials.ts";
-import { deferredStream } from "./later-stream.ts";
+import { deferredStream } from "./deferred-stream.ts";
 
 /** The maximum number of attempts, as in etcd's client. */
 const ATTEMPTS_MAX = 100;

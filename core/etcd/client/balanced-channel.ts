@@ -8,7 +8,7 @@ import { Code, StatusError } from "../../base/proto/errors.ts";
 import type { MethodInfo } from "../../base/proto/wire.ts";
 import type { CallOptions, Channel, ClientStream, MemberChannel } from "./channel.ts";
 import { ConnectionError } from "./connection-error.ts";
-import { deferredStream } from "./later-stream.ts";
+import { deferredStream } from "./deferred-stream.ts";
 
 /** The head start of the first dial, ms. */
 const HEAD_START_MS = 10;

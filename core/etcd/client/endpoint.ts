@@ -1,8 +1,8 @@
 /** Parses etcd client endpoints: `https://host:port`, `http://...`, bare `host:port` or `unix:path`. */
-import { goError } from "../../base/platform/system-words.ts";
+import { goError } from "../../base/platform/errno-text.ts";
 import { type NetConnectOpts } from "node:net";
 import type { AddressBook } from "../../base/platform/address-book.ts";
-import { tlsErrorText } from "../../base/tls/tls-words.ts";
+import { tlsErrorText } from "../../base/tls/tls-errors.ts";
 
 type Address = { readonly host: string; readonly port: number } | { readonly path: string };
 

@@ -29,7 +29,7 @@ import {
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { Event_EventType, type KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
-import { type KeyInterval, KeyNamespace } from "./key-space.ts";
+import { type KeyInterval, KeyNamespace } from "./key-namespace.ts";
 import type { Kv } from "./kv.ts";
 import { rangeResponseOf, holds, LEASED_KEYS_MAX, LeasedKeys, nameOf } from "./leased-keys.ts";
 import type { LeasingSession } from "./leasing-session.ts";

@@ -19,7 +19,7 @@ import type {
   TxnResponse,
 } from "../../base/proto/gen/etcdserverpb.ts";
 import { EMPTY } from "../../base/proto/wire.ts";
-import type { KeyNamespace } from "./key-space.ts";
+import type { KeyNamespace } from "./key-namespace.ts";
 import { asClientError, type Kv } from "./kv.ts";
 
 export class NamespacedKv implements Kv {

@@ -16,10 +16,10 @@ import type { Log } from "../server/log.ts";
 import { forwarded } from "./call-options.ts";
 import { KeepAliveSession } from "./keep-alive-session.ts";
 import type { KeepAlives } from "./keep-alives.ts";
-import type { KeyNamespace } from "./key-space.ts";
+import type { KeyNamespace } from "./key-namespace.ts";
 import type { CachedKv } from "./cached-kv.ts";
 import { asClientError, type Kv } from "./kv.ts";
-import type { ProxyRegistry } from "./roster.ts";
+import type { ProxyRegistry } from "./proxy-registry.ts";
 import type { Broadcasts } from "./watch-broadcast.ts";
 import { WatchSession } from "./watch-session.ts";
 

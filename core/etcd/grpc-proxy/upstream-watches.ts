@@ -5,7 +5,7 @@
 import { type Channel, type Watcher, type WatchListener, Watches } from "../client/index.ts";
 import type { WatchResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import type { Event } from "../../base/proto/gen/mvccpb.ts";
-import type { KeyNamespace } from "./key-space.ts";
+import type { KeyNamespace } from "./key-namespace.ts";
 
 export interface UpstreamWatchOptions {
   readonly key: Buffer;

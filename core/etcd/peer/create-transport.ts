@@ -5,10 +5,10 @@ import { idHex } from "../../base/proto/id-hex.ts";
 import type { DropReason } from "./link-events.ts";
 import { LinkShaper } from "./link-faults.ts";
 import { noteDrop, type PeerContext } from "./peer-context.ts";
-import { PeerAgents } from "./peer-request.ts";
-import { PeerRequestHandlers } from "./peer-requests.ts";
+import { PeerAgents } from "./outgoing-requests.ts";
+import { PeerRequestHandlers } from "./request-handlers.ts";
 import { RemoteOnly, RemotePeer } from "./remote-peer.ts";
-import { PeerMetrics } from "./tally.ts";
+import { PeerMetrics } from "./peer-metrics.ts";
 import type { DatabaseSource, LinkFaults, PeerCounters, Transport, TransportOptions } from "./transport.ts";
 
 /**

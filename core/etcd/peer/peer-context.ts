@@ -2,8 +2,8 @@
 import type { Message } from "../../base/proto/gen/raftpb.ts";
 import type { LinkShaper } from "./link-faults.ts";
 import type { DropReason, LinkEvent } from "./link-events.ts";
-import type { PeerMetrics } from "./tally.ts";
-import type { PeerAgents } from "./peer-request.ts";
+import type { PeerMetrics } from "./peer-metrics.ts";
+import type { PeerAgents } from "./outgoing-requests.ts";
 import type { TransportOptions } from "./transport.ts";
 
 /** etcd's default timeout for one read or write on a stream. */

@@ -12,7 +12,7 @@ import {
   type PostResponse,
   readResponse,
   requestErrorText,
-} from "./peer-request.ts";
+} from "./outgoing-requests.ts";
 import type { PeerStatus } from "./peer-status.ts";
 import type { UrlPicker } from "./url-picker.ts";
 

@@ -2,7 +2,7 @@
 import type { Timer } from "../../base/platform/clock.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { PeerContext } from "./peer-context.ts";
-import { openRequest, PeerError, readResponse, requestErrorText } from "./peer-request.ts";
+import { openRequest, PeerError, readResponse, requestErrorText } from "./outgoing-requests.ts";
 import type { UrlPicker } from "./url-picker.ts";
 
 const INTERVAL_MS = 4000;

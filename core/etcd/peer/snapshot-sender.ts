@@ -11,7 +11,7 @@ import {
   type PostResponse,
   readResponse,
   requestErrorText,
-} from "./peer-request.ts";
+} from "./outgoing-requests.ts";
 import type { PeerStatus } from "./peer-status.ts";
 import type { DatabaseSource } from "./transport.ts";
 import type { UrlPicker } from "./url-picker.ts";

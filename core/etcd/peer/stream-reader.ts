@@ -17,7 +17,7 @@ import {
   readResponse,
   REMOVED_TEXT,
   requestErrorText,
-} from "./peer-request.ts";
+} from "./outgoing-requests.ts";
 import type { PeerStatus } from "./peer-status.ts";
 import type { ReceiveQueue } from "./receive-queue.ts";
 import type { UrlPicker } from "./url-picker.ts";

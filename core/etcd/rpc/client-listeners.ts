@@ -16,7 +16,7 @@ import {
 import { openFilesMax } from "../../base/platform/node/open-files.ts";
 import { type Log, silentLog } from "../server/log.ts";
 import { rejectionLine } from "../../base/tls/rejection-fields.ts";
-import { TlsAcceptor } from "../../base/tls/tls-gate.ts";
+import { TlsAcceptor } from "../../base/tls/tls-acceptor.ts";
 import { type TlsInfo, TlsError, isEmpty } from "../../base/tls/tls-info.ts";
 import { ClientPort } from "./client-port.ts";
 import { type ListenTarget, listenTarget } from "./listen-url.ts";

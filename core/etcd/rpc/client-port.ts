@@ -6,7 +6,7 @@
  */
 import { createServer, type Server, type Socket } from "node:net";
 import { TLSSocket } from "node:tls";
-import type { TlsAcceptor } from "../../base/tls/tls-gate.ts";
+import type { TlsAcceptor } from "../../base/tls/tls-acceptor.ts";
 import { PREFACE } from "../../base/h2/protocol.ts";
 
 /** Idle connections never time out, but TCP keepalive probes start after this long, ms (etcd's value). */

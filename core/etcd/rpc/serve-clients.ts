@@ -6,9 +6,9 @@ import type { Duplex } from "node:stream";
 import { TLSSocket } from "node:tls";
 import { EtcdError } from "../../base/proto/errors.ts";
 import type { EtcdServer } from "../server/api.ts";
-import { passCommonName } from "../../base/tls/tls-gate.ts";
+import { passCommonName } from "../../base/tls/tls-acceptor.ts";
 import { type Log, silentLog } from "../server/log.ts";
-import type { BrowserAccessRules } from "../../base/platform/web-visitors.ts";
+import type { BrowserAccessRules } from "../../base/platform/browser-access.ts";
 import type { KeepaliveLimits } from "./grpc/ping-guard.ts";
 import { routesOf } from "./grpc/route.ts";
 import {
@@ -20,7 +20,7 @@ import {
 } from "./client-listeners.ts";
 import { newGateway } from "./gateway/gateway.ts";
 import { addGateway } from "./gateway/over-http.ts";
-import { GrpcServer } from "./grpc/carrier.ts";
+import { GrpcServer } from "./grpc/grpc-server.ts";
 import { headerTrace } from "./grpc/header-trace.ts";
 import { addHealth } from "./http/health.ts";
 import { Http1Server } from "./http/http1-server.ts";

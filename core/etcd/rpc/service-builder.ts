@@ -7,7 +7,7 @@ import type * as pb from "../../base/proto/gen/etcdserverpb.ts";
 import { type Codec, type MethodInfo, WireError } from "../../base/proto/wire.ts";
 import type { EtcdServer, RequestContext } from "../server/api.ts";
 import { nextTurn } from "../../base/platform/next-turn.ts";
-import { encodeIncrementally } from "../../base/proto/in-turns.ts";
+import { encodeIncrementally } from "../../base/proto/incremental-encoding.ts";
 import type { RequestStats } from "./request-stats.ts";
 import type { BidirectionalCall, Call, Handler, ServiceTable, StreamCall } from "./service.ts";
 

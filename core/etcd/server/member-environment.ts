@@ -7,7 +7,7 @@ import type { LabChannel } from "../../base/probe/channel.ts";
 import type { Connect } from "../../base/tls/plain-agent.ts";
 import type { TlsDialer } from "../../base/tls/tls-dial.ts";
 import type { Passwords } from "../auth/passwords.ts";
-import type { Discover } from "./joining.ts";
+import type { Discover } from "./startup/initial-membership.ts";
 import type { Log } from "./log.ts";
 import type { MemberOptions } from "./options.ts";
 

@@ -18,19 +18,19 @@ import {
   type Snapshot,
 } from "../../base/proto/gen/raftpb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
-import type { ApplyLoopListener } from "./applying.ts";
-import { AutoCompactor } from "./auto-compaction.ts";
-import type { CorruptionChecker } from "./corruption.ts";
-import { speedUpInitialElection } from "./first-wait.ts";
+import type { ApplyLoopListener } from "./consensus/apply-loop.ts";
+import { AutoCompactor } from "./storage/auto-compaction.ts";
+import type { CorruptionChecker } from "./storage/corruption-checker.ts";
+import { speedUpInitialElection } from "./startup/initial-election.ts";
 import type { MemberParts } from "./member-parts.ts";
 import { electionTicks, requestTimeoutMs } from "./options.ts";
-import { longestConnected } from "./quorum-checks.ts";
-import { raiseAlarm } from "./raise-alarm.ts";
-import type { RaftLoopListener } from "./raft-loop.ts";
-import { isInConfState, refuseDowngrade } from "./restarting.ts";
-import { isLower } from "./semver.ts";
-import type { Snapshots } from "./snapshots.ts";
-import type { VersionMonitor } from "./version-monitor.ts";
+import { longestConnected } from "./requests/quorum-checks.ts";
+import { raiseAlarm } from "./consensus/raise-alarm.ts";
+import type { RaftLoopListener } from "./consensus/raft-loop.ts";
+import { isInConfState, refuseDowngrade } from "./startup/recovery.ts";
+import { isLower } from "./peers/semver.ts";
+import type { Snapshots } from "./storage/snapshots.ts";
+import type { VersionMonitor } from "./peers/version-monitor.ts";
 
 /** Adds the components that only `Member` uses. */
 interface OwnParts extends MemberParts {

@@ -5,23 +5,23 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { RawNode } from "../raft/index.ts";
-import { connectToLab } from "./connect-to-lab.ts";
-import { createCorruptionChecker, createSnapshots, createVersionMonitor } from "./create-background-tasks.ts";
-import { createParts } from "./create-parts.ts";
-import { addPeers, createPeerTransport } from "./create-peer-transport.ts";
-import { createRaft } from "./create-raft.ts";
-import { MemberServer } from "./etcd-server.ts";
-import { MemberStepQueue } from "./mail-room.ts";
+import { connectToLab } from "./startup/connect-to-lab.ts";
+import { createCorruptionChecker, createSnapshots, createVersionMonitor } from "./startup/create-background-tasks.ts";
+import { createParts } from "./startup/create-parts.ts";
+import { addPeers, createPeerTransport } from "./startup/create-peer-transport.ts";
+import { createRaft } from "./startup/create-raft.ts";
+import { MemberServer } from "./requests/member-server.ts";
+import { MemberStepQueue } from "./instrumentation/step-queue.ts";
 import { Member } from "./member.ts";
 import type { MemberEnvironment } from "./member-environment.ts";
-import { openState } from "./open-state.ts";
-import { openStorage } from "./open-storage.ts";
+import { openState } from "./startup/open-state.ts";
+import { openStorage } from "./startup/open-storage.ts";
 import type { MemberOptions } from "./options.ts";
-import { memberPeerHttp } from "./peer-host.ts";
-import { publishAttributes } from "./publishing.ts";
-import { RuntimeStatus } from "./standing.ts";
-import { createStartupContext } from "./startup-context.ts";
-import type { MemberState } from "./state.ts";
+import { memberPeerHttp } from "./peers/member-peer-http.ts";
+import { publishAttributes } from "./peers/publish-attributes.ts";
+import { RuntimeStatus } from "./runtime-status.ts";
+import { createStartupContext } from "./startup/startup-context.ts";
+import type { MemberState } from "./storage/member-state.ts";
 
 export interface RunningMember {
   /** serves client requests */

@@ -8,7 +8,7 @@ import { APISERVER_PORT } from "../addresses.ts";
 import { LineSplitter } from "../units/lines.ts";
 import { cleanEnvironment, terminateProcess, type MemberProcess, type SpawnMember } from "../member/member-process.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
-import { realApiserverArgs } from "./apiserver-launch.ts";
+import { realApiserverArgs } from "./apiserver-command.ts";
 
 export interface ApiserverStart {
   /** dist/bin/kube-apiserver, or any kube-apiserver */

@@ -6,10 +6,10 @@
 import { createPublicKey, type KeyObject } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { statAt } from "../../base/platform/node/in-the-way.ts";
+import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import { CA_DAYS, readHostCa, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";

@@ -1,6 +1,6 @@
 /** Reads the kubeconfig and leader election settings from the scheduler's `--config` file. Pure. */
 import { parse } from "yaml";
-import { at, textAt } from "../../kubernetes/server/kube-object.ts";
+import { at, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { StartupError } from "./flags.ts";
 
 const KIND = "KubeSchedulerConfiguration";

@@ -7,7 +7,7 @@ import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { chmodSync, mkdirSync } from "../../base/platform/permissions/fs.ts";
 import { Owners } from "../../base/platform/permissions/owners.ts";
 import { Accounts, ALL_ROOT } from "../../userland/accounts.ts";
-import { UnitDirectories } from "../units/unit-folder.ts";
+import { UnitDirectories } from "../units/unit-directories.ts";
 import type { HostTree } from "./host-tree.ts";
 
 const NOTE = `This host was saved by a version of Quorum Lab that did not track file owners, so everything still runs as root.

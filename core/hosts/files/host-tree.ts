@@ -3,7 +3,7 @@ import { realpathSync } from "node:fs";
 import { posix } from "node:path";
 import { followLinks, type PathMapping, pathMappingUnder } from "../../base/platform/node/follow-links.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import { replaceRealPaths } from "./shown-place.ts";
+import { replaceRealPaths } from "./replace-real-paths.ts";
 
 /** The file system of a host, or of a container. */
 export interface FileTree extends HostFiles {

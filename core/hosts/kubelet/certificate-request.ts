@@ -1,12 +1,12 @@
 /** A kubelet's CertificateSigningRequest: it creates a key, requests a certificate for it, and waits until the request is approved and signed. */
 import type { Clock } from "../../base/platform/clock.ts";
-import { newPrivateKey } from "../../base/tls/authority.ts";
+import { newPrivateKey } from "../../base/tls/certificate-authority.ts";
 import { requestPem } from "../../base/tls/requests.ts";
 import type { KubeClient } from "../../kubernetes/client/kube-client.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { ApiError } from "../../kubernetes/server/api-error.ts";
-import { conditionOf } from "../../kubernetes/server/conditions.ts";
-import { textAt } from "../../kubernetes/server/kube-object.ts";
+import { conditionOf } from "../../kubernetes/server/objects/conditions.ts";
+import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { Klog } from "./klog.ts";
 
 /** PEM */

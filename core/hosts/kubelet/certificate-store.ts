@@ -2,7 +2,7 @@
 import { createPrivateKey } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { statAt } from "../../base/platform/node/in-the-way.ts";
+import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { certificatesIn } from "../../base/tls/chain-problem.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { KeyPair } from "./certificate-request.ts";

@@ -11,7 +11,7 @@ import {
 } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import type { Clock } from "../../base/platform/clock.ts";
-import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import type { ContainerLogLine } from "../../userland/containers.ts";
 import { LineSplitter } from "../units/lines.ts";
 

@@ -8,14 +8,14 @@ import { join, posix } from "node:path";
 import { storedPath } from "../../base/platform/node/file-names.ts";
 import { lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import { isPathConflict, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
+import { isPathConflict, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { ContainerError } from "../../userland/containers.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { ContainerLog } from "./container-log.ts";
 import { environmentOf, type Image, substitutionNote } from "./images.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
-import { SimulatedProcess } from "./pretended-process.ts";
+import { SimulatedProcess } from "./simulated-process.ts";
 import type { ContainerSpec, StaticPod } from "./static-pod.ts";
 
 const LAYERS = "/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots";

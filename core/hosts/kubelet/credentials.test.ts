@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { KUBELET_CLIENT } from "../../programs/kubeadm/files/kubelet.ts";
 import { HostTree } from "../files/host-tree.ts";

@@ -4,10 +4,10 @@ import { posix } from "node:path";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { type ShellWorld, UnitError } from "../../userland/world.ts";
-import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-launch.ts";
+import { dataDirectoryOf, settingsOf, settingsSeenFrom } from "../member/etcd-command.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService } from "../units/service-runner.ts";
-import { type ContainerHost, RuntimeContainerControl } from "./container-desk.ts";
+import { type ContainerHost, RuntimeContainerControl } from "./container-control.ts";
 import { ContainerRuntime, type RuntimeOptions, type StartInContainer } from "./container-runtime.ts";
 import { Packages } from "../../userland/packages.ts";
 import { Kubelet } from "./kubelet.ts";
@@ -15,7 +15,7 @@ import { Manifests } from "./manifests.ts";
 import { type Mount, MountedTree } from "./mounted-tree.ts";
 import { probeFrom } from "./probe-call.ts";
 import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
-import { watchDirectory } from "./watch-folder.ts";
+import { watchDirectory } from "./watch-directory.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** How long to wait for a start or a stop. */

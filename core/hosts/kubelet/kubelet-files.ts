@@ -7,7 +7,7 @@ import { posix } from "node:path";
 import type { HostFiles } from "../../userland/world.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
 import { KUBERNETES_VERSION, kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
-import { statAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
+import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import { KUBECONFIGS, kubeconfigPath } from "../../programs/kubeadm/files/certificates.ts";

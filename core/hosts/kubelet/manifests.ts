@@ -4,7 +4,7 @@
  * reads every file in the watched directory.
  */
 import { existsSync, readFileSync, renameSync } from "node:fs";
-import { statAt } from "../../base/platform/node/in-the-way.ts";
+import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { KUBELET_CONFIG } from "../../programs/kubeadm/files/kubelet.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
 import type { HostTree } from "../files/host-tree.ts";

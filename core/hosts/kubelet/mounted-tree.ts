@@ -3,7 +3,7 @@ import { posix, sep } from "node:path";
 import { storedName } from "../../base/platform/node/file-names.ts";
 import { followLinks } from "../../base/platform/node/follow-links.ts";
 import type { FileTree } from "../files/host-tree.ts";
-import { replaceRealPaths } from "../files/shown-place.ts";
+import { replaceRealPaths } from "../files/replace-real-paths.ts";
 
 export interface Mount {
   /** the mount point in the container */

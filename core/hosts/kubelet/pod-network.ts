@@ -3,9 +3,9 @@
  * kubelet writes the file on its behalf.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
-import { namesAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
+import { namesAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import type { PodHost } from "../../kubernetes/controllers/simulated/pods.ts";
-import { listAt, textAt } from "../../kubernetes/server/kube-object.ts";
+import { listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { HostFiles } from "../../userland/world.ts";
 
 const CNI_DIRECTORY = "/etc/cni/net.d";

@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import type { ProbeResult } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
-import { dialErrorText } from "../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../base/tls/dial-errors.ts";
 
 const BODY_CHARS_MAX = 1024;
 /**

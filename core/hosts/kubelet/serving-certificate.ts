@@ -7,7 +7,7 @@ import { createServer, type Socket } from "node:net";
 import { dirname } from "node:path";
 import type { Address } from "../../base/platform/address-book.ts";
 import { ALERT, plainAlert } from "../../base/tls/alert.ts";
-import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { KeyPair } from "./certificate-request.ts";
 import type { Klog } from "./klog.ts";

@@ -5,7 +5,7 @@
 import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { posix } from "node:path";
-import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Mount } from "./mounted-tree.ts";
 import type { ContainerSpec, StaticPod, VolumeSpec } from "./static-pod.ts";

@@ -7,11 +7,11 @@ import type { HostTree } from "../files/host-tree.ts";
 import type { SimulatedHostOptions } from "../host-setup.ts";
 import type { HostScripts } from "../units/host-scripts.ts";
 import type { RunningService } from "../units/service-runner.ts";
-import { settingsOf, settingsSeenFrom } from "./etcd-launch.ts";
+import { settingsOf, settingsSeenFrom } from "./etcd-command.ts";
 import { EtcdProxy, isProxy, proxyPort } from "./etcd-proxy.ts";
 import { EtcdService } from "./etcd-service.ts";
 import type { HostMember } from "./host-member.ts";
-import { includesMemberPort, listenPorts } from "./listened-ports.ts";
+import { includesMemberPort, listenPorts } from "./listen-ports.ts";
 import type { SpawnMember } from "./member-process.ts";
 
 interface LauncherHost {

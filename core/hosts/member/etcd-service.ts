@@ -1,7 +1,7 @@
 /** An etcd process on a host, started by the service manager, the kubelet or a user in a shell. */
 import { HOST_ADDRESSES, type HostAddresses, type LabMessage, type MemberMessage } from "../../base/probe/channel.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import { realCommand } from "./etcd-launch.ts";
+import { realCommand } from "./etcd-command.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { LineSplitter } from "../units/lines.ts";
 import { cleanEnvironment, terminateProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";

@@ -5,9 +5,9 @@
 import { createPublicKey, X509Certificate } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { statAt } from "../../base/platform/node/in-the-way.ts";
+import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
-import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import type { Flavour } from "../../contract/labs.ts";

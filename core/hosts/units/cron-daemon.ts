@@ -9,7 +9,7 @@ import { CrontabError, type CronJob, parseCrontab } from "../../base/schedule/cr
 import type { HostTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceExit } from "./service-runner.ts";
 import type { User } from "../../base/platform/permissions/user.ts";
-import { namesAt, statAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
+import { namesAt, statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { Accounts } from "../../userland/accounts.ts";
 
 export interface CronContext {

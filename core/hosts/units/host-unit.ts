@@ -4,7 +4,7 @@ import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/wo
 import type { HostTree } from "../files/host-tree.ts";
 import type { Journal } from "./journal.ts";
 import type { StartProgram } from "./service-runner.ts";
-import type { UnitSource } from "./unit-folder.ts";
+import type { UnitSource } from "./unit-directories.ts";
 import { type IgnoredLine, UnitFileError } from "./unit-text.ts";
 
 export interface HostUnit {

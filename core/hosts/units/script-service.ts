@@ -2,8 +2,8 @@
  * Runs a unit's command that is not one of the lab's programs: a script or a shell command line. It runs in the lab's
  * shell on its host, without a login environment, as under systemd and cron.
  */
-import { TerminalFlowControl } from "../../userland/terminal-pace.ts";
-import { isExecutableMode } from "../../userland/may-run.ts";
+import { TerminalFlowControl } from "../../userland/terminal-flow-control.ts";
+import { isExecutableMode } from "../../userland/executable.ts";
 import { quote } from "../../userland/shell/quote.ts";
 import { ShellSession } from "../../userland/shell-session.ts";
 import { noInput, type ShellTerminal } from "../../userland/terminal.ts";

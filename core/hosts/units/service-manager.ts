@@ -16,7 +16,7 @@ import { parseTimer } from "./timer-file.ts";
 import { TimerUnit } from "./timer-unit.ts";
 import { environmentOf } from "./unit-environment.ts";
 import { expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
-import { KINDS, TRANSIENT, UnitDirectories, type UnitSource } from "./unit-folder.ts";
+import { KINDS, TRANSIENT, UnitDirectories, type UnitSource } from "./unit-directories.ts";
 import type { UnitState } from "./unit-state.ts";
 
 /** A unit's in-memory status, which does not require reading its files. */

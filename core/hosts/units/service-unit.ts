@@ -5,10 +5,10 @@
 import type { Timer } from "../../base/platform/clock.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitContext } from "./host-unit.ts";
-import { restarts, exitText, isClean } from "./service-end.ts";
+import { restarts, exitText, isClean } from "./service-exit.ts";
 import type { RunningService, ServiceExit } from "./service-runner.ts";
 import { type ExecLine, expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
-import type { UnitSource } from "./unit-folder.ts";
+import type { UnitSource } from "./unit-directories.ts";
 import type { UnitState } from "./unit-state.ts";
 import { ROOT } from "../../base/platform/permissions/user.ts";
 import { environmentOf } from "./unit-environment.ts";

@@ -1,13 +1,13 @@
 /** One timer of a host: waits until it elapses, then starts its unit (systemd.timer(5)). */
 import { mkdirSync, utimesSync, writeFileSync } from "node:fs";
 import type { Timer } from "../../base/platform/clock.ts";
-import { statAt, unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
+import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { nextTime } from "../../base/schedule/calendar.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitContext } from "./host-unit.ts";
 import { ServiceUnit } from "./service-unit.ts";
 import { parseTimer, type TimerFile } from "./timer-file.ts";
-import type { UnitSource } from "./unit-folder.ts";
+import type { UnitSource } from "./unit-directories.ts";
 
 const STAMPS = "/var/lib/systemd/timers";
 /** Platform timers are limited to 2^31 ms and wall clocks can jump, so check again after this long. */

@@ -1,6 +1,6 @@
 /** The environment that a service is started with. */
 import { readFileSync } from "node:fs";
-import { statAt } from "../../base/platform/node/in-the-way.ts";
+import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { parseEnvironmentFile, type UnitFile } from "./unit-file.ts";
 

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync } from "../../base/platform/permissions/fs.ts";
 import { ROOT, type User } from "../../base/platform/permissions/user.ts";
-import { fileError } from "../../base/platform/system-words.ts";
+import { fileError } from "../../base/platform/errno-text.ts";
 import { Accounts } from "../../userland/accounts.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import type { UnitFile } from "./unit-file.ts";

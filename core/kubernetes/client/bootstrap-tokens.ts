@@ -3,7 +3,7 @@
  * authenticate each other. Pure.
  */
 import { createHmac } from "node:crypto";
-import { textAt } from "../server/kube-object.ts";
+import { textAt } from "../server/objects/kube-object.ts";
 
 export const TOKEN_TYPE = "bootstrap.kubernetes.io/token";
 export const TOKEN_FORM = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;

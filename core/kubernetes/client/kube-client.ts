@@ -9,11 +9,11 @@ import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { checkServerIdentity, createSecureContext } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
-import { dialErrorText } from "../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../base/tls/dial-errors.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
-import { textAt } from "../server/kube-object.ts";
+import { textAt } from "../server/objects/kube-object.ts";
 import type { Access } from "./kubeconfig.ts";
 import { jsonText, jsonValue } from "../schema/json-text.ts";
 

@@ -1,8 +1,8 @@
 /** kubeconfig files as cluster components read them and kubeadm writes them: one server and one set of credentials. */
-import { goError } from "../../base/platform/system-words.ts";
+import { goError } from "../../base/platform/errno-text.ts";
 import { posix } from "node:path";
 import { parse } from "yaml";
-import { at, listAt, textAt } from "../server/kube-object.ts";
+import { at, listAt, textAt } from "../server/objects/kube-object.ts";
 
 export interface Access {
   /** such as https://127.0.1.1:6443 */

@@ -4,8 +4,8 @@
  */
 import type { KeyObject } from "node:crypto";
 import type { KubeObject } from "../schema/index.ts";
-import { at, type JsonMap } from "../server/kube-object.ts";
-import { secretToken } from "../server/service-account-tokens.ts";
+import { at, type JsonMap } from "../server/objects/kube-object.ts";
+import { secretToken } from "../server/auth/service-account-tokens.ts";
 import type { Cluster } from "./cluster.ts";
 
 const NAME = "kube-controller-manager";

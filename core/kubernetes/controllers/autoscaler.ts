@@ -4,9 +4,9 @@
  * scale.
  */
 import type { KubeObject } from "../schema/index.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, sameJson, textAt } from "../server/objects/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { withCondition } from "../server/conditions.ts";
+import { withCondition } from "../server/objects/conditions.ts";
 
 const NAME = "horizontal-pod-autoscaler";
 

@@ -2,7 +2,7 @@
  * The default RBAC roles and bindings, for the users and components that exist in a lab (kubernetes
  * plugin/pkg/auth/authorizer/rbac/bootstrappolicy).
  */
-import type { JsonMap } from "../server/kube-object.ts";
+import type { JsonMap } from "../server/objects/kube-object.ts";
 
 const words = (text: string): string[] => text.split(" ");
 /** @param groups "core" is the group without a name */

@@ -2,7 +2,7 @@
  * Creates the initial objects of a cluster: system namespaces, the "kubernetes" Service, roles and bindings (kubernetes
  * pkg/controlplane).
  */
-import { type JsonMap, listAt } from "../server/kube-object.ts";
+import { type JsonMap, listAt } from "../server/objects/kube-object.ts";
 import { SYSTEM_CLASSES } from "../server/admission/pod-priority.ts";
 import { CLUSTER_BINDINGS, CLUSTER_ROLES, ROLES } from "./bootstrap-policy.ts";
 import type { Cluster } from "./cluster.ts";

@@ -2,12 +2,12 @@
  * The CSR controllers (kubernetes pkg/controller/certificates): they approve kubelet requests that RBAC allows, and
  * sign approved requests.
  */
-import type { CertificateAuthority } from "../../base/tls/authority.ts";
+import type { CertificateAuthority } from "../../base/tls/certificate-authority.ts";
 import { subjectOf } from "../../base/tls/requests.ts";
 import type { KubeObject } from "../schema/index.ts";
-import { requestIn } from "../server/signing-requests.ts";
-import { conditionOf, withStatusCondition } from "../server/conditions.ts";
-import { at, type JsonMap, listAt, numberAt, textAt } from "../server/kube-object.ts";
+import { requestIn } from "../server/registry/signing-requests.ts";
+import { conditionOf, withStatusCondition } from "../server/objects/conditions.ts";
+import { at, type JsonMap, listAt, numberAt, textAt } from "../server/objects/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 
 /** --cluster-signing-* */

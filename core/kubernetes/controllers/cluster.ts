@@ -5,12 +5,12 @@
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type KubeObject, RESOURCES } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
-import { type DeleteOptions, PLAIN_DELETE } from "../server/delete-options.ts";
-import { type JsonMap, textAt, timeText } from "../server/kube-object.ts";
-import type { Modify } from "../server/resource-store.ts";
-import type { ApiAccess, Fields } from "./door.ts";
-import { type Labels, ObjectCache } from "./mirror.ts";
-import { SyncLoop } from "./rounds.ts";
+import { type DeleteOptions, PLAIN_DELETE } from "../server/http/delete-options.ts";
+import { type JsonMap, textAt, timeText } from "../server/objects/kube-object.ts";
+import type { Modify } from "../server/storage/resource-store.ts";
+import type { ApiAccess, Fields } from "./api-access.ts";
+import { type Labels, ObjectCache } from "./object-cache.ts";
+import { SyncLoop } from "./sync-loop.ts";
 
 /** Those that some controller looks at; of some only the objects with certain fields. */
 export const CACHED_RESOURCES = {

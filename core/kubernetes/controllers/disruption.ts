@@ -3,11 +3,11 @@
  * pkg/controller/disruption).
  */
 import type { KubeObject } from "../schema/index.ts";
-import { isReady, withStatusCondition } from "../server/conditions.ts";
-import { covers, withBudgetStatus } from "../server/eviction.ts";
-import { at, type JsonMap, numberAt, sameJson } from "../server/kube-object.ts";
+import { isReady, withStatusCondition } from "../server/objects/conditions.ts";
+import { covers, withBudgetStatus } from "../server/registry/eviction.ts";
+import { at, type JsonMap, numberAt, sameJson } from "../server/objects/kube-object.ts";
 import type { Cluster, CachedResource } from "./cluster.ts";
-import type { Labels } from "./mirror.ts";
+import type { Labels } from "./object-cache.ts";
 import { controllerOf } from "./pods.ts";
 import { share } from "./workloads/counts.ts";
 

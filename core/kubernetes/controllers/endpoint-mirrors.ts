@@ -3,7 +3,7 @@
  * EndpointSlice per subset (kubernetes pkg/controller/endpointslicemirroring).
  */
 import type { KubeObject } from "../schema/index.ts";
-import { at, isPlainObject, type JsonMap, listAt, sameJson } from "../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, sameJson } from "../server/objects/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 import { ownerOf } from "./pods.ts";
 

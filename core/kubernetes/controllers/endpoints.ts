@@ -1,9 +1,9 @@
 /** Endpoints of services: the addresses of the ready pods that they select (kubernetes pkg/controller/endpoint). */
 import type { KubeObject } from "../schema/index.ts";
-import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/objects/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import { isReady } from "../server/conditions.ts";
-import type { Labels } from "./mirror.ts";
+import { isReady } from "../server/objects/conditions.ts";
+import type { Labels } from "./object-cache.ts";
 import { isPodTerminal, ownerOf } from "./pods.ts";
 
 const NAME = "endpoint-controller";

@@ -7,7 +7,7 @@ import type { Clock } from "../../base/platform/clock.ts";
 import type { Api } from "../server/api.ts";
 import { type ApiAddress, bootstrap, ensureKubernetesService } from "./bootstrap.ts";
 import { Cluster, CACHED_RESOURCES } from "./cluster.ts";
-import { InProcessApiAccess } from "./inner-door.ts";
+import { InProcessApiAccess } from "./in-process-access.ts";
 import { Leader } from "./leader.ts";
 import { IDLE_MS, manage } from "./manager.ts";
 import { SimulatedNode } from "./simulated/node.ts";

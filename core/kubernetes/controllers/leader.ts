@@ -5,8 +5,8 @@
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
-import { type JsonMap, microTimeText, numberAt, textAt } from "../server/kube-object.ts";
-import type { ApiAccess } from "./door.ts";
+import { type JsonMap, microTimeText, numberAt, textAt } from "../server/objects/kube-object.ts";
+import type { ApiAccess } from "./api-access.ts";
 
 export interface LeaderOptions {
   readonly door: ApiAccess;

@@ -5,10 +5,10 @@
 import { NO_RESPONSE } from "../client/kube-client.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
-import { conditionOf, withStatusCondition } from "../server/conditions.ts";
-import { at, type JsonMap, listAt } from "../server/kube-object.ts";
+import { conditionOf, withStatusCondition } from "../server/objects/conditions.ts";
+import { at, type JsonMap, listAt } from "../server/objects/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
-import type { Kind } from "./door.ts";
+import type { Kind } from "./api-access.ts";
 
 const NAME = "namespace-controller";
 const FINALIZER = "kubernetes";

@@ -1,5 +1,5 @@
 /** Gives every namespace the "default" service account and the root CA ConfigMap. */
-import { sameJson } from "../server/kube-object.ts";
+import { sameJson } from "../server/objects/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 
 const ROOT_CA = "kube-root-ca.crt";

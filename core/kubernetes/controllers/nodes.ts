@@ -4,9 +4,9 @@
  * tolerate the taints are deleted, but they disappear only when the kubelet confirms it or the node is deleted.
  */
 import type { KubeObject } from "../schema/index.ts";
-import { conditionOf, isReady, withStatusCondition } from "../server/conditions.ts";
-import { at, type JsonMap, sameJson, textAt } from "../server/kube-object.ts";
-import { isMirror, NOT_READY } from "../server/strategies.ts";
+import { conditionOf, isReady, withStatusCondition } from "../server/objects/conditions.ts";
+import { at, type JsonMap, sameJson, textAt } from "../server/objects/kube-object.ts";
+import { isMirror, NOT_READY } from "../server/registry/strategies.ts";
 import type { Cluster } from "./cluster.ts";
 import { isActive } from "./pods.ts";
 import { toleratedMs, taintsOf } from "./taints.ts";

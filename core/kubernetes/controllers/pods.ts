@@ -1,7 +1,7 @@
 /** Pod helpers for controllers: ownership, state, and creating pods from a template. Pure. */
 import type { KubeObject, OwnerReference } from "../schema/index.ts";
-import { at, isPlainObject, type JsonMap, textAt } from "../server/kube-object.ts";
-import { isReady } from "../server/conditions.ts";
+import { at, isPlainObject, type JsonMap, textAt } from "../server/objects/kube-object.ts";
+import { isReady } from "../server/objects/conditions.ts";
 import { jsonText } from "../schema/json-text.ts";
 
 export function ownerOf(object: KubeObject): OwnerReference {

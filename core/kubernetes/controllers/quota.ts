@@ -2,7 +2,7 @@
  * Computes the usage of each ResourceQuota (kubernetes pkg/controller/resourcequota). Admission enforces quotas from
  * this status.
  */
-import { at, type JsonMap, sameJson } from "../server/kube-object.ts";
+import { at, type JsonMap, sameJson } from "../server/objects/kube-object.ts";
 import { countedBy, usedOf } from "../server/admission/quota-usage.ts";
 import type { Cluster } from "./cluster.ts";
 

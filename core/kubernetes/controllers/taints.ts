@@ -1,6 +1,6 @@
 /** Node taints and pod tolerations. Pure. */
 import type { KubeObject } from "../schema/index.ts";
-import { isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../server/kube-object.ts";
+import { isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../server/objects/kube-object.ts";
 
 export const taintsOf = (node: KubeObject): JsonMap[] => listAt(node, "spec.taints").filter(isPlainObject);
 

@@ -4,7 +4,7 @@
  */
 import { secretText, SIGNATURE_KEY, signatureOf, TOKEN_TYPE } from "../client/bootstrap-tokens.ts";
 import type { KubeObject } from "../schema/index.ts";
-import { type JsonMap, sameJson, textAt } from "../server/kube-object.ts";
+import { type JsonMap, sameJson, textAt } from "../server/objects/kube-object.ts";
 import type { Cluster } from "./cluster.ts";
 
 const SIGNER = "bootstrap-signer";

@@ -4,8 +4,8 @@
  * storage.
  */
 import { type KubeObject, parseQuantity } from "../schema/index.ts";
-import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/kube-object.ts";
-import { matchesLabels, selectorOf } from "../server/selectors.ts";
+import { at, isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../server/objects/kube-object.ts";
+import { matchesLabels, selectorOf } from "../server/objects/selectors.ts";
 import type { Cluster } from "./cluster.ts";
 import { isPodTerminal } from "./pods.ts";
 

@@ -3,14 +3,14 @@ import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import type { ApiError } from "./api-error.ts";
 import { Api, type Resource } from "./api.ts";
-import { ClusterIps } from "./cluster-ips.ts";
-import { type DeleteOptions, PLAIN_DELETE } from "./delete-options.ts";
-import { noEncryption } from "./encryption-config.ts";
-import { StoreError } from "./key-value-store.ts";
-import { EVERYTHING, type ListOptions } from "./list-options.ts";
+import { ClusterIps } from "./registry/cluster-ips.ts";
+import { type DeleteOptions, PLAIN_DELETE } from "./http/delete-options.ts";
+import { noEncryption } from "./storage/encryption-config.ts";
+import { StoreError } from "./storage/key-value-store.ts";
+import { EVERYTHING, type ListOptions } from "./http/list-options.ts";
 import { plainKinds } from "./testing/plain-kinds.ts";
 import { MemoryStore } from "./testing/memory-store.ts";
-import type { WriteContext } from "./writes.ts";
+import type { WriteContext } from "./registry/writes.ts";
 
 const context: WriteContext = { manager: "test", dryRun: false, fieldValidation: "Strict", warn: () => undefined };
 let store: MemoryStore;
@@ -221,7 +221,7 @@ describe("lists", () => {
     const first = await maps.reads.list("default", { ...EVERYTHING, limit: 2 });
     expect([names(first.items), first.remaining]).toEqual([["a", "b"], 3]);
     await maps.writes.delete("default", "c", PLAIN_DELETE);
-    const { parseContinue } = await import("./continue-token.ts");
+    const { parseContinue } = await import("./storage/continue-token.ts");
     const second = await maps.reads.list("default", { ...EVERYTHING, limit: 2, from: parseContinue(first.continue) });
     expect(names(second.items)).toEqual(["c", "d"]);
     expect(second.resourceVersion).toBe(first.resourceVersion);
@@ -231,7 +231,7 @@ describe("lists", () => {
     const first = await maps.reads.list("default", { ...EVERYTHING, limit: 2 });
     await maps.writes.delete("default", "e", PLAIN_DELETE);
     store.compact(store.revision);
-    const { parseContinue } = await import("./continue-token.ts");
+    const { parseContinue } = await import("./storage/continue-token.ts");
     const error = await refusal(
       maps.reads.list("default", { ...EVERYTHING, limit: 2, from: parseContinue(first.continue) }),
     );
@@ -244,7 +244,7 @@ describe("lists", () => {
   });
 
   it("fill a page with what is selected", async () => {
-    const { parseLabelSelector } = await import("./selector-text.ts");
+    const { parseLabelSelector } = await import("./objects/selector-text.ts");
     const page = await maps.reads.list("default", { ...EVERYTHING, limit: 2, labels: parseLabelSelector("odd=true") });
     expect(names(page.items)).toEqual(["a", "c"]);
     expect(page.remaining).toBeUndefined();
@@ -281,7 +281,7 @@ describe("lists", () => {
 
 describe("watches", () => {
   it("tell what comes into a selection and goes out of it", async () => {
-    const { parseLabelSelector } = await import("./selector-text.ts");
+    const { parseLabelSelector } = await import("./objects/selector-text.ts");
     await maps.writes.create("default", map("a", {}, { on: "yes" }), context);
     const { seen, end } = await watched({ resourceVersion: "0", labels: parseLabelSelector("on=yes") });
     const label = (on: string): Promise<unknown> =>

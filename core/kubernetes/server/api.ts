@@ -5,26 +5,26 @@
 import type { Clock } from "../../base/platform/clock.ts";
 import type { KubeObject } from "../schema/index.ts";
 import { type AdmissionDependencies, StandardAdmission, DEFAULT_PLUGINS } from "./admission/index.ts";
-import type { ClusterIps } from "./cluster-ips.ts";
-import { NodePorts } from "./node-ports.ts";
-import type { TransformerFor } from "./encryption-config.ts";
-import type { KeyValueStore } from "./key-value-store.ts";
+import type { ClusterIps } from "./registry/cluster-ips.ts";
+import { NodePorts } from "./registry/node-ports.ts";
+import type { TransformerFor } from "./storage/encryption-config.ts";
+import type { KeyValueStore } from "./storage/key-value-store.ts";
 import type { Kinds } from "./kinds.ts";
-import { at, type JsonMap, textAt, timeText } from "./kube-object.ts";
-import { established, isEstablished } from "./naming.ts";
-import { Reads, type WatchSink } from "./reads.ts";
-import { EVERYTHING } from "./list-options.ts";
-import { ResourceStore } from "./resource-store.ts";
+import { at, type JsonMap, textAt, timeText } from "./objects/kube-object.ts";
+import { established, isEstablished } from "./registry/crd-conditions.ts";
+import { Reads, type WatchSink } from "./registry/reads.ts";
+import { EVERYTHING } from "./http/list-options.ts";
+import { ResourceStore } from "./storage/resource-store.ts";
 import { BUILT_IN, customTypes, isEvent, type ServedType } from "./served-type.ts";
-import { ApiServices } from "./api-services.ts";
-import { StorageMeters } from "./storage-meters.ts";
-import { WatchCache } from "./watch-cache.ts";
-import { Trace } from "./trace.ts";
-import { controllerTraceStart } from "./trace-act.ts";
-import { type WriteDependencies, Writes } from "./writes.ts";
+import { ApiServices } from "./registry/api-services.ts";
+import { StorageMeters } from "./metrics/storage-meters.ts";
+import { WatchCache } from "./storage/watch-cache.ts";
+import { Trace } from "./tracing/trace.ts";
+import { controllerTraceStart } from "./tracing/request-trace.ts";
+import { type WriteDependencies, Writes } from "./registry/writes.ts";
 import type { CacheFact, ObjectName } from "../../base/probe/apiserver-channel.ts";
 import type { StoredAddresses } from "../../base/platform/stored-addresses.ts";
-import { registerExisting, registerWritten } from "./object-addresses.ts";
+import { registerExisting, registerWritten } from "./registry/object-addresses.ts";
 
 export interface ApiOptions {
   /** the same for all, unless --etcd-servers-overrides says otherwise */

@@ -1,12 +1,12 @@
 /** The resources that are served: the built-in ones, and those that CustomResourceDefinitions add. */
 import { type KubeObject, RESOURCES, type ResourceType, type Subresource } from "../schema/index.ts";
 import type { Subject } from "./api-error.ts";
-import { AUTOSCALER_FORM } from "./autoscaler-form.ts";
-import { DEFINITION_FORM } from "./definition-form.ts";
-import { EVENT_FORM, type StoredForm } from "./event-form.ts";
-import { JOB_FORM, STATEFUL_SET_FORM } from "./filled-forms.ts";
+import { AUTOSCALER_FORM } from "./conversion/autoscaler-form.ts";
+import { DEFINITION_FORM } from "./conversion/definition-form.ts";
+import { EVENT_FORM, type StoredForm } from "./conversion/event-form.ts";
+import { JOB_FORM, STATEFUL_SET_FORM } from "./conversion/filled-forms.ts";
 import type { Kinds, KindSchema } from "./kinds.ts";
-import { at, isPlainObject, type JsonMap, listAt, textAt } from "./kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "./objects/kube-object.ts";
 
 export interface ServedType extends ResourceType {
   /** made by a CustomResourceDefinition, stored as JSON */

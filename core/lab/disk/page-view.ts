@@ -5,7 +5,7 @@ import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
 import { BUCKET_FLAG, type Page, pageTypeName, readPageHeader } from "../../etcd/bbolt/page.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import type { DatabaseMeta, PairRow, PageRow, PageView } from "../../contract/data-dir.ts";
-import { bucketKeyText, pairText } from "./pair-words.ts";
+import { bucketKeyText, pairText } from "./pair-text.ts";
 import { printable } from "./printable.ts";
 
 const PAIRS_MAX = 300;

@@ -14,7 +14,7 @@ import { recordTypes } from "../../etcd/wal/record.ts";
 import type { Damage } from "../../contract/damage.ts";
 import type { WalRow } from "../../contract/data-dir.ts";
 import { damageOf } from "../library/damage.ts";
-import { summarizeEntry } from "./entry-words.ts";
+import { summarizeEntry } from "./entry-summary.ts";
 
 interface Place {
   readonly offset: number;

@@ -14,7 +14,7 @@ import { FileFaults } from "./file-faults.ts";
 import { certificateFiles } from "../../hosts/files/certificate-files.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { LabPki, PKI } from "../../hosts/member/lab-pki.ts";
-import type { SimulatedHost } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 
 const DATA = "/var/lib/etcd";
 let folder: string;

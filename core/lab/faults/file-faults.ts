@@ -4,17 +4,17 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
-import { unlessPathConflict } from "../../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { renameSync } from "../../base/platform/node/rename.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
-import type { SimulatedHost } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { type FileFaultKind, hostFaults } from "../../contract/host-faults/index.ts";
-import { CommandError } from "../../contract/host.ts";
+import { CommandError } from "../../contract/backend.ts";
 import type { ActiveFault, FaultKind } from "../../contract/state.ts";
 import { type Flip, flipBit } from "./damage/bit.ts";
 import * as catalogue from "./damage/catalogue.ts";
 import type { FileChange, DamagePlanner, DamagePlan } from "./damage/damage.ts";
-import type { ComponentName } from "../../contract/parts.ts";
+import type { ComponentName } from "../../contract/components.ts";
 import { misconfigure } from "./misconfigure.ts";
 import {
   hostPathOf,

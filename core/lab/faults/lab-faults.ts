@@ -5,8 +5,8 @@
 import type { BitLocation, FaultControl } from "../../userland/world.ts";
 import type { ChangeFeed } from "../observation/change-feed.ts";
 import type { TimelineNote } from "../observation/observation.ts";
-import { CommandError } from "../../contract/host.ts";
-import { isSevere } from "../../contract/hard-faults.ts";
+import { CommandError } from "../../contract/backend.ts";
+import { isSevere } from "../../contract/fault-severity.ts";
 import {
   type DiskFaultKind,
   diskFaults,
@@ -16,12 +16,12 @@ import {
 } from "../../contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../contract/link-faults/index.ts";
 import { type ActiveFault, ALL_PEERS, type FaultKind, type TimelineEvent } from "../../contract/state.ts";
-import { ActiveFaults, SLOW_MOTION, STEP_MODE, type StoredFault } from "./fault-board.ts";
+import { ActiveFaults, SLOW_MOTION, STEP_MODE, type StoredFault } from "./active-faults.ts";
 import type { FileFaults } from "./file-faults.ts";
 import { logKernelMessage } from "../../userland/kernel/log.ts";
-import { type SimulatedHost, SHUTDOWN_GRACE_MS } from "../../hosts/lab-host.ts";
-import type { StepMode } from "./mail.ts";
-import type { ComponentName } from "../../contract/parts.ts";
+import { type SimulatedHost, SHUTDOWN_GRACE_MS } from "../../hosts/simulated-host.ts";
+import type { StepMode } from "./step-mode.ts";
+import type { ComponentName } from "../../contract/components.ts";
 
 export interface FaultParts {
   readonly files: FileFaults;

@@ -2,9 +2,9 @@
  * Puts a realistic typo in a control-plane component's configuration, one that can be found from the component's log.
  */
 import { readFileSync } from "node:fs";
-import type { SimulatedHost } from "../../hosts/lab-host.ts";
-import { CommandError } from "../../contract/host.ts";
-import { COMPONENT_LABELS, type ComponentName } from "../../contract/parts.ts";
+import type { SimulatedHost } from "../../hosts/simulated-host.ts";
+import { CommandError } from "../../contract/backend.ts";
+import { COMPONENT_LABELS, type ComponentName } from "../../contract/components.ts";
 import { existing, type DamagePlan } from "./damage/damage.ts";
 
 const manifestPath = (pod: string): string => `/etc/kubernetes/manifests/${pod}.yaml`;

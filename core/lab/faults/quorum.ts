@@ -1,5 +1,5 @@
 /** Whether a lab's faults leave a majority of its members that can elect a leader soon. An estimate: the lab does not know which members vote. */
-import type { SimulatedHost } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import type { ActiveFault } from "../../contract/state.ts";
 
 export function mayElectLeader(hosts: readonly SimulatedHost[], faults: readonly ActiveFault[]): boolean {

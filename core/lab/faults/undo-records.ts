@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { storedPath } from "../../base/platform/node/file-names.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
-import { bad } from "../../contract/shapes.ts";
+import { bad } from "../../contract/validators.ts";
 import type { ActiveFault } from "../../contract/state.ts";
 import { readJsonFile } from "../json-file.ts";
 

@@ -12,9 +12,9 @@ import {
   writeSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import { isPathConflict } from "../../base/platform/node/in-the-way.ts";
+import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { renameSync } from "../../base/platform/node/rename.ts";
-import { readAt } from "../disk/weak-spots.ts";
+import { readAt } from "../disk/damage-targets.ts";
 import {
   type BytesUndo,
   hostPathOf,

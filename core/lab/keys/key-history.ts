@@ -6,7 +6,7 @@
 import type { Client } from "../../etcd/client/index.ts";
 import { EtcdError, StatusError } from "../../base/proto/errors.ts";
 import * as pb from "../../base/proto/gen/etcdserverpb.ts";
-import { CommandError } from "../../contract/host.ts";
+import { CommandError } from "../../contract/backend.ts";
 import type { Commands, KeyRevision } from "../../contract/protocol.ts";
 import { rangeAt } from "./range-pages.ts";
 

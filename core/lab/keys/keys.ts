@@ -9,12 +9,12 @@ import {
 } from "../../etcd/client/index.ts";
 import { Code, EtcdError, StatusError } from "../../base/proto/errors.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
-import { CommandError } from "../../contract/host.ts";
+import { CommandError } from "../../contract/backend.ts";
 import type { Commands, KeyDetail } from "../../contract/protocol.ts";
 import { keyHistory } from "./key-history.ts";
 import { type KnownSize, listKeys, summary } from "./key-list.ts";
-import { FailoverChannel } from "./serving-channel.ts";
-import { PasswordChannel } from "./signed-in-channel.ts";
+import { FailoverChannel } from "./failover-channel.ts";
+import { PasswordChannel } from "./password-channel.ts";
 
 const CALL_MS = 5000;
 /** Members close a connection that pings more often than every five seconds (embed: grpc-keepalive-min-time). */

@@ -3,7 +3,7 @@
  * exchanged (initial-cluster) do not change: the hosts' address books map them to the current addresses.
  */
 import { existsSync, readFileSync } from "node:fs";
-import { namesAt, statAt } from "../../base/platform/node/in-the-way.ts";
+import { namesAt, statAt } from "../../base/platform/node/path-conflicts.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import type { HostAddress } from "../../hosts/addresses.ts";

@@ -1,7 +1,7 @@
 /** Tracks the saved labs that are being unpacked, for progress reports and cancellation. */
-import { CommandError } from "../../contract/host.ts";
+import { CommandError } from "../../contract/backend.ts";
 import type { ImportProgress } from "../../contract/labs.ts";
-import type { LabCatalog } from "./catalogue.ts";
+import type { LabCatalog } from "./catalog.ts";
 
 type Imported = Awaited<ReturnType<LabCatalog["import"]>>;
 

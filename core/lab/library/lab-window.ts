@@ -1,5 +1,5 @@
 /** The backend of one window: forwards to the lab that it currently shows, and can switch to another. */
-import { type ChangesFrame, type WindowBackend } from "../../contract/host.ts";
+import { type ChangesFrame, type WindowBackend } from "../../contract/backend.ts";
 import type { DrillCommands } from "../../contract/drills.ts";
 import type { LabsCommands } from "../../contract/labs.ts";
 import type { CommandName } from "../../contract/protocol.ts";

@@ -22,7 +22,7 @@ import { type LabShape, PLAIN_SHAPE } from "../../contract/labs.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { fakeMembers } from "../testing/fake-members.ts";
 import { killedAt } from "../testing/killed-at.ts";
-import { LabCatalog } from "./catalogue.ts";
+import { LabCatalog } from "./catalog.ts";
 import { repairLinks } from "./host-links.ts";
 
 const PATIENT = { timeout: 30_000 };

@@ -3,10 +3,10 @@
  * There is one at a time.
  */
 import { rm } from "node:fs/promises";
-import { CommandError } from "../../contract/host.ts";
+import { CommandError } from "../../contract/backend.ts";
 import { type LabShape, TOUR_LAB } from "../../contract/labs.ts";
 import type { Lab } from "../lab.ts";
-import type { LabCatalog } from "./catalogue.ts";
+import type { LabCatalog } from "./catalog.ts";
 
 export interface TourLabOptions {
   readonly catalogue: LabCatalog;

@@ -4,7 +4,7 @@
  */
 import type { JournalLine } from "../../userland/world.ts";
 import { LOG_LINES_MAX, type LogLineView } from "../../contract/member-page.ts";
-import type { SimulatedHost } from "../../hosts/lab-host.ts";
+import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { logLine } from "../../hosts/log-lines.ts";
 
 const UNIT = "etcd.service";

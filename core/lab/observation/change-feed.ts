@@ -3,7 +3,7 @@
  * same reducer as in the UI, so a snapshot and the stream cannot diverge.
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { ChangesFrame } from "../../contract/host.ts";
+import type { ChangesFrame } from "../../contract/backend.ts";
 import type { Change } from "../../contract/protocol.ts";
 import { reduce } from "../../contract/reduce.ts";
 import {
@@ -20,7 +20,7 @@ import {
   type TimelineEvent,
 } from "../../contract/state.ts";
 import { Marks } from "./marks.ts";
-import { Throttle } from "./pace.ts";
+import { Throttle } from "./throttle.ts";
 
 /** Minimum ms between frames. 30 per second look as live as 60, at half the rendering cost. */
 const FRAME_MS = 33;

@@ -10,7 +10,7 @@ import { MeterHistory } from "../member-page/meter-history.ts";
 import { deflateQuickly } from "../recording/deflate.ts";
 import { Recorder } from "../recording/recorder.ts";
 import { ChangeFeed } from "./change-feed.ts";
-import { RaftRequestTraces } from "./request-ways.ts";
+import { RaftRequestTraces } from "./request-traces.ts";
 import { type LabNames, Timeline } from "./timeline.ts";
 
 /** A timeline event, before it gets its ID, time and term. */

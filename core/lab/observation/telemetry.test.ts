@@ -1,10 +1,10 @@
 import { describe, expect, it } from "vitest";
 import type { MessageRecord, ProbeRecord, StateRecord } from "../../base/probe/records.ts";
 import { ChangeFeed } from "./change-feed.ts";
-import type { ChangesFrame } from "../../contract/host.ts";
+import type { ChangesFrame } from "../../contract/backend.ts";
 import type { Change } from "../../contract/protocol.ts";
 import { type LabState, LOG_WINDOW, type MemberView, type RaftView } from "../../contract/state.ts";
-import { RaftRequestTraces } from "./request-ways.ts";
+import { RaftRequestTraces } from "./request-traces.ts";
 import { Telemetry } from "./telemetry.ts";
 import { ManualClock } from "../testing/manual-clock.ts";
 import { Timeline } from "./timeline.ts";

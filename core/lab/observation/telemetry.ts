@@ -14,9 +14,9 @@ import type {
 } from "../../base/probe/records.ts";
 import type { ChangeFeed } from "./change-feed.ts";
 import type { LogEntryView, RaftView } from "../../contract/state.ts";
-import type { StepMode } from "../faults/mail.ts";
+import type { StepMode } from "../faults/step-mode.ts";
 import { MessagePairs } from "./message-pairs.ts";
-import { isTraceRecord, type RaftRequestTraces } from "./request-ways.ts";
+import { isTraceRecord, type RaftRequestTraces } from "./request-traces.ts";
 import type { Timeline } from "./timeline.ts";
 
 export interface TelemetryEvents {

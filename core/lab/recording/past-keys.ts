@@ -3,8 +3,8 @@
  * a window, long values, older history) is read from the store by revision.
  */
 import { crc32 } from "node:zlib";
-import { CommandError } from "../../contract/host.ts";
-import type { KeyChangeLog } from "../../contract/key-book.ts";
+import { CommandError } from "../../contract/backend.ts";
+import type { KeyChangeLog } from "../../contract/key-change-log.ts";
 import type { Commands } from "../../contract/protocol.ts";
 import { wrapMember } from "../../contract/recording-pack.ts";
 import type { KnownSize } from "../keys/key-list.ts";

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import type { ChangesFrame } from "../../contract/host.ts";
+import type { ChangesFrame } from "../../contract/backend.ts";
 import type { Change } from "../../contract/protocol.ts";
 import { readSegment, segmentText, writeFileParts } from "../../contract/recording-file.ts";
 import { pack, readMember, unpack } from "../../contract/recording-pack.ts";
@@ -13,7 +13,7 @@ import type { LabState } from "../../contract/state.ts";
 import type { WatchingView } from "../../contract/watching.ts";
 import { deflateQuickly } from "./deflate.ts";
 import { Recorder, type RecorderOptions } from "./recorder.ts";
-import { openRecordingFile } from "./recording-host.ts";
+import { openRecordingFile } from "./recording-backend.ts";
 
 const empty: LabState = {
   lab: { name: "lab", folder: "/home/somebody/labs/1", version: "0", startedAt: 0 },

@@ -5,7 +5,7 @@
  */
 import { crc32 } from "node:zlib";
 import type { Clock } from "../../base/platform/clock.ts";
-import { type ChangesFrame, CommandError } from "../../contract/host.ts";
+import { type ChangesFrame, CommandError } from "../../contract/backend.ts";
 import type { Change } from "../../contract/protocol.ts";
 import { wrapMember } from "../../contract/recording-pack.ts";
 import {

@@ -4,7 +4,7 @@
  */
 import { X509Certificate } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
-import { namesAt } from "../../base/platform/node/in-the-way.ts";
+import { namesAt } from "../../base/platform/node/path-conflicts.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import type { CertificateUse, HostCertificate } from "../../contract/kubernetes.ts";
 

@@ -12,7 +12,7 @@ import {
   type StoredForm,
   VALUE_BYTES_MAX,
 } from "../../contract/kubernetes.ts";
-import type { KeyLayout } from "./places.ts";
+import type { KeyLayout } from "./key-layout.ts";
 
 const ENCRYPTED = "k8s:enc:";
 const PROTOBUF = "k8s\0";

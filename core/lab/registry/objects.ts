@@ -12,7 +12,7 @@ import {
 } from "../../contract/kubernetes.ts";
 import { rangePages } from "../keys/range-pages.ts";
 import { detailOf, readObject } from "./decode-object.ts";
-import { KeyLayout } from "./places.ts";
+import { KeyLayout } from "./key-layout.ts";
 
 const CALL_MS = 5000;
 const PAGE = 5000;

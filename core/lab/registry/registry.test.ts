@@ -5,11 +5,11 @@ import type { EtcdOperation, RequestFact, StreamFact } from "../../base/probe/ap
 import { commandsOf } from "../../contract/kube-commands.ts";
 import type { KubeRequest } from "../../contract/kubernetes.ts";
 import { checkArgs } from "../../contract/check.ts";
-import { RaftRequestTraces } from "../observation/request-ways.ts";
+import { RaftRequestTraces } from "../observation/request-traces.ts";
 import { Apiservers } from "./apiservers.ts";
 import { detailOf, readObject } from "./decode-object.ts";
 import { follow } from "./follow.ts";
-import { KeyLayout } from "./places.ts";
+import { KeyLayout } from "./key-layout.ts";
 
 const places = new KeyLayout("/registry", RESOURCES);
 const kvOf = (key: string, value: Buffer, modRevision = 7): KeyValue =>

@@ -8,7 +8,7 @@ import { Apiservers } from "./apiservers.ts";
 import { follow } from "./follow.ts";
 import { Objects } from "./objects.ts";
 import type { TimelineNote } from "../observation/observation.ts";
-import { NodeEvents } from "../observation/part-notes.ts";
+import { NodeEvents } from "../observation/component-events.ts";
 
 /** Updates are batched for this long before they are sent to the UI. */
 const GATHER_MS = 150;

@@ -4,7 +4,7 @@
  */
 import { appendFile, rename, stat, writeFile } from "node:fs/promises";
 import type { HostFiles } from "../../userland/world.ts";
-import { CommandError } from "../../contract/host.ts";
+import { CommandError } from "../../contract/backend.ts";
 import type { SnapshotPart } from "../../contract/snapshots.ts";
 
 /** @throws CommandError if an earlier chunk is missing; a system error */

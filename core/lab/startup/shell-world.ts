@@ -1,8 +1,8 @@
 /** The view of the lab that its hosts' shells get. */
 import type { ShellWorld } from "../../userland/world.ts";
-import { heldMessageText } from "../../contract/letter-words.ts";
+import { heldMessageText } from "../../contract/held-message-text.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
-import type { StepMode } from "../faults/mail.ts";
+import type { StepMode } from "../faults/step-mode.ts";
 import type { Keys } from "../keys/keys.ts";
 import type { LabHosts } from "./lab-hosts.ts";
 import type { LabOptions } from "./lab-options.ts";

@@ -5,12 +5,12 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
-import type { LinkRule } from "../../userland/commands/link-rules.ts";
+import type { LinkRule } from "../../userland/commands/network/link-rules.ts";
 import type { UnitState } from "../../hosts/units/unit-state.ts";
 import { diskFaultKinds } from "../../contract/host-faults/index.ts";
 import { linkFaultKinds } from "../../contract/link-faults/index.ts";
-import { anyText, bad, type Check, id, integer, list, oneOf, record, text } from "../../contract/shapes.ts";
-import type { StoredFault } from "../faults/fault-board.ts";
+import { anyText, bad, type Check, id, integer, list, oneOf, record, text } from "../../contract/validators.ts";
+import type { StoredFault } from "../faults/active-faults.ts";
 import { readJsonFile } from "../json-file.ts";
 
 export const STATE_FILE = "state.json";

@@ -4,10 +4,10 @@
  */
 import { join } from "node:path";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
-import type { SimulatedHost } from "../../hosts/lab-host.ts";
-import { restoreRules, rulesIn } from "../../userland/commands/link-rules.ts";
-import { CommandError } from "../../contract/host.ts";
-import type { StoredFault } from "../faults/fault-board.ts";
+import type { SimulatedHost } from "../../hosts/simulated-host.ts";
+import { restoreRules, rulesIn } from "../../userland/commands/network/link-rules.ts";
+import { CommandError } from "../../contract/backend.ts";
+import type { StoredFault } from "../faults/active-faults.ts";
 import type { LabFaults } from "../faults/lab-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
 import { LabDirectoryError } from "../library/lab-file.ts";

@@ -3,10 +3,10 @@
  * server), and a window that stops reading is disconnected. It then reconnects and gets a new snapshot.
  */
 import type { RawData, WebSocket } from "ws";
-import type { LabBackend, MultiLabBackend } from "../../contract/host.ts";
+import type { LabBackend, MultiLabBackend } from "../../contract/backend.ts";
 import type { BackendFrame } from "../../contract/protocol.ts";
 import { WindowSession } from "./window-session.ts";
-import type { UiSettingsFile } from "./window-settings.ts";
+import type { UiSettingsFile } from "./ui-settings.ts";
 
 interface Served {
   readonly host: LabBackend | MultiLabBackend;

@@ -3,10 +3,10 @@
  * The transport provides a send function and calls `receive`.
  */
 import { checkFrame } from "../../contract/check.ts";
-import { CommandError } from "../../contract/host.ts";
-import type { LabBackend, MultiLabBackend, WindowBackend } from "../../contract/host.ts";
+import { CommandError } from "../../contract/backend.ts";
+import type { LabBackend, MultiLabBackend, WindowBackend } from "../../contract/backend.ts";
 import type { CommandName, Commands, BackendFrame } from "../../contract/protocol.ts";
-import type { UiSettingsFile } from "./window-settings.ts";
+import type { UiSettingsFile } from "./ui-settings.ts";
 
 /** Maximum commands in flight per window. Further ones are rejected as "busy". */
 const COMMANDS_IN_FLIGHT_MAX = 128;

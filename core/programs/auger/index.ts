@@ -2,7 +2,7 @@
  * auger: decodes and encodes Kubernetes objects in their etcd storage format. Commands and flags follow etcd-io/auger.
  */
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
-import { readErrorText } from "../../base/platform/system-words.ts";
+import { readErrorText } from "../../base/platform/errno-text.ts";
 import { encodeStored, readObject } from "../../kubernetes/schema/index.ts";
 import { type Command, Exit, ExitError, runCommand } from "../cobra/command.ts";
 import type { FlagDefinition, FlagKind, FlagSet } from "../cobra/flags.ts";
@@ -11,7 +11,7 @@ import { goFileError } from "../go/file-error.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { analyze, checksum, extract, FIELD_NAMES, inDatabase } from "./database.ts";
 import { failure, objectIn, formatStoredValue } from "./values.ts";
-import { parseObjectYaml } from "../../kubernetes/server/yaml-object.ts";
+import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
 
 /** @param names "file f": with its one letter */
 function flag(

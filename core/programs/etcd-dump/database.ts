@@ -8,7 +8,7 @@ import { Database } from "../../etcd/bbolt/database.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { openPage, pageFlags, readPageHeader } from "../../etcd/bbolt/page.ts";
 import { isRevision, mainOf } from "../../etcd/mvcc/revision.ts";
-import { isMemberLocalKey } from "../../etcd/server/database-marks.ts";
+import { isMemberLocalKey } from "../../etcd/server/storage/meta-bucket.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
 import { DiskError } from "../../base/platform/disk.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";

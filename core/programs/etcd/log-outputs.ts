@@ -1,5 +1,5 @@
 /** Log destinations (embed/config_logging.go): standard streams, files, rotating files and the systemd journal. */
-import { goError } from "../../base/platform/system-words.ts";
+import { goError } from "../../base/platform/errno-text.ts";
 import { spawn } from "node:child_process";
 import { RotatingFile } from "./rotating-file.ts";
 import { existsSync, openSync, writeSync } from "../../base/platform/permissions/fs.ts";

@@ -20,7 +20,7 @@ import { helpText, USAGE } from "./usage.ts";
 import { parseBool, ValueError } from "./values.ts";
 import { readdirSync } from "../../base/platform/permissions/fs.ts";
 import { Owners } from "../../base/platform/permissions/owners.ts";
-import { goError } from "../../base/platform/system-words.ts";
+import { goError } from "../../base/platform/errno-text.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -8,7 +8,7 @@ import { type FlagSpec, flagTable } from "./flag-table.ts";
 import { SettingsError } from "./settings.ts";
 import { ValueError } from "./values.ts";
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
-import { readErrorText } from "../../base/platform/system-words.ts";
+import { readErrorText } from "../../base/platform/errno-text.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
 /** Something to tell once a logger stands. */

@@ -15,11 +15,11 @@ import { connect, type Socket } from "node:net";
 import { posix } from "node:path";
 import type { Duplex } from "node:stream";
 import type { AddressBook } from "../../base/platform/address-book.ts";
-import { dialErrorText } from "../../etcd/server/remote.ts";
+import { dialErrorText } from "../../etcd/server/peers/remote-client.ts";
 import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { noTls } from "../../base/tls/tls-info.ts";
-import { tlsErrorText } from "../../base/tls/tls-words.ts";
+import { tlsErrorText } from "../../base/tls/tls-errors.ts";
 
 export interface V2Node {
   readonly key: string;

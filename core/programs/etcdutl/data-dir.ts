@@ -12,7 +12,7 @@ import { formatDuration } from "../go/duration.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
-import { openOfflineBackend } from "./at-rest.ts";
+import { openOfflineBackend } from "./offline-backend.ts";
 import { withExitErrors } from "./failure.ts";
 import { migrateCommand } from "./migrate.ts";
 import { databaseOf, existing } from "./paths.ts";

@@ -12,7 +12,7 @@ import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
 import { requestOf } from "./backup/log.ts";
-import { openOfflineBackend } from "./at-rest.ts";
+import { openOfflineBackend } from "./offline-backend.ts";
 import { withExitErrors } from "./failure.ts";
 import { databaseOf, existing, walOf } from "./paths.ts";
 import { consoleLog, lockTimeoutOf } from "./globals.ts";

@@ -10,7 +10,7 @@ import type { Member } from "../../etcd/membership/member.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { accessSync, constants, type Stats, statSync } from "../../base/platform/permissions/fs.ts";
-import { readErrorText } from "../../base/platform/system-words.ts";
+import { readErrorText } from "../../base/platform/errno-text.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";

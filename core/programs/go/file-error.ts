@@ -1,5 +1,5 @@
 /** Formats file system errors as Go programs do. */
-import { goError } from "../../base/platform/system-words.ts";
+import { goError } from "../../base/platform/errno-text.ts";
 
 /** @returns undefined for an error of another kind */
 export function goFileError(error: unknown): string | undefined {

@@ -6,7 +6,7 @@ import { isIP } from "node:net";
 import { json } from "node:stream/consumers";
 import { checkServerIdentity } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
-import { dialErrorText } from "../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../base/tls/dial-errors.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
 import { type AdmissionDependencies, OPTIONAL_PLUGINS, DEFAULT_PLUGINS } from "../../kubernetes/server/admission/index.ts";
 import { FlagError, type FlagValues } from "./flags.ts";

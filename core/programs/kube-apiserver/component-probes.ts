@@ -3,9 +3,9 @@
  * others.
  */
 import { get } from "node:https";
-import type { ComponentHealth, Components } from "../../kubernetes/server/component-statuses.ts";
-import { EtcdHealth } from "../../kubernetes/server/health.ts";
-import type { KeyValueStore } from "../../kubernetes/server/key-value-store.ts";
+import type { ComponentHealth, Components } from "../../kubernetes/server/registry/component-statuses.ts";
+import { EtcdHealth } from "../../kubernetes/server/http/health.ts";
+import type { KeyValueStore } from "../../kubernetes/server/storage/key-value-store.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import type { Settings } from "./settings.ts";
 import type { AddressBook } from "../../base/platform/address-book.ts";

@@ -3,11 +3,11 @@ import { Client, connectWaitForReady, Watches } from "../../etcd/client/index.ts
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
-import { Compactor } from "../../kubernetes/server/compactor.ts";
-import { EtcdStore } from "../../kubernetes/server/etcd-store.ts";
-import { EventLeases } from "../../kubernetes/server/event-leases.ts";
-import type { KeyValueStore } from "../../kubernetes/server/key-value-store.ts";
-import { type StoreTrace, TraceStore, tracedGrants } from "../../kubernetes/server/trace-store.ts";
+import { Compactor } from "../../kubernetes/server/storage/compactor.ts";
+import { EtcdStore } from "../../kubernetes/server/storage/etcd-store.ts";
+import { EventLeases } from "../../kubernetes/server/storage/event-leases.ts";
+import type { KeyValueStore } from "../../kubernetes/server/storage/key-value-store.ts";
+import { type StoreTrace, TraceStore, tracedGrants } from "../../kubernetes/server/tracing/trace-store.ts";
 import type { Log } from "./log.ts";
 import type { Settings } from "./settings.ts";
 

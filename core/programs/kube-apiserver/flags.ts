@@ -3,7 +3,7 @@
  * kubeadm's manifest are implemented. Other upstream flags are accepted and logged as having no effect; unknown flags
  * are rejected. Our own flags begin with `quorum-lab-`.
  */
-import { DEFAULT_NODE_PORTS } from "../../kubernetes/server/node-ports.ts";
+import { DEFAULT_NODE_PORTS } from "../../kubernetes/server/registry/node-ports.ts";
 
 /** The command line is no good; the message is pflag's where pflag has one. */
 export class FlagError extends Error {

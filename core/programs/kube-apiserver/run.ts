@@ -1,6 +1,6 @@
 /** The command line of `kube-apiserver`. The server itself is in serve.ts. */
-import { VERSION } from "../../kubernetes/server/discovery.ts";
-import { EncryptionConfigError } from "../../kubernetes/server/encryption-config.ts";
+import { VERSION } from "../../kubernetes/server/http/discovery.ts";
+import { EncryptionConfigError } from "../../kubernetes/server/storage/encryption-config.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { TlsError } from "../../base/tls/tls-info.ts";
 import type { Program } from "../program.ts";

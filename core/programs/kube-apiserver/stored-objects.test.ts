@@ -2,9 +2,9 @@
 import { beforeEach, expect, it } from "vitest";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { Cluster } from "../../kubernetes/controllers/cluster.ts";
-import { InProcessApiAccess } from "../../kubernetes/controllers/inner-door.ts";
+import { InProcessApiAccess } from "../../kubernetes/controllers/in-process-access.ts";
 import type { Api } from "../../kubernetes/server/api.ts";
-import { EVERYTHING } from "../../kubernetes/server/list-options.ts";
+import { EVERYTHING } from "../../kubernetes/server/http/list-options.ts";
 import { memoryApi, TESTER } from "../../kubernetes/server/testing/memory-api.ts";
 import { kinds } from "./kinds.ts";
 

@@ -1,6 +1,6 @@
 /** kubeadm's cluster and node configuration (kubeadm.k8s.io/v1beta4), with its defaults. Pure. */
 import { KUBERNETES_VERSION, kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
-import type { JsonMap } from "../../kubernetes/server/kube-object.ts";
+import type { JsonMap } from "../../kubernetes/server/objects/kube-object.ts";
 import { parseDurationNs } from "../go/duration.ts";
 
 export const API_VERSION = "kubeadm.k8s.io/v1beta4";

@@ -16,7 +16,7 @@ import { flag, plain } from "./commands/phases.ts";
 import { reset } from "./commands/reset.ts";
 import { token } from "./commands/token.ts";
 import { upgrade } from "./commands/upgrade.ts";
-import { failureText, isFailure, KubeadmError } from "./machine.ts";
+import { failureText, isFailure, KubeadmError } from "./host.ts";
 import { unsupportedCommand, unsupportedFlag } from "./unsupported.ts";
 
 const version = plain(

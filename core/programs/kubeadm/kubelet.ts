@@ -1,12 +1,12 @@
 /** Starts a node's kubelet, and waits for it and its static Pods to become healthy. */
 import { once } from "node:events";
 import { get, type IncomingMessage } from "node:http";
-import { dialErrorText } from "../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../base/tls/dial-errors.ts";
 import { formatDuration } from "../go/duration.ts";
 import { durationMs, type NodeConfiguration, type Plan } from "./configuration.ts";
 import { KUBELET_CONFIG, KUBELET_FLAGS, kubeletFlags } from "./files/kubelet.ts";
 import { manifestOf, manifestPath, type StaticPodName } from "./files/manifests.ts";
-import { isFailure, KubeadmError, type KubeadmHost } from "./machine.ts";
+import { isFailure, KubeadmError, type KubeadmHost } from "./host.ts";
 import { patched } from "./files/patches.ts";
 
 const HEALTH = "http://127.0.0.1:10248/healthz";

@@ -5,7 +5,7 @@ import { currentUser } from "../../base/platform/permissions/user.ts";
 import { reach } from "./cluster/etcd.ts";
 import { CRI_SOCKET, type NodeConfiguration, type Plan } from "./configuration.ts";
 import { COMPONENTS, manifestPath } from "./files/manifests.ts";
-import { failureText, isFailure, KubeadmError, type KubeadmHost } from "./machine.ts";
+import { failureText, isFailure, KubeadmError, type KubeadmHost } from "./host.ts";
 
 export interface Check {
   readonly name: string;

@@ -6,7 +6,7 @@ import { isIP } from "node:net";
 import { parseAllDocuments } from "yaml";
 import { yamlValue } from "../../base/platform/yaml-value.ts";
 import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../../kubernetes/server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import {
   API_VERSION,
@@ -18,7 +18,7 @@ import {
   type NodeConfiguration,
   type Plan,
 } from "./configuration.ts";
-import { KubeadmError, type KubeadmHost } from "./machine.ts";
+import { KubeadmError, type KubeadmHost } from "./host.ts";
 
 /** The documents of a file by their kinds. */
 export type Documents = Readonly<Partial<Record<string, JsonMap>>>;

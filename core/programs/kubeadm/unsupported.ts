@@ -2,7 +2,7 @@
  * The upstream kubeadm commands and flags that the lab does not implement. They are rejected by name, so the error does
  * not suggest a typo.
  */
-import { KubeadmError } from "./machine.ts";
+import { KubeadmError } from "./host.ts";
 
 const COMMANDS = [
   "certs generate-csr",

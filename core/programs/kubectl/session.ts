@@ -2,7 +2,7 @@
  * One kubectl invocation: its flags and streams, and its lazily loaded configuration, connection and discovery data.
  */
 import { readFileSync } from "../../base/platform/permissions/fs.ts";
-import { readErrorText } from "../../base/platform/system-words.ts";
+import { readErrorText } from "../../base/platform/errno-text.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import type { ProgramIo } from "../program.ts";
 import { ApiClient, CLIENT_VERSION } from "./connection/api-client.ts";

@@ -46,7 +46,7 @@ export { commands as expand } from "./text/expand.ts";
 export { commands as expr } from "./text/expr.ts";
 export { commands as factor } from "./text/factor.ts";
 export { commands as fallocate } from "./files/fallocate.ts";
-export { commands as fault } from "./fault.ts";
+export { commands as fault } from "./lab/fault.ts";
 export { commands as file } from "./files/file.ts";
 export { commands as find } from "./files/find/index.ts";
 export { commands as findmnt } from "./system/findmnt.ts";

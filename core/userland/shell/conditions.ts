@@ -1,5 +1,5 @@
 /** The file, string and number operators of `[[ ]]` and `test`. */
-import { isExecutableMode } from "../may-run.ts";
+import { isExecutableMode } from "../executable.ts";
 import { storedName } from "../../base/platform/node/file-names.ts";
 import type { HostFiles } from "../world.ts";
 import { descriptorNamed } from "./devices.ts";

@@ -1,7 +1,7 @@
 /** Resolves a command name to one of the lab's programs or to a script file. */
-import { isExecutableMode } from "../may-run.ts";
+import { isExecutableMode } from "../executable.ts";
 import type { Program } from "../../programs/program.ts";
-import { fileError } from "../../base/platform/system-words.ts";
+import { fileError } from "../../base/platform/errno-text.ts";
 import type { HostFiles } from "../world.ts";
 import { accessSync, constants, readFileSync, type Stats, statSync } from "../../base/platform/permissions/fs.ts";
 

@@ -4,7 +4,7 @@
  */
 import { pause } from "../../base/platform/pause.ts";
 import { asUser, currentUser, ROOT } from "../../base/platform/permissions/user.ts";
-import { yieldIfDue } from "../../base/platform/turns.ts";
+import { yieldIfDue } from "../../base/platform/time-slice.ts";
 import type { ShellHost } from "../world.ts";
 import { MemoryUsage } from "./memory-usage.ts";
 import { ShellError } from "./control-flow.ts";

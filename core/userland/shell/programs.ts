@@ -9,7 +9,7 @@ import type { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
 import { DeviceFiles } from "./device-files.ts";
 import { OpenFile } from "./streams.ts";
-import { fileError } from "../../base/platform/system-words.ts";
+import { fileError } from "../../base/platform/errno-text.ts";
 import { exitCodeOf } from "./signals.ts";
 
 export interface Start {

@@ -1,7 +1,7 @@
 /** Applies redirections (`>`, `<`, `2>&1`, here-documents) to a command's file descriptors, from left to right. */
 import { randomBytes } from "node:crypto";
 import { type HereDoc, type ProcessSubstitutionPart, type Redirection, type Word } from "unbash";
-import { fileError } from "../../base/platform/system-words.ts";
+import { fileError } from "../../base/platform/errno-text.ts";
 import { dial, dialError } from "../web/dial.ts";
 import type { ShellHost } from "../world.ts";
 import { NULL, descriptorNamed, deviceAt } from "./devices.ts";

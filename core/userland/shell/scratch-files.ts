@@ -4,7 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { closeSync, existsSync, openSync, rmSync } from "../../base/platform/permissions/fs.ts";
-import { fileError } from "../../base/platform/system-words.ts";
+import { fileError } from "../../base/platform/errno-text.ts";
 import type { HostFiles } from "../world.ts";
 import { ShellError } from "./control-flow.ts";
 import { type OpenFile, realFile } from "./streams.ts";

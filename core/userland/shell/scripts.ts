@@ -3,7 +3,7 @@ import { Jobs } from "../jobs.ts";
 import { setShellOption } from "./builtins/settings.ts";
 import { Evaluator, type ShellContext } from "./evaluator.ts";
 import type { Start } from "./programs.ts";
-import { fileError } from "../../base/platform/system-words.ts";
+import { fileError } from "../../base/platform/errno-text.ts";
 import { scriptFrom } from "./devices.ts";
 import { Shell } from "./shell.ts";
 import { readSource } from "./syntax.ts";

@@ -4,7 +4,7 @@
  */
 import { type Assignment, type Command } from "unbash";
 import { addAll } from "../../base/platform/long-lists.ts";
-import { fileError } from "../../base/platform/system-words.ts";
+import { fileError } from "../../base/platform/errno-text.ts";
 import { expandAssignment, textOf } from "./assignments.ts";
 import { builtins, declaring } from "./builtins/index.ts";
 import { FunctionReturn, ShellError, FatalSignal } from "./control-flow.ts";

@@ -13,7 +13,7 @@
   import Segments from "../../parts/Segments.svelte";
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import { Attempt } from "../../welcome/attempt.svelte.ts";
+  import { Attempt } from "../../state/attempt.svelte.ts";
 
   const { first, onback }: { first?: LabTemplate["id"] | undefined; onback: () => void } = $props();
   const t = text.labs;

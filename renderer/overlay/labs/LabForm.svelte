@@ -3,7 +3,7 @@
   import type { Snippet } from "svelte";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import { Attempt } from "../../welcome/attempt.svelte.ts";
+  import { Attempt } from "../../state/attempt.svelte.ts";
 
   interface Props {
     readonly hint: string;

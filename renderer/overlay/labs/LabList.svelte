@@ -1,6 +1,6 @@
 <!-- The list of labs, with buttons for the selected one. -->
 <script lang="ts">
-  import { act } from "../../act.ts";
+  import { act } from "../../actions/act.ts";
   import { size, span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";

@@ -1,15 +1,15 @@
 <!-- The cluster, as an animated ring or as a table. -->
 <script lang="ts">
-  import { hasNoEtcd } from "../../derive/member-look.ts";
+  import { hasNoEtcd } from "../../derive/member-display.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { stepAction } from "../../actions.ts";
+  import { stepAction } from "../../actions/index.ts";
   import Icon from "../../parts/Icon.svelte";
   import { lab, preferences } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import StepQueue from "../step-mode/MailRoom.svelte";
+  import StepQueue from "../step-mode/StepQueue.svelte";
   import MemberRows from "./MemberRows.svelte";
-  import RaftSpeed from "./Pace.svelte";
+  import RaftSpeed from "./RaftSpeed.svelte";
   import Ring from "./Ring.svelte";
 
   const t = text.cluster;

@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
   import type { ActiveFault } from "../../../core/contract/state.ts";
-  import { pairMenu } from "../../actions.ts";
-  import { shapeOf } from "../../derive/member-look.ts";
+  import { pairMenu } from "../../actions/index.ts";
+  import { shapeOf } from "../../derive/member-display.ts";
   import { marksOf } from "../../derive/fault-marks.ts";
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

@@ -1,7 +1,7 @@
 <!-- Icon buttons for a member's most common actions, and one that opens its full menu. -->
 <script lang="ts">
   import type { MemberView } from "../../../core/contract/state.ts";
-  import { memberActions, memberMenu } from "../../actions.ts";
+  import { memberActions, memberMenu } from "../../actions/index.ts";
   import Icon from "../../parts/Icon.svelte";
   import { screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

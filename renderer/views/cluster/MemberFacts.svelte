@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { MemberView } from "../../../core/contract/state.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
-  import { hasNoEtcd, isLive, roleOf, memberLabel } from "../../derive/member-look.ts";
+  import { hasNoEtcd, isLive, roleOf, memberLabel } from "../../derive/member-display.ts";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import { FACTS_WIDTH, FACTS_WIDTH_TIGHT, factsTop, NODE_RADIUS } from "./geometry.ts";

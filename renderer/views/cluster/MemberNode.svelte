@@ -1,12 +1,12 @@
 <!-- A member on the ring. Its role is shown by shape, not color, and its term by both color and number. -->
 <script lang="ts">
   import type { MemberView } from "../../../core/contract/state.ts";
-  import { memberActions, memberMenu } from "../../actions.ts";
+  import { memberActions, memberMenu } from "../../actions/index.ts";
   import { span } from "../../derive/format.ts";
-  import { shapeOf, termClass, memberLabel } from "../../derive/member-look.ts";
+  import { shapeOf, termClass, memberLabel } from "../../derive/member-display.ts";
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import type { DragState, DraggedMember } from "./apart.svelte.ts";
+  import type { DragState, DraggedMember } from "./drag-state.svelte.ts";
   import { arc } from "./geometry.ts";
   import type { Place } from "./geometry.ts";
 

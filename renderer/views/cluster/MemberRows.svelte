@@ -1,7 +1,7 @@
 <!-- The members as a table, for comparing figures and for screen readers. -->
 <script lang="ts">
   import { count, milliseconds, size } from "../../derive/format.ts";
-  import { isLive, roleOf, memberLabel } from "../../derive/member-look.ts";
+  import { isLive, roleOf, memberLabel } from "../../derive/member-display.ts";
   import TermChip from "../../parts/TermChip.svelte";
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

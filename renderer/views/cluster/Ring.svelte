@@ -3,14 +3,14 @@
   except that a member that is dragged away is partitioned, and stays there until it is reconnected.
 -->
 <script lang="ts">
-  import { act } from "../../act.ts";
-  import { roleOf } from "../../derive/member-look.ts";
+  import { act } from "../../actions/act.ts";
+  import { roleOf } from "../../derive/member-display.ts";
   import { sidesOf } from "../../derive/partition.ts";
   import { lab, preferences, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import { DragState } from "./apart.svelte.ts";
-  import type { DraggedMember } from "./apart.svelte.ts";
-  import { MessageAnimations } from "./flights.ts";
+  import { DragState } from "./drag-state.svelte.ts";
+  import type { DraggedMember } from "./drag-state.svelte.ts";
+  import { MessageAnimations } from "./message-animations.ts";
   import { FACTS_WIDTH_TIGHT, isCrossed, isCrowded, ringPlaces } from "./geometry.ts";
   import Legend from "./Legend.svelte";
   import Links from "./Links.svelte";

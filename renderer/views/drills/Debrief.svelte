@@ -7,7 +7,7 @@
   import { drillsText } from "../../text/drills.ts";
   import Checks from "./Checks.svelte";
   import { saveReport } from "./files.ts";
-  import ConfirmLeave from "./LeaveAsk.svelte";
+  import ConfirmLeave from "./ConfirmLeave.svelte";
   import Link from "./Link.svelte";
   import Markdown from "./Markdown.svelte";
   import TimeBar from "./TimeBar.svelte";

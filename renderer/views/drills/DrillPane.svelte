@@ -1,12 +1,12 @@
 <!-- The open drill, beside any view: its task, checks and hints, and buttons to finish or leave it. -->
 <script lang="ts">
-  import { act } from "../../act.ts";
+  import { act } from "../../actions/act.ts";
   import { count, span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import { drills, lab, preferences, screen } from "../../state/app.ts";
   import { drillsText } from "../../text/drills.ts";
   import Checks from "./Checks.svelte";
-  import ConfirmLeave from "./LeaveAsk.svelte";
+  import ConfirmLeave from "./ConfirmLeave.svelte";
   import Markdown from "./Markdown.svelte";
 
   const t = drillsText.pane;

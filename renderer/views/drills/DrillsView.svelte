@@ -3,11 +3,11 @@
   import { untrack } from "svelte";
   import { count, span } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Loading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Loading.svelte";
   import { drills, lab, preferences, screen } from "../../state/app.ts";
   import { drillsText as t } from "../../text/drills.ts";
   import ClusterView from "../cluster/ClusterView.svelte";
-  import Catalog from "./Catalogue.svelte";
+  import Catalog from "./Catalog.svelte";
   import Debrief from "./Debrief.svelte";
   import DrillPane from "./DrillPane.svelte";
   import ExamSheet from "./ExamSheet.svelte";

@@ -1,11 +1,11 @@
 <!-- The keys in order, one per row. The next page is loaded before the user reaches it. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { userAction } from "../../actions.ts";
+  import { userAction } from "../../actions/index.ts";
   import { printableKey } from "../../derive/bytes.ts";
   import { count, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Loading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { keys, lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

@@ -1,13 +1,13 @@
 <!-- The Keys view: a tree of prefixes and a table of keys. The inspector shows the selected key. -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
-  import { putAction } from "../../actions.ts";
+  import { putAction } from "../../actions/index.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import { keys, lab } from "../../state/app.ts";
   import { KeyTree } from "../../state/key-tree.svelte.ts";
-  import { ThrottledReload } from "../../state/rereading.ts";
+  import { ThrottledReload } from "../../state/throttled-reload.ts";
   import { text } from "../../text/index.ts";
   import KeyTable from "./KeyTable.svelte";
   import PrefixTree from "./PrefixTree.svelte";

@@ -4,7 +4,7 @@
   import Empty from "../../parts/Empty.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
-  import CommandTrace from "./Followed.svelte";
+  import CommandTrace from "./CommandTrace.svelte";
   import { kubernetes } from "./store.svelte.ts";
   import { untrack } from "svelte";
 

@@ -3,7 +3,7 @@
   import { printableKey } from "../../derive/bytes.ts";
   import { count, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Loading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { lab, screen } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";

@@ -4,7 +4,7 @@
 <script lang="ts">
   import { count } from "../../derive/format.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
-  import type { ApiserverHealth } from "./judge.ts";
+  import type { ApiserverHealth } from "./apiserver-health.ts";
 
   interface Props {
     readonly revision: number;

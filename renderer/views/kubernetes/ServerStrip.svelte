@@ -3,7 +3,7 @@
   import { clock, count } from "../../derive/format.ts";
   import { lab } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
-  import { apiserverHealth, type ApiserverHealth, storeRevision } from "./judge.ts";
+  import { apiserverHealth, type ApiserverHealth, storeRevision } from "./apiserver-health.ts";
   import { kubernetes } from "./store.svelte.ts";
   import type { ApiserverView } from "../../../core/contract/kubernetes.ts";
 

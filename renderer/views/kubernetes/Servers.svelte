@@ -7,7 +7,7 @@
   import { lab } from "../../state/app.ts";
   import { kubernetesText as t } from "../../text/kubernetes.ts";
   import Experiments from "./Experiments.svelte";
-  import { apiserverHealth, lastAnswers, storeRevision } from "./judge.ts";
+  import { apiserverHealth, lastAnswers, storeRevision } from "./apiserver-health.ts";
   import Revisions from "./Revisions.svelte";
   import { kubernetes } from "./store.svelte.ts";
   import Term from "../../glossary/Term.svelte";

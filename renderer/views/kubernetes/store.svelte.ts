@@ -15,7 +15,7 @@ import type {
 } from "../../../core/contract/kubernetes.ts";
 import { requestName } from "../../../core/contract/kubernetes.ts";
 import { lab } from "../../state/app.ts";
-import { ThrottledReload } from "../../state/rereading.ts";
+import { ThrottledReload } from "../../state/throttled-reload.ts";
 
 const PAGE = 300;
 const ROWS_MAX = 20_000;

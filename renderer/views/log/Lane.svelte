@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import type { LogView, MemberView, PeerProgress } from "../../../core/contract/state.ts";
-  import { roleOf, termClass, memberLabel } from "../../derive/member-look.ts";
+  import { roleOf, termClass, memberLabel } from "../../derive/member-display.ts";
   import type { Selection } from "../../state/screen.svelte.ts";
   import { text } from "../../text/index.ts";
   import { CELL_PITCH, CELL_WIDTH, HEAD_WIDTH } from "./cell-size.ts";

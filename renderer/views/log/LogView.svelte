@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { tick, untrack } from "svelte";
-  import { jumpAction } from "../../actions.ts";
+  import { jumpAction } from "../../actions/index.ts";
   import { base64OfText } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
@@ -12,13 +12,13 @@
   import NoEtcd from "../../parts/NoEtcd.svelte";
   import { lab, preferences, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
-  import StepQueue from "../step-mode/MailRoom.svelte";
+  import StepQueue from "../step-mode/StepQueue.svelte";
   import EntryList from "./EntryList.svelte";
   import Lane from "./Lane.svelte";
   import LogLegend from "./LogLegend.svelte";
   import { CELL_PITCH, HEAD_WIDTH } from "./cell-size.ts";
   import { cellsOf, columnsOf, commitOf, entryAt, storeKeyOf } from "./lanes.ts";
-  import { throttledLogState } from "./picture.svelte.ts";
+  import { throttledLogState } from "./throttled-state.svelte.ts";
 
   const t = text.log;
   const OVERSCAN = 6;

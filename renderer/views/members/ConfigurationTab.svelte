@@ -3,7 +3,7 @@
   import type { MemberConfiguration } from "../../../core/contract/member-page.ts";
   import { clock } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Loading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Loading.svelte";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
 

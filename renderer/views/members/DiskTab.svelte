@@ -3,7 +3,7 @@
   import type { DataFile } from "../../../core/contract/data-dir.ts";
   import { size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Loading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

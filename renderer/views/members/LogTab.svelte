@@ -4,7 +4,7 @@
   import { LOG_LINES_MAX, type LogLevel, type LogLineView } from "../../../core/contract/member-page.ts";
   import { clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Loading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Loading.svelte";
   import Segments from "../../parts/Segments.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { lab } from "../../state/app.ts";

@@ -1,6 +1,6 @@
 <!-- The Members view: one member's metrics, configuration, process log and data directory. -->
 <script lang="ts">
-  import { hasNoEtcd, memberLabel } from "../../derive/member-look.ts";
+  import { hasNoEtcd, memberLabel } from "../../derive/member-display.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { lab, preferences } from "../../state/app.ts";

@@ -4,7 +4,7 @@
   import type { MeterSample } from "../../../core/contract/member-page.ts";
   import { count, milliseconds, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Loading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Loading.svelte";
   import LineChart, { type Line } from "../../parts/LineChart.svelte";
   import { lab, meters } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

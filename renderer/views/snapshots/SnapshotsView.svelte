@@ -1,9 +1,9 @@
 <!-- The Snapshots view: all snapshot files in the lab, and a comparison of two of them. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { saveSnapshotAction } from "../../actions.ts";
+  import { saveSnapshotAction } from "../../actions/index.ts";
   import Empty from "../../parts/Empty.svelte";
-  import Loading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Loading.svelte";
   import Icon from "../../parts/Icon.svelte";
   import { lab, snapshots } from "../../state/app.ts";
   import { text } from "../../text/index.ts";

@@ -1,9 +1,9 @@
 <!-- The leases, soonest to expire first, with their remaining TTL and attached keys. -->
 <script lang="ts">
-  import { act } from "../../act.ts";
+  import { act } from "../../actions/act.ts";
   import { printableKey } from "../../derive/bytes.ts";
   import { remainingTtlMs } from "../../derive/lease.ts";
-  import { isLive } from "../../derive/member-look.ts";
+  import { isLive } from "../../derive/member-display.ts";
   import Empty from "../../parts/Empty.svelte";
   import LeaseRing from "../../parts/LeaseRing.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";

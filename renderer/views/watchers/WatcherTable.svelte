@@ -3,7 +3,7 @@
   import type { WatcherFact } from "../../../core/contract/watching.ts";
   import { count } from "../../derive/format.ts";
   import { describeRange } from "../../derive/key-range.ts";
-  import { isLive } from "../../derive/member-look.ts";
+  import { isLive } from "../../derive/member-display.ts";
   import Empty from "../../parts/Empty.svelte";
   import Segments from "../../parts/Segments.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";

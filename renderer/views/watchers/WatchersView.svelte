@@ -2,7 +2,7 @@
 <script lang="ts">
   import Empty from "../../parts/Empty.svelte";
   import NoEtcd from "../../parts/NoEtcd.svelte";
-  import Loading from "../../parts/Reading.svelte";
+  import Loading from "../../parts/Loading.svelte";
   import { lab, watching } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import LeaseTable from "./LeaseTable.svelte";

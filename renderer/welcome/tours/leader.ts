@@ -1,6 +1,6 @@
 /** Tour: kill the leader, watch an election in slow motion, and let the old leader catch up. */
 import { base64OfText } from "../../derive/bytes.ts";
-import { isLive } from "../../derive/member-look.ts";
+import { isLive } from "../../derive/member-display.ts";
 import { lab, screen, welcome } from "../../state/app.ts";
 import { leaderText as t, welcomeText } from "../../text/welcome.ts";
 import type { Tour } from "../tour.ts";

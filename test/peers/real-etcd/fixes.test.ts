@@ -10,7 +10,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { WebSocket } from "ws";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import * as pb from "../../../core/base/proto/gen/etcdserverpb.ts";
-import { hasOpenssl, needsOpenssl, TestCa } from "../../../core/base/tls/testing/authority.ts";
+import { hasOpenssl, needsOpenssl, TestCa } from "../../../core/base/tls/testing/test-ca.ts";
 import { etcdctl } from "../../../core/programs/etcdctl/index.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
 import type { MemberProcess } from "../harness/member-process.ts";

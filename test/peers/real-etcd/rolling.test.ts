@@ -10,7 +10,7 @@ import {
   type StatusResponse,
 } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
-import { memberHashes } from "../harness/kept-hashes.ts";
+import { memberHashes } from "../harness/member-hashes.ts";
 import { type MemberPlan, MemberProcess } from "../harness/member-process.ts";
 import { havePeers, needsPeers, realMinor } from "../harness/programs.ts";
 import { Writer, missingFrom } from "../harness/writer.ts";

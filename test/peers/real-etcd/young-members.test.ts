@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { Client, connect } from "../../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../harness/cluster-processes.ts";
-import { memberHashes } from "../harness/kept-hashes.ts";
+import { memberHashes } from "../harness/member-hashes.ts";
 import { MemberProcess } from "../harness/member-process.ts";
 import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
 import { minorOf } from "../../../core/base/platform/etcd-versions.ts";

@@ -5,7 +5,7 @@ export const bug: Omit<OutsideBug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [
     {
-      file: "core/etcd/server/entry-forms.ts",
+      file: "core/etcd/server/peers/entry-formats.ts",
       from: 'return major === 3 && minor < 5 ? "v2" : "v3";',
       to: 'return major === 3 && minor < 9 ? "v2" : "v3";',
     },

@@ -5,7 +5,7 @@ export const bug: Omit<Bug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [
     {
-      file: "core/etcd/server/maintenance-requests.ts",
+      file: "core/etcd/server/requests/maintenance-requests.ts",
       from: "state.withDatabase((backend) => backend.defragment())",
       to: "state.backend.defragment()",
     },

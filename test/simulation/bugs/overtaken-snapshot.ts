@@ -5,12 +5,12 @@ export const bug: Omit<Bug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [
     {
-      file: "core/etcd/server/raft-loop.ts",
+      file: "core/etcd/server/consensus/raft-loop.ts",
       from: "          await saved;\n",
       to: "          await (saved ?? this.save(message));\n",
     },
     {
-      file: "core/etcd/server/raft-loop.ts",
+      file: "core/etcd/server/consensus/raft-loop.ts",
       from: "        if (message.snapshot !== undefined) this.saveHeld();\n",
       to: "",
     },

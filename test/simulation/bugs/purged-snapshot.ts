@@ -5,7 +5,7 @@ export const bug: Omit<Bug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [
     {
-      file: "core/etcd/server/snapshots.ts",
+      file: "core/etcd/server/storage/snapshots.ts",
       from: "snapshotter.purge(maxSnapshots, this.diskIndex)",
       to: "snapshotter.purge(maxSnapshots, Infinity)",
     },

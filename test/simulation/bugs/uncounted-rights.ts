@@ -5,7 +5,7 @@ export const bug: Omit<Bug, "name"> = {
   origin: "https://github.com/etcd-io/etcd/issues/11651",
   edits: [
     {
-      file: "core/etcd/server/applying.ts",
+      file: "core/etcd/server/consensus/apply-loop.ts",
       from: "    if (fresh) consistentIndex.advance(entry.index, entry.term);",
       to: "    const uncounted = entry.type === EntryType.EntryNormal && entry.data !== undefined && decodeRequest(entry.data)?.authRoleGrantPermission !== undefined;\n    if (fresh && !uncounted) consistentIndex.advance(entry.index, entry.term);",
     },

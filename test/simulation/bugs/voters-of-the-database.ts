@@ -6,7 +6,7 @@ export const bug: Omit<OutsideBug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [
     {
-      file: "core/etcd/server/restarting.ts",
+      file: "core/etcd/server/startup/recovery.ts",
       from: "withinReach(state, logMembership(snapshot, contents.entries, appliedIndex, maxLearners), consistent);",
       to: "ConfState.create({ voters: state.cluster.members().map(({ id }) => id) });",
     },

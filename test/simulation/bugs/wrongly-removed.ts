@@ -5,7 +5,7 @@ export const bug: Omit<Bug, "name"> = {
   origin: "Quorum Lab itself",
   edits: [
     {
-      file: "core/etcd/peer/peer-requests.ts",
+      file: "core/etcd/peer/request-handlers.ts",
       from: '      context.options.log?.("warn", "failed to process Raft message"',
       to: '      if ((error as Error).message.includes("mismatch")) return answer(response, 403, "refused");\n      context.options.log?.("warn", "failed to process Raft message"',
     },

@@ -6,7 +6,7 @@ import { AlarmType } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { History } from "../clients/history.ts";
 import type { Watcher } from "../clients/watcher.ts";
 import type { World } from "../world/world.ts";
-import { checkSameState } from "./alike.ts";
+import { checkSameState } from "./same-state.ts";
 import type { Ledger } from "./ledger.ts";
 import { Violation } from "./violation.ts";
 

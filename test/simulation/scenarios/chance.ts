@@ -1,5 +1,5 @@
 import type { Host } from "../world/host.ts";
-import type { Simulation } from "../stage.ts";
+import type { Simulation } from "../simulation.ts";
 import type { Scenario } from "./scene.ts";
 
 /** Faults are injected one after another, regardless of earlier ones. Some last, and some are healed at once. */

@@ -1,6 +1,6 @@
 import { CompactionRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
-import { MaintenanceClient } from "../clients/chores.ts";
-import type { Simulation } from "../stage.ts";
+import { MaintenanceClient } from "../clients/maintenance.ts";
+import type { Simulation } from "../simulation.ts";
 import type { Host } from "../world/host.ts";
 import type { Scenario } from "./scene.ts";
 

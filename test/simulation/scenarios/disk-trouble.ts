@@ -1,6 +1,6 @@
 import type { DiskImage } from "../../../core/base/platform/simulated-disk.ts";
 import type { Host } from "../world/host.ts";
-import type { Simulation } from "../stage.ts";
+import type { Simulation } from "../simulation.ts";
 import type { Scenario } from "./scene.ts";
 
 /** Disk faults of one follower. All but the first two lose or corrupt data that the follower has acknowledged. */

@@ -1,5 +1,5 @@
 import type { Host } from "../world/host.ts";
-import type { Simulation } from "../stage.ts";
+import type { Simulation } from "../simulation.ts";
 import type { Scenario } from "./scene.ts";
 
 async function grow(stage: Simulation): Promise<void> {

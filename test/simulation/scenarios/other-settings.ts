@@ -1,4 +1,4 @@
-import type { Simulation } from "../stage.ts";
+import type { Simulation } from "../simulation.ts";
 import type { Host } from "../world/host.ts";
 import { scenario as chance } from "./chance.ts";
 import { scenario as choresAtOnce } from "./chores-at-once.ts";

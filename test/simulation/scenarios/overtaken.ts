@@ -1,5 +1,5 @@
 import { CompactionRequest } from "../../../core/base/proto/gen/etcdserverpb.ts";
-import { MaintenanceClient } from "../clients/chores.ts";
+import { MaintenanceClient } from "../clients/maintenance.ts";
 import type { Scenario } from "./scene.ts";
 
 export const scenario: Scenario = {

@@ -1,5 +1,5 @@
 import { ETCD_RELEASES, type EtcdMinor } from "../../../core/base/platform/etcd-versions.ts";
-import type { Simulation } from "../stage.ts";
+import type { Simulation } from "../simulation.ts";
 import type { Scenario } from "./scene.ts";
 
 const TIMEOUT_MS = 60_000;

@@ -1,5 +1,5 @@
 /** A sequence of faults and operations. The seed chooses the members, timing and sizes; the checkers run throughout. */
-import type { Simulation } from "../stage.ts";
+import type { Simulation } from "../simulation.ts";
 
 export interface Scenario {
   /** one sentence, which docs/simulation.md lists */

@@ -23,7 +23,7 @@ export const thresholds: Readonly<Record<string, Readonly<Record<string, readonl
   "bbolt/transaction.ts": { NODES_PER_TURN: [1] },
   "lease/lessor.ts": { EXPIRED_PER_TURN_MAX: [1] },
   "mvcc/hash-kv.ts": { RECORDS_PER_TURN: [3, 20], BYTES_PER_TURN: [200, 1000] },
-  "mvcc/keys/recent-lives.ts": { LIVES_KEPT: [1, 8] },
+  "mvcc/keys/recent-key-changes.ts": { LIVES_KEPT: [1, 8] },
   "mvcc/record-slab.ts": { OWN_BUFFER_BYTES: [0] },
   "mvcc/revision.ts": { SUBS: [1] },
   "mvcc/store.ts": { VALUE_CACHE_BYTES: [0, 1500] },
@@ -39,9 +39,9 @@ export const thresholds: Readonly<Record<string, Readonly<Record<string, readonl
   "peer/peer-context.ts": { STREAM_QUEUE_MAX: [3, 8], PIPELINE_QUEUE_MAX: [2] },
   "peer/receive-queue.ts": { QUEUE_MAX: [3, 8] },
   "peer/stream-writer.ts": { WRITE_BYTES_MAX: [1], GATHER_BYTES_MAX: [0] },
-  "server/applying.ts": { STRETCH_MS: [-1] },
-  "server/raft-loop.ts": { PROPOSAL_BYTES: [1] },
-  "server/snapshots.ts": {
+  "server/consensus/apply-loop.ts": { STRETCH_MS: [-1] },
+  "server/consensus/raft-loop.ts": { PROPOSAL_BYTES: [1] },
+  "server/storage/snapshots.ts": {
     MEMORY_EVERY: [3],
     HOLD_AFTER_SEND_MS: [1, 500],
     PURGE_EVERY_MS: [50, 400],

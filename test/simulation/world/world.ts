@@ -5,7 +5,7 @@
 import type { Event } from "../../../core/base/proto/gen/mvccpb.ts";
 import { type Random, seededRandom } from "../../../core/base/platform/random.ts";
 import type { MemberMessage } from "../../../core/base/probe/channel.ts";
-import type { MemberState } from "../../../core/etcd/server/state.ts";
+import type { MemberState } from "../../../core/etcd/server/storage/member-state.ts";
 import { Digest } from "./digest.ts";
 import { settle, takeOver } from "./event-loop.ts";
 import { Host } from "./host.ts";

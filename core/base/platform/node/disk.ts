@@ -8,10 +8,10 @@ import type { FileHandle } from "node:fs/promises";
 import { type Disk, DiskError, type DiskFile, type HeldLock, type LockKind } from "../disk.ts";
 import { lockFile } from "./file-lock.ts";
 import { lockByName } from "./name-lock.ts";
-import { FsyncPolicy } from "./sync-pace.ts";
+import { FsyncPolicy } from "./fsync-policy.ts";
 import { mkdir, open, readdir, rename, renameSync, rm, stat } from "../permissions/fs.ts";
 import { nameWithinHost, withinHost } from "../permissions/within-host.ts";
-import { goError } from "../system-words.ts";
+import { goError } from "../errno-text.ts";
 
 /** Covers both bbolt meta pages at the largest page size of any system. */
 const BOTH_META_PAGES = 2 * 64 * 1024;

@@ -4,7 +4,7 @@
  * teaching; it is not a security boundary against the user at the terminal.
  */
 import fs from "node:fs";
-import * as linux from "../node/as-linux.ts";
+import * as linux from "../node/linux-fs.ts";
 import * as links from "../node/links.ts";
 import { renameSync as renameOpen } from "../node/rename.ts";
 import { type AfterCall, HostFile } from "./host-file.ts";

@@ -1,6 +1,6 @@
 /** The `apiserver` check: readiness, flags or etcd endpoints of the API servers, or that they stayed down. */
 import type { Args } from "../args.ts";
-import type { ClusterInspector } from "../eyes.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { flagValues, processOf } from "../processes.ts";
 import { all, bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";

@@ -1,6 +1,6 @@
 /** The `can-i` check: what the user of a kubeconfig is and is not authorized to do. */
-import { listAt } from "../../../kubernetes/server/kube-object.ts";
-import type { ClusterInspector } from "../eyes.ts";
+import { listAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { lastErrorLine, quoteArgument } from "../kubectl.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";

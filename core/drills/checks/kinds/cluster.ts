@@ -3,7 +3,7 @@
  */
 import { computeMemberId } from "../../../etcd/membership/ids.ts";
 import type { CheckKind } from "../kind.ts";
-import { statuses } from "../looks.ts";
+import { statuses } from "../queries.ts";
 import { bad, type Evaluate, good, unreachable } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

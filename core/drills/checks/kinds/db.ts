@@ -1,6 +1,6 @@
 /** The `db` check: the size and fragmentation of the members' databases. */
 import type { CheckKind } from "../kind.ts";
-import { size, statuses } from "../looks.ts";
+import { size, statuses } from "../queries.ts";
 import { bad, type Evaluate, good, unreachable } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

@@ -1,7 +1,7 @@
 /** The `drained` check: a node was drained before its kubelet was upgraded. */
 import { decodeStored, type KubeObject, MIRROR } from "../../../kubernetes/schema/index.ts";
-import { at, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
-import type { ClusterInspector } from "../eyes.ts";
+import { at, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, plural } from "../verdict.ts";
 

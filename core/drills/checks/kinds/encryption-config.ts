@@ -1,8 +1,8 @@
 /** The `encryption-config` check: the keys in the API server's encryption configuration, and whether it is loaded. */
 import { parse } from "yaml";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
-import { parseEncryptionConfig } from "../../../kubernetes/server/encryption-config.ts";
-import { isMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { parseEncryptionConfig } from "../../../kubernetes/server/storage/encryption-config.ts";
+import { isMap, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { hostPathOf, mountsOf } from "../containers.ts";
 import type { CheckKind } from "../kind.ts";
 import { changedSince, flagValues, processOf } from "../processes.ts";

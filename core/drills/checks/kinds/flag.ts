@@ -1,6 +1,6 @@
 /** The `flag` check: a flag of the running etcd, and optionally of its next start. */
 import type { Args } from "../args.ts";
-import type { ClusterInspector } from "../eyes.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, each, type Evaluate, good, type Verdict } from "../verdict.ts";
 

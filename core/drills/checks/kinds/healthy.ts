@@ -1,6 +1,6 @@
 /** The `healthy` check: each member serves a linearizable read. */
 import type { CheckKind } from "../kind.ts";
-import { statuses } from "../looks.ts";
+import { statuses } from "../queries.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

@@ -1,6 +1,6 @@
 /** The `key` check: the value, revision and lease of one key, or its absence. */
 import type { CheckKind } from "../kind.ts";
-import { revisionOf } from "../looks.ts";
+import { revisionOf } from "../queries.ts";
 import { all, bad, type Evaluate, good, short } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

@@ -1,6 +1,6 @@
 /** The `leader` check: the cluster has a leader, optionally on or not on a given host. */
 import type { CheckKind } from "../kind.ts";
-import { statuses } from "../looks.ts";
+import { statuses } from "../queries.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

@@ -1,5 +1,5 @@
 /** The `members` check: the voters, learners, names, hosts and peer ports in the member list. */
-import type { ClusterInspector, MemberRow } from "../eyes.ts";
+import type { ClusterInspector, MemberRow } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, plural, type Verdict } from "../verdict.ts";
 

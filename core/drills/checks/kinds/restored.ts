@@ -2,7 +2,7 @@
  * The `restored` check: etcd runs on new data files, and optionally first started on them with no API server running.
  */
 import type { Args } from "../args.ts";
-import type { ClusterInspector } from "../eyes.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, type Verdict } from "../verdict.ts";
 

@@ -1,6 +1,6 @@
 /** The `revision` check: the store's revision is above a given one, or a given revision is compacted. */
 import type { CheckKind } from "../kind.ts";
-import { revisionOf } from "../looks.ts";
+import { revisionOf } from "../queries.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

@@ -1,6 +1,6 @@
 /** The `same-data` check: the members have reached the same revision and report the same HashKV. */
 import type { CheckKind } from "../kind.ts";
-import { statuses } from "../looks.ts";
+import { statuses } from "../queries.ts";
 import { bad, type Evaluate, good, list, plural, unreachable } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

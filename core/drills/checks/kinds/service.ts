@@ -1,7 +1,7 @@
 /** The `service` check: the state of a systemd unit, and the interval of a timer. */
 import type { UnitStatus } from "../../../userland/world.ts";
 import type { Args } from "../args.ts";
-import type { ClusterInspector } from "../eyes.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, each, type Evaluate, seconds, type Verdict } from "../verdict.ts";
 

@@ -1,6 +1,6 @@
 /** The `snapshot` check: a file is a valid snapshot with the required revision, keys and storage version. */
 import type { CheckKind } from "../kind.ts";
-import { revisionOf } from "../looks.ts";
+import { revisionOf } from "../queries.ts";
 import { all, bad, type Evaluate } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

@@ -2,9 +2,9 @@
 import { posix } from "node:path";
 import { parse } from "yaml";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
-import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { isWithin, mountsOf } from "../containers.ts";
-import type { ClusterInspector } from "../eyes.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, list } from "../verdict.ts";
 

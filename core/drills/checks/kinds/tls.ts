@@ -1,6 +1,6 @@
 /** The `tls` check: etcd's client or peer listeners use only TLS, and optionally require a certificate. */
 import type { Args } from "../args.ts";
-import type { ClusterInspector } from "../eyes.ts";
+import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, unreachable, type Verdict } from "../verdict.ts";
 

@@ -1,6 +1,6 @@
 /** The `version` check: the members' server and storage versions, and whether a downgrade is in progress. */
 import type { CheckKind } from "../kind.ts";
-import { statuses } from "../looks.ts";
+import { statuses } from "../queries.ts";
 import { bad, type Evaluate, good, unreachable } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

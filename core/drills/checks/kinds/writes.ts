@@ -1,7 +1,7 @@
 /** The `writes` check: the workload's acknowledged writes are still present. */
 import { Ledger } from "../../run/ledger.ts";
 import type { CheckKind } from "../kind.ts";
-import { ledgerKeys } from "../looks.ts";
+import { ledgerKeys } from "../queries.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { KeyIndex } from "./key-index.ts";
-import { KEY_CHANGES_KEPT } from "./recent-lives.ts";
+import { KEY_CHANGES_KEPT } from "./recent-key-changes.ts";
 
 const bytes = (text: string): Buffer => Buffer.from(text);
 

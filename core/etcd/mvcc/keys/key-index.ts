@@ -7,7 +7,7 @@ import type { RevisionSet } from "../revision.ts";
 import { NONE } from "./arena.ts";
 import { type Drop, type Entry, KeyTable } from "./key-table.ts";
 import { KeyTree } from "./key-tree.ts";
-import { RecentKeyChanges } from "./recent-lives.ts";
+import { RecentKeyChanges } from "./recent-key-changes.ts";
 
 export class KeyIndex {
   /** Use this to read entries. Revisions are added through `record`. */

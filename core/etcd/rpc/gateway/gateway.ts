@@ -14,7 +14,7 @@ import { onlyMessageOf, readableMessagesOf } from "./json-body.ts";
 import { callLocally, type LocalCallOptions } from "./local-call.ts";
 import { gatewayMethods } from "./paths.ts";
 import { metadataOf, type RequestHeaders, timeoutOf } from "./request-metadata.ts";
-import { CallLimiter } from "./turns.ts";
+import { CallLimiter } from "./call-limiter.ts";
 
 const HTTP_STATUS: Readonly<Record<Code, number>> = {
   [Code.OK]: 200,

@@ -6,7 +6,7 @@ import { ErrorCode } from "../../../base/h2/protocol.ts";
 import type { RequestHead } from "../../../base/h2/request-head.ts";
 import type { Stream } from "../../../base/h2/stream.ts";
 import { bridge, bridgedHeaders } from "./http-bridge.ts";
-import type { HttpAccept } from "./carrier-options.ts";
+import type { HttpAccept } from "./grpc-server-options.ts";
 import type { Flusher } from "./grpc-stream.ts";
 
 /** @param ended the request has no body */

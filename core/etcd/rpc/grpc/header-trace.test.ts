@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { afterEach, expect, it, vi } from "vitest";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import { ClientPort } from "../client-port.ts";
-import { GrpcServer } from "./carrier.ts";
+import { GrpcServer } from "./grpc-server.ts";
 import { headerTrace } from "./header-trace.ts";
 
 afterEach(() => void vi.restoreAllMocks());

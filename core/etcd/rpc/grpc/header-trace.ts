@@ -1,5 +1,5 @@
 /** Imitates the HTTP/2 debug output of Go programs. */
-import type { GrpcServerOptions } from "./carrier-options.ts";
+import type { GrpcServerOptions } from "./grpc-server-options.ts";
 
 /**
  * GODEBUG=http2debug=2 writes each received header field to stderr in Go's format. Users and etcd's own tests inspect

@@ -4,7 +4,7 @@
  */
 import { type ClientRequest, type IncomingMessage, request as httpRequest } from "node:http";
 import { Duplex } from "node:stream";
-import type { HttpAccept } from "./carrier-options.ts";
+import type { HttpAccept } from "./grpc-server-options.ts";
 
 export interface BridgedRequest {
   readonly method: string;

@@ -5,10 +5,10 @@
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
-import { verifiedCommonName } from "../../../base/tls/tls-gate.ts";
-import { refusalOf, type BrowserAccessRules } from "../../../base/platform/web-visitors.ts";
+import { verifiedCommonName } from "../../../base/tls/tls-acceptor.ts";
+import { refusalOf, type BrowserAccessRules } from "../../../base/platform/browser-access.ts";
 import { errorText, type HttpHandler, type Upgrade } from "./reply.ts";
-import { handoffServer } from "../../../base/platform/node/handed-server.ts";
+import { handoffServer } from "../../../base/platform/node/handoff-server.ts";
 
 export interface Http1Options {
   /** allowed origins; "*" or empty: any; absent: no CORS headers, and OPTIONS gets no special handling */

@@ -1,6 +1,6 @@
 /** etcdserverpb.Maintenance (etcd server/etcdserver/api/v3rpc/maintenance.go). */
 import { createHash } from "node:crypto";
-import { readAhead } from "../../../base/platform/ahead.ts";
+import { readAhead } from "../../../base/platform/read-ahead.ts";
 import { EtcdError } from "../../../base/proto/errors.ts";
 import {
   AlarmRequest_AlarmAction,

@@ -15,7 +15,7 @@ import type { Event } from "../../../base/proto/gen/mvccpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
 import type { WatchTimes } from "../metrics/watch-times.ts";
 import { headerAt } from "./header.ts";
-import { LOOKUPS_PER_TURN, type WatchEncoder } from "./watch-bytes.ts";
+import { LOOKUPS_PER_TURN, type WatchEncoder } from "./watch-encoder.ts";
 
 /** Watch ID of responses that belong to no watcher. */
 const NO_WATCH_ID = -1;

@@ -4,7 +4,7 @@ import { type WatchRequest, WatchService } from "../../../base/proto/gen/etcdser
 import type { Log } from "../../server/log.ts";
 import type { WatchTimes } from "../metrics/watch-times.ts";
 import type { ServiceBuilder } from "../service-builder.ts";
-import { WatchEncoder } from "./watch-bytes.ts";
+import { WatchEncoder } from "./watch-encoder.ts";
 import { WatchSession } from "./watch-session.ts";
 
 export interface WatchLimits {

@@ -1,6 +1,6 @@
 /** Authenticates and authorizes v2 API requests (etcd 3.4 etcdserver/api/v2http/client_auth.go). */
 import type { IncomingMessage } from "node:http";
-import { verifiedChainNames } from "../../../base/tls/tls-gate.ts";
+import { verifiedChainNames } from "../../../base/tls/tls-acceptor.ts";
 import { allowsKey, AuthError, GUEST_ROLE, ROOT_ROLE, type User } from "./auth-records.ts";
 import type { V2AuthStore } from "./auth-store.ts";
 

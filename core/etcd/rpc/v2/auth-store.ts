@@ -7,7 +7,7 @@ import { createHash, timingSafeEqual } from "node:crypto";
 import { V2_PREFIX } from "../../mvcc/v2-range.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { EtcdServer, RequestContext } from "../../server/api.ts";
-import { PasswordWorker } from "../../server/password-worker.ts";
+import { PasswordWorker } from "../../server/requests/password-worker.ts";
 import {
   authError,
   changedRole,

@@ -2,7 +2,7 @@
  * Serves `kubectl exec` over a WebSocket. The command sees the container's files and programs, as with `crictl exec`.
  */
 import type { RawData, WebSocket } from "ws";
-import { execInContainer } from "../../../userland/commands/container-exec.ts";
+import { execInContainer } from "../../../userland/commands/containers/container-exec.ts";
 import { ContainerError, type ContainerControl } from "../../../userland/containers.ts";
 import { ShellSession } from "../../../userland/shell-session.ts";
 import { TerminalSession } from "../../../userland/terminal-session.ts";

@@ -3,8 +3,8 @@
  * Pure.
  */
 import type { KubeObject } from "../../schema/index.ts";
-import { numberAt, textAt } from "../../server/kube-object.ts";
-import { isMirror } from "../../server/strategies.ts";
+import { numberAt, textAt } from "../../server/objects/kube-object.ts";
+import { isMirror } from "../../server/registry/strategies.ts";
 import { filterFailure, type NodeInfo, score, type Volumes } from "./fit.ts";
 
 export type Decision = { readonly node: string } | { readonly why: string; readonly victims?: readonly KubeObject[] };

@@ -3,9 +3,9 @@
  * messages). Pure.
  */
 import type { KubeObject } from "../../schema/index.ts";
-import { amountIn, containersOf, podAmount, sum } from "../../server/amounts.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../../server/kube-object.ts";
-import { matchesLabels, selectorOf } from "../../server/selectors.ts";
+import { amountIn, containersOf, podAmount, sum } from "../../server/objects/amounts.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
+import { matchesLabels, selectorOf } from "../../server/objects/selectors.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
 
 /** A node with the pods that are on it, or on their way there. */

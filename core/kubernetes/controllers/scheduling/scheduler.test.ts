@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, expect, it } from "vitest";
 import { nodeClock as clock } from "../../../base/platform/node/clock.ts";
 import type { Api } from "../../server/api.ts";
-import { conditionOf } from "../../server/conditions.ts";
-import { PLAIN_DELETE } from "../../server/delete-options.ts";
-import { textAt } from "../../server/kube-object.ts";
+import { conditionOf } from "../../server/objects/conditions.ts";
+import { PLAIN_DELETE } from "../../server/http/delete-options.ts";
+import { textAt } from "../../server/objects/kube-object.ts";
 import { memoryApi, TESTER } from "../../server/testing/memory-api.ts";
 import { Cluster } from "../cluster.ts";
-import { InProcessApiAccess } from "../inner-door.ts";
+import { InProcessApiAccess } from "../in-process-access.ts";
 import { SCHEDULED, Scheduler } from "./scheduler.ts";
 
 let api: Api;

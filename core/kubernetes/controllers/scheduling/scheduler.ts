@@ -1,8 +1,8 @@
 /** The scheduler: assigns a node to each unscheduled pod, highest priority first. */
 import type { KubeObject } from "../../schema/index.ts";
-import { bound } from "../../server/binding.ts";
-import { conditionOf, withStatusCondition } from "../../server/conditions.ts";
-import { listAt, textAt } from "../../server/kube-object.ts";
+import { bound } from "../../server/registry/binding.ts";
+import { conditionOf, withStatusCondition } from "../../server/objects/conditions.ts";
+import { listAt, textAt } from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isPodTerminal, isActive } from "../pods.ts";
 import { claimsOf, NO_PROVISIONER, volumeFor } from "../volumes.ts";

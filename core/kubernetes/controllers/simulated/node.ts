@@ -3,9 +3,9 @@
  * simulated.
  */
 import { KUBERNETES_VERSION } from "../../../base/platform/kubernetes-versions.ts";
-import { isReady, withCondition } from "../../server/conditions.ts";
-import { type JsonMap, listAt, microTimeText } from "../../server/kube-object.ts";
-import { SIMULATED_RUNTIME } from "../../server/pod-log.ts";
+import { isReady, withCondition } from "../../server/objects/conditions.ts";
+import { type JsonMap, listAt, microTimeText } from "../../server/objects/kube-object.ts";
+import { SIMULATED_RUNTIME } from "../../server/registry/pod-log.ts";
 import type { Cluster } from "../cluster.ts";
 import { NODE_LEASE_S, NODE_LEASES } from "../nodes.ts";
 

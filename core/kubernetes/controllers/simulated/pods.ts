@@ -4,9 +4,9 @@
  */
 import type { KubeObject } from "../../schema/index.ts";
 import { ApiError } from "../../server/api-error.ts";
-import { conditionOf } from "../../server/conditions.ts";
-import { at, type JsonMap, listAt, sameJson, textAt } from "../../server/kube-object.ts";
-import { isMirror } from "../../server/strategies.ts";
+import { conditionOf } from "../../server/objects/conditions.ts";
+import { at, type JsonMap, listAt, sameJson, textAt } from "../../server/objects/kube-object.ts";
+import { isMirror } from "../../server/registry/strategies.ts";
 import type { Cluster } from "../cluster.ts";
 import { isNodeUnreachable } from "../nodes.ts";
 import { isPodTerminal, isActive } from "../pods.ts";

@@ -1,7 +1,7 @@
 /** Finds the ConfigMaps and Secrets that a pod references, and gives the kubelet's message if one is missing. */
 import type { KubeObject } from "../../schema/index.ts";
-import { containersOf } from "../../server/amounts.ts";
-import { at, type JsonMap, listAt, textAt } from "../../server/kube-object.ts";
+import { containersOf } from "../../server/objects/amounts.ts";
+import { at, type JsonMap, listAt, textAt } from "../../server/objects/kube-object.ts";
 import type { PodEnvironment } from "./status.ts";
 
 /** @returns undefined where there is none in the pod's namespace */

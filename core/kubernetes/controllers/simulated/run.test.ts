@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { KubeObject } from "../../schema/index.ts";
-import { type JsonMap, listAt, textAt } from "../../server/kube-object.ts";
-import { PRINTERS } from "../../server/printers.ts";
+import { type JsonMap, listAt, textAt } from "../../server/objects/kube-object.ts";
+import { PRINTERS } from "../../server/printing/printers.ts";
 import { pullProblem } from "./images.ts";
 import { missingReferences } from "./references.ts";
 import { runOf } from "./run.ts";

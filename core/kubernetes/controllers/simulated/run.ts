@@ -2,7 +2,7 @@
  * Predicts the behavior of a simulated container from obvious patterns in its spec: how long its command sleeps, its
  * exit code, and probes that cannot succeed. Anything else is assumed to succeed. Pure.
  */
-import { at, type JsonMap, listAt, numberAt, textAt } from "../../server/kube-object.ts";
+import { at, type JsonMap, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { officialName } from "./images.ts";
 
 /** Of a command that does not sleep. */

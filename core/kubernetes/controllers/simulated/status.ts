@@ -3,9 +3,9 @@
  * spec. Pure.
  */
 import type { KubeObject } from "../../schema/index.ts";
-import { conditionOf, withCondition } from "../../server/conditions.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/kube-object.ts";
-import { SIMULATED_RUNTIME } from "../../server/pod-log.ts";
+import { conditionOf, withCondition } from "../../server/objects/conditions.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/objects/kube-object.ts";
+import { SIMULATED_RUNTIME } from "../../server/registry/pod-log.ts";
 import { pullProblem } from "./images.ts";
 import { failureOf, runOf } from "./run.ts";
 

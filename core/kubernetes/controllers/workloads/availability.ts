@@ -1,7 +1,7 @@
 /** A pod is available once it has been ready for its workload's minReadySeconds. Pure. */
 import type { KubeObject } from "../../schema/index.ts";
-import { conditionOf, isReady } from "../../server/conditions.ts";
-import { numberAt, textAt } from "../../server/kube-object.ts";
+import { conditionOf, isReady } from "../../server/objects/conditions.ts";
+import { numberAt, textAt } from "../../server/objects/kube-object.ts";
 
 /** 0: it is; Infinity: it is not even ready. */
 function msUntilAvailable(set: KubeObject, pod: KubeObject, now: number): number {

@@ -1,5 +1,5 @@
 /** Helpers for the pod counts in specs and statuses. Pure. */
-import type { JsonMap } from "../../server/kube-object.ts";
+import type { JsonMap } from "../../server/objects/kube-object.ts";
 
 /** "25%" or 1, of so many. */
 export function share(value: unknown, of: number, up: boolean): number {

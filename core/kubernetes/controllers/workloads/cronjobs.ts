@@ -11,7 +11,7 @@ import {
   sameJson,
   textAt,
   timeText,
-} from "../../server/kube-object.ts";
+} from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isFinished } from "./jobs.ts";
 import { ownerOf } from "../pods.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import type { KubeObject } from "../../schema/index.ts";
-import type { JsonMap } from "../../server/kube-object.ts";
+import type { JsonMap } from "../../server/objects/kube-object.ts";
 import { planDaemons, podFor } from "./daemon-plan.ts";
 import { templateHash } from "../pods.ts";
 

@@ -1,7 +1,7 @@
 /** Computes which pods a DaemonSet creates and deletes, and its status (kubernetes pkg/controller/daemon). Pure. */
 import type { KubeObject } from "../../schema/index.ts";
-import { isReady } from "../../server/conditions.ts";
-import { at, type JsonMap, listAt, sameJson, textAt } from "../../server/kube-object.ts";
+import { isReady } from "../../server/objects/conditions.ts";
+import { at, type JsonMap, listAt, sameJson, textAt } from "../../server/objects/kube-object.ts";
 import { isPodTerminal, podFrom } from "../pods.ts";
 import { matchesNodeAffinity, isNodeEligible } from "../scheduling/fit.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";

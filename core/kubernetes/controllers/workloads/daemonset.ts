@@ -1,6 +1,6 @@
 /** DaemonSets: one pod on each node (kubernetes pkg/controller/daemon). */
 import type { KubeObject } from "../../schema/index.ts";
-import { sameJson } from "../../server/kube-object.ts";
+import { sameJson } from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { msUntilNext } from "./availability.ts";
 import { HASH, planDaemons, podFor } from "./daemon-plan.ts";

@@ -1,6 +1,6 @@
 /** Computes the next replica count of each ReplicaSet of a Deployment (kubernetes pkg/controller/deployment). Pure. */
 import type { KubeObject } from "../../schema/index.ts";
-import { at, numberAt, textAt } from "../../server/kube-object.ts";
+import { at, numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { share } from "./counts.ts";
 
 export const REVISION = "deployment.kubernetes.io/revision";

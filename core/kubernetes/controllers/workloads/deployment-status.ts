@@ -1,7 +1,7 @@
 /** Computes a Deployment's status: its replica counts and its Available and Progressing conditions. Pure. */
 import type { KubeObject } from "../../schema/index.ts";
-import { conditionOf } from "../../server/conditions.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/kube-object.ts";
+import { conditionOf } from "../../server/objects/conditions.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/objects/kube-object.ts";
 import { positive } from "./counts.ts";
 import { availableOf, rolloutLimitsOf, replicasOf, sum, desiredReplicasOf } from "./deployment-scales.ts";
 

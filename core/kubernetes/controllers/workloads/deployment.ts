@@ -3,7 +3,7 @@
  * pkg/controller/deployment).
  */
 import type { KubeObject } from "../../schema/index.ts";
-import { at, isPlainObject, type JsonMap, numberAt, sameJson } from "../../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, numberAt, sameJson } from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isPodTerminal, ownerOf, templateHash } from "../pods.ts";
 import {

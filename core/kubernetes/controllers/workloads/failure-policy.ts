@@ -1,7 +1,7 @@
 /** Evaluates a Job's podFailurePolicy for a failed pod (kubernetes pkg/controller/job/pod_failure_policy.go). Pure. */
 import type { KubeObject } from "../../schema/index.ts";
-import { conditionOf } from "../../server/conditions.ts";
-import { at, listAt, numberAt, textAt } from "../../server/kube-object.ts";
+import { conditionOf } from "../../server/objects/conditions.ts";
+import { at, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
 
 export interface Verdict {
   /** FailJob, Ignore or Count */

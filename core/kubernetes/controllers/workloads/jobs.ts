@@ -13,9 +13,9 @@ import {
   sameJson,
   textAt,
   timeText,
-} from "../../server/kube-object.ts";
+} from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
-import { isReady } from "../../server/conditions.ts";
+import { isReady } from "../../server/objects/conditions.ts";
 import { isPodTerminal, podFrom } from "../pods.ts";
 import { type Verdict, verdictOn } from "./failure-policy.ts";
 

@@ -4,10 +4,10 @@
  * of service, and a workload recreated after --cascade=orphan adopts its old pods.
  */
 import { type KubeObject, type OwnerReference } from "../../schema/index.ts";
-import { at } from "../../server/kube-object.ts";
-import { matchesLabels, ownPods } from "../../server/selectors.ts";
+import { at } from "../../server/objects/kube-object.ts";
+import { matchesLabels, ownPods } from "../../server/objects/selectors.ts";
 import type { Cluster } from "../cluster.ts";
-import type { Labels } from "../mirror.ts";
+import type { Labels } from "../object-cache.ts";
 import { controllerOf, ownerOf } from "../pods.ts";
 
 const GROUPS = { pods: "", replicasets: "apps", controllerrevisions: "apps" } as const;

@@ -3,10 +3,10 @@
  * pkg/controller/replicaset).
  */
 import type { KubeObject } from "../../schema/index.ts";
-import { conditionOf, isReady } from "../../server/conditions.ts";
-import { at, numberAt, sameJson } from "../../server/kube-object.ts";
+import { conditionOf, isReady } from "../../server/objects/conditions.ts";
+import { at, numberAt, sameJson } from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
-import type { Labels } from "../mirror.ts";
+import type { Labels } from "../object-cache.ts";
 import { podsToDelete, isActive, podFrom } from "../pods.ts";
 import { isAvailable, msUntilNext } from "./availability.ts";
 import { positive } from "./counts.ts";

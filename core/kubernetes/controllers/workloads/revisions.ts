@@ -4,7 +4,7 @@
  * newest.
  */
 import { applyDefaults, type KubeObject, readObject, ShapeError } from "../../schema/index.ts";
-import { at, isPlainObject, type JsonMap, numberAt, sameJson, textAt } from "../../server/kube-object.ts";
+import { at, isPlainObject, type JsonMap, numberAt, sameJson, textAt } from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { ownerOf, templateHash } from "../pods.ts";
 import { claim } from "./ownership.ts";

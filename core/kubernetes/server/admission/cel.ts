@@ -3,7 +3,7 @@
  * webhooks. The library is loaded on first use.
  */
 import type { Cause } from "../api-error.ts";
-import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 
 export type Evaluate = (expression: string, variables: JsonMap) => unknown;
 

@@ -1,9 +1,9 @@
 /**
  * Allows a claim to be expanded only if its storage class permits it (admission plugin PersistentVolumeClaimResize).
  */
-import { amountIn, ZERO_QUANTITY } from "../amounts.ts";
+import { amountIn, ZERO_QUANTITY } from "../objects/amounts.ts";
 import { forbidden } from "../api-error.ts";
-import { at, textAt } from "../kube-object.ts";
+import { at, textAt } from "../objects/kube-object.ts";
 import type { Lookups, Write } from "./write.ts";
 
 const sizeOf = (claim: unknown): bigint => (amountIn(at(claim, "spec.resources.requests"), "storage") ?? ZERO_QUANTITY).nanos;

@@ -4,14 +4,14 @@
  */
 import { subjectOf } from "../../../base/tls/requests.ts";
 import type { KubeObject } from "../../schema/index.ts";
-import { containersOf } from "../amounts.ts";
+import { containersOf } from "../objects/amounts.ts";
 import { goBytes } from "../../schema/go-text.ts";
 import { ApiError, forbidden, invalid, notFound } from "../api-error.ts";
-import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 import { isEvent, typeName } from "../served-type.ts";
-import { requestIn, SIGNING_REQUESTS } from "../signing-requests.ts";
-import { isMirror, part, qosClass } from "../strategies.ts";
-import type { Admission } from "../writes.ts";
+import { requestIn, SIGNING_REQUESTS } from "../registry/signing-requests.ts";
+import { isMirror, part, qosClass } from "../registry/strategies.ts";
+import type { Admission } from "../registry/writes.ts";
 import { brokenRules } from "./cel.ts";
 import { checkResize } from "./claim-resize.ts";
 import { checkLimits, applyDefaultLimits } from "./limit-range.ts";

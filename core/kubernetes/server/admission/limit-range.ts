@@ -3,10 +3,10 @@
  * LimitRanger). Pure.
  */
 import type { KubeObject, Quantity } from "../../schema/index.ts";
-import { amountIn, amountText, containersOf, podAmount } from "../amounts.ts";
+import { amountIn, amountText, containersOf, podAmount } from "../objects/amounts.ts";
 import { forbidden } from "../api-error.ts";
-import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
-import { part } from "../strategies.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
+import { part } from "../registry/strategies.ts";
 import { aggregate, type Write } from "./write.ts";
 
 type Amounts = (which: "requests" | "limits", name: string) => Quantity | undefined;

@@ -4,9 +4,9 @@
  */
 import type { KubeObject } from "../../schema/index.ts";
 import { forbidden } from "../api-error.ts";
-import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 import type { ServedType } from "../served-type.ts";
-import { isMirror, part } from "../strategies.ts";
+import { isMirror, part } from "../registry/strategies.ts";
 
 export interface AccountDependencies {
   serviceAccount(namespace: string, name: string): Promise<KubeObject | undefined>;

@@ -1,9 +1,9 @@
 /** Sets a pod's priority from its PriorityClass (admission plugin Priority). */
 import type { KubeObject } from "../../schema/index.ts";
 import { forbidden } from "../api-error.ts";
-import { type JsonMap, numberAt, textAt } from "../kube-object.ts";
+import { type JsonMap, numberAt, textAt } from "../objects/kube-object.ts";
 import type { ServedType } from "../served-type.ts";
-import { part } from "../strategies.ts";
+import { part } from "../registry/strategies.ts";
 
 export interface PriorityDependencies {
   priorityClasses(): Promise<readonly KubeObject[]>;

@@ -3,9 +3,9 @@
  * (admission plugin PodSecurity). Pure.
  */
 import type { KubeObject } from "../../schema/index.ts";
-import { containersOf } from "../amounts.ts";
+import { containersOf } from "../objects/amounts.ts";
 import { forbidden } from "../api-error.ts";
-import { at, isPlainObject, type JsonMap, listAt, textAt } from "../kube-object.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 import type { Write } from "./write.ts";
 
 /** @returns what is wrong; false: nothing */

@@ -3,8 +3,8 @@
  * pkg/quota/v1/evaluator). Pure.
  */
 import type { KubeObject, Quantity } from "../../schema/index.ts";
-import { amountIn, amountText, counted, ZERO_QUANTITY, podAmount, sum } from "../amounts.ts";
-import { at, listAt, textAt } from "../kube-object.ts";
+import { amountIn, amountText, counted, ZERO_QUANTITY, podAmount, sum } from "../objects/amounts.ts";
+import { at, listAt, textAt } from "../objects/kube-object.ts";
 
 const COUNTS = [
   "pods",

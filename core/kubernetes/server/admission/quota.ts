@@ -4,9 +4,9 @@
  * usage after deletions.
  */
 import type { KubeObject, Quantity } from "../../schema/index.ts";
-import { amountIn, amountText, containersOf, sum } from "../amounts.ts";
+import { amountIn, amountText, containersOf, sum } from "../objects/amounts.ts";
 import { forbidden } from "../api-error.ts";
-import { at, type JsonMap, textAt } from "../kube-object.ts";
+import { at, type JsonMap, textAt } from "../objects/kube-object.ts";
 import { computeOf, countedBy, isInScope, usageOf, usedOf } from "./quota-usage.ts";
 import type { Lookups, Write } from "./write.ts";
 

@@ -2,10 +2,10 @@
 import { isIP } from "node:net";
 import type { KubeObject } from "../../schema/index.ts";
 import { type ApiError, internalError, invalid } from "../api-error.ts";
-import type { ClusterIps } from "../cluster-ips.ts";
-import { isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../kube-object.ts";
-import type { NodePorts } from "../node-ports.ts";
-import { part } from "../strategies.ts";
+import type { ClusterIps } from "../registry/cluster-ips.ts";
+import { isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../objects/kube-object.ts";
+import type { NodePorts } from "../registry/node-ports.ts";
+import { part } from "../registry/strategies.ts";
 import type { Lookups, Write } from "./write.ts";
 
 export interface AddressDependencies extends Lookups {

@@ -5,8 +5,8 @@
  */
 import { jsonPatch, type KubeObject } from "../../schema/index.ts";
 import { ApiError, internalError } from "../api-error.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../kube-object.ts";
-import { matchesLabels, selectorOf } from "../selectors.ts";
+import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../objects/kube-object.ts";
+import { matchesLabels, selectorOf } from "../objects/selectors.ts";
 import { evaluator, typed } from "./cel.ts";
 import type { Lookups, Write } from "./write.ts";
 import { jsonValue } from "../../schema/json-text.ts";

@@ -1,8 +1,8 @@
 /** A write request as admission sees it, and the lookups that admission can make in the rest of the server. */
 import type { KubeObject } from "../../schema/index.ts";
-import type { Modify } from "../resource-store.ts";
+import type { Modify } from "../storage/resource-store.ts";
 import type { ServedType } from "../served-type.ts";
-import type { WriteContext } from "../writes.ts";
+import type { WriteContext } from "../registry/writes.ts";
 
 export interface Write {
   readonly operation: "CREATE" | "UPDATE" | "DELETE";

@@ -1,10 +1,10 @@
 /** The API on an in-memory store, with deterministic IDs and randomness. */
 import type { Clock } from "../../../base/platform/clock.ts";
 import { Api, type ApiOptions } from "../api.ts";
-import { ClusterIps } from "../cluster-ips.ts";
-import { noEncryption } from "../encryption-config.ts";
+import { ClusterIps } from "../registry/cluster-ips.ts";
+import { noEncryption } from "../storage/encryption-config.ts";
 import type { Kinds } from "../kinds.ts";
-import type { WriteContext } from "../writes.ts";
+import type { WriteContext } from "../registry/writes.ts";
 import { MemoryStore } from "./memory-store.ts";
 import { plainKinds } from "./plain-kinds.ts";
 

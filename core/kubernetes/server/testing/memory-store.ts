@@ -7,7 +7,7 @@ import {
   type Page,
   StoreError,
   type Written,
-} from "../key-value-store.ts";
+} from "../storage/key-value-store.ts";
 
 interface Watching {
   readonly prefix: string;

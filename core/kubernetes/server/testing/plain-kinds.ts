@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from "../../schema/index.ts";
 import type { Kinds } from "../kinds.ts";
-import { isPlainObject, type JsonMap } from "../kube-object.ts";
+import { isPlainObject, type JsonMap } from "../objects/kube-object.ts";
 
 function merge(original: unknown, patch: unknown): unknown {
   if (!isPlainObject(patch)) return patch;

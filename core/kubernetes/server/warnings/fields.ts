@@ -1,8 +1,8 @@
 /**
  * Checks that the warnings of several kinds share. A path is the field that the warning names; "" is the object itself.
  */
-import { amountIn, amountText } from "../amounts.ts";
-import { at, isPlainObject, listAt, textAt } from "../kube-object.ts";
+import { amountIn, amountText } from "../objects/amounts.ts";
+import { at, isPlainObject, listAt, textAt } from "../objects/kube-object.ts";
 
 export type Warnings = Iterable<string>;
 /** What to say of each name that is out of date. */

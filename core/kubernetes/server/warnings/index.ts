@@ -4,7 +4,7 @@
  */
 import { checkPair, TlsError } from "../../../base/tls/tls-info.ts";
 import type { KubeObject } from "../../schema/index.ts";
-import { at, isPlainObject, listAt, sameJson, textAt } from "../kube-object.ts";
+import { at, isPlainObject, listAt, sameJson, textAt } from "../objects/kube-object.ts";
 import { type ServedType, typeName } from "../served-type.ts";
 import {
   annotationsIn,

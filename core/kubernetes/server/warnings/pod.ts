@@ -2,7 +2,7 @@
  * Warnings for fields of a pod or pod template that are valid but deprecated or probably unintended (kubernetes
  * pkg/api/pod, warnings).
  */
-import { at, numberAt, textAt } from "../kube-object.ts";
+import { at, numberAt, textAt } from "../objects/kube-object.ts";
 import {
   annotationsIn,
   below,

@@ -3,8 +3,8 @@ import { posix } from "node:path";
 import type { FileRegion } from "../../../contract/file-faults.ts";
 import { kindOf } from "../../disk/data-dir.ts";
 import { WalRecords } from "../../disk/wal-records.ts";
-import { readAt, findDamageTarget } from "../../disk/weak-spots.ts";
-import type { SimulatedHost } from "../../../hosts/lab-host.ts";
+import { readAt, findDamageTarget } from "../../disk/damage-targets.ts";
+import type { SimulatedHost } from "../../../hosts/simulated-host.ts";
 import { existing, type DamagePlan } from "./damage.ts";
 
 /** This many bytes before the flipped bit must be unchanged for the undo to apply. */

@@ -1,7 +1,7 @@
 /** Replaces a member's certificates with identical ones that expired yesterday. */
 import { readFileSync } from "node:fs";
 import { expiredCopy } from "../../../base/tls/expired-copy.ts";
-import { CommandError } from "../../../contract/host.ts";
+import { CommandError } from "../../../contract/backend.ts";
 import { type DamagePlanner, existing } from "./damage.ts";
 
 export const damage: DamagePlanner = (host, now) => {

@@ -3,8 +3,8 @@
  * core/contract/host-faults.
  */
 import { existsSync } from "node:fs";
-import { CommandError } from "../../../contract/host.ts";
-import type { SimulatedHost } from "../../../hosts/lab-host.ts";
+import { CommandError } from "../../../contract/backend.ts";
+import type { SimulatedHost } from "../../../hosts/simulated-host.ts";
 
 /** One change to a file. `real` is its path on the user's computer. */
 export type FileChange =

@@ -1,9 +1,9 @@
 /** Simulates a crash during a write: the end of the last WAL write is zeroed, starting at a sector boundary. */
 import { readdirSync } from "node:fs";
 import { posix } from "node:path";
-import { CommandError } from "../../../contract/host.ts";
+import { CommandError } from "../../../contract/backend.ts";
 import { WalRecords } from "../../disk/wal-records.ts";
-import { lastWrite, readAt } from "../../disk/weak-spots.ts";
+import { lastWrite, readAt } from "../../disk/damage-targets.ts";
 import { type DamagePlanner, existing } from "./damage.ts";
 
 export const damage: DamagePlanner = async (host) => {

@@ -8,7 +8,7 @@ import type { SecureVersion } from "node:tls";
 import type { ChannelOptions } from "../../../etcd/client/index.ts";
 import { type MemberOptions, startProxy } from "../../../etcd/grpc-proxy/serve-proxy.ts";
 import type { AddressBook, HostAddressBook } from "../../../base/platform/address-book.ts";
-import { systemCas } from "../../../base/tls/authorities.ts";
+import { systemCas } from "../../../base/tls/trust-store.ts";
 import { cipherSuiteProblem } from "../../../base/tls/cipher-suites.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { describe, isEmpty, noTls, readPair, readTlsFile, TlsError, type TlsInfo } from "../../../base/tls/tls-info.ts";

@@ -2,12 +2,12 @@
  * snapshot save, plus status and restore as in etcd 3.5: those two delegate to etcdutl and print 3.5's deprecation
  * notice.
  */
-import { goError } from "../../../base/platform/system-words.ts";
+import { goError } from "../../../base/platform/errno-text.ts";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { Code, goStatusText, StatusError } from "../../../base/proto/errors.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";
 import { humanBytes } from "../../go/text.ts";
-import { entryPath } from "../../own-path.ts";
+import { entryPath } from "../../entry-path.ts";
 import type { ProgramIo } from "../../program.ts";
 import { clientLogText, connected } from "../connection.ts";
 import { logLine } from "../globals.ts";

@@ -4,7 +4,7 @@ import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import type { Codec } from "../../../base/proto/wire.ts";
 import { goQuote } from "../../go/quote.ts";
-import type { PrintableResult } from "./answer.ts";
+import type { PrintableResult } from "./result.ts";
 
 type Headed = { readonly header: pb.ResponseHeader | undefined };
 

@@ -3,7 +3,7 @@ import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { ExitError } from "../../cobra/command.ts";
 import { goQuote } from "../../go/quote.ts";
-import type { PrintableResult, PrintOptions } from "./answer.ts";
+import type { PrintableResult, PrintOptions } from "./result.ts";
 
 export function printFields(answer: PrintableResult, options: PrintOptions): Buffer {
   const lines: string[] = [];

@@ -4,7 +4,7 @@ import type { FlagSet } from "../../cobra/flags.ts";
 import { ExitError } from "../../cobra/command.ts";
 import { asciiTable } from "../../go/text.ts";
 import type { ProgramIo } from "../../program.ts";
-import type { PrintableResult } from "./answer.ts";
+import type { PrintableResult } from "./result.ts";
 import { printFields } from "./fields.ts";
 import { printJson } from "./json.ts";
 import {
@@ -19,7 +19,7 @@ import {
 } from "./rows.ts";
 import { printSimple } from "./simple.ts";
 
-export type { PrintableResult, EndpointHealth } from "./answer.ts";
+export type { PrintableResult, EndpointHealth } from "./result.ts";
 
 function printTable(answer: PrintableResult): Buffer {
   switch (answer.kind) {

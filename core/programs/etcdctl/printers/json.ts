@@ -5,7 +5,7 @@
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { Event } from "../../../base/proto/gen/mvccpb.ts";
 import type { Codec, FieldInfo } from "../../../base/proto/wire.ts";
-import type { PrintableResult, PrintOptions } from "./answer.ts";
+import type { PrintableResult, PrintOptions } from "./result.ts";
 
 function goString(text: string): string {
   return JSON.stringify(text).replace(

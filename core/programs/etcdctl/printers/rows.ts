@@ -1,7 +1,7 @@
 /** Rows shared by the `simple` (comma-separated) and `table` formats (etcd etcdctl/ctlv3/command/printer.go). */
 import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { humanBytes } from "../../go/text.ts";
-import type { EndpointHealth } from "./answer.ts";
+import type { EndpointHealth } from "./result.ts";
 
 export const memberHeader = ["ID", "Status", "Name", "Peer Addrs", "Client Addrs", "Is Learner"];
 

@@ -2,7 +2,7 @@
 import type * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import { endpointHashRows, endpointStatusRows, memberRows } from "./rows.ts";
-import type { PrintableResult, PrintOptions } from "./answer.ts";
+import type { PrintableResult, PrintOptions } from "./result.ts";
 
 const id16 = (id: bigint): string => BigInt.asUintN(64, id).toString(16).padStart(16);
 const lease16 = (id: bigint): string => BigInt.asUintN(64, id).toString(16).padStart(16, "0");

@@ -3,7 +3,7 @@ import { type IncomingMessage, type RequestOptions, request, STATUS_CODES } from
 import { type SecureTarget, TlsAgent } from "../../../base/tls/tls-agent.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { noTls } from "../../../base/tls/tls-info.ts";
-import { tlsErrorText } from "../../../base/tls/tls-words.ts";
+import { tlsErrorText } from "../../../base/tls/tls-errors.ts";
 import type { ProgramIo } from "../../program.ts";
 import { memberRefusal } from "../../../base/platform/stored-addresses.ts";
 

@@ -1,7 +1,7 @@
 /** The CoreDNS and kube-proxy add-ons. Their objects match kubeadm's, and their pods are simulated. */
 import { parse } from "yaml";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
-import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
+import type { JsonMap } from "../../../kubernetes/server/objects/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import {
   clusterServer,
@@ -12,7 +12,7 @@ import {
   serviceAddress,
 } from "../configuration.ts";
 import { patched } from "../files/patches.ts";
-import type { KubeadmHost } from "../machine.ts";
+import type { KubeadmHost } from "../host.ts";
 import { type Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";
 
 const LINUX = { "kubernetes.io/os": "linux" };

@@ -5,7 +5,7 @@
 import { ApiError } from "../../../kubernetes/server/api-error.ts";
 import { CLUSTER_ADMINS } from "../configuration.ts";
 import { ADMIN_CONFIG, kubeconfigPath } from "../files/certificates.ts";
-import { KubeadmError, type KubeadmHost } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../host.ts";
 import { Api, clusterBinding, groups } from "./api.ts";
 
 /** @throws KubeadmError */

@@ -4,9 +4,9 @@ import { KubeClient, MERGE_PATCH, pathOf, NO_RESPONSE } from "../../../kubernete
 import { type Access, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import { type KubeObject, RESOURCES } from "../../../kubernetes/schema/index.ts";
 import { ApiError } from "../../../kubernetes/server/api-error.ts";
-import { type JsonMap, listAt } from "../../../kubernetes/server/kube-object.ts";
+import { type JsonMap, listAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { type KubeadmHost, wrapped } from "../machine.ts";
+import { type KubeadmHost, wrapped } from "../host.ts";
 
 export const SYSTEM = "kube-system";
 const RBAC = "rbac.authorization.k8s.io";

@@ -2,7 +2,7 @@
  * Uploads and downloads the cluster and kubelet configuration, for joins and upgrades; also annotates, labels and
  * taints the node.
  */
-import { type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { type JsonMap, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import {
   API_VERSION,
@@ -12,7 +12,7 @@ import {
   NODE_TOKEN_GROUP,
   type NodeConfiguration,
 } from "../configuration.ts";
-import { KubeadmError, type KubeadmHost } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../host.ts";
 import { clusterOf, readDocuments } from "../read-configuration.ts";
 import { type Api, groups, objectOf, readers, SYSTEM } from "./api.ts";
 import { checkStored, endpointsIn } from "./stored-endpoints.ts";

@@ -7,7 +7,7 @@ import { noTls } from "../../../base/tls/tls-info.ts";
 import { type ClusterConfiguration, durationMs, type Plan } from "../configuration.ts";
 import { manifestOf, manifestPath } from "../files/manifests.ts";
 import { patched } from "../files/patches.ts";
-import { KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
+import { KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
 import { type Api, SYSTEM } from "./api.ts";
 import { hostTime } from "../../host-time.ts";
 import { checkStored } from "./stored-endpoints.ts";

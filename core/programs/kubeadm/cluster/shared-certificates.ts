@@ -3,9 +3,9 @@
  * hours.
  */
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
-import { type JsonMap } from "../../../kubernetes/server/kube-object.ts";
+import { type JsonMap } from "../../../kubernetes/server/objects/kube-object.ts";
 import { type ClusterConfiguration, NODE_TOKEN_GROUP } from "../configuration.ts";
-import { KubeadmError, type KubeadmHost } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../host.ts";
 import { type Api, groups, objectOf, readers, SYSTEM } from "./api.ts";
 import { newToken, tokenSecret } from "./tokens.ts";
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { hostAddressBook } from "../../host-address-book.ts";
-import type { KubeadmHost } from "../machine.ts";
+import type { KubeadmHost } from "../host.ts";
 import type { Api } from "./api.ts";
 import { downloadCluster } from "./configuration.ts";
 

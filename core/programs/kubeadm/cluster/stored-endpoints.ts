@@ -1,6 +1,6 @@
 /** Endpoints that kubeadm reads from the cluster, which may have been restored from a production snapshot. */
 import type { ClusterConfiguration } from "../configuration.ts";
-import { KubeadmError, type KubeadmHost } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../host.ts";
 
 export function endpointsIn({ controlPlaneEndpoint = "", etcd }: ClusterConfiguration): string[] {
   const withPort = /:\d+$/.test(controlPlaneEndpoint) ? controlPlaneEndpoint : `${controlPlaneEndpoint}:6443`;

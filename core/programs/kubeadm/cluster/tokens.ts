@@ -6,11 +6,11 @@ import { createHash, randomInt, X509Certificate } from "node:crypto";
 import { SIGNATURE_KEY, signatureOf, TOKEN_FORM, TOKEN_TYPE } from "../../../kubernetes/client/bootstrap-tokens.ts";
 import type { Access } from "../../../kubernetes/client/kubeconfig.ts";
 import type { KubeObject } from "../../../kubernetes/schema/index.ts";
-import { type JsonMap, listAt, textAt, timeText } from "../../../kubernetes/server/kube-object.ts";
+import { type JsonMap, listAt, textAt, timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import { parse } from "yaml";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { type BootstrapToken, durationMs, NODE_TOKEN_GROUP } from "../configuration.ts";
-import { KubeadmError, type KubeadmHost } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../host.ts";
 import { Api, clusterBinding, groups, objectOf, readers, SYSTEM } from "./api.ts";
 import { checkStored } from "./stored-endpoints.ts";
 

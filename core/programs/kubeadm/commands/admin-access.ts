@@ -1,9 +1,9 @@
 /** How a join phase that has no token reaches the cluster: through admin.conf. */
 import { type Access, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
-import { textAt } from "../../../kubernetes/server/kube-object.ts";
+import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { localServer, type NodeConfiguration, TEMPLATE_CONFIG } from "../configuration.ts";
 import { ADMIN_CONFIG } from "../files/certificates.ts";
-import { KubeadmError, type KubeadmHost } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../host.ts";
 import { readDocuments } from "../read-configuration.ts";
 
 /**

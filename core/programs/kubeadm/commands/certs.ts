@@ -11,7 +11,7 @@ import { newCertificateKey } from "../cluster/shared-certificates.ts";
 import { type ClusterConfiguration, clusterServer, DEFAULT_CLUSTER } from "../configuration.ts";
 import { CERTIFICATES, kubeconfigFor } from "../files/certificates.ts";
 import { certificateOf, type RenewableCertificate, renewalTargets, renew } from "../files/renewal.ts";
-import { isFailure, KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
+import { isFailure, KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
 import { documentsOf, given, nodeOf, planOf } from "../read-configuration.ts";
 import { unsupported } from "../unsupported.ts";
 import { columns, dateText, residual } from "./columns.ts";

@@ -1,11 +1,11 @@
 /** `kubeadm config`: prints defaults, validates and migrates configuration files, and lists and pulls images. */
-import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
+import type { JsonMap } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { Command } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { clusterText } from "../cluster/configuration.ts";
 import { API_VERSION, CRI_SOCKET, DEFAULT_CLUSTER, imagesOf, NODE_TOKEN_GROUP, TIMEOUTS } from "../configuration.ts";
-import { KubeadmError, type KubeadmHost } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../host.ts";
 import { runtimeProblem } from "../preflight.ts";
 import { documentsOf, planOf, readDocuments } from "../read-configuration.ts";
 import { CONFIG, flag, plain } from "./phases.ts";

@@ -1,6 +1,6 @@
 /** `kubeadm init`: sets up the first control-plane node of a cluster. */
 import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
-import { at, listAt } from "../../../kubernetes/server/kube-object.ts";
+import { at, listAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { applyDns, applyProxy } from "../cluster/addons.ts";
 import { ensureAdminBinding } from "../cluster/admin-binding.ts";
@@ -28,7 +28,7 @@ import {
   writeKubeletFlags,
   writeManifest,
 } from "../kubelet.ts";
-import { type KubeadmHost, wrapped } from "../machine.ts";
+import { type KubeadmHost, wrapped } from "../host.ts";
 import { controlPlaneChecks, etcdChecks, nodeChecks, ROOT, runChecks, printImagePull } from "../preflight.ts";
 import { documentsOf, given, planOf } from "../read-configuration.ts";
 import { INIT_PHASE_FLAGS } from "./phase-flags.ts";

@@ -1,7 +1,7 @@
 /** `kubeadm join`: adds a worker or control-plane node. */
 import { type Access, kubeconfigText } from "../../../kubernetes/client/kubeconfig.ts";
-import { isReady } from "../../../kubernetes/server/conditions.ts";
-import { at, type JsonMap, listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { isReady } from "../../../kubernetes/server/objects/conditions.ts";
+import { at, type JsonMap, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { Api } from "../cluster/api.ts";
 import { downloadCluster, downloadKubelet, markControlPlane, annotateCriSocket } from "../cluster/configuration.ts";
@@ -20,7 +20,7 @@ import {
 import { BOOTSTRAP_KUBECONFIG, KUBELET_KUBECONFIG } from "../files/kubelet.ts";
 import { COMPONENTS } from "../files/manifests.ts";
 import { awaitKubelet, restartKubelet, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
-import { KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
+import { KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
 import { controlPlaneChecks, etcdChecks, fileAbsent, nodeChecks, ROOT, runChecks, printImagePull } from "../preflight.ts";
 import { documentsOf, given, nodeOf } from "../read-configuration.ts";
 import { adminAccess } from "./admin-access.ts";

@@ -1,13 +1,13 @@
 /** Loads the cluster's configuration on a node that has joined, for the maintenance commands. */
 import { parse } from "yaml";
-import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import type { Api } from "../cluster/api.ts";
 import { downloadCluster } from "../cluster/configuration.ts";
 import type { Plan } from "../configuration.ts";
 import { KUBELET_FLAGS } from "../files/kubelet.ts";
 import { manifestPath } from "../files/manifests.ts";
-import type { KubeadmHost } from "../machine.ts";
+import type { KubeadmHost } from "../host.ts";
 import { nodeOf } from "../read-configuration.ts";
 
 /** The manifest of a static pod on this host; undefined where there is none that can be read. */

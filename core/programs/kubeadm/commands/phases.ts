@@ -1,7 +1,7 @@
 /** Commands that consist of phases, which run in order, can be skipped, or can be run individually. */
 import type { Command } from "../../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../../cobra/flags.ts";
-import { KubeadmError, KubeadmHost, wrapped } from "../machine.ts";
+import { KubeadmError, KubeadmHost, wrapped } from "../host.ts";
 import { flagsOfPhase, isBelow, type PhaseFlags } from "./phase-flags.ts";
 
 export interface Phase<Run> {

@@ -1,12 +1,12 @@
 /** `kubeadm reset`: removes a host from its cluster, and its member from etcd. */
-import { listAt, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { Api } from "../cluster/api.ts";
 import { StackedEtcd } from "../cluster/etcd.ts";
 import { CRI_SOCKET, DEFAULT_CLUSTER, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
 import { kubeconfigPath } from "../files/certificates.ts";
 import { manifestPath } from "../files/manifests.ts";
-import { isFailure, type KubeadmHost } from "../machine.ts";
+import { isFailure, type KubeadmHost } from "../host.ts";
 import { ROOT, runChecks, runtimeProblem } from "../preflight.ts";
 import { knownPlan, ownManifest } from "./known-cluster.ts";
 import { RESET_PHASE_FLAGS } from "./phase-flags.ts";

@@ -5,7 +5,7 @@ import type { FlagSet } from "../../cobra/flags.ts";
 import { Api, SYSTEM } from "../cluster/api.ts";
 import { joinCommandParts, newToken, tokenSecret } from "../cluster/tokens.ts";
 import { NODE_TOKEN_GROUP } from "../configuration.ts";
-import { KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
+import { KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
 import { columns, residual } from "./columns.ts";
 import { flag, KUBECONFIG, plain } from "./phases.ts";
 

@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import { kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { Api } from "../cluster/api.ts";
 import { COMPONENTS, manifestOf, manifestPath } from "../files/manifests.ts";
-import { KubeadmError } from "../machine.ts";
+import { KubeadmError } from "../host.ts";
 import { knownPlan } from "./known-cluster.ts";
 import { KUBECONFIG, plain } from "./phases.ts";
 

@@ -1,11 +1,11 @@
 /** Upgrades the static Pods of one control-plane node one at a time. If one fails to restart, all are rolled back. */
-import { isReady } from "../../../kubernetes/server/conditions.ts";
+import { isReady } from "../../../kubernetes/server/objects/conditions.ts";
 import { type Api, SYSTEM } from "../cluster/api.ts";
 import { durationMs, KUBERNETES_DIRECTORY, type Plan } from "../configuration.ts";
 import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../files/manifests.ts";
 import { certificateOf, renewalTargets, renew } from "../files/renewal.ts";
 import { writeManifest } from "../kubelet.ts";
-import { isFailure, KubeadmError, type KubeadmHost } from "../machine.ts";
+import { isFailure, KubeadmError, type KubeadmHost } from "../host.ts";
 import { patched } from "../files/patches.ts";
 
 const CERTIFICATES: Readonly<Record<StaticPodName, readonly string[]>> = {

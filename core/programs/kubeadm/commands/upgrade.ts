@@ -3,8 +3,8 @@
  * each other node.
  */
 import { compareReleases, KUBERNETES_RELEASES, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
-import { isReady } from "../../../kubernetes/server/conditions.ts";
-import { textAt } from "../../../kubernetes/server/kube-object.ts";
+import { isReady } from "../../../kubernetes/server/objects/conditions.ts";
+import { textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { Command } from "../../cobra/command.ts";
 import type { FlagSet } from "../../cobra/flags.ts";
 import { applyDns, applyProxy } from "../cluster/addons.ts";
@@ -15,7 +15,7 @@ import { CONTROL_PLANE, durationMs, imagesOf, type Plan, TIMEOUTS } from "../con
 import { KUBELET_KUBECONFIG } from "../files/kubelet.ts";
 import { manifestPath } from "../files/manifests.ts";
 import { writeKubeletConfig } from "../kubelet.ts";
-import { KubeadmError, type KubeadmHost, wrapped } from "../machine.ts";
+import { KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
 import { ROOT, runChecks, printImagePull } from "../preflight.ts";
 import { columns } from "./columns.ts";
 import { imageIn, knownPlan } from "./known-cluster.ts";

@@ -7,7 +7,7 @@ import {
   newPrivateKey,
   newRsaKey,
   type PrivateKey,
-} from "../../../base/tls/authority.ts";
+} from "../../../base/tls/certificate-authority.ts";
 import type { Subject } from "../../../base/tls/requests.ts";
 import { kubeconfigText, readAccess } from "../../../kubernetes/client/kubeconfig.ts";
 import {
@@ -20,7 +20,7 @@ import {
   type Plan,
   serviceAddress,
 } from "../configuration.ts";
-import { KubeadmError, type KubeadmHost } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../host.ts";
 
 export interface Certificate {
   /** as phases and `certs renew` name it */

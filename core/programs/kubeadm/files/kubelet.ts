@@ -1,5 +1,5 @@
 /** The kubelet files that kubeadm writes: the configuration that all nodes share, and the flags of one node. Pure. */
-import { isPlainObject, type JsonMap } from "../../../kubernetes/server/kube-object.ts";
+import { isPlainObject, type JsonMap } from "../../../kubernetes/server/objects/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import {
   type ClusterConfiguration,

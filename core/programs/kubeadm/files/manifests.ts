@@ -2,7 +2,7 @@
  * The static Pod manifests of the control plane. Tests compare them with upstream kubeadm byte for byte, except for
  * etcd's image and the names of two of its flags. Pure.
  */
-import type { JsonMap } from "../../../kubernetes/server/kube-object.ts";
+import type { JsonMap } from "../../../kubernetes/server/objects/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { type Component, flagsOf, imagesOf, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
 

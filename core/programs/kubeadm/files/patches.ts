@@ -2,9 +2,9 @@
 import { parse, parseAllDocuments } from "yaml";
 import { yamlValue } from "../../../base/platform/yaml-value.ts";
 import { jsonMerge, jsonPatch, strategicMerge } from "../../../kubernetes/schema/index.ts";
-import { type JsonMap, textAt } from "../../../kubernetes/server/kube-object.ts";
+import { type JsonMap, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
-import { KubeadmError, type KubeadmHost } from "../machine.ts";
+import { KubeadmError, type KubeadmHost } from "../host.ts";
 
 const TYPES = { strategic: "strategic-merge-patch", merge: "merge-patch", json: "json-patch" } as const;
 

@@ -7,7 +7,7 @@ import { partsOf } from "../../../base/tls/certificate-parts.ts";
 import { PURPOSE } from "../../../base/tls/extensions.ts";
 import { subjectOf } from "../../../base/tls/requests.ts";
 import type { ClusterConfiguration } from "../configuration.ts";
-import type { KubeadmHost } from "../machine.ts";
+import type { KubeadmHost } from "../host.ts";
 import { loadCa, CERTIFICATES, isEtcdCertificate, issue, KUBECONFIGS, kubeconfigPath } from "./certificates.ts";
 
 export interface RenewableCertificate {

@@ -13,7 +13,7 @@ import { ConnectionError, KubectlError, type Status, statusOf, StatusError } fro
 import { isPlainObject, type Json } from "../objects/json.ts";
 import { klogLine } from "./klog.ts";
 import type { Target } from "./target.ts";
-import { dialErrorText } from "../../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../../base/tls/dial-errors.ts";
 import { HttpsAgent } from "../../../base/tls/https-agent.ts";
 import { hostTime } from "../../host-time.ts";
 import { jsonValue } from "../../../kubernetes/schema/json-text.ts";

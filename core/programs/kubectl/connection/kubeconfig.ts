@@ -9,8 +9,8 @@ import { KubectlError } from "../failures.ts";
 import { byText, isPlainObject, type Json, textAt } from "../objects/json.ts";
 import { yamlText } from "../../../kubernetes/schema/yaml-text.ts";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";
-import { goErrnoText, readErrorText } from "../../../base/platform/system-words.ts";
-import { missingFileReason } from "../../why-absent.ts";
+import { goErrnoText, readErrorText } from "../../../base/platform/errno-text.ts";
+import { missingFileReason } from "../../missing-file-reason.ts";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 
 export interface Named {

@@ -9,7 +9,7 @@ import { KubectlError } from "../failures.ts";
 import { type Json, textOf } from "../objects/json.ts";
 import type { Kubeconfig, Named } from "./kubeconfig.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
-import { readErrorText } from "../../../base/platform/system-words.ts";
+import { readErrorText } from "../../../base/platform/errno-text.ts";
 
 export interface Target {
   /** without a slash at the end */

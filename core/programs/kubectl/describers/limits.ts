@@ -1,6 +1,6 @@
 /** Describes ResourceQuotas, LimitRanges, and the namespaces that contain them. */
 import { printQuantity } from "../../../kubernetes/schema/quantity.ts";
-import { amountIn, ZERO_QUANTITY } from "../../../kubernetes/server/amounts.ts";
+import { amountIn, ZERO_QUANTITY } from "../../../kubernetes/server/objects/amounts.ts";
 import { type Json, listAt, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";
 import { listAll } from "../objects/targets.ts";
 import type { Describer, Page } from "./page.ts";

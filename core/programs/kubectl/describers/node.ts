@@ -1,5 +1,5 @@
 /** Describes nodes: their status, pods and allocated resources. */
-import { amountIn, amountText, podAmount, sum } from "../../../kubernetes/server/amounts.ts";
+import { amountIn, amountText, podAmount, sum } from "../../../kubernetes/server/objects/amounts.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { isReason, StatusError } from "../failures.ts";
 import { at, type Json, mapAt, mapsAt, textAt, textOf } from "../objects/json.ts";

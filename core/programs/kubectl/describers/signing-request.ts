@@ -4,7 +4,7 @@ import { attributeName, readName } from "../../../base/tls/distinguished-name.ts
 import { EXTENSION } from "../../../base/tls/extensions.ts";
 import type { ReadRequest } from "../../../base/tls/signed.ts";
 import { humanDuration } from "../../../kubernetes/schema/durations.ts";
-import { requestIn, requestState } from "../../../kubernetes/server/signing-requests.ts";
+import { requestIn, requestState } from "../../../kubernetes/server/registry/signing-requests.ts";
 import { textAt } from "../objects/json.ts";
 import { type Describer, type Page, pairsText, timeText } from "./page.ts";
 

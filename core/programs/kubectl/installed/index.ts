@@ -9,7 +9,7 @@ import { KubectlError } from "../failures.ts";
 import { kubectl as ours } from "../index.ts";
 import { findKubectl, type Search, VARIABLE } from "./find.ts";
 import { CannotDelegateError } from "./files.ts";
-import { type DelegatedCommand, delegateCommand } from "./line.ts";
+import { type DelegatedCommand, delegateCommand } from "./command-line.ts";
 import { runInstalled } from "./run.ts";
 
 /** The oldest that Kubernetes supports with an API server of 1.32. */

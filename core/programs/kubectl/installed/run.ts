@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import type { ProgramIo, ProgramOutput } from "../../program.ts";
 import type { Target } from "../connection/target.ts";
-import type { DelegatedCommand } from "./line.ts";
+import type { DelegatedCommand } from "./command-line.ts";
 
 /** Of the user's own variables: these would lead it to their clusters, or change what a line means. */
 const NOT_INHERITED = /^(?:KUBE|(?:https?|all)_proxy$)/i;

@@ -1,9 +1,9 @@
 /** Reads and updates API objects as plain JSON, without knowing their type. */
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
-import { at, isPlainObject } from "../../../kubernetes/server/kube-object.ts";
+import { at, isPlainObject } from "../../../kubernetes/server/objects/kube-object.ts";
 
 export type { KubeObject } from "../../../kubernetes/schema/object.ts";
-export { at, isPlainObject, listAt, numberAt } from "../../../kubernetes/server/kube-object.ts";
+export { at, isPlainObject, listAt, numberAt } from "../../../kubernetes/server/objects/kube-object.ts";
 
 export type Json = Record<string, unknown>;
 

@@ -10,10 +10,10 @@ import type { Session } from "../session.ts";
 import { isPlainObject, type Json, type KubeObject, mapsAt, textAt } from "./json.ts";
 import { readdirSync, statSync } from "../../../base/platform/permissions/fs.ts";
 import type { ProgramOutput } from "../../program.ts";
-import { goError } from "../../../base/platform/system-words.ts";
+import { goError } from "../../../base/platform/errno-text.ts";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { jsonText } from "../../../kubernetes/schema/json-text.ts";
-import { KUBERNETES_YAML, objectValue } from "../../../kubernetes/server/yaml-object.ts";
+import { KUBERNETES_YAML, objectValue } from "../../../kubernetes/server/objects/yaml-object.ts";
 
 export interface Manifest {
   /** as kubectl names it: the path as typed, "STDIN" */

@@ -2,8 +2,8 @@
  * Resolves the objects that a command line refers to: `pods`, `pod web db`, `pod/web svc/db`, `-f file`, `-l app=web`,
  * `--all`. It follows kubectl's resource.Builder, including its errors.
  */
-import { parseLabelSelector } from "../../../kubernetes/server/selector-text.ts";
-import { matchesLabels } from "../../../kubernetes/server/selectors.ts";
+import { parseLabelSelector } from "../../../kubernetes/server/objects/selector-text.ts";
+import { matchesLabels } from "../../../kubernetes/server/objects/selectors.ts";
 import { ensureNamespace, type Info } from "./infos.ts";
 import { isReason, KubectlError, StatusError, throwAll } from "../failures.ts";
 import { apiVersionOf, type Mapping, pathOf } from "../connection/discovery.ts";

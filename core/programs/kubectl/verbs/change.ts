@@ -13,7 +13,7 @@ import { ALL_FLAG, FILE_FLAGS, manager, RECORD_FLAG, SAVE_FLAG, SELECTOR_FLAG, V
 import { recorded, saved } from "./last-applied.ts";
 import { change, create, patch, type PatchKind, validationOf, writeQuery } from "./write.ts";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
-import { parseObjectYaml } from "../../../kubernetes/server/yaml-object.ts";
+import { parseObjectYaml } from "../../../kubernetes/server/objects/yaml-object.ts";
 
 const scale: KubectlCommand = {
   name: "scale",

@@ -11,7 +11,7 @@ import { FILE_FLAGS, manager, RECORD_FLAG, VALIDATE_FLAG } from "./flags.ts";
 import { recorded } from "./last-applied.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
 import { patch, validationOf } from "./write.ts";
-import { parseObjectYaml } from "../../../kubernetes/server/yaml-object.ts";
+import { parseObjectYaml } from "../../../kubernetes/server/objects/yaml-object.ts";
 
 const HEAD =
   "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant failures.\n#\n";

@@ -8,7 +8,7 @@ import { at, filled, type Json, type KubeObject, mapAt, mapsAt, textAt } from ".
 import { selectedObjects } from "../objects/targets.ts";
 import { DRY_RUN_FLAG, OUTPUT_FLAGS, resultPrinter } from "../output/printer.ts";
 import type { Session } from "../session.ts";
-import { SUBJECT_FLAGS, subjectsOf } from "./create/rights.ts";
+import { SUBJECT_FLAGS, subjectsOf } from "./create/rbac.ts";
 import { ALL_FLAG, amountsOf, FILE_FLAGS, manager, pairsOf, RECORD_FLAG, SELECTOR_FLAG } from "./flags.ts";
 import { change } from "./write.ts";
 

@@ -6,7 +6,7 @@ import { existsSync, readFileSync, writeFileSync } from "../../../base/platform/
 import type { ProgramIo } from "../../../programs/program.ts";
 import { ContainerError, type ContainerControl, type ContainerRow, type PodRow } from "../../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { execInContainer } from "../container-exec.ts";
+import { execInContainer } from "./container-exec.ts";
 import { writeLog } from "./container-log.ts";
 import { age, size, table } from "./crictl-tables.ts";
 import { terminalOf } from "../shared/streams.ts";

@@ -2,7 +2,7 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ContainerControl, ContainerError } from "../../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { execInContainer } from "../container-exec.ts";
+import { execInContainer } from "./container-exec.ts";
 import { size } from "./crictl-tables.ts";
 import { terminalOf } from "../shared/streams.ts";
 import { Arguments } from "../../tools/text/getopt.ts";

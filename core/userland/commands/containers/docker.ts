@@ -5,7 +5,7 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ContainerControl, ContainerError, type ContainerRow } from "../../containers.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { execInContainer } from "../container-exec.ts";
+import { execInContainer } from "./container-exec.ts";
 import { writeLog } from "./container-log.ts";
 import { age } from "./crictl-tables.ts";
 import { terminalOf } from "../shared/streams.ts";

@@ -7,7 +7,7 @@ import type { ShellHost, ShellWorld } from "../../world.ts";
 import { ContainerError } from "../../containers.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
-import { containerOf, execInContainer } from "../container-exec.ts";
+import { containerOf, execInContainer } from "../containers/container-exec.ts";
 import { terminalOf } from "../shared/streams.ts";
 import { firstPositionalIndex } from "../../../programs/cobra/command.ts";
 import { FlagError, FlagSet } from "../../../programs/cobra/flags.ts";

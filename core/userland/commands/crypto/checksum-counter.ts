@@ -1,5 +1,5 @@
 /** Shared by cksum and sum: computes a checksum over each input as a stream. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { ShellCommand } from "../command.ts";
 import { piecesOf } from "../../tools/text/input.ts";
 import { Arguments } from "../../tools/text/getopt.ts";

@@ -1,7 +1,7 @@
 /** sha256sum, md5sum, b2sum and the other SHA variants: print and verify checksums. */
 import { createHash } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf } from "../../tools/text/input.ts";
 import { Arguments } from "../../tools/text/getopt.ts";

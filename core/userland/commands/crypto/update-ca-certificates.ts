@@ -1,6 +1,6 @@
 /** update-ca-certificates: collects the CAs that a host trusts into the bundle that its programs read. */
 import { basename } from "node:path";
-import { SYSTEM_CA_BUNDLE } from "../../../programs/trusted-authorities.ts";
+import { SYSTEM_CA_BUNDLE } from "../../../programs/system-ca-bundle.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import {
   existsSync,

@@ -1,5 +1,5 @@
 /** chmod: changes file permissions. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { maskOf } from "../shared/umask.ts";
 import { changedMode, permissionString } from "../shared/modes.ts";
@@ -7,7 +7,7 @@ import { lstatOf, statOf } from "../shared/file-lookup.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { chmodSync, lstatSync, readdirSync } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const octal = (mode: number): string => mode.toString(8).padStart(4, "0");
 

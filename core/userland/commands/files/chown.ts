@@ -1,13 +1,13 @@
 /** chown and chgrp: change a file's owner and group, for example to give a restored data directory to the etcd user. */
 import { chownSync, lstatSync, readdirSync } from "../../../base/platform/permissions/fs.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Database } from "../../accounts.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { quoted } from "../shared/quoted.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 /** -1: it stays as it is */
 export interface Ids {

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { isDirectoryAt, lstatOf, statOf } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { ToolError, type Tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { renameSync, type Stats } from "../../../base/platform/permissions/fs.ts";

@@ -4,11 +4,11 @@
  */
 import { posix } from "node:path";
 import { shownName } from "../../../base/platform/node/file-names.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { makeDirectory, maskOf } from "../shared/umask.ts";
 import { isDirectoryAt, lstatOf, statOf, targetFor, targetOf } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { keepBackup, mayReplace, TARGET_OPTIONS, type CopyPair, copyPairsOf } from "./copy-targets.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
@@ -26,7 +26,7 @@ import {
   utimesSync,
   writeFileSync,
 } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const SPEC =
   `a,archive d H L,dereference P,no-dereference p preserve:: no-preserve: r,R,recursive l,link s,symbolic-link parents x,one-file-system ` +

@@ -2,7 +2,7 @@
 import { writeAll } from "../../tools/text/write-all.ts";
 import { isStandardInput, piecesOf } from "../../tools/text/input.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { throwIfDiskFull, syncFile } from "../shared/fault-effects.ts";
 import { openWithUmask } from "../shared/umask.ts";

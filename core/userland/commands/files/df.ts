@@ -1,5 +1,5 @@
 /** df: reports disk usage. All hosts of a lab share your computer's disk. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { DISK } from "../../kernel/machine.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";

@@ -7,7 +7,7 @@ import { bytesOf, shortSize } from "../shared/sizes.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { readdirSync } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const SPEC =
   "a,all apparent-size b,bytes B,block-size: c,total d,max-depth: D,dereference-args H h,human-readable si k m L,dereference P,no-dereference l,count-links S,separate-dirs s,summarize t,threshold: x,one-file-system 0,null exclude: ";

@@ -3,7 +3,7 @@
  * your computer's disk.
  */
 import { closeSync, ftruncateSync, fstatSync } from "node:fs";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { openWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";

@@ -1,9 +1,9 @@
 /** file: detects a file's type from its first bytes. */
 import { largest } from "../../../base/platform/long-lists.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { lstatOf, statOf, targetOf } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 
 interface Kind {

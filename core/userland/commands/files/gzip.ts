@@ -3,10 +3,10 @@ import { posix } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { peekStart, GzipError, headerOf, isGzip, gzipStream, TRAILER_BYTES, gunzipStream } from "../../gzip-stream.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf, isStandardInput } from "../../tools/text/input.ts";
-import { noFollowPath } from "../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../programs/no-follow-path.ts";
 import {
   chmodSync,
   createWriteStream,

@@ -1,11 +1,11 @@
 /** install: copies files and sets their mode, as in `install -m 755 etcd etcdctl /usr/local/bin/`. */
 import { posix } from "node:path";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { makeDirectory } from "../shared/umask.ts";
 import { changedMode } from "../shared/modes.ts";
 import { isDirectoryAt, lstatOf, statOf } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { keepBackup, copyPairsOf, type CopyPair } from "./copy-targets.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
@@ -19,7 +19,7 @@ import {
   writeFileSync,
 } from "../../../base/platform/permissions/fs.ts";
 import { type Ids, idsOf } from "./chown.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const USUAL_MODE = "755";
 

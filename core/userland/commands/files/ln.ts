@@ -1,14 +1,14 @@
 /** ln: creates hard and symbolic links. */
 import { posix } from "node:path";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { isDirectoryAt, lstatOf, targetFor } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { confirmed, keepBackup, TARGET_OPTIONS, copyPairsOf, type CopyPair } from "./copy-targets.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { linkSync, realpathSync, rmSync, symlinkSync } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 /** The way from the link's folder to its target. */
 function relative(call: Tool, target: string, link: string): string {

@@ -1,6 +1,6 @@
 /** mkdir: creates directories, as in `mkdir -p -m 700 /var/lib/etcd`. */
 import { posix } from "node:path";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { makeDirectory, maskOf } from "../shared/umask.ts";
 import { changedMode } from "../shared/modes.ts";

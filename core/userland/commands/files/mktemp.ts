@@ -1,7 +1,7 @@
 /** mktemp: creates a file or, with -d, a directory with a unique name. */
 import { randomInt } from "node:crypto";
 import { closeSync } from "node:fs";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { makeDirectory, maskOf, openWithUmask } from "../shared/umask.ts";
 import { lstatOf } from "../shared/file-lookup.ts";

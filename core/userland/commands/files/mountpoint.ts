@@ -2,7 +2,7 @@
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { type Tool, tool } from "../shared/tool.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const NO_MOUNTPOINT = 32;
 

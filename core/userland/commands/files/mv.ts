@@ -3,15 +3,15 @@
  * cases as GNU mv.
  */
 import { sep } from "node:path";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { lstatOf } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { keepBackup, mayReplace, TARGET_OPTIONS, copyPairsOf, type CopyPair } from "./copy-targets.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { cpSync, renameSync, rmSync } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 /** A mounted folder of a container may lie on another file system. */
 function move(from: string, to: string): void {

@@ -4,11 +4,11 @@
  */
 import { posix } from "node:path";
 import { lstatSync } from "../../../base/platform/permissions/fs.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { permissionString } from "../shared/modes.ts";
 import { targetOf } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 
 const LINKS_MAX = 20;

@@ -1,13 +1,13 @@
 /** rm: removes files and directories. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { lstatOf } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { confirmed } from "./copy-targets.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { readdirSync, rmdirSync, type Stats, unlinkSync } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const kindOf = (stats: Stats): string =>
   stats.isDirectory()

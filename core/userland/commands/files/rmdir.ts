@@ -1,8 +1,8 @@
 /** rmdir: removes empty directories. */
 import { posix } from "node:path";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { rmdirSync } from "../../../base/platform/permissions/fs.ts";

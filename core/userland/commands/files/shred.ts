@@ -2,9 +2,9 @@
 import { randomBytes } from "node:crypto";
 import { posix } from "node:path";
 import { chmodSync, open, unlinkSync } from "../../../base/platform/permissions/fs.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";
 import { bytesOf } from "../shared/sizes.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";

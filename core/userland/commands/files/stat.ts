@@ -7,7 +7,7 @@ import { lstatOf, statOf } from "../shared/file-lookup.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import type { FileInfo } from "../../host-file-system.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 /** "%Ln" is ours: the name and where it leads, without quotes. */
 const WHOLE = `  File: %Ln

@@ -1,14 +1,14 @@
 /** touch: creates files and sets their times. `-d '8 days ago'` helps to test a cleanup script. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { timeOf } from "../system/date.ts";
 import { openWithUmask } from "../shared/umask.ts";
 import { lstatOf, statOf } from "../shared/file-lookup.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { closeSync, lutimesSync, utimesSync } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 /** [[CC]YY]MMDDhhmm[.ss], in UTC as everywhere in a lab */
 function stampOf(text: string): Date | undefined {

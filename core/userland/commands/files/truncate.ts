@@ -1,5 +1,5 @@
 /** truncate: sets the size of a file. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { writeWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";
@@ -7,7 +7,7 @@ import { bytesOf } from "../shared/sizes.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quoted } from "../shared/quoted.ts";
 import { truncateSync } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 /** `10K`, `+5`, `-5`, `<5` (at most), `>5` (at least), `/5` and `%5` (a multiple, below or above) */
 const CHANGED: Readonly<Record<string, (before: number, size: number) => number>> = {

@@ -2,7 +2,7 @@
 import { resolveHost } from "../../resolve-host.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { Arguments, ToolError } from "../../tools/text/getopt.ts";
-import { addRule, dropped, type LinkRule, removeRules, rulesOf } from "../link-rules.ts";
+import { addRule, dropped, type LinkRule, removeRules, rulesOf } from "./link-rules.ts";
 import { withUsage } from "../shared/help.ts";
 
 const OPTIONS =

@@ -4,7 +4,7 @@
  */
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { ToolError } from "../../tools/text/getopt.ts";
-import { addRule, dropped, type LinkRule, type Match, removeRules, rulesOf } from "../link-rules.ts";
+import { addRule, dropped, type LinkRule, type Match, removeRules, rulesOf } from "./link-rules.ts";
 
 const FAMILIES: ReadonlySet<string> = new Set(["ip", "ip6", "inet", "arp", "bridge", "netdev"]);
 

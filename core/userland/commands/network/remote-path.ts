@@ -7,7 +7,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../../world.ts";
 import type { ShellControl } from "../command.ts";
 import { shownName } from "../../../base/platform/node/file-names.ts";
-import { unlessPathConflict } from "../../../base/platform/node/in-the-way.ts";
+import { unlessPathConflict } from "../../../base/platform/node/path-conflicts.ts";
 import { existsSync, readdirSync, statSync } from "../../../base/platform/permissions/fs.ts";
 
 export interface RemotePath {

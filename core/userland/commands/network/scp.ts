@@ -17,7 +17,7 @@ import {
   symlinkSync,
 } from "../../../base/platform/permissions/fs.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const OPTIONS = "P: i: o: l: F: r p q C v 3";
 

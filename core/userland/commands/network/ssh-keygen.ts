@@ -5,7 +5,7 @@ import { chmodSync } from "../../../base/platform/permissions/fs.ts";
 import { currentUser } from "../../../base/platform/permissions/user.ts";
 import { rsaKey } from "../../../base/tls/rsa-key.ts";
 import { readStdinLine } from "../../../programs/password-prompt.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { makeDirectory, writeWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";

@@ -6,7 +6,7 @@ import type { LinkFaultKind } from "../../../contract/link-faults/index.ts";
 import { parseSpan } from "../../../base/schedule/time-span.ts";
 import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { ToolError } from "../../tools/text/getopt.ts";
-import { addRule, outgoing, removeRules, rulesOf } from "../link-rules.ts";
+import { addRule, outgoing, removeRules, rulesOf } from "./link-rules.ts";
 
 type Amounts = Partial<Record<LinkFaultKind, number>>;
 

@@ -5,7 +5,7 @@ import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { quoted } from "../shared/quoted.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const SPEC = "+i,ignore-environment u,unset: C,chdir: S,split-string: 0,null";
 const PIECE = /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|\$\{(\w+)\}/gs;

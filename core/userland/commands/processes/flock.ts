@@ -4,7 +4,7 @@
  */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { fileKey, lock, locked, unlock } from "../../file-locks.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { closeSync, constants, openSync } from "../../../base/platform/permissions/fs.ts";
 import { Arguments } from "../../tools/text/getopt.ts";

@@ -1,5 +1,5 @@
 /** which: prints the path of the program that a name resolves to. */
-import { isExecutableMode } from "../../may-run.ts";
+import { isExecutableMode } from "../../executable.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 
 const which: ShellCommand = async (io, shell) => {

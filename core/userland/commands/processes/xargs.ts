@@ -2,7 +2,7 @@
 import { wholeOf } from "../../tools/text/input.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { piecesOf } from "../shared/file-chunks.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";
 import { withUsage } from "../shared/help.ts";

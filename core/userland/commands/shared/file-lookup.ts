@@ -1,6 +1,6 @@
 /** File lookups for the file commands, including those that examine a symbolic link itself rather than its target. */
 import { linksAreFiles } from "../../../base/platform/node/links.ts";
-import { entryPath } from "../../../programs/own-path.ts";
+import { entryPath } from "../../../programs/entry-path.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../../world.ts";
 import { lstatSync, type Stats, readlinkSync, statSync } from "../../../base/platform/permissions/fs.ts";

@@ -1,6 +1,6 @@
 /** The common base of the small commands: option parsing, reading files and input, and error reporting. */
 import type { ProgramIo } from "../../../programs/program.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { ShellCommand, ShellControl } from "../command.ts";
 import { infiniteDevice } from "../../tools/text/devices.ts";
 import { mustFit } from "../../tools/text/input.ts";

@@ -8,7 +8,7 @@ import { currentUser } from "../../../base/platform/permissions/user.ts";
 import { writeWithUmask } from "../shared/umask.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import * as asCaller from "../../../base/platform/permissions/fs.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 
 const OPTIONS = "u: l e r i";
 const USAGE = `usage: crontab [-u user] FILE     install FILE ("-": standard input)

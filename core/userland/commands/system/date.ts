@@ -6,7 +6,7 @@ import { performance } from "node:perf_hooks";
 import { formatted } from "../../tools/dates/format.ts";
 import { type Read, readDate } from "../../tools/dates/read.ts";
 import { zoneOf } from "../../tools/dates/zones.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { skewOf } from "../shared/fault-effects.ts";
 import { statSync } from "../../../base/platform/permissions/fs.ts";

@@ -2,7 +2,7 @@
 import { currentUser, asUser, ROOT } from "../../../base/platform/permissions/user.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import type { Commands, ShellControl } from "../command.ts";
-import { removeRules, rulesOf } from "../link-rules.ts";
+import { removeRules, rulesOf } from "../network/link-rules.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 /** It returns at once, as systemd's does; the host is gone for all others from then on. */

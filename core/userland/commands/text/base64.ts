@@ -1,5 +1,5 @@
 /** GNU base64 and base32, which wrap their output at 76 characters. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";

@@ -1,5 +1,5 @@
 /** cat: concatenates files and writes the data as it arrives. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";

@@ -1,5 +1,5 @@
 /** cmp: reports the first byte at which two files differ. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { bytesOf } from "../shared/sizes.ts";

@@ -1,6 +1,6 @@
 /** column: formats a list in as many columns as fit or, with -t, fields as a table. */
 import { textWidth } from "../../line-editor/width.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";

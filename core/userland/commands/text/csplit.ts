@@ -1,6 +1,6 @@
 /** csplit: splits a file at line numbers or matching lines, for example manifests at `---`. */
 import { unlinkSync } from "../../../base/platform/permissions/fs.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { textOf } from "../../tools/text/bytes.ts";
 import type { Expression } from "../../tools/text/expression.ts";
 import type { Commands } from "../command.ts";

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { shownName } from "../../../base/platform/node/file-names.ts";
 import { diffArrays } from "diff";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { bytesOf, textOf } from "../../tools/text/bytes.ts";
 import type { Expression } from "../../tools/text/expression.ts";
 import { sameBytes } from "./cmp.ts";
@@ -13,7 +13,7 @@ import { isDirectoryAt, statOf } from "../shared/file-lookup.ts";
 import { Columns } from "./diff-columns.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { readdirSync } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const SPEC =
   "u U,unified: c C,context: q,brief s,report-identical-files r,recursive N,new-file i,ignore-case w,ignore-all-space b,ignore-space-change " +

@@ -1,5 +1,5 @@
 /** Shared by od, xxd and hexdump: reads input in rows of bytes. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { bytesOf } from "../shared/sizes.ts";
 import { ToolError, type Tool } from "../shared/tool.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";

@@ -1,5 +1,5 @@
 /** fold: wraps long lines, including an infinite one: `tr -dc a-z < /dev/urandom | fold -w 32 | head -n 1`. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";

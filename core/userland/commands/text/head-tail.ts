@@ -2,7 +2,7 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { pause } from "../../../base/platform/pause.ts";
 import type { ShellCommand } from "../command.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { piecesOf } from "../shared/file-chunks.ts";
 import { allProcesses } from "../../process-list.ts";

@@ -2,7 +2,7 @@
 import { page } from "../../editors/pager.ts";
 import type { Commands, ShellCommand } from "../command.ts";
 import { existsSync, readFileSync } from "../../../base/platform/permissions/fs.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const less: ShellCommand = async (io, shell) => {
   const files = io.argv.filter((word) => !word.startsWith("-") && !word.startsWith("+"));

@@ -1,6 +1,6 @@
 /** GNU sort. It compares bytes, as in the C.UTF-8 locale. */
 import { createHash, randomBytes } from "node:crypto";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { writeWithUmask } from "../shared/umask.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";

@@ -1,5 +1,5 @@
 /** Shared by comm and join: reading lines and comparing them bytewise. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { linesOf, ToolError, type Tool } from "../shared/tool.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";
 

@@ -1,5 +1,5 @@
 /** split: splits a file into several files. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { writeWithUmask } from "../shared/umask.ts";
 import { bytesOf } from "../shared/sizes.ts";

@@ -1,5 +1,5 @@
 /** strings: prints the printable character sequences in a binary file. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 

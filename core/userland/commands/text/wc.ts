@@ -1,7 +1,7 @@
 /** wc: counts lines, words, characters and bytes. */
 import { StringDecoder } from "node:string_decoder";
 import { textWidth } from "../../line-editor/width.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";

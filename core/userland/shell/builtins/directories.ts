@@ -1,6 +1,6 @@
 /** cd, pwd, pushd, popd and dirs. */
 import { posix } from "node:path";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { printable } from "../quote.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 import { accessSync, constants, statSync } from "../../../base/platform/permissions/fs.ts";

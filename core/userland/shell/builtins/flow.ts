@@ -1,10 +1,10 @@
 /** Builtins for control flow and command lookup: break, return, exit, eval, source, exec, command, type and others. */
 import { posix } from "node:path";
-import { statAt } from "../../../base/platform/node/in-the-way.ts";
+import { statAt } from "../../../base/platform/node/path-conflicts.ts";
 import { scriptFrom } from "../devices.ts";
 import { ShellExit, LoopControl, FunctionReturn } from "../control-flow.ts";
 import { isProvidedByShell, SHELLS } from "../programs.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { wholeQuoted } from "../quote.ts";
 import type { Builtin, BuiltinCall, Builtins } from "./builtin.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";

@@ -2,7 +2,7 @@
 import { mustFit } from "../../tools/text/input.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import { pause } from "../../../base/platform/pause.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { assign } from "../parameters.ts";
 import { quote } from "../quote.ts";
 import type { OpenFile } from "../streams.ts";

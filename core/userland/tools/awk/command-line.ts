@@ -1,5 +1,5 @@
 /** Parses awk's options and operands. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { textOfBytes } from "./bytes.ts";
 import { AwkError } from "./errors.ts";

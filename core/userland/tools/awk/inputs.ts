@@ -1,5 +1,5 @@
 /** The sources of `getline`: files and commands, each opened on first use, and the shared standard input. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { AwkError } from "./errors.ts";
 import type { PatternStore } from "./pattern.ts";

@@ -1,5 +1,5 @@
 /** Reads the records of the files in ARGV, or of standard input if there are none. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { unescaped } from "./escapes.ts";
 import { AwkError } from "./errors.ts";
 import type { Inputs } from "./inputs.ts";

@@ -1,5 +1,5 @@
 /** The destinations of `print`: standard streams, files and commands. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { writeAll } from "../text/write-all.ts";
 import { bytesOfText } from "./bytes.ts";

@@ -2,7 +2,7 @@
  * Regular expressions with POSIX leftmost-longest matching. JavaScript's engine finds where a match starts, but takes
  * the first alternative that matches; where that could be a shorter match, the end is searched for separately.
  */
-import { NfaMatcher, partsOf } from "../../../base/expressions/all-ways.ts";
+import { NfaMatcher, partsOf } from "../../../base/expressions/nfa-matcher.ts";
 import { isAmbiguous } from "../../../base/expressions/ambiguity.ts";
 import type { Node } from "../../../base/expressions/tree.ts";
 import { readExpression } from "./expression-syntax.ts";

@@ -1,6 +1,6 @@
 /** The context of a cfssl command: its arguments, input, logging and output. */
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
-import { readErrorText } from "../../../base/platform/system-words.ts";
+import { readErrorText } from "../../../base/platform/errno-text.ts";
 import { UnmarshalError } from "../../../programs/go/unmarshal.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { CfsslError } from "./errors.ts";

@@ -4,7 +4,7 @@ import { isIP } from "node:net";
 import { connect } from "node:tls";
 import { partsOf, subjectKeyIdOf } from "../../../base/tls/certificate-parts.ts";
 import { readDer } from "../../../base/tls/der.ts";
-import { dialErrorText } from "../../../base/tls/dial-words.ts";
+import { dialErrorText } from "../../../base/tls/dial-errors.ts";
 import { type NamePart, readName } from "../../../base/tls/distinguished-name.ts";
 import { EXTENSION, type Extension } from "../../../base/tls/extensions.ts";
 import type { ReadRequest } from "../../../base/tls/signed.ts";

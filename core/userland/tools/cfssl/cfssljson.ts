@@ -1,6 +1,6 @@
 /** cfssljson: writes the files contained in cfssl's JSON output. */
 import { writeFileSync } from "../../../base/platform/permissions/fs.ts";
-import { goError } from "../../../base/platform/system-words.ts";
+import { goError } from "../../../base/platform/errno-text.ts";
 import {
   UnmarshalError,
   any,

@@ -3,7 +3,7 @@ import { addAll } from "../../../base/platform/long-lists.ts";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { textOf } from "../text/bytes.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { isStandardInput, piecesOf } from "../text/input.ts";
 import { TextOutput } from "../text/output.ts";
 import { HELP, VERSION } from "./help.ts";

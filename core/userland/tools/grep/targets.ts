@@ -2,7 +2,7 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { isStandardInput } from "../text/input.ts";
 import { shownName } from "../../../base/platform/node/file-names.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { isExcluded } from "./globs.ts";
 import type { Glob, GrepOptions } from "./options.ts";
 import { readdirSync, statSync, type Stats } from "../../../base/platform/permissions/fs.ts";

@@ -2,7 +2,7 @@
 import { gunzipSync } from "node:zlib";
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { piecesOf } from "../text/input.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { grepAs, ReadError } from "./index.ts";
 
 const PACKED = Buffer.from([0x1f, 0x8b]);

@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from "../../../base/platform/permissions/fs.
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Backend, dial } from "./backend.ts";
 import { backendOf, type Proxy, readConfiguration } from "./configuration.ts";
-import { missingFileReason } from "../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const TLS_HANDSHAKE = 0x16;
 const answer = (status: string, text: string): string =>

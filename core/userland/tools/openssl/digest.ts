@@ -5,7 +5,7 @@ import { openInput, writeOutput } from "./files.ts";
 import { colons } from "./hex.ts";
 import { DIGESTS, OpensslError, readOpenssl } from "./options.ts";
 import { loadKey, loadPrivateKey } from "./private-keys.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 
 /** As openssl prints the digests that it was asked for by name. */
 const TITLES: Readonly<Record<string, string>> = {

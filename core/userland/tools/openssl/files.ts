@@ -1,5 +1,5 @@
 /** File input and output for openssl commands. */
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { OpensslError } from "./options.ts";
 import { readFileSync, writeFileSync } from "../../../base/platform/permissions/fs.ts";

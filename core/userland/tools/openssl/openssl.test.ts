@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { plainAddressBook } from "../../../base/platform/address-book.ts";
-import { CertificateAuthority, newPrivateKey, validity } from "../../../base/tls/authority.ts";
-import { hasOpenssl, needsOpenssl } from "../../../base/tls/testing/authority.ts";
+import { CertificateAuthority, newPrivateKey, validity } from "../../../base/tls/certificate-authority.ts";
+import { hasOpenssl, needsOpenssl } from "../../../base/tls/testing/test-ca.ts";
 import { openssl } from "./index.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "quorum-openssl-"));

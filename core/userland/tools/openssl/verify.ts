@@ -1,7 +1,7 @@
 /** openssl verify: verifies certificates. */
 import { X509Certificate } from "node:crypto";
 import type { ProgramIo } from "../../../programs/program.ts";
-import { SYSTEM_CA_BUNDLE, systemCaBundle } from "../../../programs/trusted-authorities.ts";
+import { SYSTEM_CA_BUNDLE, systemCaBundle } from "../../../programs/system-ca-bundle.ts";
 import { type Chain, type Trust, chainOf } from "./chain.ts";
 import { loadText, openInput, pemBlocks } from "./files.ts";
 import { certificateIn } from "./issue.ts";

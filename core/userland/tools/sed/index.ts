@@ -1,7 +1,7 @@
 /** sed: the stream editor. */
 import type { Program, ProgramIo } from "../../../programs/program.ts";
 import { textOf } from "../text/bytes.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { isStandardInput, piecesOf, wholeOf } from "../text/input.ts";
 import { SedError } from "./errors.ts";
 import { HELP, VERSION } from "./help.ts";

@@ -1,7 +1,7 @@
 /** Reads the lines of all input files in sequence. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { bytesOf, textOf } from "../text/bytes.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { isStandardInput, linesOf, piecesOf } from "../text/input.ts";
 import { SedError } from "./errors.ts";
 import type { SedOptions } from "./options.ts";

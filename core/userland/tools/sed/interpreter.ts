@@ -13,7 +13,7 @@ import { type Substitution, substituted } from "./substitution.ts";
 import { visible } from "./visible.ts";
 import { dirname, posix } from "node:path";
 import { storedPath } from "../../../base/platform/node/file-names.ts";
-import { noFollowPath } from "../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../programs/no-follow-path.ts";
 
 /** After so many jumps others get their turn: a script may go round for ever. */
 const JUMPS_AT_ONCE = 10_000;

@@ -3,7 +3,7 @@ import { writeAll } from "../text/write-all.ts";
 import { randomBytes } from "node:crypto";
 import { basename } from "node:path";
 import type { ProgramIo, ProgramOutput } from "../../../programs/program.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { TextOutput } from "../text/output.ts";
 import { SedError } from "./errors.ts";
 import {

@@ -1,5 +1,5 @@
 /** A regular expression with POSIX leftmost-longest matching. */
-import { NfaMatcher, partsOf } from "../../../base/expressions/all-ways.ts";
+import { NfaMatcher, partsOf } from "../../../base/expressions/nfa-matcher.ts";
 import { isAmbiguous } from "../../../base/expressions/ambiguity.ts";
 import { boundedExpression } from "../../../base/expressions/bounded.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";

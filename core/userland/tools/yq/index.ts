@@ -9,7 +9,7 @@ import { yamlValue } from "../../../base/platform/yaml-value.ts";
 import { writeFileSync } from "../../../base/platform/permissions/fs.ts";
 import { jq } from "../jq/index.ts";
 import type { ProgramIo, ProgramOutput } from "../../../programs/program.ts";
-import { fileError } from "../../../base/platform/system-words.ts";
+import { fileError } from "../../../base/platform/errno-text.ts";
 import { Arguments } from "../text/getopt.ts";
 import { changed, fromJson, jsonOf, YAML_OPTIONS, yamlOf } from "./documents.ts";
 

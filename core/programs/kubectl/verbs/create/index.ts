@@ -11,7 +11,7 @@ import { configMap, secret } from "./data.ts";
 import { CREATE_FLAGS, generator } from "./generator.ts";
 import { budget, priorityClass, quota } from "./limits.ts";
 import { ingress, service } from "./network.ts";
-import { rbacCommands } from "./rights.ts";
+import { rbacCommands } from "./rbac.ts";
 import { cronJob, deployment, job } from "./workloads.ts";
 
 function fromFiles(session: Session): Promise<undefined> {

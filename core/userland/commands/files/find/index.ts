@@ -7,9 +7,9 @@ import { type Actions, type Expression, FindError, readExpression } from "./expr
 import { type Found, listed } from "./file.ts";
 import { formatted } from "./format.ts";
 import { Accounts } from "../../../accounts.ts";
-import { fileError } from "../../../../base/platform/system-words.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
 import type { FileInfo } from "../../../host-file-system.ts";
-import { missingFileReason } from "../../../../programs/why-absent.ts";
+import { missingFileReason } from "../../../../programs/missing-file-reason.ts";
 import { withUsage, section } from "../../shared/help.ts";
 
 /** Most arguments of one command of `-exec ... +`. */

@@ -7,8 +7,8 @@ import { type Tool, tool } from "../../shared/tool.ts";
 import { type Entry, entryOf, ordered } from "./entry.ts";
 import { blocksOf, longList, sizeText } from "./long.ts";
 import { quoted } from "../../shared/quoted.ts";
-import { fileError } from "../../../../base/platform/system-words.ts";
-import { missingFileReason } from "../../../../programs/why-absent.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
+import { missingFileReason } from "../../../../programs/missing-file-reason.ts";
 
 const SPEC =
   "a,all A,almost-all B,ignore-backups C c color:: d,directory F,classify:: f full-time G,no-group g h,human-readable si H I,ignore: hide: i,inode k,kibibytes " +

@@ -1,7 +1,7 @@
 /** tar -d: compares an archive member with the file on the host. */
-import { fileError } from "../../../../base/platform/system-words.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
 import type { TarEntry } from "../../../tar-archive.ts";
-import { noFollowPath } from "../../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../../programs/no-follow-path.ts";
 import { type Run, within } from "./run.ts";
 import { lstatSync, readlinkSync, open } from "../../../../base/platform/permissions/fs.ts";
 

@@ -2,7 +2,7 @@
 import { addAll } from "../../../../base/platform/long-lists.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { GzipError } from "../../../gzip-stream.ts";
-import { fileError } from "../../../../base/platform/system-words.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
 import { ArchiveError, TruncatedArchiveError } from "../../../tar-archive.ts";
 import type { Commands, ShellCommand } from "../../command.ts";
 import { piecesOf } from "../../../tools/text/input.ts";

@@ -6,9 +6,9 @@ import { shownName, storedName } from "../../../../base/platform/node/file-names
 import { readDate } from "../../../tools/dates/read.ts";
 import { zoneOf } from "../../../tools/dates/zones.ts";
 import { isGzip, gzipStream } from "../../../gzip-stream.ts";
-import { fileError } from "../../../../base/platform/system-words.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
 import { type AddEntry, readTar, type TarEntry, type TarOwner, writeTar } from "../../../tar-archive.ts";
-import { noFollowPath } from "../../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../../programs/no-follow-path.ts";
 import type { Member } from "./arguments.ts";
 import { Fatal, isExcluded, type Run, within } from "./run.ts";
 import {

@@ -7,7 +7,7 @@ import { zoneOf } from "../../../tools/dates/zones.ts";
 import { matches } from "../../../tools/text/patterns.ts";
 import type { TarEntry, TarOwner } from "../../../tar-archive.ts";
 import type { HostFiles } from "../../../world.ts";
-import { noFollowPath } from "../../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../../programs/no-follow-path.ts";
 import type { Arguments } from "./arguments.ts";
 import { transformOf } from "./transform.ts";
 import { Accounts } from "../../../accounts.ts";

@@ -1,10 +1,10 @@
 /** tar -x, -t and -d: extracts, lists or compares the members of an archive. */
 import { dirname } from "node:path";
 import { peekStart, GzipError, isGzip, gunzipStream } from "../../../gzip-stream.ts";
-import { fileError } from "../../../../base/platform/system-words.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
 import { isPattern, matches } from "../../../tools/text/patterns.ts";
 import { ArchiveError, TruncatedArchiveError, readTar, type TarEntry } from "../../../tar-archive.ts";
-import { noFollowPath } from "../../../../programs/unfollowed.ts";
+import { noFollowPath } from "../../../../programs/no-follow-path.ts";
 import type { Member } from "./arguments.ts";
 import { compare } from "./compare.ts";
 import { Fatal, isExcluded, ROOT, type Run, within } from "./run.ts";

@@ -4,7 +4,7 @@ import { posix } from "node:path";
 import { closeSync, mkdirSync } from "../../../../base/platform/permissions/fs.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import { writeAll } from "../../../tools/text/write-all.ts";
-import { systemCaBundle } from "../../../../programs/trusted-authorities.ts";
+import { systemCaBundle } from "../../../../programs/system-ca-bundle.ts";
 import { type EtcdSubstitute, releaseAt } from "../../../web/releases.ts";
 import { send, WebError } from "../../../web/request.ts";
 import { openWithUmask } from "../../shared/umask.ts";

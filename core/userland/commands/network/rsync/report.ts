@@ -1,6 +1,6 @@
 /** rsync's progress messages and final statistics. */
 import { constants } from "node:os";
-import { fileError } from "../../../../base/platform/system-words.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
 import type { ProgramIo } from "../../../../programs/program.ts";
 import type { Options } from "./options.ts";
 

@@ -3,8 +3,8 @@
  * this host apply to them.
  */
 import { closeSync, existsSync, rmSync } from "../../../../base/platform/permissions/fs.ts";
-import { yieldIfDue } from "../../../../base/platform/turns.ts";
-import { fileError } from "../../../../base/platform/system-words.ts";
+import { yieldIfDue } from "../../../../base/platform/time-slice.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
 import { writeAll } from "../../../tools/text/write-all.ts";
 import type { Commands } from "../../command.ts";
 import { throwIfDiskFull, syncFile } from "../../shared/fault-effects.ts";

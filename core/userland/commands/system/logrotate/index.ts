@@ -4,7 +4,7 @@
  */
 import { dirname, posix } from "node:path";
 import type { ProgramIo } from "../../../../programs/program.ts";
-import { fileError } from "../../../../base/platform/system-words.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
 import { filesOf } from "../../../shell/globs.ts";
 import type { Commands, ShellControl } from "../../command.ts";
 import { type Tool, tool } from "../../shared/tool.ts";

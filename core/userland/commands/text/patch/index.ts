@@ -1,7 +1,7 @@
 /** patch: applies the output of `diff`, even if the affected lines have moved. */
 import { posix } from "node:path";
 import { reversePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
-import { fileError } from "../../../../base/platform/system-words.ts";
+import { fileError } from "../../../../base/platform/errno-text.ts";
 import type { Commands } from "../../command.ts";
 import { writeWithUmask } from "../../shared/umask.ts";
 import { ToolError, type Tool, tool } from "../../shared/tool.ts";

@@ -1,0 +1,42 @@
+/** Translates errors that occur before a response into the messages of Go's net, tls and x509 packages. */
+import { alertNumber, isPlainTextAnswer } from "./openssl-alerts.ts";
+import { tlsErrorText } from "./tls-errors.ts";
+
+const UNKNOWN_AUTHORITY = new Set([
+  "UNABLE_TO_VERIFY_LEAF_SIGNATURE",
+  "SELF_SIGNED_CERT_IN_CHAIN",
+  "DEPTH_ZERO_SELF_SIGNED_CERT",
+  "UNABLE_TO_GET_ISSUER_CERT_LOCALLY",
+  "UNABLE_TO_GET_ISSUER_CERT",
+  "CERT_SIGNATURE_FAILURE",
+]);
+
+/** @param address host and port as they were written */
+export function dialErrorText(
+  error: NodeJS.ErrnoException & { readonly reason?: string; readonly cert?: { readonly subjectaltname?: string } },
+  address: string,
+): string {
+  const { code = "" } = error;
+  const host = address.replace(/:\d+$/, "");
+  const x509 = "tls: failed to verify certificate: x509: ";
+  if (code === "ECONNREFUSED") return `dial tcp ${address}: connect: connection refused`;
+  if (code === "EHOSTUNREACH") return `dial tcp ${address}: connect: no route to host`;
+  if (code === "ENETUNREACH") return `dial tcp ${address}: connect: network is unreachable`;
+  if (code === "ETIMEDOUT") return `dial tcp ${address}: i/o timeout`;
+  if (code === "ENOTFOUND" || code === "EAI_AGAIN") return `dial tcp: lookup ${host}: no such host`;
+  if (code === "REQUEST_TIMEOUT") return "context deadline exceeded (Client.Timeout exceeded while awaiting headers)";
+  if (code === "ECONNRESET")
+    return error.message.includes("socket hang up") ? "EOF" : `read tcp ${address}: read: connection reset by peer`;
+  if (UNKNOWN_AUTHORITY.has(code)) return `${x509}certificate signed by unknown authority`;
+  if (code === "ERR_TLS_CERT_ALTNAME_INVALID") {
+    const names = (error.cert?.subjectaltname ?? "")
+      .split(", ")
+      .map((name) => name.replace(/^(DNS|IP Address):/, ""))
+      .filter((name) => name !== "");
+    return names.length === 0
+      ? `${x509}cannot validate certificate for ${host} because it doesn't contain any IP SANs`
+      : `${x509}certificate is valid for ${names.join(", ")}, not ${host}`;
+  }
+  if (code === "EPROTO" && isPlainTextAnswer(error)) return "http: server gave HTTP response to HTTPS client";
+  return alertNumber(error) === undefined ? error.message : tlsErrorText(error)!;
+}

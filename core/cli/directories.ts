@@ -1,0 +1,68 @@
+/** Default locations of labs and settings, and the locations of this program's own files. */
+import { homedir } from "node:os";
+import { dirname, join, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { UiSettingsFile } from "../lab/ui-server/ui-settings.ts";
+
+/** This program's per-user data directory, by the convention of the operating system. */
+export function userDataDirectory(): string {
+  const { env, platform } = process;
+  const base =
+    platform === "darwin"
+      ? join(homedir(), "Library", "Application Support")
+      : platform === "win32"
+        ? (env.LOCALAPPDATA ?? join(homedir(), "AppData", "Local"))
+        : (env.XDG_DATA_HOME ?? join(homedir(), ".local", "share"));
+  return join(base, "quorum-lab");
+}
+
+export function defaultLabDirectory(): string {
+  return join(userDataDirectory(), "lab");
+}
+
+/** The library of labs. */
+export function libraryDirectory(): string {
+  return join(userDataDirectory(), "labs");
+}
+
+/** The default directory for saved labs, next to the library. */
+export function savedLabsDirectory(library: string | undefined): string {
+  return join(dirname(resolve(library ?? libraryDirectory())), "saved-labs");
+}
+
+/** The dist directory, found from the bundled program in dist/lib. */
+function distDirectory(): string {
+  return dirname(dirname(fileURLToPath(import.meta.url)));
+}
+
+export function etcdProgram(): string {
+  return join(distDirectory(), "bin", "etcd");
+}
+
+/** KUBE_APISERVER names a program that a lab's hosts run instead of our API server, such as the real one. */
+export function otherApiserver(): { readonly kubeApiserverProgram?: string } {
+  const program = process.env["KUBE_APISERVER"] ?? "";
+  return program === "" ? {} : { kubeApiserverProgram: resolve(program) };
+}
+
+/** The built-in drills, which the build copies to dist. */
+export function builtInDrillsDirectory(): string {
+  return join(distDirectory(), "drills");
+}
+
+/** The learner's progress file. */
+export function progressFile(): string {
+  return join(userDataDirectory(), "drills.json");
+}
+
+/** The user's UI preferences. */
+export function windowSettings(): UiSettingsFile {
+  const settings = new UiSettingsFile(join(userDataDirectory(), "window.json"));
+  if (settings.refusal !== "")
+    process.stderr.write(`quorum-lab: ${settings.refusal}. The UI opens with default settings.\n`);
+  return settings;
+}
+
+export function uiDirectory(): string {
+  return join(distDirectory(), "window");
+}

@@ -1,0 +1,97 @@
+/** Opens the user's labs and drills, for the browser UI or the desktop app. */
+import { resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import {
+  createLab,
+  type Lab,
+  LabManager,
+  type DrillBackendFactory,
+  type PublishedPort,
+  type SpawnMember,
+} from "../lab/index.ts";
+import { nodeClock } from "../base/platform/node/clock.ts";
+import { withInstalledPrograms } from "../userland/programs.ts";
+import type { ServeArguments } from "./arguments.ts";
+import { defaultLabDirectory, progressFile, libraryDirectory, otherApiserver } from "./directories.ts";
+import { openCatalogue } from "./run-lab.ts";
+import { resolveLabDirectory } from "./resolve-lab.ts";
+
+export interface ManagerParts {
+  /** The program that members run. The API server is in the same directory. */
+  readonly etcdProgram: string;
+  /** The built-in drills. */
+  readonly drillsFolder: string;
+  readonly spawnMember: SpawnMember;
+}
+
+/** The options of one start of the program. */
+export interface StartOptions extends Pick<ServeArguments, "lab" | "library" | "members" | "drills" | "published"> {
+  /** what a relative `lab` is relative to; default: this process's working directory */
+  readonly cwd?: string;
+}
+
+export interface OpenedManager {
+  readonly desk: LabManager;
+  /**
+   * Applies the options of a later start of the desktop app: starts the lab that they name and publishes its ports.
+   * @returns the lab's id; undefined if they name neither a lab nor a port
+   * @throws Error for an option that cannot change while the app runs, and when the lab or a port cannot be opened
+   */
+  applyLaterStart(later: StartOptions): Promise<string | undefined>;
+}
+
+function refuseChange(option: string, given: string | undefined, inUse: string): void {
+  if (given !== undefined && resolve(given) !== resolve(inUse))
+    throw new Error(`${option} cannot change while Quorum Lab is running with ${resolve(inUse)}. Quit it first.`);
+}
+
+/** Creates the lab manager with its first lab, which is not started yet. @throws LabDirectoryError */
+export async function openManager(
+  args: StartOptions,
+  version: string,
+  { etcdProgram, drillsFolder, spawnMember }: ManagerParts,
+): Promise<OpenedManager> {
+  const catalogue = openCatalogue(args.library, version);
+  const every = { version, clock: nodeClock, spawnMember, etcdProgram, programs: withInstalledPrograms() };
+  const directoryOf = ({ lab, cwd }: StartOptions): string =>
+    lab === undefined ? defaultLabDirectory() : resolveLabDirectory(lab, catalogue, cwd);
+  const first = directoryOf(args);
+  // by directory: ports that were published for one lab must not open on another
+  const requested = new Map<string, { readonly members: number; readonly published: PublishedPort[] }>();
+  requested.set(first, { members: args.members, published: [...args.published] });
+  const open = (folder: string, id: string): Promise<Lab> =>
+    createLab({
+      ...every,
+      ...otherApiserver(),
+      folder,
+      id,
+      published: requested.get(folder)?.published ?? [],
+      otherBlocks: catalogue.otherBlocks(id),
+      name: "lab",
+      members: requested.get(folder)?.members ?? args.members,
+    });
+  // Loaded on demand, to keep startup fast.
+  const drills: DrillBackendFactory = async (door) =>
+    (await import("../drills/service/index.ts")).createDrillManager(
+      { folder: args.drills ?? drillsFolder, record: progressFile(), lab: every },
+      door,
+    );
+  const desk = await LabManager.begin({ catalogue, open, drills }, first);
+
+  async function applyLaterStart(later: StartOptions): Promise<string | undefined> {
+    refuseChange("--labs", later.library, args.library ?? libraryDirectory());
+    refuseChange("--drills", later.drills, args.drills ?? drillsFolder);
+    if (later.lab === undefined && later.published.length === 0) return undefined;
+    const directory = directoryOf(later);
+    const published = requested.get(directory)?.published ?? [];
+    requested.set(directory, { members: later.members, published });
+    const { id, lab } = await desk.openDirectory(directory);
+    for (const port of later.published) {
+      if (published.some((open) => isDeepStrictEqual(open, port))) continue;
+      await lab.publish([port]);
+      published.push(port);
+    }
+    return id;
+  }
+  return { desk, applyLaterStart };
+}

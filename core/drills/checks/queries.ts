@@ -1,0 +1,28 @@
+/** Queries that several check kinds share. */
+import { LEDGER_PREFIX } from "../run/ledger.ts";
+import type { Args } from "./args.ts";
+import type { ClusterInspector, MemberStatus } from "./cluster-inspector.ts";
+
+/** Resolves an argument that is a revision or a mark, such as @before-the-fault. */
+export function revisionOf(args: Args, name: string, inspector: ClusterInspector): number {
+  const text = args.text(name);
+  return text.startsWith("@") ? (inspector.ledger.marks.get(text.slice(1))?.revision ?? 0) : Number(text);
+}
+
+/** The statuses of the members that respond. */
+export async function statuses(
+  hosts: readonly string[],
+  inspector: ClusterInspector,
+): Promise<(MemberStatus & { host: string })[]> {
+  const found = await Promise.all(hosts.map(async (host) => ({ host, status: await inspector.status(host) })));
+  return found.flatMap(({ host, status }) => (status === undefined ? [] : [{ host, ...status }]));
+}
+
+export const size = (bytes: number): string =>
+  bytes >= 1e6 ? `${(bytes / 1e6).toFixed(1)} MB` : `${Math.round(bytes / 1e3)} kB`;
+
+/** The workload's keys and their current values. @throws Error when no member responds */
+export async function ledgerKeys(inspector: ClusterInspector): Promise<Map<string, string>> {
+  const { kvs } = await inspector.range(LEDGER_PREFIX, true);
+  return new Map(kvs.map((kv) => [kv.key.toString(), kv.value.toString()]));
+}

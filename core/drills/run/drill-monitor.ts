@@ -1,0 +1,189 @@
+/** Observes the lab periodically and after every command, and passes each observation to the `DangerDetector`. */
+import { createHash } from "node:crypto";
+import { type Dirent, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { statAt } from "../../base/platform/node/path-conflicts.ts";
+import type { Lab } from "../../lab/index.ts";
+import type { HostPath } from "../format/drill.ts";
+import { type Danger, DangerDetector, type HostObservation, type LabObservation } from "./dangers.ts";
+import { hexId, type LabInspector } from "./lab-inspector.ts";
+
+const POLL_MS = 700;
+const REQUEST_MS = 600;
+/** The maximum depth below a host's root at which to search for member/snap/db. */
+const DEPTH_MAX = 7;
+
+export interface DrillMonitorOptions {
+  readonly lab: Lab;
+  readonly inspector: LabInspector;
+  readonly clock: Clock;
+  readonly keep: readonly HostPath[];
+  readonly onDanger: (danger: Danger) => void;
+}
+
+interface Answer {
+  readonly pid: number | undefined;
+  readonly member: string;
+  readonly cluster: string;
+  readonly voters: readonly string[];
+}
+
+export class DrillMonitor {
+  private detector = new DangerDetector();
+  private readonly answers = new Map<string, Answer>();
+  private timer: Timer | undefined;
+  private querying = false;
+  private stopped = false;
+
+  constructor(private readonly options: DrillMonitorOptions) {}
+
+  get dangers(): readonly Danger[] {
+    return this.detector.dangers;
+  }
+
+  /** Starts monitoring, with the current state as the baseline. */
+  async start(): Promise<void> {
+    await this.queryMembers();
+    this.detector = new DangerDetector();
+    this.observe();
+    this.schedule();
+  }
+
+  stop(): void {
+    this.stopped = true;
+    this.timer?.cancel();
+  }
+
+  /** Observes the lab immediately, with the current files and processes and the members' last responses. */
+  observe(): void {
+    for (const danger of this.detector.observe(this.observation())) this.options.onDanger(danger);
+  }
+
+  /** Queries the members again, then observes the lab. */
+  async refresh(): Promise<void> {
+    await this.queryMembers();
+    this.observe();
+  }
+
+  /** The hosts of the main cluster first, then the others. */
+  order(): readonly string[] {
+    const { main } = this;
+    const hosts = this.options.lab.hosts.map((host) => host.name);
+    return [
+      ...hosts.filter((host) => this.answers.get(host)?.cluster === main),
+      ...hosts.filter((host) => this.answers.get(host)?.cluster !== main),
+    ];
+  }
+
+  /** The ID (hex) of the cluster that most members belong to; "" if no member responds. */
+  get main(): string {
+    const counts = new Map<string, number>();
+    for (const { cluster } of this.answers.values()) counts.set(cluster, (counts.get(cluster) ?? 0) + 1);
+    return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? "";
+  }
+
+  private schedule(): void {
+    if (this.stopped) return;
+    this.timer = this.options.clock.after(POLL_MS, () => {
+      void this.queryMembers().then(() => {
+        if (this.stopped) return;
+        this.observe();
+        this.schedule();
+      });
+    });
+  }
+
+  private async queryMembers(): Promise<void> {
+    if (this.querying) return;
+    this.querying = true;
+    const { lab, inspector } = this.options;
+    await Promise.all(
+      lab.hosts.map(async (host) => {
+        const { process, pid } = host.view();
+        if (process !== "running" && process !== "starting") {
+          this.answers.delete(host.name);
+          return;
+        }
+        try {
+          const answer = await inspector
+            .client(host.name)
+            .memberList({ linearizable: false }, { timeoutMs: REQUEST_MS });
+          this.answers.set(host.name, {
+            pid: pid ?? undefined,
+            member: hexId(answer.header?.memberId),
+            cluster: hexId(answer.header?.clusterId),
+            voters: answer.members.filter((member) => !member.isLearner).map((member) => hexId(member.ID)),
+          });
+        } catch {
+          // keep the last response, as long as it came from the same process
+          if (this.answers.get(host.name)?.pid !== (pid ?? undefined)) this.answers.delete(host.name);
+        }
+      }),
+    );
+    this.querying = false;
+  }
+
+  private observation(): LabObservation {
+    const { lab, clock, keep } = this.options;
+    const { main } = this;
+    const speaker = [...this.answers.values()].find((one) => one.cluster === main);
+    return {
+      at: clock.now(),
+      hosts: lab.hosts.map((host): HostObservation => {
+        const { process, pid } = host.view();
+        const running = process === "running" || process === "starting";
+        const answer = this.answers.get(host.name);
+        const mine = answer !== undefined && answer.pid === (pid ?? undefined) ? answer : undefined;
+        return {
+          host: host.name,
+          running,
+          pid: pid ?? undefined,
+          member: mine?.member ?? (running ? host.view().id : ""),
+          cluster: mine?.cluster ?? "",
+          flags: host.member.settings ?? new Map<string, string>(),
+          hasData: hasData(host),
+          databases: databasesUnder(host.files.root, 0),
+        };
+      }),
+      voters: speaker?.voters,
+      kept: new Map(keep.map(({ host, path }) => [`${host}:${path}`, digestOf(lab.machine(host).files.real(path))])),
+    };
+  }
+}
+
+/** Paths that end in member/snap/db. */
+function databasesUnder(directory: string, depth: number): string[] {
+  if (depth > DEPTH_MAX) return [];
+  return entriesOf(directory).flatMap((entry) => {
+    if (!entry.isDirectory()) return [];
+    const path = join(directory, entry.name);
+    if (entry.name !== "member") return databasesUnder(path, depth + 1);
+    const db = join(path, "snap", "db");
+    return lstatSync(db, { throwIfNoEntry: false }) === undefined ? [] : [db];
+  });
+}
+
+/** A directory that is being deleted counts as empty. */
+function entriesOf(directory: string): Dirent[] {
+  try {
+    return readdirSync(directory, { withFileTypes: true });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return [];
+    throw error;
+  }
+}
+
+function digestOf(path: string): string | undefined {
+  return statSync(path, { throwIfNoEntry: false })?.isFile() === true
+    ? createHash("sha256").update(readFileSync(path)).digest("hex")
+    : undefined;
+}
+
+/** Uses the data directory that the running process was started with, even if the configuration has changed since. */
+function hasData(host: Lab["hosts"][number]): boolean {
+  const found = host.findDataDirectory();
+  const directory =
+    host.member.settings?.get("data-dir") ?? (found === undefined ? undefined : host.files.shown(found));
+  return directory !== undefined && statAt(host.files, `${directory}/member/snap/db`) !== undefined;
+}

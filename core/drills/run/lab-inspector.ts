@@ -1,0 +1,315 @@
+/** Implements `ClusterInspector` for a running lab. */
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { type SnapshotStatus, snapshotStatus } from "../../programs/etcdutl/status.ts";
+import type { Client } from "../../etcd/client/index.ts";
+import type { Lab } from "../../lab/index.ts";
+import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import { ShellSession } from "../../userland/shell-session.ts";
+import { CapturingTerminal } from "../../userland/terminal.ts";
+import { type ProcessRow, UnitError, type UnitStatus } from "../../userland/world.ts";
+import type { ChaosState, CommandResult, ClusterInspector, DirectoryEntry, MemberRow, MemberStatus } from "../checks/cluster-inspector.ts";
+import type { AccessControl } from "../checks/access-control.ts";
+import type { Availability } from "./availability.ts";
+import type { Danger } from "./dangers.ts";
+import { reasonOf } from "./api-probe.ts";
+import { kubeletBootProblem } from "./kubelet-boot.ts";
+import { apiserverUrl, KubernetesClients } from "./kubernetes-clients.ts";
+import { memberExposures, observeAccessControl } from "./observe-access-control.ts";
+import type { Ledger } from "./ledger.ts";
+import type { MemberHistory, MemberStart } from "./member-history.ts";
+import { clientOf } from "./host-client.ts";
+import { withOwnKubectl } from "../../userland/programs.ts";
+
+const REQUEST_MS = 2500;
+/** Keeps the kubectl requests of checks out of request tracing, which should show only the learner's requests. */
+const UNTRACED = "export KUBECTL_COMMAND_HEADERS=0; ";
+const COMMAND_MS = 15_000;
+/** How long a command may take to exit after SIGTERM, in ms, and the exit code if it does not, as in timeout(1). */
+const GRACE_MS = 3000;
+const TIMED_OUT = 124;
+const PAGE = 5000;
+/** A larger file is not something that the learner wrote, and is read as empty. */
+const FILE_MAX = 4 * 1024 * 1024;
+const DIGEST_BYTES = 32;
+const ALARMS: Readonly<Record<number, string>> = { 1: "NOSPACE", 2: "CORRUPT" };
+
+export const hexId = (id: bigint | undefined): string => BigInt.asUintN(64, id ?? 0n).toString(16);
+
+export interface LabInspectorOptions {
+  readonly lab: Lab;
+  readonly ledger: Ledger;
+  readonly availability: Availability;
+  readonly history: MemberHistory;
+  readonly now: () => number;
+  readonly handover: () => { readonly at: number; readonly cluster: string };
+  /** The hosts, in the order in which to query them. */
+  readonly order: () => readonly string[];
+  readonly dangers: () => readonly Danger[];
+  readonly chaos: () => ChaosState | undefined;
+}
+
+export class LabInspector implements ClusterInspector {
+  readonly hosts: readonly string[];
+  readonly initialAccessControl: AccessControl[] = [];
+  private readonly kubernetes: KubernetesClients;
+  private readonly clients = new Map<string, Client>();
+
+  constructor(private readonly options: LabInspectorOptions) {
+    this.hosts = options.lab.hosts.map((host) => host.name);
+    this.kubernetes = new KubernetesClients(options.lab.hosts, options.now);
+    for (const host of options.lab.hosts) this.clients.set(host.name, clientOf(host));
+  }
+
+  get ledger(): Ledger {
+    return this.options.ledger;
+  }
+  get availability(): Availability {
+    return this.options.availability;
+  }
+  get attemptStartedAt(): number {
+    return this.options.handover().at;
+  }
+  get firstCluster(): string {
+    return this.options.handover().cluster;
+  }
+  now(): number {
+    return this.options.now();
+  }
+  dangers(): readonly Danger[] {
+    return this.options.dangers();
+  }
+  chaos(): ChaosState | undefined {
+    return this.options.chaos();
+  }
+  starts(host: string): readonly MemberStart[] {
+    return this.options.history.starts(host);
+  }
+  nextSettings(host: string): ReadonlyMap<string, string> {
+    return this.options.lab.machine(host).unitSettings();
+  }
+  close(): void {
+    for (const client of this.clients.values()) client.close();
+    this.kubernetes.close();
+  }
+
+  accessControl(etcdOnly = false): Promise<AccessControl> {
+    const { hosts } = this.options.lab;
+    return etcdOnly
+      ? Promise.resolve({ exposures: hosts.flatMap(memberExposures), bindings: new Set() })
+      : observeAccessControl(hosts, this.kubernetes);
+  }
+
+  client(host: string): Client {
+    return this.clients.get(host)!;
+  }
+
+  async range(key: string, prefix: boolean, at = 0): Promise<{ kvs: readonly KeyValue[]; revision: number }> {
+    const start = Buffer.from(key);
+    if (!prefix) {
+      const answer = await this.ask((client) => client.range({ key: start, revision: at }, { timeoutMs: REQUEST_MS }));
+      return { kvs: answer.kvs, revision: answer.header?.revision ?? 0 };
+    }
+    const kvs: KeyValue[] = [];
+    let from = start;
+    for (let revision = at; ;) {
+      const page = await this.ask((client) =>
+        client.range({ key: from, rangeEnd: prefixEnd(start), limit: PAGE, revision }, { timeoutMs: REQUEST_MS }),
+      );
+      revision = revision === 0 ? (page.header?.revision ?? 0) : revision;
+      kvs.push(...page.kvs);
+      if (!page.more) return { kvs, revision };
+      from = Buffer.concat([page.kvs.at(-1)!.key, Buffer.from([0])]);
+    }
+  }
+
+  isCompacted(revision: number): Promise<boolean> {
+    return this.ask((client) =>
+      client.range({ key: Buffer.from("health"), revision }, { timeoutMs: REQUEST_MS }).then(
+        () => false,
+        (error: unknown) => {
+          if (error instanceof Error && error.message.includes("required revision has been compacted")) return true;
+          throw error;
+        },
+      ),
+    );
+  }
+
+  async members(): Promise<readonly MemberRow[]> {
+    const answer = await this.ask((client) => client.memberList({ linearizable: true }, { timeoutMs: REQUEST_MS }));
+    return answer.members.map((member) => ({
+      id: hexId(member.ID),
+      name: member.name,
+      learner: member.isLearner,
+      peerUrls: member.peerURLs,
+    }));
+  }
+
+  async status(host: string): Promise<MemberStatus | undefined> {
+    if (!this.runs(host)) return undefined;
+    try {
+      const answer = await this.client(host).status({ timeoutMs: REQUEST_MS });
+      return {
+        id: hexId(answer.header?.memberId),
+        cluster: hexId(answer.header?.clusterId),
+        leader: hexId(answer.leader),
+        revision: answer.header?.revision ?? 0,
+        dbSize: answer.dbSize,
+        dbSizeInUse: answer.dbSizeInUse,
+        quota: answer.dbSizeQuota,
+        learner: answer.isLearner,
+        version: answer.version,
+        storage: answer.storageVersion,
+        downgrading: answer.downgradeInfo?.enabled === true,
+      };
+    } catch {
+      // undefined means that the member does not respond
+      return undefined;
+    }
+  }
+
+  async serves(host: string): Promise<boolean> {
+    if (!this.runs(host)) return false;
+    try {
+      await this.client(host).range({ key: Buffer.from("health") }, { timeoutMs: REQUEST_MS });
+      return true;
+    } catch {
+      // any failure means that the member is not healthy
+      return false;
+    }
+  }
+
+  async alarms(): Promise<readonly { alarm: string; member: string }[]> {
+    const answer = await this.ask((client) =>
+      client.alarm({ action: 0, memberID: 0n, alarm: 0 }, { timeoutMs: REQUEST_MS }),
+    );
+    return answer.alarms.map((one) => ({ alarm: ALARMS[one.alarm] ?? String(one.alarm), member: hexId(one.memberID) }));
+  }
+
+  async hash(host: string, revision: number): Promise<number> {
+    return (await this.client(host).hashKv({ revision }, { timeoutMs: REQUEST_MS })).hash;
+  }
+
+  file(host: string, path: string): Buffer | undefined {
+    const real = this.options.lab.machine(host).files.real(path);
+    const info = statSync(real, { throwIfNoEntry: false });
+    if (info?.isFile() !== true) return undefined;
+    return info.size > FILE_MAX ? Buffer.alloc(0) : readFileSync(real);
+  }
+
+  directory(host: string, path: string): readonly DirectoryEntry[] | undefined {
+    const real = this.options.lab.machine(host).files.real(path);
+    if (statSync(real, { throwIfNoEntry: false })?.isDirectory() !== true) return undefined;
+    return readdirSync(real)
+      .sort()
+      .flatMap((name) => {
+        // the file may have been deleted since the listing
+        const info = statSync(join(real, name), { throwIfNoEntry: false });
+        return info?.isFile() === true ? [{ name, changedAt: info.mtimeMs }] : [];
+      });
+  }
+
+  async snapshot(host: string, path: string): Promise<SnapshotStatus> {
+    const real = this.options.lab.machine(host).files.real(path);
+    if (!existsSync(real)) throw new Error(`${host} has no ${path}`);
+    const bytes = readFileSync(real);
+    if (bytes.length % 512 !== DIGEST_BYTES)
+      throw new Error(`${path} on ${host} is not a complete snapshot: it has no SHA-256 digest at its end`);
+    const digest = createHash("sha256").update(bytes.subarray(0, -DIGEST_BYTES)).digest();
+    if (!digest.equals(bytes.subarray(-DIGEST_BYTES)))
+      throw new Error(`${path} on ${host} is corrupt: its SHA-256 digest does not match`);
+    return snapshotStatus(real);
+  }
+
+  unit(host: string, name: string): UnitStatus | undefined {
+    try {
+      return this.options.lab.machine(host).services.status(name);
+    } catch (error) {
+      if (error instanceof UnitError) return undefined;
+      throw error;
+    }
+  }
+
+  settings(host: string): ReadonlyMap<string, string> | undefined {
+    return this.options.lab.machine(host).member.settings;
+  }
+
+  processes(host: string): readonly ProcessRow[] {
+    return this.options.lab.machine(host).processes();
+  }
+
+  resolvePath(host: string, path: string): string {
+    const { files } = this.options.lab.machine(host);
+    return files.shown(files.real(path)).replace(/(?<=.)\/+$/, "");
+  }
+
+  hostAt(from: string, name: string): string | undefined {
+    const { addressBook } = this.options.lab.machine(from);
+    try {
+      const { host } = addressBook.resolve({ host: name, port: 0 });
+      return this.options.lab.hosts.find(({ address }) => address === host)?.name;
+    } catch {
+      // the name does not resolve
+      return undefined;
+    }
+  }
+
+  async apiserverProblem(name: string): Promise<string | undefined> {
+    const host = this.options.lab.machine(name);
+    const server = apiserverUrl(host);
+    if (server === undefined) return "it is not listening";
+    try {
+      await this.kubernetes.of(host, server).call("GET", "/readyz");
+      return undefined;
+    } catch (error) {
+      return reasonOf(server, error as Error);
+    }
+  }
+
+  kubeletBootProblem(host: string): string | undefined {
+    const { files, services } = this.options.lab.machine(host);
+    return kubeletBootProblem(files, services);
+  }
+
+  async run(host: string, line: string): Promise<CommandResult> {
+    const terminal = new CapturingTerminal();
+    const world = withOwnKubectl(this.options.lab.world);
+    const session = new ShellSession({ world, host: world.host(host)!, terminal, interactive: false, inner: true });
+    const stop = new AbortController();
+    const timer = setTimeout(() => stop.abort("SIGTERM"), COMMAND_MS);
+    try {
+      // a command that ignores SIGTERM is abandoned
+      const given = new Promise<number>((resolve) =>
+        stop.signal.addEventListener("abort", () => setTimeout(() => resolve(TIMED_OUT), GRACE_MS).unref(), {
+          once: true,
+        }),
+      );
+      const status = await Promise.race([session.run(`${UNTRACED}${line}`, stop.signal), given]);
+      return { status, out: terminal.stdout.toString(), err: terminal.stderr.toString() };
+    } finally {
+      clearTimeout(timer);
+      await session.close();
+    }
+  }
+
+  private runs(host: string): boolean {
+    const state = this.options.lab.machine(host).view().process;
+    return state === "running" || state === "starting";
+  }
+
+  /** Tries the hosts in order, and returns the first response. @throws Error when no member responds */
+  private async ask<T>(call: (client: Client) => Promise<T>): Promise<T> {
+    let last = "etcd is not running on any host";
+    for (const host of this.options.order()) {
+      if (!this.runs(host)) continue;
+      try {
+        return await call(this.client(host));
+      } catch (error) {
+        last = error instanceof Error ? error.message : String(error);
+      }
+    }
+    throw new Error(`no etcd member responds: ${last}`);
+  }
+}

@@ -1,0 +1,239 @@
+/**
+ * The leader-elected components, kube-scheduler and kube-controller-manager, as containers or units. Each reads its
+ * flags and kubeconfig, serves its health probes, waits for its lease, and calls the API server with its own identity.
+ * They run inside the lab process, because six more processes would take 400 MB.
+ */
+import { createPrivateKey, randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { createServer, type Server } from "node:https";
+import type { HostAddressBook } from "../../base/platform/address-book.ts";
+import type { Clock } from "../../base/platform/clock.ts";
+import { userAgentOf } from "../../base/platform/kubernetes-versions.ts";
+import { CertificateAuthority } from "../../base/tls/certificate-authority.ts";
+import { selfSigned } from "../../base/tls/self-signed.ts";
+import { KubeClient } from "../../kubernetes/client/kube-client.ts";
+import { KubeconfigError, readAccess } from "../../kubernetes/client/kubeconfig.ts";
+import { Cluster, CACHED_RESOURCES } from "../../kubernetes/controllers/cluster.ts";
+import { Leader } from "../../kubernetes/controllers/leader.ts";
+import { manage, type ManagerOptions } from "../../kubernetes/controllers/manager.ts";
+import { RemoteApiAccess } from "../../kubernetes/controllers/remote-access.ts";
+import { SCHEDULED, Scheduler } from "../../kubernetes/controllers/scheduling/scheduler.ts";
+import { parseDurationNs } from "../../programs/go/duration.ts";
+import type { FileTree } from "../files/host-tree.ts";
+import { Klog } from "../kubelet/klog.ts";
+import type { RunningService, ServiceExit } from "../units/service-runner.ts";
+import { componentFlags, StartupError } from "./flags.ts";
+import { withConfiguration } from "./scheduler-configuration.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+
+export const ELECTED_PORTS = { "kube-scheduler": 10_259, "kube-controller-manager": 10_257 } as const;
+export type ElectedName = keyof typeof ELECTED_PORTS;
+
+export interface ElectedOptions {
+  readonly name: ElectedName;
+  readonly args: readonly string[];
+  readonly version: string;
+  readonly host: string;
+  /** the host's file system, or its container's */
+  readonly tree: FileTree;
+  readonly cwd: string;
+  readonly book: HostAddressBook;
+  readonly clock: Clock;
+  /** the host's wall clock, for certificates and tokens */
+  readonly hostTime: () => number;
+  readonly pid: number;
+  readonly write: (line: string) => void;
+}
+
+/** Limits the wait for releasing the lease, so that an unresponsive API server does not block shutdown. */
+const RELEASE_TIMEOUT_MS = 1000;
+
+export class ElectedComponent implements RunningService {
+  readonly pid: number;
+  readonly ready = Promise.resolve();
+  readonly ended: Promise<ServiceExit>;
+  private finish!: (end: ServiceExit) => void;
+  private readonly log: Klog;
+  private client: KubeClient | undefined;
+  private server: Server | undefined;
+  private leader: Leader | undefined;
+  private cluster: Cluster | undefined;
+  private over = false;
+  private readonly read = (path: string): string =>
+    decodeYaml(readFileSync(this.options.tree.real(path, this.options.cwd)));
+
+  constructor(private readonly options: ElectedOptions) {
+    this.pid = options.pid;
+    this.ended = new Promise((resolve) => (this.finish = resolve));
+    this.log = new Klog((line) => void (this.over || options.write(line)), options.clock, 1);
+    try {
+      this.begin(withConfiguration(componentFlags(options.name, options.args), this.read));
+    } catch (error) {
+      if (!(error instanceof StartupError || error instanceof KubeconfigError)) throw error;
+      this.fail(error.message);
+    }
+  }
+
+  status(): string {
+    return "";
+  }
+
+  stop(graceMs: number): void {
+    this.signal(graceMs === 0 ? "SIGKILL" : "SIGTERM");
+  }
+
+  signal(signal: NodeJS.Signals): boolean {
+    if (signal === "SIGKILL") this.end({ code: null, signal, failure: "" });
+    if (signal !== "SIGTERM" && signal !== "SIGINT") return true;
+    const end = (): void => this.end({ code: 0, signal: null, failure: "" });
+    const timer = this.options.clock.after(RELEASE_TIMEOUT_MS, end);
+    void this.cluster?.close();
+    void Promise.resolve(this.leader?.close()).then(() => {
+      timer.cancel();
+      end();
+    });
+    return true;
+  }
+
+  private begin(flags: ReadonlyMap<string, string>): void {
+    const { name, version, host, book, clock } = this.options;
+    const { read } = this;
+    const kubeconfig = flags.get("kubeconfig");
+    if (kubeconfig === undefined)
+      throw new StartupError(
+        "invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable",
+      );
+    for (const other of ["authentication-kubeconfig", "authorization-kubeconfig"])
+      readAccess(flags.get(other) ?? kubeconfig, read);
+    this.client = new KubeClient(readAccess(kubeconfig, read), book, userAgentOf(name, version), this.options.hostTime);
+    const settings = name === "kube-scheduler" ? undefined : this.managerOptions(flags);
+    const door = new RemoteApiAccess(this.client, flags.get("use-service-account-credentials") === "true");
+    const work = (): void => {
+      const log = (text: string): void => this.log.error("reflector.go:166", "Unhandled Error", text);
+      const cluster = (this.cluster = new Cluster({
+        door,
+        mirrored: settings === undefined ? SCHEDULED : CACHED_RESOURCES,
+        clock,
+        draw: Math.random,
+        log,
+      }));
+      const scheduler = new Scheduler(cluster);
+      cluster.start();
+      if (settings === undefined) cluster.repeat(() => scheduler.sync());
+      else manage(cluster, settings);
+    };
+    this.log.info("server.go:166", `Starting ${name}`, { version });
+    this.listen(flags.get("bind-address") ?? "0.0.0.0", Number(flags.get("secure-port") ?? ELECTED_PORTS[name]));
+    if (flags.get("leader-elect") === "false") return work();
+    const lease = `kube-system/${name}`;
+    this.log.plain("I", "leaderelection.go:257", `attempting to acquire leader lease ${lease}...`);
+    this.leader = new Leader({
+      door,
+      clock,
+      name,
+      identity: `${host}_${randomUUID()}`,
+      onFailure: (why) =>
+        this.log.plain("E", "leaderelection.go:436", `error retrieving resource lock ${lease}: ${why}`),
+      onChange: (leads) => {
+        this.log.plain(
+          "I",
+          "leaderelection.go:271",
+          leads ? `successfully acquired lease ${lease}` : `failed to renew lease ${lease}: context deadline exceeded`,
+        );
+        // After losing the lease its state may be stale, so it exits and the kubelet or systemd restarts it.
+        if (leads) work();
+        else this.fail("leaderelection lost");
+      },
+    });
+    this.leader.start();
+  }
+
+  /** @throws StartupError */
+  private managerOptions(flags: ReadonlyMap<string, string>): ManagerOptions {
+    const file = (flag: string): string => {
+      const path = flags.get(flag);
+      try {
+        return path === undefined ? "" : this.read(path);
+      } catch (error) {
+        throw new StartupError(`error reading --${flag}: open ${path!}: no such file or directory`, { cause: error });
+      }
+    };
+    const parsed = <T>(flag: string, parse: () => T): T => {
+      try {
+        return parse();
+      } catch (error) {
+        throw error instanceof StartupError
+          ? error
+          : new StartupError(
+              `invalid argument "${flags.get(flag)!}" for "--${flag}" flag: ${(error as Error).message}`,
+              { cause: error },
+            );
+      }
+    };
+    const ms = (flag: string, usual: string): number =>
+      parsed(flag, () => parseDurationNs(flags.get(flag) ?? usual) / 1e6);
+    for (const flag of ["client-ca-file", "requestheader-client-ca-file"]) file(flag);
+    const accountKey = file("service-account-private-key-file");
+    const [cert, key] = [file("cluster-signing-cert-file"), file("cluster-signing-key-file")];
+    const named = (flags.get("controllers") ?? "*")
+      .split(",")
+      .map((one) => one.replace(/-controller$/, "").replace(/(?<=\w)-(signer|cleaner|collector|lifecycle)/, "$1"));
+    const podRange = flags.get("allocate-node-cidrs") === "true" ? flags.get("cluster-cidr") : undefined;
+    return {
+      rootCa: file("root-ca-file"),
+      hostTime: this.options.hostTime,
+      ...(cert !== "" && {
+        signing: {
+          authority: parsed("cluster-signing-key-file", () => CertificateAuthority.of(cert, key)),
+          durationMs: ms("cluster-signing-duration", "8760h"),
+        },
+      }),
+      ...(accountKey !== "" && {
+        accountKey: parsed("service-account-private-key-file", () => createPrivateKey(accountKey)),
+      }),
+      ...(podRange !== undefined && { podRange }),
+      nodeGraceMs: ms("node-monitor-grace-period", "40s"),
+      isOn: (one) =>
+        named.includes(one) ||
+        (named.includes("*") && !named.includes(`-${one}`) && one !== "bootstrapsigner" && one !== "tokencleaner"),
+    };
+  }
+
+  private listen(host: string, port: number): void {
+    const failed = (why: string): void =>
+      this.fail(
+        `failed to create listener: failed to listen on ${host}:${port}: listen tcp ${host}:${port}: bind: ${why}`,
+      );
+    const { certificate: cert, key } = selfSigned(["localhost", "127.0.0.1"], 1, new Date(this.options.clock.now()));
+    this.server = createServer({ cert, key }, ({ url = "" }, response) => {
+      const isHealth = /^\/(healthz|livez|readyz)/.test(url);
+      response
+        .writeHead(isHealth ? 200 : 403)
+        .end(isHealth ? "ok" : `forbidden: User "system:anonymous" cannot get path "${url}"`);
+    });
+    this.server.on("error", () => failed("address already in use")).unref();
+    try {
+      this.server.listen(this.options.book.listenAt({ host, port }), () =>
+        this.log.plain("I", "secure_serving.go:213", `Serving securely on ${host}:${port}`),
+      );
+    } catch {
+      throw new StartupError(
+        `failed to create listener: failed to listen on ${host}:${port}: listen tcp ${host}:${port}: bind: cannot assign requested address`,
+      );
+    }
+  }
+
+  private fail(why: string): void {
+    this.log.error("run.go:72", "command failed", why);
+    this.end({ code: 1, signal: null, failure: "" });
+  }
+
+  private end(end: ServiceExit): void {
+    this.over = true;
+    this.leader?.abandon();
+    void this.cluster?.close();
+    this.client?.close();
+    this.server?.close().closeAllConnections();
+    this.finish(end);
+  }
+}

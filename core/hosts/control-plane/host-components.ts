@@ -1,0 +1,106 @@
+/**
+ * The components that run on a host besides etcd, as units or static pods. Reports their status, and stops and starts
+ * them the way an operator would.
+ */
+import { LEADS, type ComponentName } from "../../contract/components.ts";
+import type { ServiceView } from "../../contract/state.ts";
+import { LISTENING_MESSAGE } from "../apiserver/apiserver-service.ts";
+import { UNIT_DIRECTORY } from "../host-files.ts";
+import type { Container, ContainerRuntime } from "../kubelet/container-runtime.ts";
+import type { Manifests } from "../kubelet/manifests.ts";
+import { type JournalLine, UnitError } from "../../userland/world.ts";
+import type { LoadedUnit, ServiceManager } from "../units/service-manager.ts";
+
+const PODS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"] as const;
+type PodName = (typeof PODS)[number];
+/** Packaged units that the UI shows, unlike cron and similar ones. */
+const PACKAGED = ["kubelet.service", "haproxy.service"];
+const REASON_CHARS = 200;
+const ACQUIRED = "successfully acquired lease";
+
+export class HostComponents {
+  /** IDs of containers that have logged that they are serving or leading. */
+  private readonly working = new Set<string>();
+  /** By unit: the PID that has logged that it is the leader. */
+  private readonly leading = new Map<string, number>();
+
+  /** @param pods undefined on a host without a kubelet */
+  constructor(
+    private readonly host: string,
+    private readonly services: ServiceManager,
+    private readonly pods: { readonly runtime: ContainerRuntime; readonly manifests: Manifests } | undefined,
+  ) {}
+
+  views(): ServiceView[] {
+    const units = this.services
+      .loaded()
+      .filter(({ file, name }) => file.startsWith(`${UNIT_DIRECTORY}/`) || PACKAGED.includes(name));
+    return [...units.map((unit) => this.unitView(unit)), ...PODS.flatMap((pod) => this.podView(pod) ?? [])];
+  }
+
+  /** Processes a line of a container's log. @returns whether the views changed */
+  hear(container: string, line: string): boolean {
+    const id = line.includes(container === "kube-apiserver" ? LISTENING_MESSAGE : ACQUIRED)
+      ? this.newest(container)?.id
+      : undefined;
+    if (id !== undefined) this.working.add(id);
+    return id !== undefined;
+  }
+
+  /** Like `hear`, for a journal line. */
+  hearUnit({ unit, pid, text }: JournalLine): boolean {
+    if (!unit.startsWith("kube-") || !text.includes(ACQUIRED)) return false;
+    this.leading.set(unit, pid);
+    return true;
+  }
+
+  /** @throws UnitError */
+  async turn(part: ComponentName, on: boolean): Promise<void> {
+    const manifests = (PODS as readonly string[]).includes(part) ? this.pods?.manifests : undefined;
+    if (manifests === undefined) return on ? this.services.start(part) : this.services.stop(part);
+    if (manifests.find(part) === undefined) throw new UnitError(1, `${part} has no manifest on this host`);
+    if (on) manifests.bringBack(part);
+    else manifests.park(part);
+  }
+
+  private unitView({ name, activity, statusText, substate }: LoadedUnit): ServiceView {
+    const active = activity === "deactivating" ? "inactive" : activity;
+    const leads = this.leading.has(name) && this.leading.get(name) === this.services.status(name).pid;
+    return {
+      host: this.host,
+      name: name.replace(/\.service$/, ""),
+      active,
+      detail: leads ? LEADS : statusText !== "" ? statusText : substate,
+    };
+  }
+
+  private podView(name: PodName): ServiceView | undefined {
+    if (this.pods === undefined) return undefined;
+    const view = (active: ServiceView["active"], detail: string): ServiceView => ({
+      host: this.host,
+      name,
+      active,
+      detail,
+      pod: true,
+    });
+    const last = this.newest(name);
+    if (last !== undefined && last.end === undefined) {
+      const works = this.working.has(last.id);
+      // An API server that cannot reach etcd runs for a while without serving.
+      if (name === "kube-apiserver") return works ? view("active", "running") : view("activating", "not serving yet");
+      return view("active", works ? LEADS : "running");
+    }
+    const manifest = this.pods.manifests.find(name);
+    if (manifest?.isWatched !== true) return manifest && view("inactive", "manifest moved away");
+    if (last?.end === undefined || last.stopped) return view("inactive", "");
+    const said = last.log.read().findLast(({ text }) => text.trim() !== "")?.text ?? "";
+    return view(
+      "failed",
+      `exit code ${last.end.exitCode}: ${said.replace(/^[IWEF]\d{4} \S+ +\d+ \S+\] /, "").slice(0, REASON_CHARS)}`,
+    );
+  }
+
+  private newest(name: string): Container | undefined {
+    return this.pods?.runtime.containers.find(({ spec }) => spec.name === name);
+  }
+}

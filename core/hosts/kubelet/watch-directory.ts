@@ -1,0 +1,13 @@
+/** Watches a directory through the OS (inotify on Linux). */
+import { watch as watchFiles } from "node:fs";
+import type { WatchDirectory } from "./manifest-directory.ts";
+
+export const watchDirectory: WatchDirectory = (folder, onName, onEnd) => {
+  const watcher = watchFiles(folder, { persistent: false }, (_event, name) => onName(name ?? ""));
+  // Deleting the directory cancels its watch. The next scan reports that it is missing.
+  watcher.on("error", () => {
+    watcher.close();
+    onEnd();
+  });
+  return () => watcher.close();
+};

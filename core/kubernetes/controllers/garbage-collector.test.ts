@@ -1,0 +1,68 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import type { Api, Resource } from "../server/api.ts";
+import { PLAIN_DELETE } from "../server/http/delete-options.ts";
+import { EVERYTHING } from "../server/http/list-options.ts";
+import { memoryApi, TESTER } from "../server/testing/memory-api.ts";
+import { Cluster, CACHED_RESOURCES } from "./cluster.ts";
+import { InProcessApiAccess } from "./in-process-access.ts";
+import { collectGarbage } from "./garbage-collector.ts";
+
+let api: Api;
+let cluster: Cluster;
+let maps: Resource;
+
+beforeEach(async () => {
+  api = memoryApi(nodeClock);
+  cluster = new Cluster({
+    door: new InProcessApiAccess(api),
+    mirrored: CACHED_RESOURCES,
+    clock: nodeClock,
+    draw: () => 0.5,
+    log: () => undefined,
+  });
+  maps = api.named("", "configmaps")!;
+  await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, TESTER);
+  const owner = await maps.writes.create("default", { metadata: { name: "a-owner" } }, TESTER);
+  const ownerReferences = [{ apiVersion: "v1", kind: "ConfigMap", name: "a-owner", uid: owner.metadata.uid! }];
+  await maps.writes.create("default", { metadata: { name: "b-owned", ownerReferences } }, TESTER);
+});
+afterEach(() => cluster.close());
+
+async function left(
+  propagation: "Background" | "Foreground" | "Orphan",
+): Promise<readonly (readonly [string | undefined, number])[]> {
+  await maps.writes.delete("default", "a-owner", { ...PLAIN_DELETE, propagation });
+  for (let round = 0; round < 3; round++) await collectGarbage(cluster);
+  return (await maps.reads.list("default", EVERYTHING)).items.map(({ metadata }) => [
+    metadata.name,
+    metadata.ownerReferences?.length ?? 0,
+  ]);
+}
+
+it("what belongs to something that is deleted goes after it", async () => {
+  expect(await left("Background")).toEqual([]);
+});
+it("or before it, in the foreground", async () => {
+  expect(await left("Foreground")).toEqual([]);
+});
+it("what an owner lets go stays, and forgets it", async () => {
+  expect(await left("Orphan")).toEqual([["b-owned", 0]]);
+});
+it("what mirrors show is not listed again, and an owner of another namespace is none", async () => {
+  const secrets = api.named("", "secrets")!;
+  await api.named("", "namespaces")!.writes.create("", { metadata: { name: "other" } }, TESTER);
+  const owner = await secrets.writes.create("default", { metadata: { name: "owner" } }, TESTER);
+  const ownerReferences = [{ apiVersion: "v1", kind: "Secret", name: "owner", uid: owner.metadata.uid! }];
+  for (const namespace of ["default", "other"])
+    await secrets.writes.create(namespace, { metadata: { name: "owned", ownerReferences } }, TESTER);
+  cluster.start();
+  await expect.poll(() => cluster.filled).toBe(true);
+  const list = vi.spyOn(cluster.door, "list");
+  await collectGarbage(cluster);
+  expect(list.mock.calls.map(([, plural]) => plural)).toContain("configmaps");
+  expect(list.mock.calls.map(([, plural]) => plural)).not.toContain("secrets");
+  expect(
+    (await secrets.reads.list("", EVERYTHING)).items.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`),
+  ).toEqual(["default/owned", "default/owner"]);
+});

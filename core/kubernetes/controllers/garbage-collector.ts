@@ -1,0 +1,121 @@
+/**
+ * The garbage collector (kubernetes pkg/controller/garbagecollector): deletes objects whose owners no longer exist.
+ * Foreground deletion waits for blocking dependents, and orphan deletion removes their owner references.
+ */
+import type { KubeObject, OwnerReference } from "../schema/index.ts";
+import { sameJson } from "../server/objects/kube-object.ts";
+import { typeName } from "../server/served-type.ts";
+import type { Cluster } from "./cluster.ts";
+import type { Kind } from "./api-access.ts";
+import { withOwners } from "./workloads/ownership.ts";
+
+const NAME = "garbage-collector";
+const FOREGROUND = "foregroundDeletion";
+const ORPHAN = "orphan";
+/** Of those the objects come and go by the thousand, and own nothing. */
+const SKIPPED = new Set(["events", "leases.coordination.k8s.io", "nodes", "namespaces"]);
+
+interface Found {
+  readonly type: Kind;
+  readonly object: KubeObject;
+}
+
+const placeOf = (
+  kind: string,
+  { namespace = "", name, uid }: Pick<KubeObject["metadata"], "namespace" | "name" | "uid">,
+): string => `${kind} ${namespace} ${name} ${uid}`;
+
+const waitsForDependents = (object: KubeObject | undefined): boolean =>
+  object?.metadata.deletionTimestamp !== undefined && object.metadata.finalizers?.includes(FOREGROUND) === true;
+
+/** Looks at everything once. */
+export async function collectGarbage(cluster: Cluster): Promise<void> {
+  const everything = new Map<string, Found>();
+  for (const type of await cluster.door.stored()) {
+    if (SKIPPED.has(typeName(type))) continue;
+    for (const object of await cluster.list(type.group, type.plural, ""))
+      everything.set(placeOf(type.kind, object.metadata), { type, object });
+  }
+  const dependentsOf = (uid: string | undefined): Found[] =>
+    [...everything.values()].filter(
+      ({ object }) => object.metadata.ownerReferences?.some((owner) => owner.uid === uid) === true,
+    );
+  const seen = (owner: OwnerReference, namespace: string): KubeObject | undefined =>
+    (everything.get(placeOf(owner.kind, { ...owner, namespace })) ?? everything.get(placeOf(owner.kind, owner)))
+      ?.object;
+  // an owner that was not seen may be younger than the look at its kind: the API server is asked
+  const asked = new Map<string, Promise<boolean>>();
+  const exists = (owner: OwnerReference, namespace: string): Promise<boolean> => {
+    if (seen(owner, namespace) !== undefined) return Promise.resolve(true);
+    const place = placeOf(owner.kind, { ...owner, namespace });
+    if (!asked.has(place)) asked.set(place, isThere(cluster, owner, namespace));
+    return asked.get(place)!;
+  };
+  for (const { type, object } of everything.values()) {
+    const { ownerReferences = [], namespace = "", deletionTimestamp, finalizers = [], uid } = object.metadata;
+    if (waitsForDependents(object)) {
+      const dependents = dependentsOf(uid);
+      const blocking = dependents.filter((one) =>
+        one.object.metadata.ownerReferences!.some((owner) => owner.uid === uid && owner.blockOwnerDeletion === true),
+      );
+      for (const { type: of, object: dependent } of dependents)
+        if (dependent.metadata.deletionTimestamp === undefined)
+          await cluster.remove(of.group, of.plural, dependent, "garbage-collector-controller", {
+            propagation: "Foreground",
+          });
+      if (blocking.length === 0) await release(cluster, type, object, FOREGROUND);
+      continue;
+    }
+    if (deletionTimestamp !== undefined && finalizers.includes(ORPHAN)) {
+      for (const one of dependentsOf(uid)) await disown(cluster, one, [uid ?? ""]);
+      await release(cluster, type, object, ORPHAN);
+      continue;
+    }
+    if (ownerReferences.length === 0 || deletionTimestamp !== undefined) continue;
+    const there = await Promise.all(ownerReferences.map((owner) => exists(owner, namespace)));
+    const lost = ownerReferences.filter(
+      (owner, index) => there[index] !== true || waitsForDependents(seen(owner, namespace)),
+    );
+    // who has another owner stays, and forgets those that are gone or wait for it
+    if (lost.length > 0 && lost.length < ownerReferences.length)
+      await disown(
+        cluster,
+        { type, object },
+        lost.map(({ uid: gone }) => gone),
+      );
+    else if (!there.some(Boolean)) await removeIfStillOwned(cluster, { type, object });
+  }
+}
+
+/** Since the list was made an owner may have let it go, also in this very round: what it is now decides. */
+async function removeIfStillOwned(cluster: Cluster, { type, object }: Found): Promise<void> {
+  const { namespace = "", name = "", uid, ownerReferences } = object.metadata;
+  const now = await cluster.read(type.group, type.plural, namespace, name, NAME);
+  if (now?.metadata.uid !== uid || !sameJson(now?.metadata.ownerReferences, ownerReferences)) return;
+  await cluster.remove(type.group, type.plural, object, "garbage-collector-controller", {
+    resourceVersion: now?.metadata.resourceVersion ?? "",
+  });
+}
+
+async function disown(cluster: Cluster, { type, object }: Found, uids: readonly string[]): Promise<void> {
+  await cluster.change(type.group, type.plural, object, "", NAME, (now) =>
+    withOwners(now, (owners) => owners.filter(({ uid }) => !uids.includes(uid))),
+  );
+}
+
+async function release(cluster: Cluster, type: Kind, object: KubeObject, finalizer: string): Promise<void> {
+  await cluster.change(type.group, type.plural, object, "", NAME, (now) => ({
+    ...now,
+    metadata: { ...now.metadata, finalizers: (now.metadata.finalizers ?? []).filter((one) => one !== finalizer) },
+  }));
+}
+
+async function isThere(cluster: Cluster, owner: OwnerReference, namespace: string): Promise<boolean> {
+  const type = await cluster.door.byKind(owner.apiVersion, owner.kind);
+  // a kind that is not served cannot be judged
+  if (type === undefined) return true;
+  return (
+    (await cluster.read(type.group, type.plural, type.namespaced ? namespace : "", owner.name, NAME))?.metadata.uid ===
+    owner.uid
+  );
+}

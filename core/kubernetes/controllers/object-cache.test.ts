@@ -1,0 +1,48 @@
+import { expect, it } from "vitest";
+import type { KubeObject } from "../schema/index.ts";
+import { type Labels, ObjectCache } from "./object-cache.ts";
+
+const owner: KubeObject = { apiVersion: "apps/v1", kind: "ReplicaSet", metadata: { name: "web", uid: "u" } };
+const pod = (name: string, labels: Labels, { namespace = "shop", controller = true } = {}): KubeObject => ({
+  apiVersion: "v1",
+  kind: "Pod",
+  metadata: {
+    name,
+    namespace,
+    labels,
+    ownerReferences: [{ apiVersion: "apps/v1", kind: "ReplicaSet", name: "web", uid: "u", controller }],
+  },
+});
+const names = (objects: readonly KubeObject[]): string => objects.map(({ metadata }) => metadata.name).join(" ");
+
+function mirrorOf(...objects: KubeObject[]): ObjectCache {
+  const mirror = new ObjectCache();
+  for (const object of objects) mirror.set(object);
+  return mirror;
+}
+
+it("finds those of a namespace that have all labels, and all of it by none", () => {
+  const mirror = mirrorOf(
+    pod("a", { app: "web", tier: "front" }),
+    pod("b", { app: "web" }),
+    pod("c", {}),
+    pod("d", { app: "web" }, { namespace: "other" }),
+  );
+  expect(names(mirror.labelled("shop", { app: "web" }))).toBe("a b");
+  expect(names(mirror.labelled("shop", { app: "web", tier: "front" }))).toBe("a");
+  expect(names(mirror.labelled("shop", { app: "db", tier: "front" }))).toBe("");
+  expect(names(mirror.labelled("shop", {}))).toBe("a b c");
+});
+
+it("finds each as it is now, in the order in which they came", () => {
+  const mirror = mirrorOf(pod("a", { app: "web" }), pod("b", { app: "web" }), pod("c", { app: "web" }));
+  const changed = pod("a", { app: "web", new: "yes" });
+  mirror.set(changed);
+  mirror.set(pod("b", { app: "quarantine" }, { controller: false }));
+  expect(mirror.ownedBy(owner)).toEqual([changed, mirror.get("shop", "c")]);
+  expect(names(mirror.labelled("shop", { app: "web" }))).toBe("a c");
+  // a deletion may come with other labels than were last seen
+  mirror.delete(pod("c", {}));
+  expect(names(mirror.labelled("shop", { app: "web" }))).toBe("a");
+  expect(names(mirror.all())).toBe("a b");
+});

@@ -1,0 +1,254 @@
+/**
+ * Authenticates a request (apiserver pkg/authentication, in kube-apiserver's order): front proxy headers, a client
+ * certificate, or a bearer token (from the token file, of a service account, or a bootstrap token). Otherwise the
+ * request is anonymous.
+ */
+import type { X509Certificate } from "node:crypto";
+import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
+import type { TLSSocket } from "node:tls";
+import { PURPOSE, chainProblem, type PeerChain, peerChain } from "../../../base/tls/chain-problem.ts";
+import { aggregate } from "../admission/write.ts";
+import { type ApiError, internalError, unauthorized } from "../api-error.ts";
+import { certificateFailure, tokenFailures } from "./authentication-failure.ts";
+import { ANONYMOUS, type Authorize, certificateUser, type User } from "./identity.ts";
+import { textAt } from "../objects/kube-object.ts";
+import type { Find, TokenValidation, ServiceAccountTokens } from "./service-account-tokens.ts";
+
+/** --requestheader-* */
+export interface FrontProxy {
+  /** SHA-256 of the authorities that may sign a front proxy's certificate, as node prints it */
+  readonly authorities: ReadonlySet<string>;
+  /** common names of its certificate; empty: any */
+  readonly names: readonly string[];
+  readonly userHeaders: readonly string[];
+  readonly groupHeaders: readonly string[];
+  readonly extraPrefixes: readonly string[];
+}
+
+export interface AuthenticationOptions {
+  /** SHA-256 of the authorities of --client-ca-file; empty: certificates are not looked at */
+  readonly authorities: ReadonlySet<string>;
+  readonly frontProxy: FrontProxy | undefined;
+  /** the authorities of both themselves, as PEM */
+  readonly certificates: string;
+  /** --token-auth-file */
+  readonly tokens: ReadonlyMap<string, User>;
+  readonly accounts: ServiceAccountTokens | undefined;
+  /** --enable-bootstrap-token-auth: reads their secrets; undefined: they are not known */
+  readonly bootstrap: Find | undefined;
+  readonly anonymous: boolean;
+  readonly now: () => number;
+  /** told why credentials were refused, which the client is not */
+  readonly onRefusal?: (reason: string) => void;
+  /** told of each request's client certificate how long it remains valid, s */
+  readonly onCertificate?: (seconds: number) => void;
+}
+
+const BOOTSTRAP = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
+
+interface Presented {
+  readonly subject: Parameters<typeof certificateUser>[0];
+  readonly leaf: X509Certificate;
+  /** why it is not trusted, in Go's words; "": it is */
+  readonly problem: string;
+  /** of the authority at the end of its chain; "" where it was not verified */
+  readonly authority: string;
+}
+
+export class Authentication {
+  /** a connection's certificate does not change */
+  private readonly presented = new WeakMap<
+    TLSSocket,
+    { readonly chain: PeerChain; readonly subject: Presented["subject"] }
+  >();
+
+  constructor(private readonly options: AuthenticationOptions) {}
+
+  /** @param by told how he is known @throws ApiError 401 */
+  async user(request: IncomingMessage, by: (how: string) => void = () => undefined): Promise<User> {
+    const { options } = this;
+    const certificate = this.certificate(request.socket as TLSSocket);
+    if (certificate !== undefined && options.frontProxy?.authorities.has(certificate.authority) === true) {
+      const user = proxied(request.headers, certificate, options.frontProxy, (reason) => this.refusal([reason]));
+      by("front proxy");
+      if (user !== undefined) return user;
+    }
+    if (certificate !== undefined && options.authorities.has(certificate.authority)) {
+      const user = certificateUser(certificate.subject, certificate.leaf.fingerprint256);
+      by("client certificate");
+      if (user !== undefined) return user;
+    }
+    const [, token] = /^Bearer\s+(.+)$/i.exec(request.headers.authorization ?? "") ?? [];
+    if (token !== undefined) {
+      const judged = await this.judge(token.trim());
+      by(
+        BOOTSTRAP.test(token.trim())
+          ? "bootstrap token"
+          : options.tokens.has(token.trim())
+            ? "token file"
+            : "service account token",
+      );
+      if (judged === undefined || "failure" in judged)
+        throw this.refusal([...this.certificateFailures(certificate), ...tokenFailures(judged?.failure)]);
+      return judged.user;
+    }
+    if (certificate !== undefined && certificate.authority === "" && options.authorities.size > 0)
+      throw this.refusal(this.certificateFailures(certificate));
+    if (!options.anonymous) throw unauthorized();
+    by("no credentials");
+    return ANONYMOUS;
+  }
+
+  /** Whose token it is. @param audiences who asks; empty: this server */
+  async judge(token: string, audiences: readonly string[] = []): Promise<TokenValidation> {
+    const { tokens, accounts, bootstrap } = this.options;
+    const own = accounts?.audiences ?? [];
+    const fromFile = tokens.get(token);
+    if (fromFile !== undefined) return { user: fromFile, audiences: own };
+    const judged = await accounts?.judge(token, audiences);
+    if (judged !== undefined) return judged;
+    const [, id = "", secret = ""] = BOOTSTRAP.exec(token) ?? [];
+    if (bootstrap === undefined || id === "") return undefined;
+    const found = await bootstrap("", "secrets", "kube-system", `bootstrap-token-${id}`);
+    const data = (name: string): string => Buffer.from(textAt(found, `data.${name}`), "base64").toString("utf8");
+    const ends = data("expiration");
+    const good =
+      found?.metadata.deletionTimestamp === undefined &&
+      textAt(found, "type") === "bootstrap.kubernetes.io/token" &&
+      data("token-id") === id &&
+      data("token-secret") === secret &&
+      data("usage-bootstrap-authentication") === "true";
+    if (!good || (ends !== "" && !(Date.parse(ends) > this.options.now()))) return undefined;
+    const groups = data("auth-extra-groups")
+      .split(",")
+      .filter((group) => group.startsWith("system:bootstrappers:"));
+    return {
+      user: { name: `system:bootstrap:${id}`, groups: ["system:bootstrappers", ...groups, "system:authenticated"] },
+      audiences: own,
+    };
+  }
+
+  private refusal(reasons: readonly string[]): ApiError {
+    this.options.onRefusal?.(aggregate(reasons));
+    return unauthorized();
+  }
+
+  /** The front proxy's authenticator reports first, then that of --client-ca-file. */
+  private certificateFailures(certificate: Presented | undefined): string[] {
+    if (certificate === undefined || certificate.problem === "") return [];
+    const { frontProxy, authorities } = this.options;
+    const { leaf, problem } = certificate;
+    return [
+      ...(frontProxy === undefined ? [] : [problem]),
+      ...(authorities.size === 0 ? [] : [certificateFailure(leaf, problem)]),
+    ];
+  }
+
+  private certificate(socket: TLSSocket): Presented | undefined {
+    if (socket.encrypted !== true) return undefined;
+    const known = this.presented.get(socket) ?? {
+      chain: peerChain(socket, this.options.certificates, PURPOSE.client),
+      subject: socket.getPeerCertificate()?.subject as unknown as Presented["subject"],
+    };
+    this.presented.set(socket, known);
+    const { chain, subject } = known;
+    if (chain.path[0] === undefined) return undefined;
+    // for each request, as in Kubernetes: a certificate may expire while its connection is open
+    const problem = chainProblem(chain, this.options.now());
+    this.options.onCertificate?.((Date.parse(chain.path[0].validTo) - this.options.now()) / 1000);
+    return {
+      subject,
+      leaf: chain.path[0],
+      problem: problem?.text ?? "",
+      authority: problem === undefined ? chain.path.at(-1)!.fingerprint256 : "",
+    };
+  }
+}
+
+function headerValues(headers: IncomingHttpHeaders, name: string): string[] {
+  const found = headers[name.toLowerCase()];
+  return found === undefined
+    ? []
+    : [found]
+        .flat()
+        .flatMap((one) => one.split(",").map((value) => value.trim()))
+        .filter((one) => one !== "");
+}
+
+/** undefined: the headers name nobody. @throws ApiError 401 where its certificate has another name */
+function proxied(
+  headers: IncomingHttpHeaders,
+  { subject }: Presented,
+  proxy: FrontProxy,
+  refusal: (reason: string) => ApiError,
+): User | undefined {
+  const name = proxy.userHeaders.flatMap((header) => headerValues(headers, header))[0];
+  if (name === undefined) return undefined;
+  const own = [subject.CN ?? []].flat()[0] ?? "";
+  if (proxy.names.length > 0 && !proxy.names.includes(own))
+    throw refusal(`x509: subject with cn=${own} is not in the allowed list`);
+  const extra: Record<string, string[]> = {};
+  for (const prefix of proxy.extraPrefixes.map((one) => one.toLowerCase())) {
+    for (const header of Object.keys(headers))
+      if (header.startsWith(prefix))
+        extra[decodeURIComponent(header.slice(prefix.length))] = headerValues(headers, header);
+  }
+  const groups = proxy.groupHeaders.flatMap((header) => headerValues(headers, header));
+  return {
+    name,
+    groups: [...groups, ...(groups.includes("system:authenticated") ? [] : ["system:authenticated"])],
+    ...(Object.keys(extra).length === 0 ? {} : { extra }),
+  };
+}
+
+const AUTHENTICATION = "authentication.k8s.io";
+const ACCOUNT = /^system:serviceaccount:([^:]+):([^:]+)$/;
+
+/** Whoever may impersonate acts as another one (`kubectl --as`). @throws ApiError 403, 500 */
+export async function actingAs(
+  headers: IncomingHttpHeaders,
+  user: User,
+  authorize: Authorize,
+  refuse: (user: User, ask: Parameters<Authorize>[1]) => never,
+): Promise<User> {
+  const one = (name: string): string => [headers[name] ?? ""].flat()[0] ?? "";
+  const name = one("impersonate-user");
+  const uid = one("impersonate-uid");
+  // node joins what comes several times
+  const groups = headerValues(headers, "impersonate-group");
+  const extra: Record<string, string[]> = {};
+  for (const header of Object.keys(headers))
+    if (header.startsWith("impersonate-extra-"))
+      extra[decodeURIComponent(header.slice("impersonate-extra-".length))] = headerValues(headers, header);
+  const others = groups.length > 0 || uid !== "" || Object.keys(extra).length > 0;
+  if (name === "") {
+    if (others) throw internalError("requested groups, uid or extra without impersonating a user");
+    return user;
+  }
+  const may = async (
+    group: string,
+    resource: string,
+    subresource: string,
+    namespace: string,
+    whom: string,
+  ): Promise<void> => {
+    const ask = { verb: "impersonate", group, resource, subresource, namespace, name: whom, path: "" };
+    if (!(await authorize(user, ask))) refuse(user, ask);
+  };
+  const [, namespace = "", account = ""] = ACCOUNT.exec(name) ?? [];
+  if (account === "") await may("", "users", "", "", name);
+  else await may("", "serviceaccounts", "", namespace, account);
+  for (const group of groups) await may("", "groups", "", "", group);
+  if (uid !== "") await may(AUTHENTICATION, "uids", "", "", uid);
+  for (const [key, values] of Object.entries(extra))
+    for (const value of values) await may(AUTHENTICATION, "userextras", key, "", value);
+  const own =
+    account !== "" && groups.length === 0 ? ["system:serviceaccounts", `system:serviceaccounts:${namespace}`] : [];
+  const last = name === ANONYMOUS.name ? ANONYMOUS.groups : ["system:authenticated"];
+  return {
+    name,
+    ...(uid === "" ? {} : { uid }),
+    groups: [...new Set([...groups, ...own, ...last])],
+    ...(Object.keys(extra).length === 0 ? {} : { extra }),
+  };
+}

@@ -1,0 +1,196 @@
+/**
+ * Users and authorization: identities from client certificates (CN is the user, O the groups) and bearer tokens, and
+ * RBAC over the stored roles and bindings (kubernetes plugin/pkg/auth/authorizer/rbac).
+ */
+import { forbidden } from "../api-error.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
+
+export interface User {
+  readonly name: string;
+  readonly uid?: string;
+  readonly groups: readonly string[];
+  readonly extra?: Readonly<Record<string, readonly string[]>>;
+}
+
+export const ANONYMOUS: User = { name: "system:anonymous", groups: ["system:unauthenticated"] };
+const MASTERS = "system:masters";
+
+/** @param subject of a certificate that was verified, as node gives it: fields that come twice are arrays */
+export function certificateUser(
+  subject: { readonly CN?: string | string[] | undefined; readonly O?: string | string[] | undefined },
+  fingerprint: string,
+): User | undefined {
+  const name = [subject.CN ?? []].flat()[0] ?? "";
+  const extra = {
+    "authentication.kubernetes.io/credential-id": [`X509SHA256=${fingerprint.replaceAll(":", "").toLowerCase()}`],
+  };
+  return name === "" ? undefined : { name, groups: [...[subject.O ?? []].flat(), "system:authenticated"], extra };
+}
+
+/** --token-auth-file: `token,user,uid,"group1,group2"` lines. @throws Error */
+export function parseTokens(text: string): ReadonlyMap<string, User> {
+  const found = new Map<string, User>();
+  for (const line of text.split("\n")) {
+    if (line.trim() === "" || line.startsWith("#")) continue;
+    const [token = "", name = "", uid, groups = ""] = (line.match(/"(?:[^"]|"")*"|[^,]+|(?<=,)(?=,)/g) ?? []).map(
+      (cell) => cell.trim().replace(/^"|"$/g, ""),
+    );
+    if (token === "" || name === "" || uid === undefined)
+      throw new Error(`token file: expected at least token, user name and user uid in "${line}"`);
+    found.set(token, {
+      name,
+      ...(uid === "" ? {} : { uid }),
+      groups: [...groups.split(",").filter((group) => group !== ""), "system:authenticated"],
+    });
+  }
+  return found;
+}
+
+/** What a request wants to do (authorization.k8s.io/v1). */
+export interface Attributes {
+  readonly verb: string;
+  readonly group: string;
+  readonly resource: string;
+  readonly subresource: string;
+  readonly namespace: string;
+  readonly name: string;
+  /** of requests that are about no resource, such as /healthz */
+  readonly path: string;
+}
+
+/** The stored objects that rules come from. */
+export interface RoleSource {
+  list(
+    plural: "roles" | "rolebindings" | "clusterroles" | "clusterrolebindings",
+    namespace: string,
+  ): Promise<readonly KubeObject[]>;
+}
+
+/** @param by told what allows it */
+export type Authorize = (user: User, attributes: Attributes, by?: (rule: string) => void) => Promise<boolean>;
+
+/** --authorization-mode=AlwaysAllow */
+export const alwaysAllow: Authorize = (_user, _attributes, by) => {
+  by?.("--authorization-mode=AlwaysAllow");
+  return Promise.resolve(true);
+};
+
+/** --authorization-always-allow-paths, by default; they are answered also while the roles cannot be read. */
+const ALWAYS = /^\/(healthz|livez|readyz)(\/.*)?$/;
+
+/** What somebody may do, of the roles that are bound to him. */
+export interface Rules {
+  readonly resource: readonly JsonMap[];
+  readonly paths: readonly JsonMap[];
+}
+
+/** --authorization-mode=RBAC */
+export function rbac(source: RoleSource): Authorize {
+  return async (user, attributes, by) => {
+    if (user.groups.includes(MASTERS)) {
+      by?.(`the group ${MASTERS}, which has unrestricted access`);
+      return true;
+    }
+    if (attributes.path !== "" && attributes.verb === "get" && ALWAYS.test(attributes.path)) return true;
+    for await (const [rule, binding] of rulesOf(source, user, attributes.path === "" ? attributes.namespace : "")) {
+      if (!allows(rule, attributes)) continue;
+      by?.(
+        `${binding.kind} "${binding.metadata.name!}" of ${textAt(binding, "roleRef.kind")} "${textAt(binding, "roleRef.name")}"`,
+      );
+      return true;
+    }
+    return false;
+  };
+}
+
+/** All rules for him in that namespace, for a SelfSubjectRulesReview. */
+export async function rulesFor(source: RoleSource, user: User, namespace: string): Promise<Rules> {
+  const resource: JsonMap[] = [];
+  const paths: JsonMap[] = [];
+  if (user.groups.includes(MASTERS)) {
+    resource.push({ verbs: ["*"], apiGroups: ["*"], resources: ["*"] });
+    paths.push({ verbs: ["*"], nonResourceURLs: ["*"] });
+  }
+  for await (const [rule] of rulesOf(source, user, namespace)) {
+    const { verbs, nonResourceURLs, apiGroups, resources, resourceNames } = rule;
+    if (listAt(rule, "nonResourceURLs").length > 0) paths.push({ verbs, nonResourceURLs });
+    if (listAt(rule, "resources").length > 0)
+      resource.push({
+        verbs,
+        apiGroups,
+        resources,
+        ...(listAt(rule, "resourceNames").length === 0 ? {} : { resourceNames }),
+      });
+  }
+  return { resource, paths };
+}
+
+async function* rulesOf(
+  source: RoleSource,
+  user: User,
+  namespace: string,
+): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
+  for (const binding of await source.list("clusterrolebindings", "")) yield* granted(source, binding, user);
+  if (namespace !== "")
+    for (const binding of await source.list("rolebindings", namespace)) yield* granted(source, binding, user);
+}
+
+async function* granted(
+  source: RoleSource,
+  binding: KubeObject,
+  user: User,
+): AsyncGenerator<readonly [rule: JsonMap, binding: KubeObject]> {
+  if (!listAt(binding, "subjects").some((subject) => isSubject(subject, user, binding.metadata.namespace ?? "")))
+    return;
+  const cluster = textAt(binding, "roleRef.kind") === "ClusterRole";
+  const roles = await source.list(
+    cluster ? "clusterroles" : "roles",
+    cluster ? "" : (binding.metadata.namespace ?? ""),
+  );
+  const role = roles.find(({ metadata }) => metadata.name === textAt(binding, "roleRef.name"));
+  for (const rule of listAt(role, "rules")) if (isPlainObject(rule)) yield [rule, binding];
+}
+
+function isSubject(subject: unknown, user: User, namespace: string): boolean {
+  const name = textAt(subject, "name");
+  switch (textAt(subject, "kind")) {
+    case "User":
+      return name === user.name;
+    case "Group":
+      return user.groups.includes(name);
+    case "ServiceAccount":
+      return user.name === `system:serviceaccount:${textAt(subject, "namespace") || namespace}:${name}`;
+    default:
+      return false;
+  }
+}
+
+/** Whether one rule of a role lets it be done. */
+export function allows(rule: JsonMap, { verb, group, resource, subresource, name, path }: Attributes): boolean {
+  const names = (field: string): string[] => listAt(rule, field).map(String);
+  const has = (field: string, value: string): boolean => names(field).some((one) => one === "*" || one === value);
+  if (!has("verbs", verb)) return false;
+  if (path !== "")
+    return names("nonResourceURLs").some(
+      (one) => one === path || (one.endsWith("*") && path.startsWith(one.slice(0, -1))),
+    );
+  const full = subresource === "" ? resource : `${resource}/${subresource}`;
+  const fits = names("resources").some(
+    (one) => one === "*" || one === full || (subresource !== "" && one === `*/${subresource}`),
+  );
+  const only = at(rule, "resourceNames");
+  return has("apiGroups", group) && fits && (!Array.isArray(only) || only.length === 0 || only.includes(name));
+}
+
+/** @throws ApiError 403 in Kubernetes' words */
+export function refuse(user: User, { verb, group, resource, subresource, namespace, name, path }: Attributes): never {
+  const who = `User "${user.name}" cannot ${verb}`;
+  if (path !== "") throw forbidden({ group: "", plural: "", kind: "" }, "", `${who} path "${path}"`);
+  const full = subresource === "" ? resource : `${resource}/${subresource}`;
+  throw forbidden(
+    { group, plural: resource, kind: "" },
+    name,
+    `${who} resource "${full}" in API group "${group}" ${namespace === "" ? "at the cluster scope" : `in the namespace "${namespace}"`}`,
+  );
+}

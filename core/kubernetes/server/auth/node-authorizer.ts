@@ -1,0 +1,71 @@
+/**
+ * The Node authorizer (kubernetes plugin/pkg/auth/authorizer/node). A kubelet can read the Secrets and ConfigMaps of
+ * the pods bound to its node, request tokens for their service accounts, and modify its own objects (admission plugin
+ * NodeRestriction).
+ */
+import type { KubeObject } from "../../schema/index.ts";
+import { allows, type Attributes, type Authorize, type User } from "./identity.ts";
+import { isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
+
+const NODES = "system:nodes";
+const PREFIX = "system:node:";
+
+/** The node that this user is the kubelet of; "" for none. */
+function nodeOf(user: User): string {
+  return user.groups.includes(NODES) && user.name.startsWith(PREFIX) ? user.name.slice(PREFIX.length) : "";
+}
+
+/** @param pods all of them, as they may be some moments old. @param rules what a node may do whatever it is about */
+export function nodeAuthorizer(pods: () => Promise<readonly KubeObject[]>, rules: readonly JsonMap[]): Authorize {
+  const decide: Authorize = async (user, attributes) => {
+    const node = nodeOf(user);
+    if (node === "") return false;
+    const { group, resource, verb, name, namespace } = attributes;
+    if (group === "coordination.k8s.io" && resource === "leases")
+      return namespace === "kube-node-lease" && (name === node || verb === "create") && allowed(rules, attributes);
+    if (group === "" && ["secrets", "configmaps", "serviceaccounts", "persistentvolumeclaims"].includes(resource)) {
+      const reads = ["get", "list", "watch"].includes(verb) && resource !== "serviceaccounts";
+      const asks =
+        resource === "serviceaccounts" && (verb === "get" || (verb === "create" && attributes.subresource === "token"));
+      if ((!reads && !asks) || name === "") return false;
+      return (await pods()).some(
+        (pod) =>
+          pod.metadata.namespace === namespace &&
+          textAt(pod, "spec.nodeName") === node &&
+          namesIn(pod, resource).has(name),
+      );
+    }
+    return allowed(rules, attributes);
+  };
+  return async (user, attributes, by) => {
+    const may = await decide(user, attributes);
+    if (may) by?.("the Node authorizer");
+    return may;
+  };
+}
+
+function allowed(rules: readonly JsonMap[], attributes: Attributes): boolean {
+  return rules.some((rule) => allows(rule, attributes));
+}
+
+/** Names of the secrets, config maps, claims or the account that a pod's spec mentions. */
+function namesIn(pod: KubeObject, resource: string): Set<string> {
+  const found = new Set<string>();
+  const add = (value: unknown): void => void (typeof value === "string" && value !== "" && found.add(value));
+  if (resource === "serviceaccounts") add(textAt(pod, "spec.serviceAccountName"));
+  for (const secret of listAt(pod, "spec.imagePullSecrets")) if (resource === "secrets") add(textAt(secret, "name"));
+  const [key, reference, variable] =
+    resource === "secrets" ? ["secret", "secretRef", "secretKeyRef"] : ["configMap", "configMapRef", "configMapKeyRef"];
+  for (const volume of listAt(pod, "spec.volumes").filter(isPlainObject)) {
+    if (resource === "persistentvolumeclaims") add(textAt(volume, "persistentVolumeClaim.claimName"));
+    else if (resource !== "serviceaccounts")
+      for (const one of [volume, ...listAt(volume, "projected.sources")])
+        add(textAt(one, `${key}.name`) || textAt(one, `${key}.secretName`));
+  }
+  if (resource !== "secrets" && resource !== "configmaps") return found;
+  for (const container of [...listAt(pod, "spec.containers"), ...listAt(pod, "spec.initContainers")]) {
+    for (const one of listAt(container, "envFrom")) add(textAt(one, `${reference}.name`));
+    for (const one of listAt(container, "env")) add(textAt(one, `valueFrom.${variable}.name`));
+  }
+  return found;
+}

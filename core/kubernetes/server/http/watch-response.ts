@@ -1,0 +1,94 @@
+/**
+ * Streams a watch as an HTTP response: one JSON document per line, or length-prefixed protobuf messages, each sent
+ * immediately (apiserver pkg/endpoints/handlers/watch.go).
+ */
+import type { ServerResponse } from "node:http";
+import type { Clock } from "../../../base/platform/clock.ts";
+import type { WatchForm } from "./responses.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { ApiError, type Status } from "../api-error.ts";
+import type { ListOptions } from "./list-options.ts";
+import type { Resource } from "../api.ts";
+import type { WatchSink } from "../registry/reads.ts";
+import type { Stream } from "../tracing/trace-stream.ts";
+
+/** A watch that names no time lives half an hour to an hour. */
+const LIFE_S = 1800;
+/** A client that does not read is let go: bytes of news that wait for it. What was there before its watch began may be any amount. */
+const WAITING_MAX = 8 * 1024 * 1024;
+
+export interface WatchResponseOptions {
+  readonly resource: Resource;
+  readonly namespace: string;
+  readonly options: ListOptions;
+  /** how the client wants it */
+  readonly form: WatchForm;
+  readonly clock: Clock;
+  readonly draw: () => number;
+  /** told of what is sent */
+  readonly stream: Stream;
+}
+
+/** Resolves when the watch is over. @throws ApiError before anything was sent */
+export async function serveWatch(
+  response: ServerResponse,
+  { resource, namespace, options, form, clock, draw, stream }: WatchResponseOptions,
+): Promise<void> {
+  let over = false;
+  let newsBytes = 0;
+  const waiting: (Buffer | string)[] = [];
+  const begin = (): void => {
+    if (response.headersSent) return;
+    response.writeHead(200, { "Content-Type": form.content, "Cache-Control": "no-cache, private" });
+    response.flushHeaders();
+  };
+  const send = (type: string, object: KubeObject | Status): void => {
+    if (over) return;
+    const line = form.frame(type, object);
+    if (!response.headersSent) return void waiting.push(line);
+    response.write(line);
+    newsBytes += line.length;
+    if (Math.min(newsBytes, response.writableLength) > WAITING_MAX) response.destroy();
+  };
+  let finish!: () => void;
+  let why = "the watch timed out";
+  const done = new Promise<void>((resolve) => (finish = resolve));
+  const sink: WatchSink = {
+    event: (type, object) => {
+      stream.sent(type, Number(object.metadata.resourceVersion ?? 0));
+      send(type, object);
+    },
+    error: (status: Status) => {
+      why = status.message ?? "the server closed the watch";
+      send("ERROR", status);
+      finish();
+    },
+  };
+  response.once("close", () => {
+    if (!over) why = "the client disconnected";
+    finish();
+  });
+  const end = await resource.reads.watch(namespace, options, sink).catch((error: unknown) => {
+    over = true;
+    if (error instanceof ApiError && error.reason === "Expired") {
+      over = false;
+      why = error.message;
+      send("ERROR", error.status);
+      finish();
+      return () => undefined;
+    }
+    stream.end(error instanceof Error ? error.message : String(error));
+    throw error;
+  });
+  stream.open();
+  begin();
+  for (const line of waiting.splice(0)) response.write(line);
+  const seconds = options.timeout > 0 ? options.timeout : LIFE_S * (1 + draw());
+  const timer = clock.after(seconds * 1000, finish);
+  await done;
+  over = true;
+  stream.end(why);
+  timer.cancel();
+  end();
+  response.end();
+}

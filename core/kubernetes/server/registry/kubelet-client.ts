@@ -1,0 +1,178 @@
+/**
+ * The API server's client for kubelets: logs, streams and proxied requests (kubernetes pkg/kubelet/client, apimachinery
+ * util/proxy). It connects over HTTPS to the node's address and port with this server's client certificate, and returns
+ * dial errors to the caller.
+ */
+import type { IncomingMessage, ServerResponse } from "node:http";
+import { type ConnectionOptions, checkServerIdentity, type TLSSocket } from "node:tls";
+import type { Address, AddressBook } from "../../../base/platform/address-book.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import { ApiError, badRequest, internal, internalError } from "../api-error.ts";
+import { isPlainObject, listAt, numberAt, textAt } from "../objects/kube-object.ts";
+import { dialErrorText } from "../../../base/tls/dial-errors.ts";
+import { HttpsAgent } from "../../../base/tls/https-agent.ts";
+
+export interface KubeletCredentials {
+  /** --kubelet-client-certificate, --kubelet-client-key, --kubelet-certificate-authority, as read */
+  readonly cert: Buffer | undefined;
+  readonly key: Buffer | undefined;
+  readonly ca: Buffer | undefined;
+  /** --kubelet-preferred-address-types */
+  readonly addressTypes: readonly string[];
+}
+
+const PORT = 10_250;
+const DIAL_MS = 10_000;
+/** Where a kubelet has another name for it than the API. */
+const STEPS: Readonly<Record<string, string>> = { log: "containerLogs", portforward: "portForward" };
+
+/** Where a pod's kubelet listens, and what it calls the pod's streams there. */
+export interface KubeletLocation {
+  readonly host: string;
+  readonly port: number;
+  readonly path: string;
+}
+
+export class KubeletClient {
+  constructor(
+    private readonly credentials: KubeletCredentials,
+    private readonly book: AddressBook,
+  ) {}
+
+  /** @param node undefined: it is gone. @throws ApiError 400, 500 */
+  place(pod: KubeObject, node: KubeObject | undefined, subresource: string, query: URLSearchParams): KubeletLocation {
+    const { name = "", namespace = "" } = pod.metadata;
+    const on = textAt(pod, "spec.nodeName");
+    if (on === "") throw badRequest(`pod ${name} does not have a host assigned`);
+    if (node === undefined) throw internal(`nodes "${on}" not found`);
+    const passed = new URLSearchParams(query);
+    const container = passed.get("container") ?? "";
+    passed.delete("container");
+    const step = `${STEPS[subresource] ?? subresource}/${namespace}/${name}`;
+    return this.placeOn(node, subresource === "portforward" ? step : `${step}/${containerOf(pod, container)}`, passed);
+  }
+
+  /** @param path without its first slash @throws ApiError 500 */
+  placeOn(node: KubeObject, path: string, query: URLSearchParams): KubeletLocation {
+    const addresses = listAt(node, "status.addresses").filter(isPlainObject);
+    const host = this.credentials.addressTypes
+      .map((type) => addresses.find((one) => one["type"] === type))
+      .find((one) => one !== undefined);
+    if (host === undefined) throw internal(`no preferred addresses found; known addresses: []`);
+    const place = {
+      host: String(host["address"]),
+      port: kubeletPort(node),
+      path: `/${path}${query.size === 0 ? "" : `?${query.toString()}`}`,
+    };
+    const refusal = this.book.stored?.refusal(kubeletUrl(place), node.metadata.uid ?? "");
+    if (refusal !== undefined) throw internal(`error dialing backend: ${refusal}`);
+    return place;
+  }
+
+  /** Passes a request that is not upgraded, such as for a log, and its answer. @throws ApiError 500 */
+  async pass(place: KubeletLocation, response: ServerResponse): Promise<void> {
+    const url = `https://${at(place)}${place.path}`;
+    const { request } = await import("node:https");
+    const { host: hostname, port } = this.book.resolve(place);
+    await new Promise<void>((resolve, reject) => {
+      const asked = request(
+        url,
+        { ...this.tls(place), agent: new HttpsAgent(this.credentials.ca), hostname, port, timeout: DIAL_MS },
+        (answer: IncomingMessage) => {
+          const code = answer.statusCode ?? 502;
+          if (code < 200 || code > 206) {
+            refusalOf(code, answer).then(reject, reject);
+            return;
+          }
+          response.writeHead(code, { "Content-Type": answer.headers["content-type"] ?? "text/plain" });
+          answer.pipe(response);
+          answer.once("error", () => response.destroy());
+          answer.once("end", resolve);
+        },
+      );
+      response.once("close", () => asked.destroy());
+      asked.once("timeout", () => asked.destroy(new Error("i/o timeout")));
+      asked.once("error", (error) =>
+        response.headersSent
+          ? resolve()
+          : reject(internal(`Get "${url}": ${dialErrorText(error, at(place))}`, { cause: error })),
+      );
+      asked.end();
+    });
+  }
+
+  /** Joins a client that wants to speak another protocol with the kubelet: from here on bytes only pass. @throws ApiError 500 */
+  async join(place: KubeletLocation, request: IncomingMessage, head: Buffer): Promise<void> {
+    const kubelet = await new Promise<TLSSocket>((resolve, reject) => {
+      const made = new HttpsAgent(this.credentials.ca).createConnection({
+        ...this.book.resolve({ host: place.host, port: place.port }),
+        ...this.tls(place),
+      });
+      made.once("secureConnect", () => void (made.destroyed || resolve(made)));
+      made.setTimeout(DIAL_MS, () => made.destroy(new Error("i/o timeout")));
+      made.once("error", (error) =>
+        reject(internal(`error dialing backend: ${dialErrorText(error, at(place))}`, { cause: error })),
+      );
+    });
+    kubelet.setTimeout(0);
+    const lines = [`${request.method ?? "GET"} ${place.path} HTTP/1.1`, `Host: ${at(place)}`];
+    const { rawHeaders } = request;
+    for (let index = 0; index < rawHeaders.length; index += 2)
+      if (!/^(host|authorization)$/i.test(rawHeaders[index]!))
+        lines.push(`${rawHeaders[index]!}: ${rawHeaders[index + 1]!}`);
+    kubelet.write(`${lines.join("\r\n")}\r\n\r\n`);
+    if (head.length > 0) kubelet.write(head);
+    const client = request.socket;
+    const over = (): void => {
+      kubelet.destroy();
+      client.destroy();
+    };
+    for (const socket of [client, kubelet]) socket.once("error", over).once("close", over);
+    kubelet.pipe(client);
+    client.pipe(kubelet);
+  }
+
+  private tls({ host }: KubeletLocation): ConnectionOptions {
+    const { cert, key, ca } = this.credentials;
+    return {
+      ...(cert === undefined ? {} : { cert }),
+      ...(key === undefined ? {} : { key }),
+      ...(ca === undefined
+        ? { rejectUnauthorized: false }
+        : { ca, checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate) }),
+    };
+  }
+}
+
+export const kubeletPort = (node: KubeObject): number =>
+  numberAt(node, "status.daemonEndpoints.kubeletEndpoint.Port", 0) || PORT;
+
+export const kubeletUrl = (address: Address): string => `https://${at(address)}`;
+
+function at({ host, port }: Address): string {
+  return `${host.includes(":") ? `[${host}]` : host}:${port}`;
+}
+
+/** What a kubelet says where it does not do what it is asked. */
+async function refusalOf(code: number, answer: IncomingMessage): Promise<ApiError> {
+  const parts: Buffer[] = [];
+  for await (const part of answer) parts.push(part as Buffer);
+  const text = Buffer.concat(parts).toString("utf8").trim();
+  if (code === 400) return badRequest(text);
+  return code === 500 ? internalError(text) : new ApiError(code, "", text);
+}
+
+/** @throws ApiError 400 */
+function containerOf(pod: KubeObject, wanted: string): string {
+  const { name = "" } = pod.metadata;
+  const all = ["containers", "initContainers", "ephemeralContainers"]
+    .flatMap((list) => listAt(pod, `spec.${list}`))
+    .map((one) => textAt(one, "name"));
+  if (wanted !== "") {
+    if (!all.includes(wanted)) throw badRequest(`container ${wanted} is not valid for pod ${name}`);
+    return wanted;
+  }
+  const own = listAt(pod, "spec.containers").map((one) => textAt(one, "name"));
+  if (own.length === 1) return own[0]!;
+  throw badRequest(`a container name must be specified for pod ${name}, choose one of: [${own.join(" ")}]`);
+}

@@ -1,0 +1,187 @@
+/** Subresources such as status, scale, log, exec and token (kubernetes pkg/registry, each kind's rest.go). */
+import type { KubeObject } from "../../schema/index.ts";
+import { ApiError, badRequest, methodNotAllowed, noSuchResource, notFound } from "../api-error.ts";
+import { type Responder, sendText } from "../http/responses.ts";
+import type { Api, Resource } from "../api.ts";
+import { bind } from "./binding.ts";
+import { parsePatch, patchTypeOf, readBody } from "../http/body.ts";
+import { type Call, objectOf, writeContext } from "../http/call.ts";
+import { deleteOptions } from "../http/delete-options.ts";
+import { evict } from "./eviction.ts";
+import type { Kinds } from "../kinds.ts";
+import { isPlainObject, type JsonMap, textAt } from "../objects/kube-object.ts";
+import type { KubeletClient, KubeletLocation } from "./kubelet-client.ts";
+import { isSimulated, podLog } from "./pod-log.ts";
+import { scaled, scaleOf } from "./scale.ts";
+import { type ServiceAccountTokens, tokensOrNone } from "../auth/service-account-tokens.ts";
+import { jsonText, jsonValue } from "../../schema/json-text.ts";
+
+export interface SubresourcesOptions {
+  readonly api: Api;
+  readonly kinds: Kinds;
+  readonly answers: Responder;
+  readonly accounts: ServiceAccountTokens | undefined;
+  readonly kubelets: KubeletClient;
+  /** RFC 3339 */
+  readonly now: () => string;
+  /** a patch of the object itself, which its status is patched by too */
+  readonly patch: (call: Call, resource: Resource) => Promise<void>;
+}
+
+const DONE = { kind: "Status", apiVersion: "v1", metadata: {}, status: "Success", code: 201 };
+/** Those that a client speaks another protocol for. */
+const STREAMS = ["exec", "attach", "portforward"];
+
+export class Subresources {
+  constructor(private readonly options: SubresourcesOptions) {}
+
+  /** @throws ApiError */
+  async answer(call: Call, resource: Resource): Promise<void> {
+    const { info, query, response } = call;
+    const { type, reads, writes } = resource;
+    const { answers, kinds } = this.options;
+    const known = type.subresources.find(({ name }) => name === info.subresource);
+    if (known === undefined) throw type.custom ? notFound(type, info.name) : noSuchResource();
+    if (!known.verbs.includes(info.verb)) throw methodNotAllowed();
+    const { namespace, name } = info;
+    switch (known.name) {
+      case "status":
+      case "approval":
+      case "ephemeralcontainers":
+        if (info.verb === "get") await answers.object(call, type, 200, await reads.get(namespace, name));
+        else if (info.verb === "patch") await this.options.patch(call, resource);
+        else
+          await answers.object(
+            call,
+            type,
+            200,
+            await writes.update(namespace, name, known.name, await objectOf(call, kinds, type), writeContext(call)),
+          );
+        return;
+      case "finalize":
+        await answers.object(
+          call,
+          type,
+          200,
+          await writes.update(namespace, name, "finalize", await objectOf(call, kinds, type), writeContext(call)),
+        );
+        return;
+      case "scale":
+        await answers.plain(call, 200, await this.scale(call, resource));
+        return;
+      case "log":
+        await this.log(call, await reads.get(namespace, name));
+        return;
+      case "binding": {
+        const binding = await objectOf(call, kinds, known);
+        if (textAt(binding, "metadata.name") !== name)
+          throw badRequest("name in URL does not match name in Binding object");
+        await bind(writes, namespace, binding, writeContext(call), this.options.now());
+        await answers.plain(call, 201, DONE);
+        return;
+      }
+      case "eviction": {
+        const body = await objectOf(call, kinds, known);
+        if (textAt(body, "metadata.name") !== name)
+          throw badRequest("name in URL does not match name in Eviction object");
+        const how = deleteOptions(isPlainObject(body["deleteOptions"]) ? body["deleteOptions"] : undefined, query);
+        await evict(this.options.api, namespace, name, how, writeContext(call), this.options.now());
+        await answers.plain(call, 201, DONE);
+        return;
+      }
+      case "token":
+        await answers.plain(
+          call,
+          201,
+          await tokensOrNone(this.options.accounts).issue(
+            await reads.get(namespace, name),
+            await objectOf(call, kinds, known),
+          ),
+        );
+        return;
+      case "proxy": {
+        // the path as it was sent, behind /api/v1/nodes/NAME/proxy/
+        const below = info.path.split("/").slice(6).join("/");
+        await this.options.kubelets.pass(
+          this.options.kubelets.placeOn(await reads.get("", name), below, query),
+          response,
+        );
+        return;
+      }
+      case "exec":
+      case "attach":
+      case "portforward":
+        // dialled first, as a real one does: who forgets to upgrade learns of a kubelet that is away all the same
+        await this.options.kubelets.pass(await this.place(call, await reads.get(namespace, name)), response);
+    }
+  }
+
+  /** The older path of a pod's binding, to which `kubectl create -f` sends one. @throws ApiError */
+  async bindings(call: Call): Promise<void> {
+    const { answers, api, kinds } = this.options;
+    const { verb, namespace, name } = call.info;
+    if (namespace === "" || name !== "") throw noSuchResource();
+    if (verb !== "create") throw methodNotAllowed();
+    const binding = await objectOf(call, kinds, { kind: "Binding" });
+    // as of every object that is made at such a path
+    if (isPlainObject(binding["metadata"])) delete binding["metadata"]["uid"];
+    await bind(api.named("", "pods")!.writes, namespace, binding, writeContext(call), this.options.now());
+    await answers.plain(call, 201, DONE);
+  }
+
+  /** A client that asks for another protocol. @throws ApiError */
+  async join(call: Call, resource: Resource, head: Buffer): Promise<void> {
+    const { info, request } = call;
+    const known = resource.type.subresources.find(({ name }) => name === info.subresource && STREAMS.includes(name));
+    if (known === undefined) throw noSuchResource();
+    if (!known.verbs.includes(info.verb)) throw methodNotAllowed();
+    await this.options.kubelets.join(
+      await this.place(call, await resource.reads.get(info.namespace, info.name)),
+      request,
+      head,
+    );
+  }
+
+  private async log(call: Call, pod: KubeObject): Promise<void> {
+    if (isSimulated(pod) || textAt(pod, "spec.nodeName") === "") sendText(call.response, 200, podLog(pod, call.query));
+    else await this.options.kubelets.pass(await this.place(call, pod), call.response);
+  }
+
+  private async place({ info, query }: Call, pod: KubeObject): Promise<KubeletLocation> {
+    const name = textAt(pod, "spec.nodeName");
+    if (isSimulated(pod))
+      throw badRequest(
+        `pod ${pod.metadata.name ?? ""} is simulated on node ${name}: its containers do not run, so ${info.subresource} is not available`,
+      );
+    const nodes = this.options.api.named("", "nodes")!;
+    const node = name === "" ? undefined : await nodes.reads.get("", name).catch(orUndefined);
+    return this.options.kubelets.place(pod, node, info.subresource, query);
+  }
+
+  private async scale(call: Call, { type, reads, writes }: Resource): Promise<KubeObject> {
+    const { kinds } = this.options;
+    const { namespace, name, verb } = call.info;
+    if (verb === "get") return scaleOf(await reads.get(namespace, name));
+    const context = writeContext(call);
+    if (verb === "update") {
+      const scale = await objectOf(call, kinds, { kind: "Scale" });
+      return scaleOf(await writes.change(namespace, name, "scale", context, (current) => scaled(current, scale)));
+    }
+    const kind = patchTypeOf(call.request, type);
+    const patch = await parsePatch(await readBody(call.request), kind);
+    const isList = kind === "application/json-patch+json";
+    const change = (current: KubeObject): KubeObject => {
+      const scale = jsonValue(jsonText(scaleOf(current)));
+      return scaled(
+        current,
+        (isList ? kinds.jsonPatch(scale, patch as unknown[]) : kinds.jsonMerge(scale, patch)) as JsonMap,
+      );
+    };
+    return scaleOf(await writes.change(namespace, name, "scale", context, change));
+  }
+}
+
+function orUndefined(error: unknown): undefined {
+  if (error instanceof ApiError && error.code === 404) return undefined;
+  throw error;
+}

@@ -1,0 +1,277 @@
+/**
+ * The watch cache (apiserver pkg/storage/cacher): the objects of one resource in memory, updated by one etcd watch,
+ * plus a window of recent events. It serves lists, "not older than" reads, and all watches. It learns revisions only
+ * from its watch, so after a restore to an older revision it keeps serving its stale contents, as in Kubernetes.
+ */
+import type { Clock, Timer } from "../../../base/platform/clock.ts";
+import type { CacheFact } from "../../../base/probe/apiserver-channel.ts";
+import { ApiError, expired, internal, tooLargeResourceVersion } from "../api-error.ts";
+import { StoreError } from "./key-value-store.ts";
+import type { KubeObject } from "../../schema/index.ts";
+import type { ObjectEvent, ObjectWatchListener, ResourceStore } from "./resource-store.ts";
+import { groupVersion, type ServedType, typeName } from "../served-type.ts";
+
+/** How many events are kept for watches that begin in the past. */
+const WINDOW = 200;
+/** How long a read waits for a revision that the cache has not seen, ms. */
+const FRESH_MS = 3000;
+/** etcd leaves a question for progress unanswered while any watcher of the stream is behind: it is asked again, as Kubernetes does, ms. */
+const ASK_MS = 100;
+const RELIST_MS = [100, 200, 500, 1000];
+const LIST_PAGE = 500;
+const BOOKMARK_MS = 60_000;
+
+interface Waiter {
+  readonly revision: number;
+  /** it has etcd to fall back on, so it does not wait for a cache that has failed */
+  readonly canFallBack: boolean;
+  done(reached: boolean): void;
+}
+
+export class WatchCache {
+  private readonly objects = new Map<string, KubeObject>();
+  private readonly events: ObjectEvent[] = [];
+  private readonly listeners = new Set<ObjectWatchListener>();
+  private readonly waiters = new Set<Waiter>();
+  /** the newest revision known to be complete */
+  private revision = 0;
+  /** of the oldest event that is not kept any more, or of the list */
+  private floor = 0;
+  private onReady: () => void = () => undefined;
+  private readonly filled = new Promise<void>((resolve) => (this.onReady = resolve));
+  private ready = false;
+  private watcher: { cancel(): void } | undefined;
+  private timer: Timer | undefined;
+  private failures = 0;
+  private failure = "";
+  private closed = false;
+  private heartbeat: Timer | undefined;
+  private asking: Timer | undefined;
+
+  constructor(
+    private readonly store: ResourceStore,
+    private readonly clock: Clock,
+    private readonly log: (text: string) => void,
+  ) {}
+
+  /** Every cache is filled at the server's start: one that was filled only by its first reader would miss what a restore does to it. */
+  start(): void {
+    void this.fill();
+    this.beat();
+  }
+
+  close(): void {
+    this.closed = true;
+    this.timer?.cancel();
+    this.heartbeat?.cancel();
+    this.asking?.cancel();
+    this.watcher?.cancel();
+    this.drop(internal("the server is shutting down"));
+  }
+
+  /** Waits until the cache is filled and not older than `revision`. @throws ApiError 504 */
+  async upTo(revision: number): Promise<number> {
+    if (!this.ready) await this.within(this.filled);
+    if (this.revision < revision && !(await this.waitFor(revision, false)))
+      throw tooLargeResourceVersion(revision, this.revision);
+    return this.revision;
+  }
+
+  /**
+   * The wait of a consistent list. A cache that is ahead of etcd passes at once, which is why lists are stale after a restore.
+   * @param revision etcd's current one @returns false where the cache has failed or stays behind
+   */
+  async catchesUp(revision: number): Promise<boolean> {
+    return this.failure === "" && (this.revision >= revision || this.waitFor(revision, true));
+  }
+
+  /** The newest revision that the cache has seen. */
+  get seen(): number {
+    return this.revision;
+  }
+
+  private waitFor(revision: number, canFallBack: boolean): Promise<boolean> {
+    return new Promise((resolve) => {
+      const waiter: Waiter = {
+        revision,
+        canFallBack,
+        done: (reached) => (timer.cancel(), this.waiters.delete(waiter), resolve(reached)),
+      };
+      const timer = this.clock.after(FRESH_MS, () => waiter.done(false));
+      this.waiters.add(waiter);
+      this.ask();
+    });
+  }
+
+  private ask(): void {
+    this.asking?.cancel();
+    if (this.waiters.size === 0 || this.closed) return;
+    if (this.watcher !== undefined) this.store.askProgress();
+    this.asking = this.clock.after(ASK_MS, () => this.ask());
+  }
+
+  get(namespace: string, name: string): KubeObject | undefined {
+    return this.objects.get(this.store.keyOf(namespace, name));
+  }
+
+  /** Ordered as in etcd. @param namespace "": all */
+  list(namespace: string): KubeObject[] {
+    const all = [...this.objects].filter(([, object]) => namespace === "" || object.metadata.namespace === namespace);
+    return all.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([, object]) => object);
+  }
+
+  /** How far it is, for whoever looks. */
+  fact(): CacheFact {
+    const { type } = this.store;
+    const state = !this.ready ? "filling" : this.watcher === undefined ? "cut off" : "watching";
+    return {
+      group: type.group,
+      resource: type.plural,
+      revision: this.revision,
+      objects: this.objects.size,
+      state,
+      failure: this.failure,
+      streams: this.listeners.size,
+    };
+  }
+
+  /** Events after `revision`, those that were before now included. @throws ApiError 410 */
+  watch(revision: number, listener: ObjectWatchListener): { cancel(): void } {
+    if (revision < this.floor) throw expired(`too old resource version: ${revision} (${this.floor})`);
+    const missed = this.events.filter((event) => event.revision > revision);
+    if (missed.length > 0) listener.events(missed);
+    this.listeners.add(listener);
+    return { cancel: () => void this.listeners.delete(listener) };
+  }
+
+  /** Bookmarks for whoever watches: etcd is asked how far it is. */
+  private beat(): void {
+    this.heartbeat = this.clock.after(BOOKMARK_MS, () => {
+      if (this.listeners.size > 0 && this.watcher !== undefined) this.store.askProgress();
+      this.beat();
+    });
+  }
+
+  private async within(work: Promise<void>): Promise<void> {
+    let timer: Timer | undefined;
+    const late = new Promise<never>((_, reject) => {
+      timer = this.clock.after(10_000, () =>
+        reject(new ApiError(429, "TooManyRequests", "storage is (re)initializing", { retryAfterSeconds: 1 })),
+      );
+    });
+    try {
+      await Promise.race([work, late]);
+    } finally {
+      timer?.cancel();
+    }
+  }
+
+  private async fill(): Promise<void> {
+    while (!this.closed) {
+      try {
+        await this.relist();
+        return;
+      } catch (error) {
+        if (!(error instanceof ApiError)) throw error;
+        if (this.closed) return;
+        this.failure = reasonOf(error);
+        this.wake();
+        // an etcd that is down is reported once, an object that cannot be read at every attempt
+        if (this.failures === 0 || !(error.cause instanceof StoreError))
+          this.report(`failed to list ${goType(this.store.type)}: ${this.failure}`);
+        const pause = RELIST_MS[Math.min(this.failures++, RELIST_MS.length - 1)]!;
+        await new Promise<void>((resolve) => (this.timer = this.clock.after(pause, resolve)));
+      }
+    }
+  }
+
+  private async relist(): Promise<void> {
+    const found = new Map<string, KubeObject>();
+    let page = await this.store.list("", LIST_PAGE, 0);
+    const { revision } = page;
+    for (;;) {
+      for (const object of page.items)
+        found.set(this.store.keyOf(object.metadata.namespace ?? "", object.metadata.name ?? ""), object);
+      if (page.last === undefined) break;
+      page = await this.store.list("", LIST_PAGE, revision, { revision, start: `${page.last}\0` });
+    }
+    if (this.closed) return;
+    this.failures = 0;
+    this.failure = "";
+    this.objects.clear();
+    for (const [key, object] of found) this.objects.set(key, object);
+    this.events.length = 0;
+    this.revision = revision;
+    this.floor = revision;
+    this.ready = true;
+    this.onReady();
+    this.wake();
+    this.watcher = this.store.watch("", "", revision, {
+      events: (events) => this.apply(events),
+      progress: (at) => this.reached(at),
+      failed: (error) => this.lost(error),
+    });
+  }
+
+  private apply(events: readonly ObjectEvent[]): void {
+    for (const event of events) {
+      const key = this.store.keyOf(event.object.metadata.namespace ?? "", event.object.metadata.name ?? "");
+      if (event.type === "DELETED") this.objects.delete(key);
+      else this.objects.set(key, event.object);
+      this.events.push(event);
+      this.revision = event.revision;
+    }
+    if (this.events.length > WINDOW) this.floor = this.events.splice(0, this.events.length - WINDOW).at(-1)!.revision;
+    for (const listener of [...this.listeners]) listener.events(events);
+    this.wake();
+  }
+
+  private reached(revision: number): void {
+    // etcd's own may be lower than ours after a restore: a cache never goes back
+    if (revision <= this.revision) return;
+    this.revision = revision;
+    for (const listener of [...this.listeners]) listener.progress(revision);
+    this.wake();
+  }
+
+  private wake(): void {
+    for (const waiter of [...this.waiters]) {
+      if (waiter.canFallBack && this.failure !== "") waiter.done(false);
+      else if (this.revision >= waiter.revision) waiter.done(true);
+    }
+  }
+
+  /** Closes all watches so that clients relist. The objects are kept for reads that accept stale data. */
+  private lost(error: ApiError): void {
+    this.watcher = undefined;
+    if (this.closed) return;
+    this.failure = reasonOf(error);
+    this.report(this.failure);
+    this.drop(error);
+    this.wake();
+    this.failures++;
+    void this.fill();
+  }
+
+  private report(reason: string): void {
+    this.log(`cacher (${typeName(this.store.type)}): unexpected ListAndWatch error: ${reason}; reinitializing...`);
+  }
+
+  private drop(error: ApiError): void {
+    const listeners = [...this.listeners];
+    this.listeners.clear();
+    for (const listener of listeners) listener.failed(error);
+  }
+}
+
+/** The storage layer's own message, without what an answer to a client adds. */
+function reasonOf({ cause, message }: ApiError): string {
+  return cause instanceof StoreError ? cause.message : message.replace(/^Internal error occurred: /, "");
+}
+
+/** As a reflector names what it lists: "*core.Secret". */
+function goType(type: ServedType): string {
+  return type.custom
+    ? `${groupVersion(type)}, Kind=${type.kind}`
+    : `*${type.group.split(".")[0] || "core"}.${type.kind}`;
+}

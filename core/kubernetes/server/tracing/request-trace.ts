@@ -1,0 +1,143 @@
+/** The trace of one request: its etcd calls, the source of its response, and its result. */
+import type { Clock } from "../../../base/platform/clock.ts";
+import type { EtcdOperation, ObjectName, RequestFact } from "../../../base/probe/apiserver-channel.ts";
+import { ApiError } from "../api-error.ts";
+
+/** Calls to etcd that are told of one request; a list of many pages has more. */
+const OPERATIONS_MAX = 64;
+const TEXT_MAX = 500;
+
+export interface RequestTraceStart {
+  readonly from: RequestFact["from"];
+  readonly verb: string;
+  readonly group: string;
+  readonly resource: string;
+  readonly subresource: string;
+  readonly namespace: string;
+  readonly name: string;
+  readonly uri: string;
+  readonly agent: string;
+  readonly command: string;
+  readonly session: string;
+  readonly owners?: readonly ObjectName[];
+}
+
+/** What all requests of a controller have in common. */
+export function controllerTraceStart(
+  agent: string,
+  verb: string,
+): Pick<RequestTraceStart, "from" | "verb" | "subresource" | "uri" | "agent" | "command" | "session"> {
+  return { from: "controller", verb, subresource: "", uri: "", agent, command: "", session: "" };
+}
+
+/** The controller behind a User-Agent, by the name that it has in events; undefined: it is no part of the cluster. */
+export function controllerBehind(agent: string): string | undefined {
+  const [, program] = /^(kube-controller-manager|kube-scheduler|kubelet)\//.exec(agent) ?? [];
+  return program === "kube-scheduler"
+    ? "default-scheduler"
+    : program && (/:kube-system:([\w-]+)$/.exec(agent)?.[1] ?? program);
+}
+
+export class RequestTrace {
+  user = "";
+  /** how the server knows who asks, and which rule lets him */
+  knownBy = "";
+  allowedBy = "";
+  readonly admitted: string[] = [];
+  owners: readonly ObjectName[];
+  private readonly at: number;
+  private readonly began: number;
+  private readonly operations: EtcdOperation[] = [];
+  private more = 0;
+  private cached = false;
+  private name: string;
+  private namespace: string;
+  private resourceVersion = "";
+  private items = -1;
+  private reason = "";
+  private message = "";
+  private over = false;
+
+  constructor(
+    private readonly id: number,
+    private readonly clock: Clock,
+    private readonly start: RequestTraceStart,
+    private readonly tell: (fact: RequestFact) => void,
+  ) {
+    this.at = clock.now();
+    this.began = clock.monotonic();
+    this.owners = start.owners ?? [];
+    this.name = start.name;
+    this.namespace = start.namespace;
+  }
+
+  did(operation: EtcdOperation): void {
+    if (this.operations.length < OPERATIONS_MAX) this.operations.push(operation);
+    else this.more++;
+  }
+
+  readCache(): void {
+    this.cached = true;
+  }
+
+  /** The object that was answered; what was created had no name before. */
+  about(
+    metadata: { readonly name?: string; readonly namespace?: string; readonly resourceVersion?: string } | undefined,
+  ): void {
+    if (this.name === "") this.name = metadata?.name ?? "";
+    if (this.namespace === "") this.namespace = metadata?.namespace ?? "";
+    this.resourceVersion = metadata?.resourceVersion ?? "";
+  }
+
+  listed(resourceVersion: string, items: number): void {
+    this.resourceVersion = resourceVersion;
+    this.items = items;
+  }
+
+  failed(error: unknown): void {
+    this.reason = error instanceof ApiError ? error.reason : "InternalError";
+    this.message = (error instanceof Error ? error.message : String(error)).slice(0, TEXT_MAX);
+  }
+
+  /** Told once; what comes after is not part of it. @param code HTTP's; 0 of a controller */
+  end(code: number): void {
+    if (this.over) return;
+    this.over = true;
+    const { start, id, at, name, namespace, user, reason, message, resourceVersion, items, operations } = this;
+    const { from, verb, group, resource, subresource, uri, agent, command, session } = start;
+    const { owners, knownBy, allowedBy, admitted } = this;
+    const cut = (text: string): string => text.slice(0, TEXT_MAX);
+    this.tell({
+      kind: "request",
+      id,
+      at,
+      ms: this.clock.monotonic() - this.began,
+      from,
+      verb,
+      group,
+      resource,
+      subresource,
+      namespace,
+      name,
+      uri: cut(uri),
+      user,
+      ...(knownBy !== "" && { knownBy }),
+      ...(allowedBy !== "" && { allowedBy }),
+      ...(admitted.length > 0 && { admitted }),
+      agent: cut(agent),
+      command: cut(command),
+      session: cut(session),
+      code,
+      reason,
+      message,
+      // a consistent list asks etcd for its revision only
+      source:
+        this.cached && (operations.length === 0 || verb === "list") ? "cache" : operations.length > 0 ? "etcd" : "own",
+      resourceVersion,
+      items,
+      owners,
+      operations,
+      moreOperations: this.more,
+    });
+  }
+}

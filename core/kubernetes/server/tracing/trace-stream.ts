@@ -1,0 +1,75 @@
+/** The trace of one watch: how many events it sent, up to which revision, and why it closed. */
+import type { Clock } from "../../../base/platform/clock.ts";
+import type { StreamFact, SentEventFact } from "../../../base/probe/apiserver-channel.ts";
+
+export interface StreamStart {
+  readonly from: StreamFact["from"];
+  readonly group: string;
+  readonly resource: string;
+  readonly namespace: string;
+  readonly user: string;
+  readonly agent: string;
+  readonly command: string;
+  readonly session: string;
+  /** resourceVersion as asked for */
+  readonly asked: string;
+}
+
+export class Stream {
+  private readonly openedAt: number;
+  private events = 0;
+  private bookmarks = 0;
+  private revision = 0;
+  private opened = false;
+  private endedAt: number | null = null;
+  private ended = "";
+  private changed = false;
+
+  constructor(
+    private readonly id: number,
+    private readonly clock: Clock,
+    private readonly start: StreamStart,
+    private readonly tell: (fact: StreamFact | SentEventFact) => void,
+    private readonly onEnd: () => void,
+  ) {
+    this.openedAt = clock.now();
+  }
+
+  /** What was there before has been sent; from here on events are news. */
+  open(): void {
+    this.opened = true;
+  }
+
+  sent(type: string, revision: number): void {
+    if (this.endedAt !== null) return;
+    this.changed = true;
+    if (revision > this.revision) this.revision = revision;
+    if (type === "BOOKMARK") {
+      this.bookmarks++;
+      return;
+    }
+    this.events++;
+    if (this.opened && (type === "ADDED" || type === "MODIFIED" || type === "DELETED"))
+      this.tell({ kind: "told", at: this.clock.now(), stream: this.id, revision, type });
+  }
+
+  end(why: string): void {
+    if (this.endedAt !== null) return;
+    this.endedAt = this.clock.now();
+    this.ended = why;
+    this.onEnd();
+    this.tell(this.fact());
+  }
+
+  /** Whether there is something to tell since it was asked last. */
+  moved(): boolean {
+    const { changed } = this;
+    this.changed = false;
+    return changed;
+  }
+
+  fact(): StreamFact {
+    const { id, openedAt, events, bookmarks, revision, endedAt, ended } = this;
+    return { kind: "stream", id, ...this.start, openedAt, events, bookmarks, revision, endedAt, ended };
+  }
+}

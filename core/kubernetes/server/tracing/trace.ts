@@ -1,0 +1,162 @@
+/**
+ * Reports this API server's activity to the lab that started it (probe/apiserver-channel.ts): each request with all of
+ * its etcd calls, linked by their async context. Outside a lab, nothing is traced or retained.
+ */
+import { AsyncLocalStorage } from "node:async_hooks";
+import type { Clock, Timer } from "../../../base/platform/clock.ts";
+import type { ApiserverBatch, ApiserverRecord, CacheFact, ObservedEtcd } from "../../../base/probe/apiserver-channel.ts";
+import { RequestTrace, type RequestTraceStart } from "./request-trace.ts";
+import { Stream, type StreamStart } from "./trace-stream.ts";
+
+/** Records that wait for the next batch; more are dropped and counted. */
+const WAITING_MAX = 2000;
+const GATHER_MS = 40;
+/** How often caches and streams tell how far they are. */
+const BEAT_MS = 1000;
+/** Streams that are told of; the newest ones are not, where there are more. */
+const STREAMS_MAX = 512;
+
+export interface TraceTarget {
+  send(batch: ApiserverBatch): void;
+  /** earlier batches have not been taken yet */
+  busy(): boolean;
+}
+
+export class Trace {
+  /** etcd as the last calls found it: kept always, because it costs nothing */
+  readonly sight = {
+    revision: 0,
+    answeredAt: 0,
+    highest: 0,
+    forgotten: 0,
+    failure: "",
+    failedAt: 0,
+    refused: "",
+  } satisfies ObservedEtcd;
+  /** of all caches there are now */
+  caches: () => readonly CacheFact[] = () => [];
+  private readonly context = new AsyncLocalStorage<RequestTrace>();
+  private readonly streams = new Set<Stream>();
+  private waiting: ApiserverRecord[] = [];
+  private dropped = 0;
+  private flushTimer: Timer | undefined;
+  private beatTimer: Timer | undefined;
+  private telling = false;
+  private acts = 0;
+  private opened = 0;
+  private told = "";
+
+  /** @param target undefined: there is no lab */
+  constructor(
+    private readonly clock: Clock,
+    private readonly target?: TraceTarget,
+  ) {}
+
+  get on(): boolean {
+    return this.telling;
+  }
+
+  /** From now on all is told, and first what is open already. */
+  start(): void {
+    if (this.target === undefined) return;
+    this.telling = true;
+    for (const stream of this.streams) this.add(stream.fact());
+    this.beat();
+  }
+
+  close(): void {
+    this.telling = false;
+    this.beatTimer?.cancel();
+    this.flushTimer?.cancel();
+    this.context.disable();
+  }
+
+  now(): number {
+    return this.clock.now();
+  }
+
+  /** The request that the running code works for; undefined for what the server does by itself, and without a lab. */
+  get current(): RequestTrace | undefined {
+    return this.telling ? this.context.getStore() : undefined;
+  }
+
+  /** undefined without a lab */
+  begin(start: RequestTraceStart): RequestTrace | undefined {
+    if (!this.telling) return undefined;
+    return new RequestTrace(++this.acts, this.clock, start, (fact) => this.add(fact));
+  }
+
+  within<T>(act: RequestTrace | undefined, work: () => Promise<T>): Promise<T> {
+    return act === undefined ? work() : this.context.run(act, work);
+  }
+
+  /** What a request brings about and does not wait for is not its own. */
+  outside<T>(work: () => T): T {
+    return this.telling ? this.context.exit(work) : work();
+  }
+
+  /** A whole request that comes over no wire. */
+  async during<T extends { readonly metadata?: object }>(start: RequestTraceStart, work: () => Promise<T>): Promise<T> {
+    const act = this.begin(start);
+    if (act === undefined) return work();
+    try {
+      const object = await this.within(act, work);
+      act.about(object.metadata);
+      act.end(0);
+      return object;
+    } catch (error) {
+      act.failed(error);
+      act.end(0);
+      throw error;
+    }
+  }
+
+  /** A watch begins. It is known before `start` too, which tells of it then. */
+  stream(start: StreamStart): Stream {
+    const stream = new Stream(
+      ++this.opened,
+      this.clock,
+      start,
+      (fact) => this.add(fact),
+      () => this.streams.delete(stream),
+    );
+    if (this.streams.size < STREAMS_MAX) {
+      this.streams.add(stream);
+      this.add(stream.fact());
+    }
+    return stream;
+  }
+
+  add(record: ApiserverRecord): void {
+    if (!this.telling) return;
+    if (this.waiting.length >= WAITING_MAX) this.dropped++;
+    else this.waiting.push(record);
+    this.flushTimer ??= this.clock.after(GATHER_MS, () => this.flush());
+  }
+
+  private flush(): void {
+    this.flushTimer = undefined;
+    if (this.target === undefined || (this.waiting.length === 0 && this.dropped === 0)) return;
+    if (this.target.busy()) {
+      this.flushTimer = this.clock.after(GATHER_MS, () => this.flush());
+      return;
+    }
+    this.target.send({ type: "records", records: this.waiting, dropped: this.dropped });
+    this.waiting = [];
+    this.dropped = 0;
+  }
+
+  private beat(): void {
+    for (const stream of this.streams) if (stream.moved()) this.add(stream.fact());
+    const record = { kind: "caches" as const, at: this.clock.now(), caches: this.caches(), etcd: { ...this.sight } };
+    const {
+      at: _,
+      etcd: { answeredAt: __, ...etcd },
+      ...rest
+    } = record;
+    const text = JSON.stringify({ ...rest, etcd });
+    if (text !== this.told) this.add(record);
+    this.told = text;
+    this.beatTimer = this.clock.after(BEAT_MS, () => this.beat());
+  }
+}

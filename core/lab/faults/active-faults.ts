@@ -1,0 +1,206 @@
+/**
+ * The set of active faults, from which each member's complete fault settings are derived. Process faults are listed
+ * here too, but are applied to the process.
+ */
+import { type LinkFault, type MemberFaults, noDiskFault, noLinkFault } from "../../base/probe/faults.ts";
+import { type DiskFaultKind, diskFaults, hostFaults, isHostFault } from "../../contract/host-faults/index.ts";
+import { CommandError } from "../../contract/backend.ts";
+import { isLinkFault, type LinkFaultKind, linkFaults } from "../../contract/link-faults/index.ts";
+import { type ActiveFault, type FaultKind, SKEW_MS_MAX, SLOWDOWN_MAX } from "../../contract/state.ts";
+
+/** ID of the slow-motion fault, which affects all members. */
+export const SLOW_MOTION = "slow-motion";
+/** ID of the step-mode fault. */
+export const STEP_MODE = "step-mode";
+/** The message latency in ms that slow motion multiplies: roughly a network hop plus a disk write. */
+const STRETCHED_MS = 5;
+
+/** The stored form of a fault. Its ID and text are derived from this. */
+export type StoredFault = Pick<ActiveFault, "kind" | "host" | "to" | "amount" | "since">;
+
+export class ActiveFaults {
+  private readonly faults = new Map<string, ActiveFault>();
+
+  /** @param now wall ms */
+  constructor(
+    private readonly hosts: readonly string[],
+    private readonly now: () => number,
+  ) {}
+
+  list(): readonly ActiveFault[] {
+    return [...this.faults.values()];
+  }
+
+  find(id: string): ActiveFault | undefined {
+    return this.faults.get(id);
+  }
+
+  link(from: string, to: string, kind: LinkFaultKind, amount: number): ActiveFault {
+    this.known(from);
+    this.known(to);
+    if (from === to) throw new CommandError("bad-argument", "a link needs two different hosts");
+    if (linkFaults[kind].amount !== undefined && amount <= 0)
+      throw new CommandError("bad-argument", `a ${kind} fault needs an amount above 0`);
+    return this.put(`${kind}:${from}>${to}`, kind, from, to, amount, linkFaults[kind].text(from, to, amount));
+  }
+
+  disk(host: string, kind: DiskFaultKind, amount: number): ActiveFault {
+    this.known(host);
+    return this.put(`${kind}:${host}`, kind, host, "", amount, diskFaults[kind].text(host, amount));
+  }
+
+  paused(host: string): ActiveFault {
+    this.known(host);
+    return this.put(`paused:${host}`, "paused", host, "", 0, `etcd on ${host} is paused`);
+  }
+
+  off(host: string, reboots = false): ActiveFault {
+    this.known(host);
+    return this.put(
+      `off:${host}`,
+      "powered-off",
+      host,
+      "",
+      0,
+      reboots ? `${host} is rebooting` : `${host} is switched off`,
+    );
+  }
+
+  /** Slows Raft's ticks and messages on all members. @param slowdown 2 to SLOWDOWN_MAX */
+  slowMotion(slowdown: number): ActiveFault {
+    if (!Number.isFinite(slowdown) || slowdown <= 1 || slowdown > SLOWDOWN_MAX)
+      throw new CommandError("bad-argument", `the slowdown must be 1 to ${SLOWDOWN_MAX}`);
+    return this.put(SLOW_MOTION, "slow-motion", "", "", slowdown, `Raft runs ${slowdown} times slower`);
+  }
+
+  stepMode(): ActiveFault {
+    return this.put(STEP_MODE, "step-mode", "", "", 0, "step mode: Raft messages and timers are paused");
+  }
+
+  /** @param skewMs how far the clock is ahead; negative if behind */
+  skew(host: string, skewMs: number): ActiveFault {
+    this.known(host);
+    if (!Number.isFinite(skewMs) || skewMs === 0 || Math.abs(skewMs) > SKEW_MS_MAX)
+      throw new CommandError("bad-argument", "clock skew must be non-zero and at most ten years");
+    return this.put(
+      `clock-skew:${host}`,
+      "clock-skew",
+      host,
+      "",
+      skewMs,
+      `the clock of ${host} is ${durationText(Math.abs(skewMs))} ${skewMs > 0 ? "ahead" : "behind"}`,
+    );
+  }
+
+  /** Isolates `host` from all others, in both directions. */
+  isolate(host: string): ActiveFault[] {
+    return this.partition([host]).cut;
+  }
+
+  /** Partitions `side` from all other hosts, and removes the cuts within `side`. */
+  partition(side: readonly string[]): { readonly cut: ActiveFault[]; readonly healed: ActiveFault[] } {
+    for (const host of side) this.known(host);
+    const inside = new Set(side);
+    const healed = this.list().filter(
+      (fault) => fault.kind === "cut" && inside.has(fault.host) && inside.has(fault.to),
+    );
+    for (const fault of healed) this.faults.delete(fault.id);
+    const others = this.hosts.filter((host) => !inside.has(host));
+    const cut = [...inside].flatMap((host) =>
+      others.flatMap((other) => [this.link(host, other, "cut", 0), this.link(other, host, "cut", 0)]),
+    );
+    return { cut, healed };
+  }
+
+  /** A cut in either direction prevents a connection. */
+  isCut(a: string, b: string): boolean {
+    return this.faults.has(`cut:${a}>${b}`) || this.faults.has(`cut:${b}>${a}`);
+  }
+
+  /** Adds a fault that was created elsewhere, such as a file fault. */
+  keep(fault: ActiveFault): ActiveFault {
+    this.faults.set(fault.id, fault);
+    return fault;
+  }
+
+  /** @throws CommandError if the fault is invalid */
+  restore({ kind, host, to, amount, since }: StoredFault): ActiveFault {
+    const make = (): ActiveFault => {
+      if (isLinkFault(kind)) return this.link(host, to, kind, amount);
+      if (kind === "clock-skew") return this.skew(host, amount);
+      if (kind === "powered-off") return this.off(host);
+      if (kind === "slow-motion") return this.slowMotion(amount);
+      return kind === "step-mode" ? this.stepMode() : this.disk(host, kind as DiskFaultKind, amount);
+    };
+    return this.keep({ ...make(), since });
+  }
+
+  /** @returns the removed fault */
+  undo(id: string): ActiveFault {
+    const fault = this.faults.get(id);
+    if (fault === undefined) throw new CommandError("unknown-fault", `unknown fault ${id}`);
+    this.faults.delete(id);
+    return fault;
+  }
+
+  /** Like `undo`, but ignores a missing fault. */
+  drop(id: string): boolean {
+    return this.faults.delete(id);
+  }
+
+  /**
+   * The complete fault settings for the member on `host`. The sender applies a link fault. A cut is applied at both
+   * ends, so that messages in flight are lost too.
+   * @param ids member IDs by host; a peer whose ID is not known yet is omitted
+   * @param deaf hosts whose members do not accept lab messages; the receiver applies their faults as far as it can
+   */
+  membersFaults(host: string, ids: ReadonlyMap<string, string>, deaf: ReadonlySet<string>): MemberFaults {
+    const outgoing: Record<string, LinkFault> = {};
+    const incoming: Record<string, LinkFault> = {};
+    let disk = noDiskFault;
+    const clockSkewMs = this.faults.get(`clock-skew:${host}`)?.amount ?? 0;
+    const slowMotion = this.faults.get(SLOW_MOTION)?.amount ?? 1;
+    if (slowMotion > 1) {
+      for (const [other, id] of ids)
+        if (other !== host) outgoing[id] = { ...noLinkFault, delayMs: (slowMotion - 1) * STRETCHED_MS };
+    }
+    for (const fault of this.faults.values()) {
+      const { kind, amount } = fault;
+      if (isLinkFault(kind)) {
+        const to = ids.get(fault.to);
+        const from = ids.get(fault.host);
+        if (fault.host === host && to !== undefined)
+          outgoing[to] = linkFaults[kind].apply(outgoing[to] ?? noLinkFault, amount);
+        if (fault.to === host && from !== undefined && (kind === "cut" || deaf.has(fault.host)))
+          incoming[from] = linkFaults[kind].apply(incoming[from] ?? noLinkFault, amount);
+      } else if (fault.host === host && isHostFault(kind)) {
+        const entry = hostFaults[kind];
+        if (entry.does === "disk") disk = entry.apply(disk, amount);
+      }
+    }
+    return { outgoing, incoming, disk, slowMotion, clockSkewMs };
+  }
+
+  private put(id: string, kind: FaultKind, host: string, to: string, amount: number, text: string): ActiveFault {
+    const fault: ActiveFault = { id, kind, host, to, amount, since: this.now(), text };
+    this.faults.set(id, fault);
+    return fault;
+  }
+
+  private known(host: string): void {
+    if (!this.hosts.includes(host)) throw new CommandError("unknown-host", `unknown host ${host}`);
+  }
+}
+
+/** Formats a duration in the largest unit that divides it. */
+function durationText(ms: number): string {
+  const units = [
+    [86_400_000, "day"],
+    [3_600_000, "hour"],
+    [60_000, "minute"],
+    [1000, "second"],
+    [1, "millisecond"],
+  ] as const;
+  const [size, name] = units.find(([unit]) => ms >= unit && ms % unit === 0) ?? [1, "millisecond"];
+  return `${ms / size} ${name}${ms === size ? "" : "s"}`;
+}

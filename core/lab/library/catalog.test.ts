@@ -1,0 +1,494 @@
+import { spawn, spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { once } from "node:events";
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import fs from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
+import { gunzipSync, gzipSync } from "node:zlib";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import * as host from "../../base/platform/permissions/fs.ts";
+import { LAB_TEMPLATES, type LabShape, nameProblem, normalizeShape, shapeProblem } from "../../contract/labs.ts";
+import { lockLab, readLabFile, writeLabFile } from "./lab-file.ts";
+import { LabCatalog } from "./catalog.ts";
+import { readTar, type TarEntry, writeTar } from "../../userland/tar-archive.ts";
+import { HostTree } from "../../hosts/files/host-tree.ts";
+import { openOwners } from "../../hosts/files/host-owners.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
+
+const shape: LabShape = LAB_TEMPLATES[0]!.shape;
+let base: string;
+let catalogue: LabCatalog;
+let now = 1_000_000;
+
+beforeEach(() => {
+  base = mkdtempSync(join(tmpdir(), "quorum-catalogue-"));
+  catalogue = new LabCatalog({
+    folder: join(base, "labs"),
+    saved: join(base, "saved"),
+    version: "0",
+    now: () => now++,
+  });
+});
+afterEach(() => rmSync(base, { recursive: true, force: true }));
+
+const list = () => catalogue.list(() => false);
+
+/** A lab with something in it. */
+function furnished(name: string): string {
+  const id = catalogue.create(name, shape);
+  const folder = catalogue.folderOf(id);
+  const addresses = [1, 2, 3].map((n) => ({
+    host: `m${n}`,
+    address: `127.0.7.${n}`,
+    clientPort: 2379,
+    peerPort: 2380,
+    apiserverPort: 6443,
+  }));
+  writeLabFile(folder, { ...readLabFile(folder)!, original: addresses, addresses });
+  const root = join(folder, "hosts", "m1");
+  mkdirSync(join(root, "var/lib/etcd/member/wal"), { recursive: true });
+  mkdirSync(join(root, "root"), { recursive: true });
+  writeFileSync(join(root, "var/lib/etcd/member/wal/0.wal"), Buffer.alloc(100_000, 7));
+  writeFileSync(join(root, "root", "key.pem"), "secret", { mode: 0o600 });
+  writeFileSync(join(root, "root", `${"long-".repeat(30)}name é`), "long");
+  symlinkSync(join(root, "var/lib/etcd"), join(root, "root", "data"));
+  symlinkSync("../../../../outside", join(root, "root", "up"));
+  mkdirSync(join(folder, "run"), { recursive: true });
+  writeFileSync(join(folder, "run", "m1.etcd.conf.yml"), "of this opening");
+  return id;
+}
+
+describe("shapes and names", () => {
+  it.each(LAB_TEMPLATES.map((one) => [one.id, one.shape] as const))("the template %s can be made", (_, one) =>
+    expect(shapeProblem(one)).toBe(""),
+  );
+  it.each<[Partial<LabShape>, string]>([
+    [{ voters: 0 }, "1 to 9 hosts"],
+    [{ voters: 8, spare: 2 }, "1 to 9 hosts"],
+    [{ learners: 3 }, "at most 2 learners"],
+    [{ voters: 0, learners: 1 }, "learner requires at least one voting member"],
+    [{ learners: 2, flags: "3.4" }, "at most one learner"],
+    [{ voters: 0, spare: 1, auth: true }, "auth requires at least one voting member"],
+    [{ voters: 1.5 }, "non-negative integers"],
+    [{ kubernetes: true, auth: true }, "cannot use an etcd password"],
+    [{ flavour: "kubeadm", flags: "3.4" }, "requires 3.6 flags"],
+  ])("%j is refused", (change, words) => expect(shapeProblem({ ...shape, ...change })).toContain(words));
+  it("kubeadm's hosts have Kubernetes and TLS, whoever asks", () => {
+    expect(normalizeShape({ ...shape, flavour: "kubeadm" })).toMatchObject({ kubernetes: true, tls: true });
+    expect(normalizeShape(shape)).toEqual(shape);
+  });
+  it.each(["", " a", "a/b", "a\\b", "a\u0007", "a\u202eb", "x".repeat(61)])("%j is no name", (name) =>
+    expect(nameProblem(name)).not.toBe(""),
+  );
+  it.each(["Übung 1", "..", "three (2)"])("%j is a name", (name) => expect(nameProblem(name)).toBe(""));
+});
+
+describe("the library", () => {
+  it("makes labs in folders of their own, lists them, and takes a name once", async () => {
+    const id = catalogue.create("Übung: eins!", shape);
+    expect(id).toBe("ubung-eins");
+    expect(catalogue.create("..", shape)).toBe("lab");
+    expect(catalogue.create("übung eins", shape)).toBe("ubung-eins-2");
+    expect(() => catalogue.create("..", shape)).toThrow("a lab named .. already exists");
+    expect(() => catalogue.create("x", { ...shape, voters: 10 })).toThrow("1 to 9");
+    expect((await list()).map((lab) => [lab.id, lab.name, lab.state, lab.usedAt, lab.outside])).toEqual([
+      ["lab", "..", "stopped", 0, false],
+      ["ubung-eins", "Übung: eins!", "stopped", 0, false],
+      ["ubung-eins-2", "übung eins", "stopped", 0, false],
+    ]);
+    expect(catalogue.find("Übung: eins!")).toBe(id);
+    expect(() => catalogue.find("nobody")).toThrow("available labs: lab, ubung-eins, ubung-eins-2");
+    expect(readdirSync(catalogue.folder).sort()).toEqual(["lab", "ubung-eins", "ubung-eins-2"]);
+  });
+  it("knows labs from before there were shapes, and labs elsewhere, which it does not delete", async () => {
+    const old = join(base, "elsewhere");
+    mkdirSync(old);
+    const addresses = [{ host: "m1", address: "127.0.1.1", clientPort: 2379, peerPort: 2380 }];
+    writeFileSync(
+      join(old, "lab.json"),
+      JSON.stringify({ version: 1, name: "lab", createdAt: 5, original: addresses, addresses }),
+    );
+    const id = catalogue.idOf(old);
+    expect(id).toBe("~1");
+    expect(await list()).toMatchObject([
+      { id, name: "lab", outside: true, shape: { voters: 1, tls: false, flavour: "systemd", kubernetes: false } },
+    ]);
+    expect(catalogue.fileOf(id).addresses).toEqual([{ ...addresses[0], apiserverPort: 6443 }]);
+    await expect(catalogue.delete(id, "lab")).rejects.toThrow("outside the library");
+    expect(existsSync(old)).toBe(true);
+    expect(catalogue.idOf(catalogue.folderOf(catalogue.create("inside", shape)))).toBe("inside");
+  });
+  it("shows a lab that cannot be read, with the reason", async () => {
+    mkdirSync(join(catalogue.folder, "broken"));
+    writeFileSync(join(catalogue.folder, "broken", "lab.json"), "{");
+    expect(await list()).toMatchObject([
+      { id: "broken", shape: null, problem: expect.stringContaining("cannot be read") },
+    ]);
+  });
+  it.each([
+    ["3.7", 2],
+    ["3.6", 1],
+  ] as const)(
+    "writes a lab of etcd %s in version %i: earlier releases open only what they can run",
+    (etcd, version) => {
+      const id = catalogue.create("a", { ...shape, etcd });
+      catalogue.rename(id, "b");
+      expect(JSON.parse(readFileSync(join(catalogue.folderOf(id), "lab.json"), "utf8"))).toMatchObject({
+        version,
+        shape: { etcd },
+      });
+    },
+  );
+  it.each([
+    [{ addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] }, "an invalid host name"],
+    [{ addresses: [{ host: "m1", address: "0.0.0.0", clientPort: 1, peerPort: 2 }] }, "not on loopback"],
+    [{ shape: { ...shape, voters: 99 } }, "an invalid shape"],
+    [{ version: 4 }, "was written by a later release of Quorum Lab: its format version is 4"],
+    [{ shape: { ...shape, etcd: "3.5" } }, "an unknown shape"],
+    [{ version: "1" }, "an unknown format version"],
+  ])("refuses a lab.json that %j", (change, words) => {
+    const id = catalogue.create("a", shape);
+    const path = join(catalogue.folderOf(id), "lab.json");
+    writeFileSync(path, JSON.stringify({ ...(JSON.parse(readFileSync(path, "utf8")) as object), ...change }));
+    expect(() => catalogue.fileOf(id)).toThrow(words);
+  });
+  it("leaves a lab alone that somebody has open", async () => {
+    const id = furnished("open");
+    const unlock = lockLab(catalogue.folderOf(id));
+    expect((await list())[0]).toMatchObject({ state: "elsewhere" });
+    for (const attempt of [
+      () => catalogue.clone(id, "copy"),
+      () => catalogue.delete(id, "open"),
+      () => catalogue.save(id),
+      async () => catalogue.rename(id, "x"),
+    ]) {
+      await expect(attempt()).rejects.toMatchObject({ code: "lab-running" });
+    }
+    unlock();
+    expect(await catalogue.clone(id, "copy")).toBe("copy");
+  });
+  it("takes over the lock of a process that is no more, also where its number was given again", () => {
+    const folder = catalogue.folderOf(catalogue.create("a", shape));
+    writeFileSync(join(folder, "lab.lock"), "4194305");
+    lockLab(folder)();
+    writeFileSync(join(folder, "lab.lock"), `${process.pid} 1`);
+    const unlock = lockLab(folder);
+    expect(() => lockLab(folder)).toThrow("already open in this process");
+    unlock();
+    expect(readdirSync(folder)).toEqual(["lab.json"]);
+  });
+});
+
+const hasLocks =
+  process.platform === "linux" &&
+  ["perl", "flock"].every((program) => spawnSync(program, ["--version"]).error === undefined);
+
+describe.skipIf(!hasLocks)(
+  hasLocks
+    ? "a lab that is open in another container"
+    : "a lab that is open in another container (needs Linux, flock(1) and perl)",
+  () => {
+    it("is left alone until its holder is no more, though no process has the number that the lock names", async () => {
+      const id = furnished("open");
+      const folder = catalogue.folderOf(id);
+      const lock = join(folder, "lab.lock");
+      // processes of a container have numbers that mean nothing outside
+      writeFileSync(lock, "4194305 1");
+      const ofdLock =
+        'open(my $f, "+<", $ARGV[0]); my $l = pack("s x30", 1); fcntl($f, 37, $l) or exit 1; $| = 1; print "held"; <STDIN>';
+      const holder = spawn("perl", ["-e", ofdLock, lock], { stdio: ["pipe", "pipe", "inherit"] });
+      try {
+        await once(holder.stdout, "data");
+        expect((await list())[0]).toMatchObject({ state: "elsewhere" });
+        expect(() => lockLab(folder)).toThrow("open in another container");
+        await expect(catalogue.delete(id, "open")).rejects.toMatchObject({ code: "lab-running" });
+        expect(readFileSync(lock, "utf8")).toBe("4194305 1");
+      } finally {
+        holder.kill("SIGKILL");
+      }
+      await once(holder, "exit");
+      expect((await list())[0]).toMatchObject({ state: "stopped" });
+      lockLab(folder)();
+      expect(existsSync(lock)).toBe(false);
+    });
+  },
+);
+
+describe("a clone", () => {
+  it("has every file, mode and link of the original, and nothing of its opening", async () => {
+    const id = furnished("one");
+    const copy = catalogue.folderOf(await catalogue.clone(id, "two"));
+    const root = join(copy, "hosts/m1");
+    expect(readFileSync(join(root, "var/lib/etcd/member/wal/0.wal"))).toEqual(Buffer.alloc(100_000, 7));
+    expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
+    // links lead to the same places of the copy, never to the original or out of the host
+    expect(readlinkSync(join(root, "root/data"))).toBe(join(root, "var/lib/etcd"));
+    expect(readlinkSync(join(root, "root/up"))).toBe("../outside");
+    expect(existsSync(join(copy, "run"))).toBe(false);
+    expect(readLabFile(copy)).toMatchObject({ name: "two", copied: true });
+    expect(catalogue.otherBlocks("two")).toEqual(new Set([1, 7]));
+    expect(catalogue.otherBlocks(id)).toEqual(new Set([1]));
+  });
+});
+
+describe("deleting", () => {
+  it("takes the typed name, and nothing but that lab", async () => {
+    const id = furnished("doomed");
+    const kept = furnished("kept");
+    await expect(catalogue.delete(id, "Doomed")).rejects.toThrow("does not match the lab name doomed");
+    await catalogue.delete(id, "doomed");
+    expect((await list()).map((lab) => lab.id)).toEqual([kept]);
+    expect(readdirSync(catalogue.folder)).toEqual([kept]);
+  });
+  it("never follows a link: neither one in the library's place, nor one in the lab", async () => {
+    const outside = join(base, "precious");
+    mkdirSync(outside);
+    writeFileSync(join(outside, "file"), "precious");
+    writeFileSync(
+      join(outside, "lab.json"),
+      JSON.stringify({ version: 1, name: "precious", createdAt: 0, original: [], addresses: [], shape }),
+    );
+    symlinkSync(outside, join(catalogue.folder, "precious"));
+    expect(await list()).toEqual([]);
+    await expect(catalogue.delete("precious", "precious")).rejects.toMatchObject({ code: "unknown-lab" });
+    const id = furnished("linked");
+    symlinkSync(outside, join(catalogue.folderOf(id), "hosts/m1/root/real"));
+    await catalogue.delete(id, "linked");
+    expect(readFileSync(join(outside, "file"), "utf8")).toBe("precious");
+  });
+  it.each(["..", ".", "../labs", "a/b", "~9", ""])("%j is no lab", async (id) => {
+    await expect(catalogue.delete(id, "")).rejects.toMatchObject({ code: "unknown-lab" });
+  });
+});
+
+describe("a saved lab", () => {
+  it("comes back whole under a name that is free", async () => {
+    const id = furnished("gift");
+    const { path, bytes } = await catalogue.save(id);
+    expect(path).toMatch(/gift-\d{4}-\d\d-\d\d\.quorum-lab\.tar\.gz$/);
+    expect(statSync(path).size).toBe(bytes);
+    expect((await catalogue.save(id)).path).not.toBe(path);
+    await expect(catalogue.save(id, path)).rejects.toThrow("already exists");
+    const opened = await catalogue.import(path, "");
+    expect(opened).toEqual({ id: "gift-2", name: "gift (2)" });
+    const root = join(catalogue.folderOf(opened.id), "hosts/m1");
+    expect(readFileSync(join(root, "var/lib/etcd/member/wal/0.wal"))).toEqual(Buffer.alloc(100_000, 7));
+    expect(readFileSync(join(root, "root", `${"long-".repeat(30)}name é`), "utf8")).toBe("long");
+    expect(readlinkSync(join(root, "root/data"))).toBe(join(root, "var/lib/etcd"));
+    expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
+  });
+
+  it("reports its progress, and is not unpacked at all where it does not fit", async () => {
+    const { path } = await catalogue.save(furnished("gift"));
+    const onProgress = vi.fn<(done: number, total: number) => void>();
+    const disk = await fs.statfs(base);
+    // not vi.mock: test files share their modules, so it would miss one that an earlier file has loaded
+    const statfs = vi.spyOn(fs, "statfs").mockResolvedValueOnce({ ...disk, bsize: 1024, bavail: 64 * 1024 + 50 });
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      statfs.mockRestore();
+      syncBuiltinESMExports();
+    });
+    await expect(catalogue.import(path, "", { onProgress })).rejects.toThrow("not enough disk space");
+    expect(onProgress).not.toHaveBeenCalled();
+    expect(readdirSync(catalogue.folder)).toEqual(["gift"]);
+    await catalogue.import(path, "", { onProgress });
+    const [done, total] = onProgress.mock.lastCall!;
+    expect([onProgress.mock.calls[0], done]).toEqual([[0, total], total]);
+    expect(total).toBeGreaterThan(100_000);
+  });
+
+  it("is neither written nor cloned once that is interrupted", async () => {
+    const id = furnished("gift");
+    await expect(catalogue.save(id, join(base, "gift.qlab"), undefined, AbortSignal.abort())).rejects.toThrow(
+      "aborted",
+    );
+    await expect(catalogue.clone(id, "copy", AbortSignal.abort())).rejects.toThrow("aborted");
+    expect([readdirSync(base), readdirSync(catalogue.folder)]).toEqual([["labs"], ["gift"]]);
+  });
+
+  it.each(["a:b", "mnt-etcd\\x2ddata.mount", "..\\..\\x"])(
+    "comes back with a file named %s, and a link to it",
+    async (name) => {
+      const id = furnished("odd");
+      const home = (lab: string): string => join(catalogue.folderOf(lab), "hosts/m1/root");
+      writeFileSync(join(home(id), name), "kept");
+      symlinkSync(name, join(home(id), "link"));
+      const opened = await catalogue.import((await catalogue.save(id)).path, "");
+      expect([name, "link"].map((one) => readFileSync(join(home(opened.id), one), "utf8"))).toEqual(["kept", "kept"]);
+    },
+  );
+
+  it("keeps owners and modes, also of a copy and under a strict umask", async () => {
+    const onHost = <T>(id: string, work: (folder: string) => T): T => {
+      const tree = new HostTree(join(catalogue.folderOf(id), "hosts/m1"));
+      const owners = openOwners(tree, join(catalogue.folderOf(id), "owners/m1.jsonl"));
+      onTestFinished(() => owners.close());
+      return work(tree.real("/srv"));
+    };
+    const umask = process.umask(0o077);
+    onTestFinished(() => void process.umask(umask));
+    const id = furnished("owned");
+    onHost(id, (folder) => {
+      host.mkdirSync(folder);
+      host.writeFileSync(join(folder, "f"), "");
+      host.chownSync(join(folder, "f"), 998, 7);
+      replaceFile(join(folder, "f"), "new addresses");
+    });
+    const { path } = await catalogue.save(await catalogue.clone(id, "copy"));
+    const found = onHost((await catalogue.import(path, "")).id, (folder) => [
+      host.statSync(folder),
+      host.statSync(join(folder, "f")),
+    ]);
+    expect(found).toMatchObject([
+      { uid: 0, mode: 0o40755 },
+      { uid: 998, gid: 7, mode: 0o100644 },
+    ]);
+  });
+
+  /** Entries of a good archive, changed, and packed again. */
+  async function forged(
+    change: (manifest: { entries: Record<string, unknown>[] }, entries: [TarEntry, Buffer][]) => void,
+  ): Promise<string> {
+    const { path } = await catalogue.save(furnished("good"));
+    const entries: [TarEntry, Buffer][] = [];
+    for await (const [head, data] of readTar(Readable.from([gunzipSync(readFileSync(path))])))
+      entries.push([head, await buffer(data)]);
+    const manifest = JSON.parse(entries.shift()![1].toString()) as { entries: Record<string, unknown>[] };
+    change(manifest, entries);
+    const text = Buffer.from(JSON.stringify(manifest));
+    entries.unshift([{ path: "manifest.json", kind: "file", mode: 0o644, size: text.length, target: "", at: 0 }, text]);
+    const file = join(base, "forged.tar.gz");
+    const archive = writeTar(async (add) => {
+      for (const [head, data] of entries) await add(head, data);
+    });
+    writeFileSync(file, gzipSync(await buffer(archive)));
+    return file;
+  }
+  const empty = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
+  const addFile =
+    (path: string) =>
+    (manifest: { entries: Record<string, unknown>[] }, entries: [TarEntry, Buffer][]): void => {
+      manifest.entries.push({ path, kind: "file", mode: 0o644, size: 0, target: "", sha256: empty });
+      entries.push([{ path: `lab/${path}`, kind: "file", mode: 0o644, size: 0, target: "", at: 0 }, Buffer.alloc(0)]);
+    };
+  const addLink =
+    (path: string, target: string, absoluteTarget?: string) =>
+    (manifest: { entries: Record<string, unknown>[] }, entries: [TarEntry, Buffer][]): void => {
+      manifest.entries.push({ path, kind: "link", mode: 0o777, size: 0, target, absoluteTarget, sha256: "" });
+      entries.push([{ path: `lab/${path}`, kind: "link", mode: 0o777, size: 0, target, at: 0 }, Buffer.alloc(0)]);
+    };
+
+  const replaceLabFile =
+    (change: (text: string) => string) =>
+    (manifest: { entries: Record<string, unknown>[] }, entries: [TarEntry, Buffer][]): void => {
+      const at = entries.findIndex(([head]) => head.path === "lab/lab.json");
+      const [head, data] = entries[at]!;
+      const text = Buffer.from(change(data.toString()));
+      entries[at] = [{ ...head, size: text.length }, text];
+      Object.assign(
+        manifest.entries.find((entry) => entry["path"] === "lab.json")!,
+        { size: text.length, sha256: createHash("sha256").update(text).digest("hex") },
+      );
+    };
+
+  it.each<[string, Parameters<typeof forged>[0], string]>([
+    ["a path that goes up", addFile("hosts/../../x"), "points outside the lab"],
+    ["an absolute path", addFile("/tmp/x"), "points outside the lab"],
+    ["a path of Windows", addFile("hosts\\x"), "points outside the lab"],
+    ["a drive", addFile("C:/x"), "points outside the lab"],
+    ["an absolute link", addLink("hosts/m1/root/l", "/etc"), "points outside its host"],
+    ["a link that goes up too far", addLink("hosts/m1/root/l", "../../m2"), "points outside its host"],
+    ["a link that goes down and up again", addLink("hosts/m1/root/l", "data/../../../.."), "points outside its host"],
+    ["a link in the lab's own folders", addLink("journal-link", "hosts"), "points outside its host"],
+    ["an absolute target that goes up", addLink("hosts/m1/root/l", "data", "/../../x"), "points outside its host"],
+    [
+      "an absolute target that is relative",
+      addLink("hosts/m1/root/l", "data", "../../../x"),
+      "points outside its host",
+    ],
+    ["a link in the place of run", addLink("run", ".", "/root"), "points outside its host"],
+    ["a link in the place of a host", addLink("hosts/m9", "m1"), "points outside its host"],
+    [
+      "a file below a link",
+      (manifest, entries) => (
+        addLink("hosts/m1/root/l", "data")(manifest, entries),
+        addFile("hosts/m1/root/l/x")(manifest, entries)
+      ),
+      "listed before its parent directory",
+    ],
+    ["the same path twice", addFile("lab.json"), "duplicate entry"],
+    [
+      "another content than the manifest says",
+      (_, entries) => void entries.find(([head]) => head.path.endsWith("0.wal"))![1].fill(8),
+      "its SHA-256",
+    ],
+    [
+      "a file that the manifest does not know",
+      (manifest) => void manifest.entries.pop(),
+      "entries that are not in its manifest",
+    ],
+    ["a file less", (_, entries) => void entries.pop(), "does not match its manifest"],
+    [
+      "a host that leads out, in lab.json",
+      replaceLabFile((text) => text.replaceAll('"m1"', '"../../m1"')),
+      "has an invalid host name",
+    ],
+    [
+      "an address that is not on loopback",
+      replaceLabFile((text) => text.replaceAll("127.0.7.1", "0.0.0.0")),
+      "not on loopback",
+    ],
+    ["another format", (manifest) => void Object.assign(manifest, { format: "x" }), "not a saved lab"],
+    [
+      "a later version of the format",
+      (manifest) => void Object.assign(manifest, { version: 2 }),
+      "was written by a later release of Quorum Lab",
+    ],
+  ])("is refused with %s, and leaves nothing", async (_, change, words) => {
+    const file = await forged(change);
+    await expect(catalogue.import(file, "evil")).rejects.toMatchObject({
+      code: "bad-archive",
+      message: expect.stringContaining(words),
+    });
+    expect(readdirSync(catalogue.folder)).toEqual(["good"]);
+    expect(existsSync(join(base, "x"))).toBe(false);
+  });
+  it("is refused when it is none, is cut off or was damaged", async () => {
+    const { path } = await catalogue.save(furnished("good"));
+    const whole = readFileSync(path);
+    const broken = join(base, "broken");
+    for (const [data, words] of [
+      [Buffer.from("hello"), "not a gzip file"],
+      [whole.subarray(0, whole.length / 2), /ends in the middle|not a gzip file/],
+      [gzipSync("hello".repeat(1000)), "no tar archive"],
+      [gzipSync(""), "does not begin with manifest.json"],
+    ] as const) {
+      writeFileSync(broken, data);
+      await expect(catalogue.import(broken, "x")).rejects.toMatchObject({
+        code: "bad-archive",
+        message: typeof words === "string" ? expect.stringContaining(words) : expect.stringMatching(words),
+      });
+    }
+    await expect(catalogue.import(join(base, "nowhere"), "x")).rejects.toThrow("no such file");
+    await expect(catalogue.import(base, "x")).rejects.toThrow("is a directory");
+    expect(readdirSync(catalogue.folder)).toEqual(["good"]);
+    expect(lstatSync(catalogue.folder).isDirectory()).toBe(true);
+  });
+});

@@ -1,0 +1,354 @@
+/**
+ * Manages the labs that run in this process, the library, and the windows, each of which shows one lab. When a window
+ * leaves a lab, the user chooses whether it keeps running. No lab outlives the process.
+ */
+import { CommandError, type MultiLabBackend, type WindowBackend } from "../../contract/backend.ts";
+import { isTemporaryLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../../contract/labs.ts";
+import type { Lab } from "../lab.ts";
+import type { DrillCommands } from "../../contract/drills.ts";
+import { DOCUMENT_EXTENSION } from "./archive.ts";
+import { copyToHome } from "./opened-file.ts";
+import { Imports } from "./imports.ts";
+import { LabDirectoryError } from "./lab-file.ts";
+import type { LabCatalog } from "./catalog.ts";
+import { type DrillBackend, isDrillLab, type DrillBackendFactory } from "./drill-backend.ts";
+import { type ManagerCommand, LabWindow } from "./lab-window.ts";
+import { TourLab } from "./tour-lab.ts";
+import { PLAIN_SHAPE } from "../../contract/labs.ts";
+
+export interface LabManagerOptions {
+  readonly catalogue: LabCatalog;
+  /** opens the lab in that directory without starting it @throws LabDirectoryError */
+  readonly open: (folder: string, id: string) => Promise<Lab>;
+  /** called on the first drill command; absent if drills are not available */
+  readonly drills?: DrillBackendFactory;
+}
+
+/** Maximum running labs. Each can have nine member processes. */
+const RUNNING_MAX = 8;
+const SNAPSHOTS_LAB = "Opened snapshots";
+
+type Args<K extends keyof LabsCommands> = LabsCommands[K]["args"];
+type Reply<K extends keyof LabsCommands> = LabsCommands[K]["reply"];
+
+export class LabManager implements MultiLabBackend {
+  private readonly running = new Map<string, Lab>();
+  private readonly windows = new Set<LabWindow>();
+  /** the library lab that each window showed before a drill or a tour */
+  private readonly before = new Map<LabWindow, string>();
+  private drills: Promise<DrillBackend> | undefined;
+  /** serializes the operations on each lab, so that it cannot be opened while it is closing */
+  private readonly queues = new Map<string, Promise<unknown>>();
+  private readonly tour: TourLab;
+  private readonly imports: Imports;
+  private closed = false;
+
+  private constructor(
+    private readonly options: LabManagerOptions,
+    private home: string,
+  ) {
+    this.imports = new Imports(options.catalogue);
+    this.tour = new TourLab({ ...options, vacate: (id) => this.vacate(id) });
+  }
+
+  /** @param folder directory of the lab that windows show first @throws LabDirectoryError */
+  static async begin(options: LabManagerOptions, folder: string): Promise<LabManager> {
+    const id = options.catalogue.idOf(folder);
+    const manager = new LabManager(options, id);
+    const lab = await options.open(folder, id);
+    manager.running.set(id, lab);
+    await options.catalogue.sweep();
+    return manager;
+  }
+
+  /** The lab that a new window shows. */
+  get first(): Lab {
+    return this.running.get(this.home)!;
+  }
+
+  forWindow(): WindowBackend {
+    const window: LabWindow = new LabWindow(this.first, this.home, {
+      command: (name, args) => this.execute(window, name, args),
+      closed: () => {
+        this.windows.delete(window);
+        void this.imports.cancel(window);
+        this.before.delete(window);
+      },
+    });
+    this.windows.add(window);
+    return window;
+  }
+
+  /** Imports a saved lab into the library and starts it. @returns its ID @throws CommandError */
+  async takeSavedLab(path: string): Promise<string> {
+    const { id } = await this.imports.run(path, "");
+    await this.inTurn(id, () => this.start(id));
+    return id;
+  }
+
+  /**
+   * Starts the lab in a directory unless it is already running. A directory without a lab gets a new one. @throws
+   * CommandError, LabDirectoryError
+   */
+  async openDirectory(directory: string): Promise<{ readonly id: string; readonly lab: Lab }> {
+    const id =
+      [...this.running].find(([, lab]) => lab.folder === directory)?.[0] ?? this.options.catalogue.idOf(directory);
+    const create = async (): Promise<Lab> => {
+      this.checkCapacity();
+      const lab = await this.options.open(directory, id);
+      this.running.set(id, lab);
+      lab.start();
+      return lab;
+    };
+    return { id, lab: await this.inTurn(id, async () => this.running.get(id) ?? create()) };
+  }
+
+  /**
+   * Copies a snapshot into a dedicated lab, where a restore cannot destroy the user's work. @returns that lab's ID
+   * @throws CommandError
+   */
+  async takeSnapshot(path: string): Promise<string> {
+    const id = this.options.catalogue.findOrCreate(SNAPSHOTS_LAB, { ...PLAIN_SHAPE, voters: 1 });
+    await this.inTurn(id, async () => copyToHome(path, (await this.start(id)).machine("m1").files));
+    return id;
+  }
+
+  async close(): Promise<void> {
+    this.closed = true;
+    await this.imports.cancel();
+    await (await this.drills)?.close();
+    await Promise.allSettled(this.queues.values());
+    await Promise.all([this.tour.end(), ...[...this.running.values()].map((lab) => lab.close())]);
+  }
+
+  private async execute(window: LabWindow, name: ManagerCommand, args: unknown): Promise<unknown> {
+    const { catalogue } = this.options;
+    if (isOfDrills(name)) return (await this.drillsHost()).execute(name, args);
+    switch (name) {
+      case "labs.list":
+        return this.list(window);
+      case "labs.create": {
+        const { name: called, shape } = args as Args<"labs.create">;
+        return { id: catalogue.create(called, shape) };
+      }
+      case "labs.clone": {
+        const { id, name: called, stopFirst } = args as Args<"labs.clone">;
+        return { id: await this.still(id, stopFirst, () => catalogue.clone(id, called)) } satisfies Reply<"labs.clone">;
+      }
+      case "labs.save": {
+        const { id, stopFirst } = args as Args<"labs.save">;
+        return (await this.still(id, stopFirst, () =>
+          catalogue.save(id, undefined, DOCUMENT_EXTENSION),
+        )) satisfies Reply<"labs.save">;
+      }
+      case "labs.import": {
+        const { path, name: called } = args as Args<"labs.import">;
+        return (await this.imports.run(path, called, window)) satisfies Reply<"labs.import">;
+      }
+      case "labs.importProgress":
+        return (this.imports.progressOf(window) ?? null) satisfies Reply<"labs.importProgress">;
+      case "labs.cancelImport":
+        return this.imports.cancel(window);
+      case "labs.rename":
+        return this.rename(args as Args<"labs.rename">);
+      case "labs.delete":
+        return this.delete(args as Args<"labs.delete">);
+      case "labs.open":
+        return this.open(window, args as Args<"labs.open">);
+      case "labs.beginTour":
+        if (this.closed) throw new CommandError("failed", "the app is shutting down");
+        return { id: await this.inTurn(TOUR_LAB, () => this.tour.begin((args as Args<"labs.beginTour">).shape)) };
+      case "labs.endTour":
+        return this.endTour();
+      case "labs.stop":
+        return this.stop((args as Args<"labs.stop">).id);
+    }
+  }
+
+  private async list(window: LabWindow): Promise<Reply<"labs.list">> {
+    const { catalogue } = this.options;
+    const entries = await catalogue.list((id) => this.running.has(id));
+    const labs = entries.map((entry): LabSummary => ({
+      ...entry,
+      shown: window.shows === entry.id,
+      windows: this.shownIn(entry.id).length,
+    }));
+    return { labs, folder: catalogue.folder, saved: catalogue.saved };
+  }
+
+  private rename({ id, name }: Args<"labs.rename">): null {
+    const lab = this.running.get(id);
+    if (lab === undefined) this.options.catalogue.rename(id, name);
+    else {
+      this.options.catalogue.checkRename(id, name);
+      lab.rename(name);
+    }
+    return null;
+  }
+
+  private delete({ id, confirm }: Args<"labs.delete">): Promise<null> {
+    return this.inTurn(id, async () => {
+      this.checkUnseen(id, "be deleted");
+      const name = this.running.get(id)?.name;
+      // check before anything is stopped
+      if (name !== undefined && name !== confirm)
+        throw new CommandError("failed", `the confirmation does not match the lab name ${name}`);
+      if (id.startsWith("~")) await this.options.catalogue.delete(id, confirm);
+      await this.end(id);
+      await this.options.catalogue.delete(id, confirm);
+      return null;
+    });
+  }
+
+  private async open(window: LabWindow, { id, left }: Args<"labs.open">): Promise<null> {
+    const before = window.shows;
+    window.show(await this.labToShow(id), id);
+    if (isTemporaryLab(before)) {
+      if (before.startsWith(TOUR_LAB) && this.shownIn(before).length === 0) await this.endTour();
+    } else if (isTemporaryLab(id)) this.before.set(window, before);
+    else if (left === "stops" && before !== id) {
+      await this.inTurn(before, async () => {
+        // another window still shows it
+        if (this.shownIn(before).length > 0) return;
+        if (before === this.home) this.home = id;
+        await this.end(before);
+      });
+    }
+    return null;
+  }
+
+  /** @throws CommandError */
+  private async labToShow(id: string): Promise<Lab> {
+    if (id.startsWith(TOUR_LAB)) return this.tour.find(id);
+    return isDrillLab(id) ? this.drillLab(id) : this.inTurn(id, () => this.start(id));
+  }
+
+  private endTour(): Promise<void> {
+    return this.inTurn(TOUR_LAB, () => this.tour.end());
+  }
+
+  /** @throws CommandError */
+  private drillsHost(): Promise<DrillBackend> {
+    const { drills, catalogue } = this.options;
+    if (drills === undefined || this.closed) throw new CommandError("no-drills", "drills are not available here");
+    this.drills ??= drills({
+      vacate: (id) => this.vacate(id),
+      takenBlocks: () => catalogue.otherBlocks("drill"),
+    });
+    return this.drills;
+  }
+
+  /** @throws CommandError "unknown-lab" */
+  private async drillLab(id: string): Promise<Lab> {
+    const lab = (await this.drills)?.labOf(id);
+    if (lab === undefined) throw new CommandError("unknown-lab", "this drill is over");
+    return lab;
+  }
+
+  private vacate(id: string): void {
+    for (const window of this.shownIn(id)) this.leadBack(window);
+  }
+
+  private leadBack(window: LabWindow): void {
+    const before = this.before.get(window) ?? this.home;
+    this.before.delete(window);
+    const known = this.running.get(before);
+    window.show(known ?? this.first, known === undefined ? this.home : before);
+  }
+
+  private stop(id: string): Promise<null> {
+    return this.inTurn(id, async () => {
+      this.checkUnseen(id, "be stopped");
+      if (!this.running.has(id)) throw new CommandError("failed", "this lab is not running in this process");
+      await this.end(id);
+      return null;
+    });
+  }
+
+  /**
+   * Runs an action on a lab's directory while the lab is closed. With `stopFirst`, a running lab is closed for the
+   * action, then restarted and shown in its windows again.
+   */
+  private still<T>(id: string, stopFirst: boolean, action: () => Promise<T>): Promise<T> {
+    return this.inTurn(id, async () => {
+      if (!this.running.has(id)) return action();
+      if (!stopFirst)
+        throw new CommandError("lab-running", "this lab is running: stop it first, or the copy would be inconsistent");
+      const windows = this.shownIn(id);
+      await this.running.get(id)!.close();
+      try {
+        return await action();
+      } finally {
+        const again = await this.begin(id);
+        for (const window of windows) window.show(again, id);
+      }
+    });
+  }
+
+  /** @throws CommandError */
+  private async start(id: string): Promise<Lab> {
+    const known = this.running.get(id);
+    if (known !== undefined) return known;
+    this.checkCapacity();
+    return this.begin(id);
+  }
+
+  /** @throws CommandError when no further lab can start */
+  private checkCapacity(): void {
+    if (this.closed) throw new CommandError("failed", "the app is shutting down");
+    if (this.running.size >= RUNNING_MAX)
+      throw new CommandError("failed", `${RUNNING_MAX} labs are already running: stop one first`);
+  }
+
+  private async begin(id: string): Promise<Lab> {
+    const folder = this.options.catalogue.folderOf(id);
+    // report an unreadable lab before anything is created in it
+    this.options.catalogue.fileOf(id);
+    try {
+      const lab = await this.options.open(folder, id);
+      this.running.set(id, lab);
+      lab.start();
+      return lab;
+    } catch (error) {
+      if (error instanceof LabDirectoryError)
+        throw new CommandError("lab-running", error.message.split(";")[0]!, { cause: error });
+      throw error;
+    }
+  }
+
+  private async end(id: string): Promise<void> {
+    const lab = this.running.get(id);
+    if (lab === undefined) return;
+    if (id === this.home) this.home = [...this.running.keys()].find((other) => other !== id)!;
+    await lab.close();
+    this.running.delete(id);
+  }
+
+  private checkUnseen(id: string, what: string): void {
+    if (this.shownIn(id).length > 0)
+      throw new CommandError(
+        "lab-shown",
+        `a window shows this lab: switch it to another lab before this one can ${what}`,
+      );
+    if (this.running.has(id) && this.running.size === 1)
+      throw new CommandError("lab-shown", `this is the only running lab: open another one before it can ${what}`);
+  }
+
+  private shownIn(id: string): LabWindow[] {
+    return [...this.windows].filter((window) => window.shows === id);
+  }
+
+  private inTurn<T>(id: string, action: () => Promise<T>): Promise<T> {
+    const turn = (this.queues.get(id) ?? Promise.resolve()).then(action, action);
+    this.queues.set(id, turn);
+    const over = (): void => {
+      if (this.queues.get(id) === turn) this.queues.delete(id);
+    };
+    turn.then(over, over);
+    return turn;
+  }
+}
+
+function isOfDrills(name: ManagerCommand): name is keyof DrillCommands {
+  return name.startsWith("drill");
+}

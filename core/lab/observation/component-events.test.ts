@@ -1,0 +1,70 @@
+import { expect, it } from "vitest";
+import type { RequestFact } from "../../base/probe/apiserver-channel.ts";
+import type { ServiceView } from "../../contract/state.ts";
+import { NodeEvents, ComponentEvents } from "./component-events.ts";
+
+const unit = (name: string, active: ServiceView["active"], detail = ""): ServiceView => ({
+  host: "m1",
+  name,
+  active,
+  detail,
+});
+
+/** What is told of a part that goes through these states, two seconds each. */
+function told(...states: ServiceView[][]): string[] {
+  const notes = new ComponentEvents();
+  return states.flatMap((now, at) => notes.of(now, at * 2000).map(({ text }) => text));
+}
+
+it("a part is told of when it begins, leads and ends, and other units are not", () => {
+  const pod = (active: ServiceView["active"], detail: string): ServiceView[] => [
+    { ...unit("kube-scheduler", active, detail), pod: true },
+  ];
+  expect(
+    told(
+      [unit("backup", "active")],
+      pod("active", "running"),
+      pod("active", "leads"),
+      pod("active", "leads"),
+      pod("failed", "exit code 1: why"),
+    ),
+  ).toEqual([
+    "the scheduler is running",
+    "the scheduler acquired the leader lease",
+    "the scheduler failed with exit code 1: why",
+  ]);
+  expect(told(pod("active", "leads"), pod("active", "running")).at(-1)).toBe(
+    "the scheduler lost the leader lease and was restarted",
+  );
+  expect(told(pod("active", "running"), [])).toEqual(["the scheduler is running", "the scheduler stopped"]);
+  expect(told(pod("active", "leads"), [], pod("active", "running")).slice(1)).toEqual([
+    "the scheduler stopped",
+    "the scheduler is running",
+  ]);
+});
+
+it("a unit that is started again and again has failed once", () => {
+  const waits = [unit("kubelet", "activating", "auto-restart")];
+  const runs = [unit("kubelet", "active")];
+  expect(told(waits, runs, waits, runs, waits)).toEqual(["the kubelet failed: see journalctl -u kubelet"]);
+  expect(told(waits, runs, runs, runs).at(-1)).toBe("the kubelet is running");
+});
+
+it("the node controller's writes say that a node is lost and a pod evicted; those of others do not", () => {
+  const user = "system:serviceaccount:kube-system:node-controller";
+  const notes = new NodeEvents();
+  const said = (fact: Partial<RequestFact>): string | undefined =>
+    notes.of({ code: 200, reason: "", user, agent: "", subresource: "", namespace: "shop", ...fact } as RequestFact)
+      ?.text;
+  const status = { resource: "nodes", subresource: "status", verb: "update", name: "m2" };
+  expect(said(status)).toBe("node m2 is NotReady: its kubelet has not renewed its lease");
+  const own = { ...status, verb: "patch", user: "system:node:m2" };
+  expect([said({ ...status, code: 409 }), said(own), said(own)]).toEqual([
+    undefined,
+    "node m2 is reporting its status again",
+    undefined,
+  ]);
+  expect(said({ resource: "pods", verb: "delete", name: "web" })).toBe(
+    "pod shop/web was evicted because of a node taint",
+  );
+});

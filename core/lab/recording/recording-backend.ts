@@ -1,0 +1,76 @@
+/**
+ * A backend that serves a recording file instead of a lab: the same contract, without a cluster. Its window shows only
+ * the past.
+ */
+import { open } from "node:fs/promises";
+import { basename } from "node:path";
+import { type ChangesFrame, CommandError, type LabBackend } from "../../contract/backend.ts";
+import { KeyChangeLog } from "../../contract/key-change-log.ts";
+import type { CommandName, Commands } from "../../contract/protocol.ts";
+import { FILE_BYTES_MAX, type OpenedRecording, openRecording } from "../../contract/recording-file.ts";
+import { RecordingError } from "../../contract/recording-pack.ts";
+import type { LabState } from "../../contract/state.ts";
+import { PastKeys } from "./past-keys.ts";
+
+/** @throws RecordingError, or a system error if the file cannot be read */
+export async function openRecordingFile(path: string): Promise<RecordingBackend> {
+  const file = await open(path, "r");
+  try {
+    const { size } = await file.stat();
+    if (size > FILE_BYTES_MAX)
+      throw new RecordingError(basename(path), 0, `at most ${FILE_BYTES_MAX} bytes`, String(size));
+    const bytes = new Uint8Array(size);
+    const { bytesRead } = await file.read(bytes, 0, size, 0);
+    return new RecordingBackend(await openRecording(bytes.subarray(0, bytesRead), basename(path)));
+  } finally {
+    await file.close();
+  }
+}
+
+export class RecordingBackend implements LabBackend {
+  private readonly state: LabState;
+  private readonly keys: PastKeys;
+
+  constructor(readonly recording: OpenedRecording) {
+    const { state } = recording.keys[0]!;
+    this.keys = new PastKeys(recording.book ?? new KeyChangeLog(0));
+    this.state = { ...state, lab: { ...state.lab, recording: { ...recording.facts, file: recording.file } } };
+  }
+
+  snapshot(): { seq: number; state: LabState } {
+    return { seq: 0, state: this.state };
+  }
+
+  /** A recording never changes. */
+  subscribe(_listener: (frame: ChangesFrame) => void): () => void {
+    return () => undefined;
+  }
+
+  async execute(name: CommandName, args: unknown): Promise<unknown> {
+    switch (name) {
+      case "recording.span":
+        return {
+          segments: this.recording.segments,
+          bytes: this.recording.bytes,
+        } satisfies Commands["recording.span"]["reply"];
+      case "recording.read": {
+        const { segment } = args as Commands["recording.read"]["args"];
+        return {
+          packed: Buffer.from(this.recording.packedSegment(segment)).toString("base64"),
+        } satisfies Commands["recording.read"]["reply"];
+      }
+      case "recording.keys.list":
+        return this.keys.list(args as Commands["recording.keys.list"]["args"]);
+      case "recording.keys.get":
+        return this.keys.get(args as Commands["recording.keys.get"]["args"]);
+      case "recording.keys.history":
+        return this.keys.history(args as Commands["recording.keys.history"]["args"]);
+      case "recording.keys.read":
+        return this.keys.read(args as Commands["recording.keys.read"]["args"]);
+      case "view.look":
+        return null;
+      default:
+        throw new CommandError("recorded", "this is a recording: there is no live cluster");
+    }
+  }
+}

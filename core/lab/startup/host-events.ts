@@ -1,0 +1,84 @@
+/** Routes events from the hosts and their members to the parts of the lab that need them. */
+import type { Clock } from "../../base/platform/clock.ts";
+import type { ProcessState, RaftView, TimelineEvent } from "../../contract/state.ts";
+import type { LabFaults } from "../faults/lab-faults.ts";
+import type { StepMode } from "../faults/step-mode.ts";
+import type { ViewSubscriptions } from "../observation/view-subscriptions.ts";
+import type { Observation } from "../observation/observation.ts";
+import type { ServiceReporter } from "../observation/service-reporter.ts";
+import { Telemetry } from "../observation/telemetry.ts";
+import type { Registry } from "../registry/registry.ts";
+import type { HostListener, LabHosts } from "./lab-hosts.ts";
+import type { StateKeeper } from "./state-keeper.ts";
+
+interface EventTargets {
+  readonly clock: Clock;
+  readonly hosts: LabHosts;
+  readonly seen: Observation;
+  readonly mail: StepMode;
+  readonly faults: LabFaults;
+  readonly registry: Registry;
+  readonly subscriptions: ViewSubscriptions;
+  readonly services: ServiceReporter;
+  readonly keeper: StateKeeper;
+}
+
+export function routeHostEvents(parts: EventTargets): HostListener {
+  const { seen, mail, faults, registry, services, keeper } = parts;
+  const telemetry = memberTelemetry(parts);
+  return {
+    word: (host, word) => telemetry.accept(host, word),
+    apiserverWord: (host, word) => registry.accept(host, word),
+    changed(host) {
+      seen.feed.member(host.view());
+      registry.turned(host.name, host.apiservers.runs);
+      services.tellSoon();
+      keeper.changed();
+    },
+    processTurned(host, state, failure) {
+      const [text, tone] = processEvent(state, failure);
+      const down = state !== "starting" && state !== "running";
+      if (down && state !== "paused") mail.lost(host);
+      seen.note({ host, kind: "process", text, tone, what: down ? "down" : "up" });
+      faults.processTurned(host, state === "paused");
+      // send the faults now, so that the member cannot use a cut link before its hello is answered
+      if (state === "starting" && faults.list().length > 0) faults.tell();
+    },
+  };
+}
+
+function memberTelemetry({ clock, hosts, seen, mail, faults, subscriptions }: EventTargets): Telemetry {
+  const observed = (host: string, raft: RaftView): void => {
+    const machine = hosts.machine(host);
+    machine.member.observed(raft);
+    seen.feed.observed(machine.view());
+  };
+  return new Telemetry(seen.feed, seen.timeline, seen.ways, mail, clock, {
+    onHello(host, id, clusterId) {
+      const { member } = hosts.machine(host);
+      member.hello(id, clusterId);
+      member.send({ type: "watching", on: subscriptions.isLooking("watching") });
+      faults.tell();
+      mail.brief(host);
+    },
+    onRaft: observed,
+    onProgress(host, numbers) {
+      const { raft } = hosts.machine(host).view();
+      if (raft !== null) observed(host, { ...raft, ...numbers });
+    },
+    onMeters: (host, record) => seen.measured(host, record),
+    onWatching: (host, { kind: _, ...record }) => seen.feed.pass({ type: "watching", watching: { host, ...record } }),
+  });
+}
+
+function processEvent(state: ProcessState, failure: string): [string, TimelineEvent["tone"]] {
+  const text: Record<ProcessState, [string, TimelineEvent["tone"]]> = {
+    starting: ["etcd was started", "plain"],
+    running: ["etcd is running", "good"],
+    paused: ["etcd was paused with SIGSTOP", "warn"],
+    stopped: ["etcd stopped", "plain"],
+    killed: [`etcd was killed with SIGKILL${failure === "" ? "" : `: ${failure}`}`, "bad"],
+    failed: [failure === "" ? "etcd failed" : `etcd failed: ${failure.slice(0, 200)}`, "bad"],
+  };
+  return text[state];
+}

@@ -1,0 +1,169 @@
+/** kubeadm's interface to its host: files, commands, name, address and timers. */
+import { goErrnoText } from "../../base/platform/errno-text.ts";
+import { posix } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
+import { ETCD_RELEASES, VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
+import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../../base/platform/kubernetes-versions.ts";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "../../base/platform/permissions/fs.ts";
+import type { ProgramIo } from "../program.ts";
+import { hostTime } from "../host-time.ts";
+import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+
+/** Ends kubeadm, in its own words. */
+export class KubeadmError extends Error {
+  override readonly name = "KubeadmError";
+  readonly code = "kubeadm.failed";
+}
+
+const POLL_MS = 250;
+/** kubeadm waits for minutes without a word. The lab says once what for. */
+const HINT_MS = 15_000;
+
+export class KubeadmHost {
+  /** of this kubeadm */
+  readonly version: string;
+  /** the release of etcd that the lab's hosts have */
+  readonly etcd: string;
+  readonly hostname: string;
+  readonly address: string;
+  /** of a dry run: where files go in place of /etc/kubernetes and /var/lib/kubelet */
+  dryFolder: string | undefined;
+
+  constructor(readonly io: ProgramIo) {
+    this.version = io.env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
+    this.etcd = io.env[VERSION_VARIABLE] ?? ETCD_RELEASES["3.6"];
+    const named = ["/proc/sys/kernel/hostname", "/etc/hostname"].find((file) => this.has(file));
+    this.hostname = (named === undefined ? "localhost" : this.read(named).trim()).toLowerCase();
+    this.address = io.addressBook.resolve({ host: "127.0.0.1", port: 0 }).host;
+  }
+
+  /** The host's time of day, in ms since 1970. */
+  readonly now = (): number => hostTime(this.io);
+
+  get isDry(): boolean {
+    return this.dryFolder !== undefined;
+  }
+
+  beginDryRun(command: string): void {
+    this.dryFolder = `/etc/kubernetes/tmp/kubeadm-${command}-dryrun${String(Math.random()).slice(2, 11)}`;
+  }
+
+  /** Where a file of the cluster is written in this run. */
+  placed(path: string): string {
+    if (this.dryFolder === undefined) return path;
+    const usual = /^\/(etc\/kubernetes(\/pki|\/manifests)?|var\/lib\/kubelet)(?=\/|$)/;
+    return usual.test(path)
+      ? path.replace(usual, this.dryFolder)
+      : posix.join(this.dryFolder, posix.resolve(this.io.cwd, path));
+  }
+
+  /** The real path from which a file is read: in a dry run, what this run has written comes first. */
+  located(path: string): string {
+    const placed = this.io.path(this.placed(path));
+    return existsSync(placed) ? placed : this.io.path(path);
+  }
+
+  say(line: string): void {
+    this.io.stdout.write(`${line}\n`);
+  }
+
+  warn(line: string): void {
+    this.io.stderr.write(`${line}\n`);
+  }
+
+  has(path: string): boolean {
+    return existsSync(this.located(path));
+  }
+
+  /** @throws the system's error */
+  read(path: string): string {
+    return decodeYaml(this.readBytes(path));
+  }
+
+  /** @throws the system's error */
+  readBytes(path: string): Buffer {
+    return readFileSync(this.located(path));
+  }
+
+  write(path: string, text: string, mode = 0o644): void {
+    this.makeFolder(posix.dirname(path));
+    writeFileSync(this.io.path(this.placed(path)), text, { mode });
+  }
+
+  makeFolder(path: string, mode = 0o755): void {
+    mkdirSync(this.io.path(this.placed(path)), { recursive: true, mode });
+  }
+
+  /** Empty where there is no such folder. */
+  entries(folder: string): string[] {
+    return existsSync(this.io.path(folder)) ? readdirSync(this.io.path(folder)) : [];
+  }
+
+  remove(path: string): void {
+    if (!this.isDry) rmSync(this.io.path(path), { recursive: true, force: true });
+  }
+
+  /** @returns what it printed; undefined where it failed */
+  async run(...argv: readonly string[]): Promise<string | undefined> {
+    let out = "";
+    const streams = {
+      stdout: { isTerminal: false, write: (data: Buffer | string) => void (out += data.toString()) },
+      stderr: { isTerminal: false, write: () => undefined },
+    };
+    return (await this.io.spawn?.(argv, {}, streams)) === 0 ? out : undefined;
+  }
+
+  /** Asks the user. @throws KubeadmError where the answer is not yes */
+  async confirm(question: string, refusal: string): Promise<void> {
+    this.io.stdout.write(`${question} [y/N]: `);
+    let answer = "";
+    for await (const chunk of this.io.stdin) if ((answer += chunk.toString()).includes("\n")) break;
+    if (!/^y(es)?$/i.test(answer.split("\n")[0]!.trim())) throw new KubeadmError(refusal);
+  }
+
+  /** Tries until it does not throw. @throws what it threw last */
+  async until<T>(timeoutMs: number, attempt: () => Promise<T>): Promise<T> {
+    const began = performance.now();
+    let hinted = false;
+    for (;;) {
+      try {
+        return await attempt();
+      } catch (error) {
+        const waited = performance.now() - began;
+        if (waited >= timeoutMs) throw error;
+        if (waited > HINT_MS && !hinted)
+          this.warn(
+            `lab: kubeadm retries for up to ${Math.round(timeoutMs / 1000)} s; press Ctrl-C to cancel. Last error: ${(error as Error).message}`,
+          );
+        hinted ||= waited > HINT_MS;
+      }
+      await pause(POLL_MS, undefined, { signal: this.io.signal });
+    }
+  }
+}
+
+/** Puts words of its own before what goes wrong, as Go's errors.Wrap does. */
+export async function wrapped<T>(words: string, work: Promise<T>): Promise<T> {
+  try {
+    return await work;
+  } catch (error) {
+    if (!isFailure(error)) throw error;
+    throw new KubeadmError(`${words}: ${failureText(error)}`, { cause: error });
+  }
+}
+
+/** Something that a user can be told of, and no defect. */
+export const isFailure = (error: unknown): error is Error =>
+  error instanceof Error && "code" in error && error.name !== "AbortError";
+
+export function failureText(error: NodeJS.ErrnoException): string {
+  const words = error.path === undefined ? undefined : goErrnoText(error);
+  return words === undefined ? error.message : `open ${error.path}: ${words}`;
+}

@@ -1,0 +1,75 @@
+/**
+ * Runs a command inside a container, for `crictl exec` and `kubectl exec`. The command sees the container's files and
+ * the programs of its image.
+ */
+import { ContainerError, type ContainerRow } from "../../containers.ts";
+import { quote } from "../../shell/quote.ts";
+import type { ShellTerminal } from "../../terminal.ts";
+import type { ShellHost } from "../../world.ts";
+import type { ShellControl } from "../command.ts";
+
+const SHELLS = new Set(["sh", "/bin/sh"]);
+
+/** The container of a pod that runs, by the pod's name and the container's own, or the only one that there is. */
+export function containerOf(
+  host: ShellHost,
+  pod: string,
+  namespace: string,
+  name: string | undefined,
+): ContainerRow | undefined {
+  return host.containers
+    ?.containers()
+    .find(
+      (one) =>
+        one.state === "running" &&
+        one.podName === pod &&
+        one.podNamespace === namespace &&
+        (name === undefined || one.name === name),
+    );
+}
+
+/**
+ * @returns the command's exit code
+ * @throws ContainerError where the container does not run, or has no such program
+ */
+export async function execInContainer(
+  shell: Pick<ShellControl, "runOn" | "enter">,
+  host: Pick<ShellHost, "containers">,
+  id: string,
+  command: readonly string[],
+  terminal: ShellTerminal,
+  signal: AbortSignal,
+): Promise<number> {
+  const { containers } = host;
+  if (containers === undefined) throw new ContainerError("this host has no containers");
+  const inside = containers.inside(id);
+  const [program = "", ...rest] = command;
+  if (SHELLS.has(program)) return inShell(shell, inside, rest, terminal, signal);
+  const name = program.split("/").at(-1)!;
+  if (!containers.programs(id).includes(name)) {
+    throw new ContainerError(
+      `OCI runtime exec failed: exec failed: unable to start container process: exec: ${JSON.stringify(program)}: ${program.includes("/") ? `stat ${program}: no such file or directory` : "executable file not found in $PATH"}: unknown`,
+    );
+  }
+  return shell.runOn(inside, [name, ...rest].map(quote).join(" "), terminal, signal);
+}
+
+/** The image's sh has what a shell has by itself, and what the lab's shells have: the lab does not tell them apart. */
+async function inShell(
+  shell: Pick<ShellControl, "runOn" | "enter">,
+  inside: ShellHost,
+  rest: readonly string[],
+  terminal: ShellTerminal,
+  signal: AbortSignal,
+): Promise<number> {
+  const at = rest.findIndex((word) => /^-[a-z]*c$/.test(word));
+  if (at >= 0) return shell.runOn(inside, rest[at + 1] ?? "", terminal, signal);
+  if (terminal.isTerminal) {
+    shell.enter(inside);
+    return 0;
+  }
+  const parts: Buffer[] = [];
+  for (let part = await terminal.input.read(signal); part !== undefined; part = await terminal.input.read(signal))
+    parts.push(part);
+  return shell.runOn(inside, Buffer.concat(parts).toString("utf8"), terminal, signal);
+}

@@ -1,0 +1,214 @@
+/** fault: injects and removes faults from the terminal. It offers the same faults as the UI. */
+import {
+  type DiskFaultKind,
+  type FileFaultKind,
+  hostFaultKinds,
+  hostFaults,
+  type HostFaultKind,
+} from "../../../contract/host-faults/index.ts";
+import { isLinkFault, type LinkFaultKind, linkFaultKinds, linkFaults } from "../../../contract/link-faults/index.ts";
+import type { BitLocation, FaultControl, ShellWorld } from "../../world.ts";
+import type { Commands, ShellCommand } from "../command.ts";
+import { asUser, ROOT } from "../../../base/platform/permissions/user.ts";
+
+/** One entry of the usage text. A call that is too long for its column goes on a separate line. */
+function usage(call: string, does: string): string {
+  const start = `  fault ${call.trimEnd()}`;
+  return `${start.length < DOES_AT ? start.padEnd(DOES_AT) : `${start}\n${"".padEnd(DOES_AT)}`}${does}\n`;
+}
+
+const DOES_AT = 38;
+const ofLinks = linkFaultKinds
+  .map((kind) => usage(`${kind} A B ${linkFaults[kind].amount?.word ?? ""}`, linkFaults[kind].usage))
+  .join("");
+const ofHosts = hostFaultKinds
+  .map((kind) => hostFaults[kind])
+  .map(({ verb, words = "", usage: does }) => usage(`${verb} A ${words}`, does))
+  .join("");
+
+export const FAULT_USAGE = `fault: inject and remove faults
+  fault list                          list active faults
+${ofLinks}                                      with --one-way, affect only traffic from A to B
+  fault slow-motion N                 run Raft and its messages N times slower (1 to 100; 1 is real time)
+  fault isolate A                     isolate A from all other hosts
+  fault partition A [B...]            partition these hosts from all other hosts
+${ofHosts}  fault kill|pause|resume A           kill, pause or resume the etcd process on A
+  fault power-off A                   power off host A until the fault is undone
+  fault undo ID                       undo one fault (see "fault list" for IDs)
+  fault heal                          undo all faults
+  fault forget ID                     remove a file fault from the list: keep the damaged files, delete the originals
+`;
+
+const fault: ShellCommand = async (io, shell) => {
+  const oneWay = io.argv.includes("--one-way");
+  const [verb = "list", ...args] = io.argv.filter((word) => word !== "--one-way");
+  if (verb === "help" || verb === "--help" || verb === "-h") {
+    io.stdout.write(FAULT_USAGE);
+    return 0;
+  }
+  try {
+    const said = await perform(shell.world, verb, args, oneWay);
+    if (said === undefined) {
+      io.stderr.write(FAULT_USAGE);
+      return 2;
+    }
+    io.stdout.write(said);
+    return 0;
+  } catch (error) {
+    for (const line of (error instanceof Error ? error.message : String(error)).split("\n"))
+      io.stderr.write(`fault: ${line}\n`);
+    return 1;
+  }
+};
+
+/** @returns the output, or undefined if the command is not understood */
+function perform(
+  world: ShellWorld,
+  verb: string,
+  args: readonly string[],
+  oneWay: boolean,
+): string | undefined | Promise<string> {
+  const faults = world.faults;
+  const host = (at: number): string => named(world, args[at]);
+  if (isLinkFault(verb)) return link(faults, verb, host(0), host(1), args[2], oneWay);
+  const ofHost = hostFaultKinds.find((kind) => hostFaults[kind].verb === verb);
+  if (ofHost !== undefined) return onHost(faults, ofHost, host(0), args.slice(1));
+  switch (verb) {
+    case "list":
+      return listed(faults);
+    case "isolate":
+      faults.isolate(host(0));
+      return `${host(0)} is isolated from all other hosts\n`;
+    case "partition": {
+      const side = args.length === 0 ? [host(0)] : args.map((_, at) => host(at));
+      faults.partition(side);
+      return `partitioned ${side.join(", ")} from ${
+        world
+          .hostNames()
+          .filter((name) => !side.includes(name))
+          .join(", ") || "no other host"
+      }\n`;
+    }
+    case "slow-motion": {
+      const slowdown = number(args[0], "slowdown factor");
+      faults.pace(slowdown);
+      return slowdown === 1 ? "Raft runs in real time\n" : `Raft runs ${slowdown} times slower\n`;
+    }
+    case "power-off":
+      return faults.powerOff(host(0)).then(() => `${host(0)} is powered off\n`);
+    case "kill":
+      faults.kill(host(0));
+      return `etcd on ${host(0)} was killed with SIGKILL\n`;
+    case "pause":
+      faults.pause(host(0));
+      return `etcd on ${host(0)} was paused with SIGSTOP\n`;
+    case "resume":
+      faults.resume(host(0));
+      return `etcd on ${host(0)} was resumed\n`;
+    case "undo": {
+      if (args[0] === undefined) return undefined;
+      const remark = faults.undo(args[0]);
+      return (remark === "" ? "" : `nothing was left to undo: ${remark}\n`) + listed(faults);
+    }
+    case "forget":
+      if (args[0] === undefined) return undefined;
+      faults.forget(args[0]);
+      return listed(faults);
+    case "heal":
+      faults.heal();
+      return "all faults are healed\n";
+    default:
+      return undefined;
+  }
+}
+
+function onHost(
+  faults: FaultControl,
+  kind: HostFaultKind,
+  host: string,
+  args: readonly string[],
+): string | Promise<string> {
+  const entry = hostFaults[kind];
+  switch (entry.does) {
+    case "disk":
+      return `${faults.disk(host, kind as DiskFaultKind, entry.amount === undefined ? 0 : number(args[0], entry.amount.unit)).text}\n`;
+    case "damage":
+      return faults.damage(host, kind as FileFaultKind).then(({ text }) => `${text}\n`);
+    case "flip":
+      return faults.flip(host, bitPlace(args)).then(({ text }) => `${text}\n`);
+    case "skew": {
+      const seconds = signed(args[0]);
+      faults.skew(host, seconds * 1000);
+      return seconds === 0
+        ? `the clock of ${host} is correct\n`
+        : `the clock of ${host} is ${Math.abs(seconds)} s ${seconds > 0 ? "ahead" : "behind"}\n`;
+    }
+  }
+}
+
+function link(
+  faults: FaultControl,
+  kind: LinkFaultKind,
+  from: string,
+  to: string,
+  amount: string | undefined,
+  oneWay: boolean,
+): string {
+  const { unit, one } = linkFaults[kind].amount ?? {};
+  const scaled = unit === undefined ? 0 : number(amount, unit) * one!;
+  const rows = [faults.link(from, to, kind, scaled)];
+  if (!oneWay) rows.push(faults.link(to, from, kind, scaled));
+  return rows.map((row) => `${row.text}\n`).join("");
+}
+
+/** FILE [--at start|middle|end|BYTE] [--bit N], in any order. */
+function bitPlace(args: readonly string[]): BitLocation {
+  let [file, region, offset, bit] = ["", "middle" as BitLocation["region"], 0, 0];
+  for (let at = 0; at < args.length; at++) {
+    const word = args[at]!;
+    if (word === "--at") {
+      const place = args[++at];
+      const named = (["start", "middle", "end"] as const).find((one) => one === place);
+      region = named ?? "offset";
+      if (named === undefined) offset = whole(place, "--at must be start, middle, end or a byte offset");
+    } else if (word === "--bit") bit = whole(args[++at], "--bit must be a number from 0 to 7", 7);
+    else if (file === "" && !word.startsWith("-")) file = word;
+    else throw new Error(`unexpected argument: ${word}`);
+  }
+  if (file === "") throw new Error("missing file: give a path relative to the data directory, such as member/snap/db");
+  return { file, region, offset, bit };
+}
+
+function whole(text: string | undefined, message: string, most = Number.MAX_SAFE_INTEGER): number {
+  if (text === undefined || !/^\d+$/.test(text) || Number(text) > most) throw new Error(message);
+  return Number(text);
+}
+
+function signed(text: string | undefined): number {
+  const value = Number(text);
+  if (text === undefined || text.trim() === "" || !Number.isFinite(value))
+    throw new Error("expected a number of seconds");
+  return value;
+}
+
+function listed(faults: FaultControl): string {
+  const rows = faults.list();
+  return rows.length === 0 ? "no active faults\n" : rows.map((row) => `${row.id}\t${row.text}\n`).join("");
+}
+
+function named(world: ShellWorld, name: string | undefined): string {
+  if (name === undefined) throw new Error(`missing host: choose one of ${world.hostNames().join(", ")}`);
+  const host = world.host(name);
+  if (host === undefined) throw new Error(`unknown host ${name}: choose one of ${world.hostNames().join(", ")}`);
+  return host.name;
+}
+
+function number(text: string | undefined, unit: string): number {
+  const value = Number(text);
+  if (text === undefined || text.trim() === "" || !Number.isFinite(value) || value < 0)
+    throw new Error(`expected a non-negative number (${unit})`);
+  return value;
+}
+
+// the lab injects the fault, so the caller's permissions do not apply
+export const commands: Commands = { fault: (io, shell) => asUser(ROOT, () => fault(io, shell)) };

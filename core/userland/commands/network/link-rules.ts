@@ -1,0 +1,111 @@
+/**
+ * The rules that tc, iptables and nft have added between hosts. Each rule is implemented with the lab's link faults and
+ * stored with its arguments, so that the tool can list and delete it.
+ */
+import type { LinkFaultKind } from "../../../contract/link-faults/index.ts";
+import type { FaultControl } from "../../world.ts";
+import type { ShellControl } from "../command.ts";
+import { ToolError } from "../../tools/text/getopt.ts";
+
+export interface LinkRule {
+  readonly number: number;
+  readonly host: string;
+  readonly program: "tc" | "iptables" | "nft";
+  /** as its program lists it */
+  readonly text: string;
+  /** ids of the faults */
+  readonly faults: readonly string[];
+}
+
+export interface Link {
+  readonly from: string;
+  readonly to: string;
+  readonly kind: LinkFaultKind;
+  readonly amount: number;
+}
+
+const tables = new WeakMap<FaultControl, readonly LinkRule[]>();
+let numbers = 0;
+
+/** All of the lab. A rule is gone as soon as its faults are: `fault heal` and the window undo them, too. */
+export function rulesIn(desk: FaultControl): readonly LinkRule[] {
+  const known = new Set(desk.list().map(({ id }) => id));
+  return (tables.get(desk) ?? []).filter(({ faults }) => faults.some((id) => known.has(id)));
+}
+
+/** The rules of a lab that is opened again; their faults are on the board already. */
+export function restoreRules(desk: FaultControl, rules: readonly LinkRule[]): void {
+  tables.set(desk, rules);
+  numbers = Math.max(numbers, ...rules.map(({ number }) => number));
+}
+
+export function rulesOf({ host, world }: ShellControl, program: LinkRule["program"]): readonly LinkRule[] {
+  return rulesIn(world.faults).filter((rule) => rule.host === host.name && rule.program === program);
+}
+
+export function addRule(
+  { host, world }: ShellControl,
+  program: LinkRule["program"],
+  text: string,
+  links: readonly Link[],
+  first = false,
+): void {
+  const desk = world.faults;
+  const faults = links.map(({ from, to, kind, amount }) => desk.link(from, to, kind, amount).id);
+  const rule = { number: ++numbers, host: host.name, program, text, faults };
+  tables.set(desk, first ? [rule, ...rulesIn(desk)] : [...rulesIn(desk), rule]);
+}
+
+/** Undoes their faults, but for those that another rule holds. */
+export function removeRules({ world }: ShellControl, gone: readonly LinkRule[]): void {
+  const desk = world.faults;
+  const left = rulesIn(desk).filter(({ number }) => !gone.some((rule) => rule.number === number));
+  const held = new Set(left.flatMap(({ faults }) => faults));
+  const ids = new Set(gone.flatMap(({ faults }) => faults));
+  for (const { id } of desk.list()) if (ids.has(id) && !held.has(id)) desk.undo(id);
+  tables.set(desk, left);
+}
+
+/** @param addresses none: all others @throws Refusal */
+function othersAt({ host, world }: ShellControl, addresses: readonly string[]): string[] {
+  if (addresses.length === 0) return world.hostNames().filter((name) => name !== host.name);
+  return addresses.map((address) => {
+    const other = world.host(address.replace(/\/32$/, ""));
+    if (other === undefined || other.name === host.name)
+      throw new ToolError(
+        `the lab can block traffic only to and from its other hosts, and ${address} is not one of them`,
+      );
+    return other.name;
+  });
+}
+
+/** What a packet filter looks at. */
+export interface Match {
+  readonly addresses: readonly string[];
+  /** "" where it looks at none */
+  readonly port: string;
+}
+
+const PEER_PORT = "2380";
+
+/**
+ * What is dropped in one direction stops the other as well: no connection lives without its answers.
+ * @throws Refusal where the lab has no such fault
+ */
+export function dropped(shell: ShellControl, { addresses, port }: Match): Link[] {
+  if (port !== "" && port !== PEER_PORT)
+    throw new ToolError(`the lab can drop peer traffic (port ${PEER_PORT}), but not port ${port} alone`);
+  const own = shell.host.name;
+  const cut = (from: string, to: string): Link => ({ from, to, kind: "cut", amount: 0 });
+  return othersAt(shell, addresses).flatMap((other) => [cut(own, other), cut(other, own)]);
+}
+
+/** To all others, as a queue before the network has it. */
+export function outgoing(shell: ShellControl, amounts: Readonly<Partial<Record<LinkFaultKind, number>>>): Link[] {
+  const own = shell.host.name;
+  return othersAt(shell, []).flatMap((to) =>
+    (Object.entries(amounts) as [LinkFaultKind, number][]).flatMap(([kind, amount]) =>
+      amount > 0 ? [{ from: own, to, kind, amount }] : [],
+    ),
+  );
+}

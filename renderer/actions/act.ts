@@ -1,0 +1,25 @@
+/** Sends commands to the backend, and explains why an action is unavailable. */
+import type { CommandName, Commands } from "../../core/contract/protocol.ts";
+import { lab, rewind, screen } from "../state/app.ts";
+import { text } from "../text/index.ts";
+
+/** Runs a command and shows a notice if it fails. `over` is called with whether it succeeded. */
+export function act<K extends CommandName>(
+  what: string,
+  name: K,
+  args: Commands[K]["args"],
+  over?: (done: boolean) => void,
+): void {
+  lab.call(name, args).then(
+    () => over?.(true),
+    (error: unknown) => {
+      screen.notice(text.notices.failed(what, error instanceof Error ? error.message : String(error)));
+      over?.(false);
+    },
+  );
+}
+
+export function offlineOr(blocked: string): string {
+  if (lab.past !== null) return rewind.facts === null ? text.rewind.blocked : text.rewind.blockedFile;
+  return lab.connected ? blocked : text.actions.offline;
+}

@@ -1,0 +1,67 @@
+/** Drill actions for the command palette. */
+import { act, offlineOr } from "./act.ts";
+import { drills, lab, preferences } from "../state/app.ts";
+import type { Action } from "../state/screen.svelte.ts";
+import { text } from "../text/index.ts";
+
+const t = text.actions;
+
+/** Returns the actions on the running drill or, without one, an action per drill that selects it in the Drills view. */
+export function drillActions(): Action[] {
+  if (drills.absent) return [];
+  const { drill, shown } = drills;
+  const away = lab.online ? "" : t.offline;
+  const open = drill?.phase === "open";
+  const blocked = offlineOr(open ? "" : t.noDrill);
+  const actions: Action[] = [];
+  if (drill !== null && drill !== undefined) {
+    actions.push(
+      {
+        id: "drill-hint",
+        label: t.drillHint,
+        icon: "hint",
+        blocked: open && drill.hintsLeft === 0 ? t.noHints : blocked,
+        run: () => act(t.drillHint, "drill.hint", {}),
+      },
+      {
+        id: "drill-look",
+        label: t.drillLook,
+        icon: "restart",
+        blocked,
+        run: () => act(t.drillLook, "drill.check", {}),
+      },
+      {
+        id: "drill-finish",
+        label: t.drillFinish,
+        icon: "heal",
+        blocked,
+        run: () => act(t.drillFinish, "drill.finish", {}),
+      },
+      {
+        id: "drill-leave",
+        label: t.drillLeave,
+        icon: "close",
+        blocked: away,
+        run: () => void (preferences.set("view", "drills"), (drills.leaving = true)),
+      },
+    );
+    if (shown) {
+      actions.push(
+        { id: "drill-left", label: t.drillLeft, icon: "panes", run: () => preferences.set("drillSide", "left") },
+        { id: "drill-right", label: t.drillRight, icon: "panes", run: () => preferences.set("drillSide", "right") },
+        { id: "drill-hidden", label: t.drillHidden, icon: "panes", run: () => preferences.set("drillSide", "hidden") },
+      );
+    }
+    return actions;
+  }
+  for (const one of drills.all) {
+    if (one.problem === "")
+      actions.push({
+        id: `drill-${one.name}`,
+        label: t.drillStart(one.title),
+        icon: "drills",
+        run: () => void ((drills.chosen = one.name), preferences.set("view", "drills")),
+      });
+  }
+  return actions;
+}

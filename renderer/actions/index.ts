@@ -1,0 +1,439 @@
+/** The user's actions, each defined once for menus, buttons, shortcuts and the command palette. */
+import type { ActiveFault, MemberView } from "../../core/contract/state.ts";
+import { linkFaultKinds, linkFaults } from "../../core/contract/link-faults/index.ts";
+import { act, offlineOr } from "./act.ts";
+import { printableKey } from "../derive/bytes.ts";
+import { sidesOf } from "../derive/partition.ts";
+import { damageActions } from "./faults.ts";
+import { paneActions } from "./panes.ts";
+import { partActions } from "./control-plane.ts";
+import { drillActions } from "./drills.ts";
+import { labActions, ownLabActions } from "./labs.ts";
+import { rewindActions } from "../rewind/actions.ts";
+import { lab, lastMessages, preferences, screen, terminals } from "../state/app.ts";
+import { type View, views } from "../views/index.ts";
+import type { Action } from "../state/screen.svelte.ts";
+import { text } from "../text/index.ts";
+import { viewActions } from "./views.ts";
+import { welcomeAction } from "../welcome/action.ts";
+import { glossaryAction } from "../glossary/actions.ts";
+
+const t = text.actions;
+
+export function healAction(): Action {
+  return {
+    id: "heal",
+    label: t.heal,
+    keys: "H",
+    icon: "heal",
+    blocked: offlineOr(lab.faults.length === 0 ? t.noFaults : ""),
+    run: () => act(t.heal, "fault.heal", {}),
+  };
+}
+
+export function stepAction(): Action {
+  const { stepping } = lab.mail;
+  return {
+    id: "step",
+    label: stepping ? t.stepOff : t.stepOn,
+    icon: "step",
+    blocked: offlineOr(lab.members.length === 0 ? text.cluster.none : ""),
+    run: () => {
+      if (!stepping && preferences.get("view") !== "log") preferences.set("view", "cluster");
+      act(stepping ? t.stepOff : t.stepOn, "step.set", { on: !stepping });
+    },
+  };
+}
+
+export function undoFault(fault: ActiveFault): void {
+  act(text.faults.undoOf(fault.text), "fault.undo", { id: fault.id });
+}
+
+function cutsOf(host: string): readonly ActiveFault[] {
+  return lab.faults.filter((fault) => fault.kind === "cut" && (fault.host === host || fault.to === host));
+}
+
+/** The first three are also shown as buttons beside the member. */
+export function memberActions(member: MemberView): Action[] {
+  const host = member.host;
+  const runs = member.process === "running" || member.process === "starting";
+  const paused = member.process === "paused";
+  const off = offlineOr(runs || paused ? "" : t.deadAlready);
+  const cuts = cutsOf(host);
+  const others = lab.members.filter((other) => other.host !== host);
+  const sides = sidesOf(
+    lab.members.map((one) => one.host),
+    cuts.length === 0 ? [] : lab.faults,
+  );
+  const isolated =
+    others.length > 0 && (cuts.length >= others.length * 2 || (sides.length > 1 && sides[0]?.includes(host) !== true));
+  const down = !runs && !paused;
+  const power = lab.faults.find((fault) => fault.kind === "powered-off" && fault.host === host);
+  const dark = power === undefined ? "" : power.text;
+  return [
+    down
+      ? {
+          id: `start-${host}`,
+          label: t.startOf(host),
+          short: t.start,
+          icon: "play",
+          blocked: offlineOr(dark),
+          run: () => act(t.startOf(host), "member.start", { host }),
+        }
+      : {
+          id: `kill-${host}`,
+          label: t.killOf(host),
+          short: t.kill,
+          icon: "kill",
+          tone: "bad",
+          blocked: off,
+          run: () => act(t.killOf(host), "member.kill", { host }),
+        },
+    paused
+      ? {
+          id: `resume-${host}`,
+          label: t.resumeOf(host),
+          short: t.resume,
+          icon: "play",
+          blocked: off,
+          run: () => act(t.resumeOf(host), "member.resume", { host }),
+        }
+      : {
+          id: `pause-${host}`,
+          label: t.pauseOf(host),
+          short: t.pause,
+          icon: "pause",
+          blocked: off || (member.impossible?.paused ?? ""),
+          run: () => act(t.pauseOf(host), "member.pause", { host }),
+        },
+    isolated
+      ? {
+          id: `join-${host}`,
+          label: t.joinOf(host),
+          short: t.joinOf(host),
+          keys: "I",
+          icon: "heal",
+          blocked: offlineOr(""),
+          run: () => cuts.forEach(undoFault),
+        }
+      : {
+          id: `isolate-${host}`,
+          label: t.isolateOf(host),
+          short: t.isolate,
+          keys: "I",
+          icon: "isolate",
+          blocked: offlineOr(others.length === 0 ? text.cluster.none : ""),
+          run: () => act(t.isolateOf(host), "fault.isolate", { host }),
+        },
+    {
+      id: `stop-${host}`,
+      label: t.stopOf(host),
+      short: t.stop,
+      icon: "stop",
+      blocked: off,
+      separated: true,
+      run: () => act(t.stopOf(host), "member.stop", { host }),
+    },
+    {
+      id: `restart-${host}`,
+      label: t.restartOf(host),
+      short: t.restart,
+      icon: "restart",
+      blocked: offlineOr(dark),
+      run: () => act(t.restartOf(host), "member.restart", { host }),
+    },
+    power === undefined
+      ? {
+          id: `power-${host}`,
+          label: t.powerOffOf(host),
+          short: t.powerOff,
+          icon: "power",
+          tone: "bad",
+          blocked: offlineOr(""),
+          run: () => act(t.powerOffOf(host), "fault.power", { host }),
+        }
+      : {
+          id: `power-${host}`,
+          label: t.powerOnOf(host),
+          short: t.powerOn,
+          icon: "power",
+          blocked: offlineOr(""),
+          run: () => undoFault(power),
+        },
+    ...partActions(host),
+    ...damageActions(member),
+  ];
+}
+
+/** A member's actions, followed by navigation entries. */
+export function memberMenu(member: MemberView): Action[] {
+  const host = member.host;
+  return [
+    ...memberActions(member),
+    {
+      id: `show-${host}`,
+      label: t.inspect(host),
+      icon: "info",
+      separated: true,
+      run: () => (screen.selection = { kind: "member", host }),
+    },
+    { id: `page-${host}`, label: t.page(host), icon: "members", run: () => openMemberPage(host) },
+    { id: `terminal-${host}`, label: t.terminal(host), icon: "terminal", run: () => terminals.show(host) },
+    {
+      id: `copy-${host}`,
+      label: t.copyUrl(host),
+      icon: "copy",
+      run: () => {
+        navigator.clipboard.writeText(member.clientUrl).then(
+          () => screen.notice(text.terminal.copied, "plain"),
+          (error: unknown) => screen.notice(text.notices.failed(t.copyUrl(host), String(error))),
+        );
+      },
+    },
+  ];
+}
+
+/** Opens the dialog that lists all faults that can be injected into a member. */
+export function injectFaultAction(): Action {
+  const host = screen.selection?.kind === "member" ? screen.selection.host : (lab.members[0]?.host ?? "");
+  return {
+    id: "break",
+    label: t.breakSomething,
+    keys: "B",
+    icon: "fault",
+    blocked: offlineOr(host === "" ? text.cluster.none : ""),
+    run: () => (screen.dialog = { kind: "break", host }),
+  };
+}
+
+export function faultOn(from: string, to: string, kind: ActiveFault["kind"]): ActiveFault | undefined {
+  return lab.faults.find((fault) => fault.kind === kind && fault.host === from && fault.to === to);
+}
+
+/** One direction of one link. */
+export function linkActions(from: string, to: string): Action[] {
+  const injected = lab.faults.filter((fault) => fault.host === from && fault.to === to);
+  const actions = linkFaultKinds.map((fault): Action => {
+    const { amount, window } = linkFaults[fault];
+    const common = { id: `${fault}-${from}-${to}`, short: window.menu, icon: window.icon };
+    if (amount === undefined)
+      return {
+        ...common,
+        label: window.title(from, to),
+        blocked: offlineOr(faultOn(from, to, fault)?.text ?? ""),
+        run: () => act(window.title(from, to), "fault.link", { from, to, kind: fault, amount: 0 }),
+      };
+    return {
+      ...common,
+      label: `${window.title(from, to)}...`,
+      blocked: offlineOr(""),
+      run: () => (screen.dialog = { kind: "link", fault, from, to }),
+    };
+  });
+  if (injected.length > 0) {
+    actions.push({
+      id: `heal-${from}-${to}`,
+      label: t.mendOf(from, to),
+      short: t.mendOf(from, to),
+      icon: "heal",
+      separated: true,
+      blocked: offlineOr(""),
+      run: () => injected.forEach(undoFault),
+    });
+  }
+  return actions;
+}
+
+/** Both directions, for the menu of the link between two members. */
+export function pairMenu(a: string, b: string): Action[] {
+  const back = linkActions(b, a).map((action, at) => (at === 0 ? { ...action, separated: true } : action));
+  const both: Action = {
+    id: `cut-both-${a}-${b}`,
+    label: t.cutBoth(a, b),
+    icon: "cut",
+    separated: true,
+    blocked: offlineOr(
+      faultOn(a, b, "cut") !== undefined && faultOn(b, a, "cut") !== undefined ? text.cluster.legend.cut : "",
+    ),
+    run: () => {
+      for (const [from, to] of [
+        [a, b],
+        [b, a],
+      ] as const)
+        act(t.cutOf(from, to), "fault.link", { from, to, kind: "cut", amount: 0 });
+    },
+  };
+  return [...linkActions(a, b), ...back, both];
+}
+
+export function putAction(): Action {
+  return {
+    id: "put",
+    label: t.put,
+    icon: "plus",
+    blocked: offlineOr(""),
+    run: () => (screen.dialog = { kind: "put", key: "", value: "", editing: false, binary: false }),
+  };
+}
+
+export function saveSnapshotAction(): Action {
+  return {
+    id: "save-snapshot",
+    label: t.saveSnapshot,
+    icon: "snapshot",
+    blocked: offlineOr(lab.members.length === 0 ? text.cluster.none : ""),
+    run: () => (screen.dialog = { kind: "save-snapshot" }),
+  };
+}
+
+export function openMemberPage(host: string): void {
+  preferences.set("memberHost", host);
+  preferences.set("view", "members");
+}
+
+export function userAction(): Action {
+  return {
+    id: "user",
+    label: t.user,
+    icon: "user",
+    blocked: offlineOr(""),
+    run: () => (screen.dialog = { kind: "user" }),
+  };
+}
+
+/** Selects the last significant Raft message. Its panel lists the other messages between the same two members. */
+export function messageAction(): Action {
+  const mark = lastMessages.newest;
+  return {
+    id: "message",
+    label: t.message,
+    keys: "M",
+    icon: "info",
+    blocked: mark === undefined ? t.noMessage : "",
+    run: () => mark !== undefined && (screen.selection = { kind: "message", mark }),
+  };
+}
+
+export function jumpAction(): Action {
+  return { id: "jump", label: t.jump, icon: "jump", run: () => (screen.dialog = { kind: "jump" }) };
+}
+
+export function goAction(view: View): Action {
+  const place = views.indexOf(view) + 1;
+  return {
+    id: `view-${view}`,
+    label: t.go(text.views[view]),
+    ...(place > 9 ? {} : { keys: String(place) }),
+    icon: view,
+    run: () => preferences.set("view", view),
+  };
+}
+
+/** The selectable Raft speeds, as slowdown factors relative to real time. */
+export const SLOWDOWNS = [1, 2, 5, 10, 20, 50, 100] as const;
+
+function paceActions(): Action[] {
+  const { pace, paceOf } = text.cluster;
+  return SLOWDOWNS.map((slowdown) => ({
+    id: `pace-${slowdown}`,
+    label: `${pace}: ${paceOf(slowdown)}`,
+    icon: "clock",
+    blocked: offlineOr(""),
+    run: () => act(pace, "fault.pace", { slowdown }),
+  }));
+}
+
+/** Actions on the selected key. */
+function keyActions(): Action[] {
+  if (screen.selection?.kind !== "key") return [];
+  const key = printableKey(screen.selection.key);
+  return [
+    {
+      id: "delete-key",
+      label: t.deleteKey(key),
+      icon: "trash",
+      tone: "bad",
+      blocked: offlineOr(""),
+      run: () => (screen.dialog = { kind: "delete", key }),
+    },
+  ];
+}
+
+/** All actions for the current state, for the command palette. */
+export function allActions(): Action[] {
+  const actions: Action[] = views.map(goAction);
+  actions.push(healAction(), injectFaultAction(), stepAction(), ...rewindActions());
+  for (const member of lab.members) actions.push(...memberMenu(member));
+  for (const from of lab.members)
+    for (const to of lab.members) if (from !== to) actions.push(...linkActions(from.host, to.host));
+  for (const [at, a] of lab.members.entries())
+    for (const b of lab.members.slice(at + 1)) actions.push(...pairMenu(a.host, b.host).slice(-1));
+  actions.push(
+    ...paceActions(),
+    putAction(),
+    ...keyActions(),
+    saveSnapshotAction(),
+    userAction(),
+    jumpAction(),
+    messageAction(),
+    {
+      id: "ring",
+      label: t.ringLayout,
+      icon: "cluster",
+      run: () => (preferences.set("layout", "ring"), preferences.set("view", "cluster")),
+    },
+    {
+      id: "rows",
+      label: t.rowLayout,
+      icon: "rows",
+      run: () => (preferences.set("layout", "rows"), preferences.set("view", "cluster")),
+    },
+    { id: "dock", label: t.toggleTerminal, keys: "Ctrl `", icon: "terminal", run: () => terminals.toggle() },
+    {
+      id: "search-terminal",
+      label: t.searchTerminal,
+      keys: "Ctrl Shift F",
+      icon: "search",
+      run: () => terminals.openSearch(),
+    },
+    ...paneActions(),
+    {
+      id: "theme-light",
+      label: t.theme(text.settings.light),
+      icon: "sun",
+      run: () => preferences.set("theme", "light"),
+    },
+    { id: "theme-dark", label: t.theme(text.settings.dark), icon: "moon", run: () => preferences.set("theme", "dark") },
+    {
+      id: "theme-system",
+      label: t.theme(text.settings.system),
+      icon: "settings",
+      run: () => preferences.set("theme", "system"),
+    },
+    { id: "moving", label: t.moving, icon: "play", run: () => preferences.set("moving", true) },
+    { id: "still", label: t.still, icon: "pause", run: () => preferences.set("moving", false) },
+    ...lab.faults.map((fault) => ({
+      id: `undo-${fault.id}`,
+      label: text.faults.undoOf(fault.text),
+      icon: "heal",
+      blocked: offlineOr(""),
+      run: () => undoFault(fault),
+    })),
+    ...viewActions(),
+    ...drillActions(),
+    ...labActions(),
+    ...ownLabActions(),
+    welcomeAction(),
+    glossaryAction(),
+    { id: "settings", label: t.settings, icon: "settings", run: () => (screen.dialog = { kind: "settings" }) },
+    {
+      id: "shortcuts",
+      label: t.shortcuts,
+      keys: "?",
+      icon: "keyboard",
+      run: () => (screen.dialog = { kind: "shortcuts" }),
+    },
+  );
+  const seen = new Set<string>();
+  return actions.filter((action) => !seen.has(action.id) && seen.add(action.id));
+}

@@ -1,0 +1,157 @@
+/** The status bar's summary of what the cluster can do, derived only from observed state. */
+import type { DisconnectReason } from "../../core/contract/protocol.ts";
+import type { LabState, MemberView } from "../../core/contract/state.ts";
+import { text } from "../text/index.ts";
+import { type ControlPlaneProblem, controlPlaneProblem } from "./control-plane.ts";
+import { clock } from "./format.ts";
+import { isLive } from "./member-display.ts";
+
+export interface StatusMessage {
+  readonly first: string;
+  readonly rest: string;
+  readonly tone: "good" | "warn" | "bad" | "plain";
+}
+
+export interface ClusterStatus {
+  readonly members: number;
+  readonly voters: number;
+  readonly majority: number;
+  /** Voters whose process is running and reporting. */
+  readonly running: readonly MemberView[];
+  /** The leader with the highest term that a majority follows, counting the leader itself. */
+  readonly leader: MemberView | null;
+  /** A member that reports being the leader of the newest term, but that no majority follows. */
+  readonly claimant: MemberView | null;
+  /** The number of members, including learners, that follow the leader. */
+  readonly serving: number;
+  /** The number of voters that follow the leader or the claimant. */
+  readonly followingVoters: number;
+  readonly term: number;
+}
+
+/** Derives the cluster's status from the role, leader and term that each member reports. */
+export function clusterStatusOf(state: LabState): ClusterStatus {
+  const members = state.members.filter((member) => member.spare !== true);
+  const voters = members.filter((member) => member.raft?.role !== "learner");
+  const majority = Math.floor(voters.length / 2) + 1;
+  const running = voters.filter(isLive);
+  const claims = running
+    .filter((member) => member.raft?.role === "leader")
+    .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
+  const follows = (member: MemberView, leader: MemberView): boolean =>
+    isLive(member) &&
+    (member === leader || (member.raft?.lead === leader.id && member.raft.term === leader.raft?.term));
+  const leader = claims.find((claim) => voters.filter((voter) => follows(voter, claim)).length >= majority) ?? null;
+  const term = state.members.reduce((highest, member) => Math.max(highest, member.raft?.term ?? 0), 0);
+  const head = leader ?? claims.find((claim) => claim.raft?.term === term) ?? null;
+  return {
+    members: members.length,
+    voters: voters.length,
+    majority,
+    running,
+    leader,
+    claimant: leader === null ? head : null,
+    serving: leader === null ? 0 : state.members.filter((member) => follows(member, leader)).length,
+    followingVoters: head === null ? 0 : voters.filter((voter) => follows(voter, head)).length,
+    term,
+  };
+}
+
+/** The largest set of hosts that one of them, itself included, reaches in both directions despite the active cuts. */
+function largestGroup(names: readonly string[], state: LabState): readonly string[] {
+  const cuts = new Set(
+    state.faults.filter((fault) => fault.kind === "cut").map((fault) => `${fault.host}>${fault.to}`),
+  );
+  const groups = names.map((one) =>
+    names.filter((other) => !cuts.has(`${one}>${other}`) && !cuts.has(`${other}>${one}`)),
+  );
+  return groups.reduce((best, group) => (group.length > best.length ? group : best), [] as string[]);
+}
+
+/**
+ * Established connections outlive their certificates, so the cluster can look healthy until one is reopened. The
+ * message leaves it to the user to find out which certificates expired.
+ */
+function expiryOf(members: readonly MemberView[]): ControlPlaneProblem | undefined {
+  const certificates = members.reduce((sum, { expired = 0 }) => sum + expired, 0);
+  const hosts = members.flatMap(({ host, expired }) => (expired === undefined ? [] : host));
+  return certificates === 0 ? undefined : { words: text.sentence.expired(certificates, hosts), tone: "warn" };
+}
+
+export function statusMessageOf(
+  state: LabState | null,
+  connected: boolean,
+  reason: DisconnectReason,
+  seenAt: number,
+): StatusMessage {
+  const t = text.sentence;
+  if (!connected) {
+    if (reason === "refused") return { first: t.refused, rest: t.refusedRest, tone: "bad" };
+    if (state === null)
+      return reason === ""
+        ? { first: t.connecting, rest: t.connectingRest, tone: "plain" }
+        : { first: t.away, rest: t.awayNever, tone: "bad" };
+    return { first: t.away, rest: t.awayRest(clock(seenAt)), tone: "bad" };
+  }
+  if (state === null) return { first: t.connecting, rest: t.connectingRest, tone: "plain" };
+  if (state.members.length === 0) return { first: t.empty, rest: t.emptyRest, tone: "plain" };
+  const standing = clusterStatusOf(state);
+  if (standing.members === 0 && state.services.some(({ name }) => name === "kubelet"))
+    return { first: t.bareKubeadm, rest: t.bareKubeadmRest(state.members.length), tone: "plain" };
+  if (standing.members === 0) return { first: t.bare, rest: t.bareRest(state.members.length), tone: "plain" };
+  const expiry = expiryOf(state.members);
+  if (standing.leader !== null) {
+    const raft = standing.leader.raft;
+    // A majority of one needs no messages.
+    if (state.mail?.stepping === true && standing.majority > 1)
+      return { first: t.byHand, rest: t.byHandRest(standing.leader.host, raft?.term ?? 0), tone: "warn" };
+    const full = state.members.find((member) => isLive(member) && member.raft?.alarms.includes("NOSPACE"));
+    const spare = standing.followingVoters - standing.majority;
+    const term = raft?.term ?? 0;
+    const leads =
+      full === undefined ? t.leads(standing.leader.host, term) : t.readOnly(standing.leader.host, term, full.host);
+    const whole = standing.serving === standing.members && full === undefined;
+    const trouble = full === undefined ? (controlPlaneProblem(state.services) ?? expiry) : undefined;
+    if (trouble !== undefined)
+      return {
+        first: t.serve(standing.serving, standing.members),
+        rest: `${trouble.words} ${whole ? t.etcdLeads(standing.leader.host, term) : t.spare(spare)}`,
+        tone: trouble.tone,
+      };
+    return {
+      first: t.serve(standing.serving, standing.members),
+      rest: `${leads} ${t.spare(spare)}`,
+      tone: whole ? "good" : "warn",
+    };
+  }
+  const names = standing.running.map((member) => member.host);
+  const coming = state.members.filter(
+    (member) => member.process === "starting" || (member.process === "running" && member.raft === null),
+  ).length;
+  if (standing.term <= 1 && names.length + coming >= standing.majority) {
+    return { first: t.starting, rest: t.startingRest(names.length, standing.members), tone: "plain" };
+  }
+  if (names.length === 0 && coming === 0) return { first: t.allDown, rest: t.allDownRest, tone: "bad" };
+  if (names.length < standing.majority) {
+    return {
+      first: t.quorumLost(names.length, standing.members),
+      rest: t.quorumLostRest(standing.majority),
+      tone: "bad",
+    };
+  }
+  const able = largestGroup(names, state);
+  const { claimant } = standing;
+  if (claimant !== null)
+    return {
+      first: t.noLeader,
+      rest: t.fewFollow(claimant.host, standing.term, standing.followingVoters, standing.majority),
+      tone: "warn",
+    };
+  return able.length < standing.majority
+    ? { first: t.cutOff, rest: t.cutOffRest(names, standing.majority), tone: "bad" }
+    : {
+        first: t.noLeader,
+        rest: expiry === undefined ? t.noLeaderRest(able, standing.term) : t.noLeaderExpired(expiry.words),
+        tone: "warn",
+      };
+}

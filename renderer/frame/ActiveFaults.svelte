@@ -1,0 +1,86 @@
+<!-- The active faults, each with a button to undo it. -->
+<script lang="ts">
+  import { isSevere } from "../../core/contract/fault-severity.ts";
+  import { injectFaultAction, undoFault } from "../actions/index.ts";
+  import { span } from "../derive/format.ts";
+  import { badgeOf } from "../derive/fault-marks.ts";
+  import { lab, screen } from "../state/app.ts";
+  import { text } from "../text/index.ts";
+</script>
+
+<section aria-label={text.faults.title} data-testid="faults">
+  <div class="pane-head">
+    <h2>{text.faults.title}</h2>
+    {#if lab.faultRows.length > 0}<span class="count">{lab.faultRows.length}</span>{/if}<span class="grow"
+    ></span><button
+      class="btn quiet"
+      aria-haspopup="dialog"
+      disabled={injectFaultAction().blocked !== ""}
+      data-testid="break"
+      onclick={() => injectFaultAction().run()}
+    >
+      {text.faults.more} <kbd>B</kbd>
+    </button>
+  </div>
+  {#if lab.faults.length === 0}
+    <p class="muted small">{text.faults.none}</p>
+  {:else}
+    <ul class="scroll">
+      {#each lab.faultRows as row (row.fault.id)}
+        {@const { fault } = row}
+        {@const words = text.faults.row(row)}
+        <li>
+          <span class="badge {isSevere(fault.kind) ? 'bad' : 'warn'}">{badgeOf(fault)}</span>
+          <span class="grow words" title={words}>{words}</span>
+          <span class="mono faint age">{span(screen.now - fault.since)}</span>
+          <button
+            class="btn quiet"
+            aria-label={text.faults.undoOf(words)}
+            disabled={!lab.connected}
+            onclick={() => row.faults.forEach(undoFault)}
+          >
+            {text.faults.undo}
+          </button>
+        </li>
+      {/each}
+    </ul>
+  {/if}
+</section>
+
+<style>
+  section {
+    flex: none;
+    display: flex;
+    flex-direction: column;
+    max-height: 38%;
+    min-height: 84px;
+    border-top: 1px solid var(--line);
+  }
+  p {
+    padding: 0 var(--s4) var(--s3);
+  }
+  ul {
+    padding-bottom: var(--s2);
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    padding: 3px var(--s1) 3px var(--s4);
+    font-size: var(--t-small);
+    line-height: var(--lh-tight);
+    min-height: 30px;
+  }
+  /* Some descriptions contain paths that are wider than the column. The timeline shows them in full. */
+  .words {
+    overflow-wrap: anywhere;
+    overflow: hidden;
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 3;
+    line-clamp: 3;
+  }
+  .age {
+    font-size: 11px;
+  }
+</style>

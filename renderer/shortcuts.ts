@@ -1,0 +1,82 @@
+/** Global keyboard shortcuts. Single-key shortcuts are ignored while a text field has the focus. */
+import { injectFaultAction, healAction, messageAction } from "./actions/index.ts";
+import { TEXT_FIELDS } from "./frame/key-label.ts";
+import { focusNextPane, focusView } from "./frame/pane-focus.ts";
+import { linksAction, presentAction } from "./actions/panes.ts";
+import { rewindAction } from "./rewind/actions.ts";
+import { preferences, screen, terminals } from "./state/app.ts";
+import { views } from "./views/index.ts";
+
+function takesText(target: EventTarget | null): boolean {
+  return target instanceof HTMLElement && target.matches(TEXT_FIELDS);
+}
+
+export function handleShortcut(event: KeyboardEvent): void {
+  if (event.defaultPrevented) return;
+  const modified = event.ctrlKey || event.metaKey;
+  const inTerminal = event.target instanceof Element && event.target.closest(".xterm") !== null;
+  const take = (run: () => void): void => {
+    event.preventDefault();
+    run();
+  };
+  if (event.ctrlKey && (event.code === "Backquote" || event.key === "`")) return take(() => terminals.toggle());
+  if (event.key === "F1" || (modified && !event.shiftKey && event.key.toLowerCase() === "k" && !inTerminal)) {
+    return take(() => (screen.paletteOpen = !screen.paletteOpen));
+  }
+  if (event.key === "F6" && screen.dialog === null && !screen.paletteOpen && screen.menu === null)
+    return take(() => focusNextPane(event.shiftKey ? -1 : 1));
+  if (event.ctrlKey && event.shiftKey && event.code === "KeyF") return take(() => terminals.openSearch());
+  if (event.ctrlKey && event.shiftKey && event.code === "KeyO") return take(() => linksAction().run());
+  if (
+    modified ||
+    event.altKey ||
+    takesText(event.target) ||
+    screen.dialog !== null ||
+    screen.paletteOpen ||
+    screen.menu !== null
+  )
+    return;
+  const view = views[Number(event.key) - 1];
+  if (view !== undefined) {
+    return take(() => {
+      preferences.set("view", view);
+      focusView();
+    });
+  }
+  switch (event.key) {
+    case "h":
+    case "H": {
+      const heal = healAction();
+      if ((heal.blocked ?? "") === "") take(() => heal.run());
+      return;
+    }
+    case "b":
+    case "B": {
+      const more = injectFaultAction();
+      if ((more.blocked ?? "") === "") take(() => more.run());
+      return;
+    }
+    case "m":
+    case "M":
+      return take(() => messageAction().run());
+    case "p":
+    case "P":
+      return take(() => presentAction().run());
+    case "l":
+    case "L":
+      if (screen.presenting) take(() => (screen.laser = !screen.laser));
+      return;
+    case "r":
+    case "R": {
+      const rewind = rewindAction();
+      if ((rewind.blocked ?? "") === "") take(() => rewind.run());
+      return;
+    }
+    case "?":
+      return take(() => (screen.dialog = { kind: "shortcuts" }));
+    case "Escape":
+      if (screen.presenting) take(() => (screen.presenting = false));
+      else if (screen.selection !== null) take(() => (screen.selection = null));
+      return;
+  }
+}

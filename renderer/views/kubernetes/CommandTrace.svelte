@@ -1,0 +1,175 @@
+<!-- The trace of a command: an overview of its stages, the writes that it caused, and its own requests. -->
+<script lang="ts">
+  import { agentName } from "../../../core/contract/kube-commands.ts";
+  import type { FollowedRequest } from "../../../core/contract/kubernetes.ts";
+  import { requestName } from "../../../core/contract/kubernetes.ts";
+  import { base64OfText } from "../../derive/bytes.ts";
+  import { clockMs, count } from "../../derive/format.ts";
+  import Empty from "../../parts/Empty.svelte";
+  import { kubernetesText as t } from "../../text/kubernetes.ts";
+  import { causeTree, isEvent } from "./cause-tree.ts";
+  import CommandStages from "./CommandStages.svelte";
+  import Lanes from "./Lanes.svelte";
+  import { kubernetes } from "./store.svelte.ts";
+
+  let events = $state(false);
+  const followed = $derived(kubernetes.followed ?? []);
+  const own = $derived(followed.filter((one) => one.depth === 0));
+  const branches = $derived(causeTree(followed, events));
+  const eventCount = $derived(followed.filter((one) => one.depth > 0 && isEvent(one)).length);
+  const wrote = $derived(own.some((one) => one.written.length > 0));
+  const begin = $derived(Math.min(...followed.map((one) => one.request.at)));
+  const command = $derived(kubernetes.commandShown);
+
+  const who = ({ request }: FollowedRequest): string =>
+    request.command !== "" ? request.command : agentName(request.agent);
+</script>
+
+{#snippet request(one: FollowedRequest, lines: readonly boolean[])}
+  <li>
+    <details data-testid="followed-request">
+      <summary>
+        {#each lines as goesOn, level (level)}<i
+            class="line"
+            class:corner={level === lines.length - 1}
+            class:ends={!goesOn}
+            aria-hidden="true"
+          ></i>{/each}
+        {#each one.written as { revision } (revision)}<span class="badge accent" title={t.revisionTitle}>
+            r{count(revision)}
+          </span>{/each}
+        <span class="nowrap"><b class="strong">{who(one)}</b> {one.request.verb}</span>
+        <span class="mono cut" title={t.what(one.request)}>{t.what(one.request)}</span>
+        {#if one.request.code >= 400 || one.request.reason !== ""}<span class="badge bad">
+            {t.answered(one.request)}
+          </span>{/if}
+        {#if one.request.agent === "kubelet" && one.request.from === "controller"}<span
+            class="badge"
+            title={t.pretendedKubelet}
+          >
+            {t.pretended}
+          </span>{/if}
+        <span class="grow"></span>
+        <span class="mono faint micro nowrap">+{t.after(one.request.at - begin)}</span>
+      </summary>
+      {#if one.because !== "command"}<p class="small muted because">{t.because(one)}</p>{/if}
+      <Lanes {one} onobject={(key) => kubernetes.show(base64OfText(key))} />
+    </details>
+  </li>
+{/snippet}
+
+<div class="bar">
+  <h2 class="cut">{command === undefined ? t.followTitle : command.words}</h2>
+  {#if command !== undefined}<span class="mono cut">{t.what(command.main)}</span><span class="faint small mono nowrap">
+      {clockMs(command.at)}
+    </span>{/if}
+</div>
+{#if kubernetes.followed === null}
+  <Empty title={t.following} />
+{:else if followed.length === 0}
+  <Empty title={t.lost} />
+{:else}
+  <CommandStages {followed} words={command?.words ?? ""} />
+  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+  <div class="scroll all" role="region" tabindex="0" aria-label={t.followTitle} data-testid="followed">
+    {#if wrote}
+      <div class="between">
+        <h3 data-testid="followed-rest">{t.consequences(followed.length - own.length - eventCount)}</h3>
+        {#if eventCount > 0}<button class="btn quiet" aria-pressed={events} onclick={() => (events = !events)}>
+            {t.events(eventCount)}
+          </button>{/if}
+      </div>
+      <ol data-testid="followed-tree">
+        {#each branches as { one, lines } (requestName(one.request))}{@render request(one, lines)}{/each}
+      </ol>
+    {:else}
+      <p class="small muted between">{t.readOnly}</p>
+    {/if}
+    {#if kubernetes.followedMore}<p class="small faint">{t.moreFollowed}</p>{/if}
+    <div class="between"><h3>{t.ownRequests}</h3></div>
+    <ol>
+      {#each own as one (requestName(one.request))}{@render request(one, [])}{/each}
+    </ol>
+  </div>
+{/if}
+
+<style>
+  .bar {
+    display: flex;
+    align-items: baseline;
+    gap: var(--s2);
+    padding: var(--s2) var(--s4);
+    flex: none;
+    min-width: 0;
+  }
+  .bar h2 {
+    flex: none;
+  }
+  .bar .nowrap {
+    margin-left: auto;
+  }
+  .all {
+    flex: 1;
+    padding: 0 var(--s4) var(--s4);
+  }
+  .all:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+    border-radius: 0;
+  }
+  summary {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    height: 26px;
+    min-width: 0;
+    padding-right: var(--s1);
+    font-size: var(--t-small);
+    list-style: none;
+    border-radius: var(--radius-s);
+  }
+  summary::-webkit-details-marker {
+    display: none;
+  }
+  summary:hover,
+  details[open] > summary {
+    background: var(--hover);
+  }
+  /* The tree line from a write to the one that caused it. */
+  .line {
+    position: relative;
+    flex: 0 0 10px;
+    height: 26px;
+    margin-right: -2px;
+  }
+  .line::before {
+    content: "";
+    position: absolute;
+    left: 3px;
+    top: 0;
+    bottom: 0;
+    border-left: 1.5px solid var(--line-strong);
+  }
+  .line.ends:not(.corner)::before {
+    border: 0;
+  }
+  .line.corner.ends::before {
+    bottom: 50%;
+  }
+  .line.corner::after {
+    content: "";
+    position: absolute;
+    left: 3px;
+    right: 0;
+    top: 50%;
+    border-top: 1.5px solid var(--line-strong);
+  }
+  .between {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    min-height: 32px;
+  }
+  .because {
+    padding: var(--s2) 0 0;
+  }
+</style>

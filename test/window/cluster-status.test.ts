@@ -1,0 +1,416 @@
+/** The pure functions behind the status bar, recent events, active faults, the time slider and a few views. */
+import { describe, expect, test, vi } from "vitest";
+import type { ActiveFault, LabState, ProcessState, RaftView, TimelineEvent } from "../../core/contract/state.ts";
+import { diffLines } from "../../renderer/derive/diff.ts";
+import { faultRows } from "../../renderer/derive/fault-rows.ts";
+import { memberLabel } from "../../renderer/derive/member-display.ts";
+import { recentEventsOf } from "../../renderer/derive/recent-events.ts";
+import { statusMessageOf, clusterStatusOf } from "../../renderer/derive/cluster-status.ts";
+import { bestSource, cautionOf } from "../../renderer/derive/snapshot-source.ts";
+import { axisOf, spansOfTimeline, withFaults, withObservation } from "../../renderer/state/history.ts";
+import { wantedLab, wantLab } from "../../renderer/state/which-lab.ts";
+import { cellsOf, entryStatusOf } from "../../renderer/views/log/lanes.ts";
+import { isCrowded, ringPlaces } from "../../renderer/views/cluster/geometry.ts";
+import { RecordedLab } from "./recorded-lab.ts";
+
+const base = new RecordedLab({ members: 5, live: false, now: () => 1_000_000 }).state;
+
+function withMembers(
+  change: Readonly<Record<string, { process?: ProcessState; raft?: Partial<RaftView> }>>,
+  faults: readonly ActiveFault[] = [],
+): LabState {
+  return {
+    ...base,
+    faults,
+    members: base.members.map((one) => {
+      const own = change[one.host];
+      if (own === undefined || one.raft === null) return one;
+      return { ...one, process: own.process ?? one.process, raft: { ...one.raft, ...own.raft } };
+    }),
+  };
+}
+
+const say = (state: LabState | null, connected = true): string => {
+  const { first, rest, tone } = statusMessageOf(state, connected, "", 0);
+  return `${tone}: ${first} ${rest}`;
+};
+
+function cut(host: string, to: string): ActiveFault {
+  return { id: `${host}${to}`, kind: "cut", host, to, amount: 0, since: 0, text: "" };
+}
+
+describe("the source member of a snapshot", () => {
+  const all = (raft: Partial<RaftView>) => Object.fromEntries(base.members.map(({ host }) => [host, { raft }]));
+  const told = (state: LabState, host: string): [string | undefined, string] => {
+    const { leader } = clusterStatusOf(state);
+    return [
+      bestSource(state.members, leader)?.host,
+      cautionOf(
+        state.members.find((one) => one.host === host)!,
+        state.members,
+        leader,
+      ),
+    ];
+  };
+  const leads = clusterStatusOf(base).leader!.host;
+  const other = base.members.find(({ host }) => host !== leads)!.host;
+
+  test("is the leader; an isolated, lagging member gets a warning, and a follower does not", () => {
+    const behind = (raft: Partial<RaftView>): LabState =>
+      withMembers({ ...all({ revision: 9 }), [other]: { raft: { revision: 4, ...raft } } });
+    expect(told(behind({}), other)).toEqual([leads, ""]);
+    expect(told(behind({ lead: "" }), other)).toEqual([
+      leads,
+      expect.stringContaining(`${other} is at revision 4, but ${leads} is at 9`),
+    ]);
+  });
+
+  test("is the running member with the highest revision when there is no leader", () => {
+    const lost = { role: "follower", lead: "" } as const;
+    const state = withMembers({
+      ...all({ ...lost, revision: 4 }),
+      m4: { raft: { ...lost, revision: 7 } },
+      m5: { process: "paused", raft: { revision: 9 } },
+    });
+    expect(told(state, "m4")).toEqual(["m4", ""]);
+    expect(told(state, "m5")[1]).toContain("(paused)");
+  });
+});
+
+describe("the frame around the views", () => {
+  test("the status bar reports the most serious control-plane problem", () => {
+    const pods = ["m1", "m2"].flatMap((host) =>
+      ["kube-apiserver", "kube-controller-manager", "kube-scheduler"].map(
+        (name) => ({ host, name, pod: true }) as const,
+      ),
+    );
+    const without = (down: RegExp, movedAway = /none/): string =>
+      say({
+        ...base,
+        services: [
+          ...pods.filter(({ host, name }) => !movedAway.test(`${host} ${name}`)),
+          { host: "m5", name: "haproxy" },
+        ].map((one) => ({
+          ...one,
+          detail: "",
+          active: down.test(`${one.host} ${one.name}`) ? "failed" : "active",
+        })),
+      });
+    expect(without(/none/)).toBe(say(base));
+    expect(without(/m1/)).toMatch(
+      /^warn: 5 of 5 members serving. The API server is down on m1 and up on m2, behind the load balancer. m\d is the etcd leader/,
+    );
+    expect(without(/m1 kube-sch/)).toContain("The scheduler is down on m1.");
+    expect(without(/m1|scheduler/)).toMatch(/^bad: .* No scheduler is running: new pods stay Pending/);
+    expect(without(/haproxy/)).toContain(
+      "The load balancer on m5 is down: kubectl cannot connect through it. API servers are up on m1 and m2.",
+    );
+    expect(without(/none/, /scheduler/)).toContain("No scheduler is running");
+    expect(without(/none/, /m2 kube-api/)).toContain("The API server is down on m2");
+    expect(without(/./)).toContain("No API server is running");
+  });
+
+  test("the status bar reports expired certificates, both when all members serve and when they cannot elect a leader", () => {
+    const expiring = (state: LabState, counts: Readonly<Record<string, number>>): string =>
+      say({
+        ...state,
+        members: state.members.map((one) => (one.host in counts ? { ...one, expired: counts[one.host]! } : one)),
+      });
+    expect(expiring(base, { m2: 1 })).toMatch(
+      /^warn: 5 of 5 members serving. A certificate has expired on m2. m\d is the etcd leader/,
+    );
+    expect(expiring(base, { m1: 3, m4: 1 })).toContain("4 certificates have expired on m1 and m4.");
+    const all = (change: { process?: ProcessState; raft?: Partial<RaftView> }): LabState =>
+      withMembers(Object.fromEntries(base.members.map(({ host }) => [host, change])));
+    expect(expiring(all({ raft: { role: "pre-candidate", lead: "" } }), { m1: 1 })).toMatch(
+      /^warn: No leader. A certificate has expired on m1. Writes are blocked/,
+    );
+    const cuts = base.members.flatMap((one) =>
+      base.members.flatMap((other) => (one === other ? [] : cut(one.host, other.host))),
+    );
+    const apart = { ...all({ raft: { role: "pre-candidate", lead: "" } }), faults: cuts };
+    expect(expiring(apart, { m1: 1 })).toMatch(/^bad: No leader. .* can reach each other/);
+    expect(expiring(all({ raft: { role: "follower", lead: "", term: 1 } }), { m1: 1 })).toContain(
+      "The cluster is starting.",
+    );
+    expect(expiring(all({ process: "killed" }), { m1: 1 })).toContain("All members are down.");
+  });
+
+  test("related cuts are shown and undone as one fault", () => {
+    const hosts = ["m1", "m2", "m3", "m4"];
+    const both = (a: string, b: string): ActiveFault[] => [cut(a, b), cut(b, a)];
+    const slow: ActiveFault = { ...cut("m2", ""), id: "slow", kind: "slow-fsync" };
+    const said = (faults: readonly ActiveFault[]): string[] =>
+      faultRows(faults, hosts).map((row) => `${row.means} ${row.fault.host}${row.fault.to} ${row.faults.length}`);
+    expect(said([slow, ...both("m1", "m2"), ...both("m1", "m3"), ...both("m1", "m4")])).toEqual([
+      "one m2 1",
+      "apart m1m2 6",
+    ]);
+    expect(said([...both("m1", "m2"), ...both("m1", "m3"), cut("m1", "m4")])).toEqual([
+      "pair m1m2 2",
+      "pair m1m3 2",
+      "one m1m4 1",
+    ]);
+    expect(said([...both("m1", "m3"), ...both("m1", "m4"), ...both("m2", "m3"), ...both("m2", "m4")])).toHaveLength(4);
+  });
+
+  test("identical events from several members are merged, and link-up events are omitted", () => {
+    const event = (at: number, host: string, what: TimelineEvent["what"], text: string): TimelineEvent => ({
+      id: at,
+      at,
+      host,
+      kind: "note",
+      what,
+      text,
+      term: 1,
+      tone: "plain",
+      peer: "",
+    });
+    const lost = (at: number, host: string): TimelineEvent => event(at, host, "leader-lost", "lost leader m1");
+    const events = [
+      lost(1, "m2"),
+      event(2, "m1", "peer-active", "link with m2 is up"),
+      lost(3, "m3"),
+      event(4, "m2", "leader-elected", "was elected leader"),
+      lost(5, "m2"),
+      lost(8000, "m3"),
+    ];
+    const said = (most: number) => recentEventsOf(events, most).map((news) => [news.event.id, news.also]);
+    expect(said(10)).toEqual([
+      [8000, []],
+      [5, []],
+      [4, []],
+      [1, ["m3"]],
+    ]);
+    expect(said(2)).toEqual([
+      [8000, []],
+      [5, []],
+    ]);
+  });
+
+  test("a link that fails repeatedly is one line, whichever stream reports it", () => {
+    const down = (at: number, host: string, stream: string): TimelineEvent => ({
+      id: at,
+      at,
+      host,
+      kind: "process",
+      what: "peer-inactive",
+      text: `link with m1 is down: ${stream}`,
+      term: 1,
+      tone: "warn",
+      peer: "a1",
+    });
+    const events = [
+      down(1, "m2", "MsgApp v2"),
+      down(2, "m2", "Message"),
+      down(3, "m3", "Message"),
+      down(4, "m2", "MsgApp v2"),
+      down(20_000, "m2", "Message"),
+    ];
+    expect(recentEventsOf(events, 10).map((news) => [news.event.id, news.also])).toEqual([
+      [20_000, []],
+      [1, ["m3"]],
+    ]);
+  });
+});
+
+describe("the status bar", () => {
+  test("counts the members that follow the leader in its term, and the failures that can be tolerated", () => {
+    expect(say(base)).toBe(
+      "good: 5 of 5 members serving. m1 is leader in term 2; reads and writes work. Tolerates 2 more failures.",
+    );
+    expect(say(withMembers({ m5: { process: "killed" } }))).toBe(
+      "warn: 4 of 5 members serving. m1 is leader in term 2; reads and writes work. Tolerates 1 more failure.",
+    );
+    expect(say(withMembers({ m4: { process: "paused" }, m5: { process: "killed" } }))).toContain(
+      "One more failure loses quorum.",
+    );
+  });
+
+  test("does not count hosts without etcd", () => {
+    const spare = (one: LabState["members"][number]): LabState["members"][number] => ({
+      ...one,
+      spare: true,
+      id: "",
+      process: "stopped",
+      raft: null,
+    });
+    expect(say({ ...base, members: base.members.map((one, at) => (at < 3 ? one : spare(one))) })).toContain(
+      "3 of 3 members serving.",
+    );
+    expect(memberLabel(spare(base.members[0]!))).toBe("no etcd yet");
+    expect(say({ ...base, members: base.members.map(spare) })).toBe(
+      "plain: No etcd yet. 5 hosts are ready. Set up etcd in the terminal; the binaries are in /root.",
+    );
+  });
+
+  test("reports no leader when a majority does not follow it", () => {
+    const alone = { lead: "" };
+    expect(say(withMembers({ m2: { raft: alone }, m3: { raft: alone }, m4: { raft: alone } }))).toBe(
+      "warn: No leader. m1 was elected in term 2 but has only 2 of the 3 members needed for quorum; writes are blocked.",
+    );
+  });
+
+  test("counts a starting member that leads or follows, but not its status from before the restart", () => {
+    const again = (observedAt: number): LabState => withMembers({ m1: { process: "starting", raft: { observedAt } } });
+    expect(say(again(base.members[0]!.processSince + 1))).toMatch(/^good: 5 of 5 members serving\. m1 is leader/);
+    expect(say(again(base.members[0]!.processSince))).toMatch(/^warn: No leader\./);
+  });
+
+  test("reports what stops and what still works without quorum", () => {
+    const dead = { process: "killed" as const };
+    expect(say(withMembers({ m1: dead, m2: dead, m3: dead }))).toBe(
+      "bad: Quorum lost: 2 of 5 members running. Writes and linearizable reads need 3 members; serializable reads still work.",
+    );
+    expect(say(withMembers({ m1: dead, m2: dead, m3: dead, m4: dead, m5: dead }))).toMatch(
+      /^bad: All members are down\./,
+    );
+  });
+
+  test("distinguishes members that can elect a leader from partitioned ones", () => {
+    const lost = { raft: { role: "follower" as const, lead: "" } };
+    const state = (faults: readonly ActiveFault[]): LabState =>
+      withMembers({ m1: lost, m2: lost, m3: lost, m4: lost, m5: lost }, faults);
+    expect(say(state([]))).toContain("m1, m2, m3, m4 and m5 can elect one");
+    expect(say(state(["m2", "m3", "m4", "m5"].map((to) => cut("m1", to))))).toContain(
+      "m2, m3, m4 and m5 can elect one",
+    );
+    const pieces = ["m1>m3", "m1>m4", "m1>m5", "m2>m3", "m2>m4", "m2>m5", "m3>m4", "m3>m5"].map((way) =>
+      cut(way.slice(0, 2), way.slice(3)),
+    );
+    expect(say(state(pieces))).toContain("no 3 of them can reach each other");
+  });
+
+  test("does not report writes as working in step mode, unless a single member is a majority", () => {
+    const mail = { stepping: true, letters: [] };
+    expect(say({ ...base, mail })).toBe(
+      "warn: Step mode. m1 is leader in term 2; reads and writes wait until you deliver their Raft messages.",
+    );
+    expect(say({ ...base, mail, members: base.members.slice(0, 1) })).toMatch(/^good: 1 of 1 member serving\./);
+  });
+
+  test("reports rejected writes on a NOSPACE alarm, and no cluster status while disconnected", () => {
+    expect(say(withMembers({ m3: { raft: { alarms: ["NOSPACE"] } } }))).toContain(
+      "NOSPACE alarm on m3: writes are rejected",
+    );
+    expect(say(base, false)).toMatch(/Connecting|Not connected/);
+    expect(say(null)).toMatch(/^plain: Connecting/);
+  });
+});
+
+describe("an entry's status", () => {
+  test("is committed if a member reports so, and overwritten where a leader replaced it", () => {
+    const lab = new RecordedLab({ members: 3, live: false, now: () => 0 });
+    lab.overwrite("m3");
+    const log = lab.state.logs.find((one) => one.host === "m3");
+    expect(cellsOf(log, 1174, 1173, 1180).map((cell) => cell.state)).toEqual([
+      "committed",
+      "committed",
+      ...Array<string>(6).fill("overwritten"),
+    ]);
+    expect(entryStatusOf(lab.state, "m1", 1178, null)).toMatchObject({
+      state: "committed",
+      durableAt: ["m1", "m2"],
+      majority: 2,
+    });
+    expect(entryStatusOf(lab.state, "m1", 9999, null).entry).toBeNull();
+  });
+});
+
+describe("the time slider's history", () => {
+  test("has a span for each election and each leader, and closes faults that are healed", () => {
+    expect(spansOfTimeline(base).map((span) => [span.term, span.led])).toEqual([
+      [1, false],
+      [1, true],
+      [2, false],
+      [2, true],
+    ]);
+    // an event about following a leader implies that there is one
+    const told = (at: number, kind: "leader" | "election", what: string): TimelineEvent =>
+      ({ id: at, at, host: "m1", kind, term: 2, text: "", tone: "plain", what }) as TimelineEvent;
+    const timeline = [
+      told(1, "election", "campaign"),
+      told(2, "leader", "leader-elected"),
+      told(3, "election", "leader-followed"),
+    ];
+    expect(spansOfTimeline({ ...base, timeline }).map((span) => [span.at, span.led])).toEqual([
+      [1, false],
+      [2, true],
+    ]);
+    const spans = withObservation([], 10, 3, true);
+    expect(withObservation(spans, 20, 3, true)).toBe(spans);
+    expect(withObservation(spans, 20, 3, false)).toHaveLength(2);
+    const open = withFaults([], [cut("m1", "m2")], 5);
+    expect(withFaults(open, [cut("m1", "m2")], 6)).toBe(open);
+    expect(withFaults(open, [], 7)).toEqual([{ id: "m1m2", since: 0, until: 7 }]);
+  });
+});
+
+describe("helpers", () => {
+  test("a diff keeps what is the same and marks the rest", () => {
+    expect(diffLines("a\nb\nc", "a\nx\nc").map((line) => `${line.kind} ${line.text}`)).toEqual([
+      "same a",
+      "gone b",
+      "new x",
+      "same c",
+    ]);
+    expect(diffLines("", "a")).toEqual([{ kind: "new", text: "a" }]);
+  });
+
+  test("a recording's time axis includes all its states, also the last", () => {
+    const fault = cut("m1", "m2");
+    const elected: TimelineEvent = {
+      id: 9000,
+      at: 1_000_400,
+      host: "m2",
+      kind: "leader",
+      term: 3,
+      text: "",
+      tone: "good",
+      what: "leader-elected",
+      peer: "",
+    };
+    const last = { ...withMembers({}, [fault]), timeline: [...base.timeline, elected] };
+    const axis = axisOf([
+      { at: 1_000_000, state: base },
+      { at: 1_000_500, state: last },
+    ]);
+    expect(axis.events.at(-1)).toBe(elected);
+    expect(axis.terms.some((span) => span.term === 3 && span.at === elected.at)).toBe(true);
+    expect(axis.faults).toEqual([{ id: fault.id, since: fault.since, until: null }]);
+  });
+
+  test("one to nine members fit in the view, and nine use the compact layout", () => {
+    for (let count = 1; count <= 9; count += 1) {
+      for (const place of ringPlaces(count, 904, 430)) {
+        expect(place.x).toBeGreaterThan(36);
+        expect(place.x).toBeLessThan(904 - 36);
+        expect(place.y).toBeGreaterThanOrEqual(36);
+        expect(place.y).toBeLessThanOrEqual(430 - 36);
+      }
+    }
+    expect(isCrowded(ringPlaces(3, 904, 430), 904)).toBe(false);
+    expect(isCrowded(ringPlaces(5, 904, 430), 904)).toBe(false);
+    expect(isCrowded(ringPlaces(9, 904, 430), 904)).toBe(true);
+  });
+});
+
+test("a tab keeps its lab across a reload, but not across a restart of the program", () => {
+  const kept = new Map<string, string>();
+  vi.stubGlobal("sessionStorage", {
+    getItem: (key: string) => kept.get(key) ?? null,
+    setItem: (key: string, value: string) => kept.set(key, value),
+    removeItem: (key: string) => kept.delete(key),
+  });
+  try {
+    vi.stubGlobal("location", { search: "", hash: "#one" });
+    wantLab("l1");
+    expect(wantedLab()).toBe("l1");
+    vi.stubGlobal("location", { search: "", hash: "#two" });
+    expect(wantedLab()).toBe("");
+    vi.stubGlobal("location", { search: "?lab=l2", hash: "#two" });
+    expect(wantedLab()).toBe("l2");
+  } finally {
+    vi.unstubAllGlobals();
+  }
+});
