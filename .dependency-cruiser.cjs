@@ -138,7 +138,7 @@ const may = {
     "programs",
     "programs/bbolt",
   ],
-  "userland/tools/awk": ["base/platform", "base/expressions", "userland/tools/text", "programs"],
+  "userland/tools/awk": ["userland/tools/dates", "base/platform", "base/expressions", "userland/tools/text", "programs"],
   "userland/tools/jq": ["programs"],
   "userland/tools/yq": ["base/platform", "userland/tools/jq", "userland/tools/text", "programs"],
   "userland/tools/text": ["base/platform", "base/expressions", "programs"],

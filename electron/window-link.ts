@@ -15,7 +15,11 @@ import { COMMAND, FRAME, HELLO, ORIGIN, TAKEN } from "./channels.ts";
 const UNTAKEN_MAX = 1024;
 
 /** Connects this page to the backend until the page is destroyed. Returns a function that disconnects it. */
-export function connectWindow(host: LabBackend | MultiLabBackend, contents: WebContents, settings: UiSettingsFile): () => void {
+export function connectWindow(
+  host: LabBackend | MultiLabBackend,
+  contents: WebContents,
+  settings: UiSettingsFile,
+): () => void {
   let session: WindowSession | null = null;
   let untaken = 0;
   let behind = false;

@@ -35,7 +35,9 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
           drill.finish().catch(() => undefined);
         });
         const report = await (
-          solution === undefined ? runInteractively(drill, signal) : runSolutionScript(drill, { solution, json }, signal)
+          solution === undefined
+            ? runInteractively(drill, signal)
+            : runSolutionScript(drill, { solution, json }, signal)
         ).finally(() => timer.cancel());
         exam.end(endedAt ?? nodeClock.now(), report);
         if (report !== undefined && solution === undefined) saveAttempt(progressFile(), userInfo().username, report);

@@ -701,7 +701,8 @@ describe("checks", () => {
       "checks.yaml":
         "- id: good\n  name: x\n  object: {host: m1, kind: deployments, name: web, namespace: shop, path: 'spec.containers[0].image', is: nginx}\n",
     };
-    const look = (run: ClusterInspector["run"]) => evaluate(readDrill(files(drill), 1).drill!.checks[0]!, inspector({ run }));
+    const look = (run: ClusterInspector["run"]) =>
+      evaluate(readDrill(files(drill), 1).drill!.checks[0]!, inspector({ run }));
     const lines: string[] = [];
     const answer =
       (out: string, err = "", code = 0) =>

@@ -70,7 +70,10 @@ describe("a host's address book", () => {
     expect(book.resolve({ host: "m1", port: 0 }).host).toBe("127.0.4.1");
     expect(() => book.listenAt({ host: "m1", port: 2379 })).toThrow("EADDRNOTAVAIL");
     const hosts = Array.from({ length: 400 }, (_, at) => `127.0.${1 + Math.floor(at / 10)}.${at % 10}`);
-    const ports = [...MAPPED_PORTS, ...hosts.flatMap((host) => MAPPED_PORTS.map((port) => mapToLoopback({ host, port }).port))];
+    const ports = [
+      ...MAPPED_PORTS,
+      ...hosts.flatMap((host) => MAPPED_PORTS.map((port) => mapToLoopback({ host, port }).port)),
+    ];
     expect(new Set(ports).size).toBe(ports.length);
   });
   it("maps ports where all hosts share one address", () => {

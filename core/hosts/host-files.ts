@@ -132,7 +132,8 @@ export function provisionHost(tree: HostTree, plan: HostPlan): void {
 /** Like a package install: a newly installed unit is enabled. */
 function installUnit(tree: HostTree, name: string, text: string): void {
   const file = `/usr/lib/systemd/system/${name}`;
-  if (write(tree, file, text)) unlessPathConflict(() => new UnitDirectories(tree).enable(name, file, ["multi-user.target"]));
+  if (write(tree, file, text))
+    unlessPathConflict(() => new UnitDirectories(tree).enable(name, file, ["multi-user.target"]));
 }
 
 /** @returns whether the file was missing and has been created */

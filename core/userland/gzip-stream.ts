@@ -68,7 +68,11 @@ export async function peekStart(source: Bytes): Promise<{ readonly start: Buffer
 }
 
 /** @param header what to tell of the file; zlib's own says nothing */
-export async function* gzipStream(source: Bytes, level: number, header?: Omit<Header, "length">): AsyncGenerator<Buffer> {
+export async function* gzipStream(
+  source: Bytes,
+  level: number,
+  header?: Omit<Header, "length">,
+): AsyncGenerator<Buffer> {
   const packer = createGzip({ level, chunkSize: CHUNK_BYTES });
   const fed = pipeline(source, packer);
   // whoever reads it is told

@@ -233,8 +233,8 @@ export function linkActions(from: string, to: string): Action[] {
   if (injected.length > 0) {
     actions.push({
       id: `heal-${from}-${to}`,
-      label: t.mendOf(from, to),
-      short: t.mendOf(from, to),
+      label: t.healOf(from, to),
+      short: t.healOf(from, to),
       icon: "heal",
       separated: true,
       blocked: offlineOr(""),

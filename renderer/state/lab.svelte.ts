@@ -142,7 +142,9 @@ export class LabStore {
   readonly standing = $derived(this.state === null ? null : clusterStatusOf(this.state));
   /** There are hosts, but none has etcd set up. */
   readonly bare = $derived(this.members.length > 0 && this.standing?.members === 0);
-  readonly sentence = $derived(statusMessageOf(this.state, this.online || this.past !== null, this.reason, this.seenAt));
+  readonly sentence = $derived(
+    statusMessageOf(this.state, this.online || this.past !== null, this.reason, this.seenAt),
+  );
   readonly term = $derived(this.standing?.term ?? 0);
 
   readonly #link: BackendConnection;

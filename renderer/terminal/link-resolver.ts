@@ -10,7 +10,12 @@ export interface LinkResolver extends KnownNames {
   follow(thing: TerminalLink): void;
 }
 
-export function createLinkResolver(lab: LabStore, keys: KeysStore, preferences: Preferences, screen: Screen): LinkResolver {
+export function createLinkResolver(
+  lab: LabStore,
+  keys: KeysStore,
+  preferences: Preferences,
+  screen: Screen,
+): LinkResolver {
   return {
     hostOf(word) {
       const low = word.toLowerCase();

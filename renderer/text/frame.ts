@@ -43,7 +43,8 @@ export const frameText = {
     noScheduler: "No scheduler is running: new pods stay Pending.",
     apiserverDown: (down: readonly string[], up: readonly string[], balanced: boolean) =>
       `The API server is down on ${list(down)} and up on ${list(up)}${balanced ? ", behind the load balancer" : ""}.`,
-    partDown: (part: ComponentName, hosts: readonly string[]) => `The ${COMPONENT_LABELS[part]} is down on ${list(hosts)}.`,
+    partDown: (part: ComponentName, hosts: readonly string[]) =>
+      `The ${COMPONENT_LABELS[part]} is down on ${list(hosts)}.`,
     expired: (certificates: number, hosts: readonly string[]) =>
       `${certificates === 1 ? "A certificate has" : `${count(certificates)} certificates have`} expired on ${list(hosts)}.`,
     starting: "The cluster is starting.",
@@ -231,7 +232,7 @@ export const frameText = {
     cut: "Cut",
     cutOf: (from: string, to: string) => `Cut ${from} to ${to}`,
     cutBoth: (a: string, b: string) => `Cut ${a} and ${b}, both directions`,
-    mendOf: (from: string, to: string) => `Heal ${from} to ${to}`,
+    healOf: (from: string, to: string) => `Heal ${from} to ${to}`,
     stepOn: "Enter step mode",
     stepOff: "Exit step mode",
     inspect: (host: string) => `Show ${host}`,

@@ -213,7 +213,7 @@ export const kubernetesText = {
   ownRequests: "Direct requests",
   revisionTitle: "The etcd revision created by this write",
   pretended: "simulated",
-  pretendedKubelet:
+  simulatedKubelet:
     "This kubelet reports containers as running, but pulls no image and runs nothing. Everything else here is real.",
   moreFollowed: "Some effects are not shown.",
   readOnly: "This command wrote nothing, so it had no effects.",

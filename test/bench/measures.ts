@@ -10,7 +10,17 @@ import { get, keyOf, put, rangeOf, VALUE } from "./calls.ts";
 import { fanOut } from "./fan-out.ts";
 import { type Figures, mean, median } from "./figures.ts";
 import { type Call, generate } from "./generator.ts";
-import { firstWrite, waitUntilFollowing, kinds, leaderOf, pause, programOf, referenceEtcd, type Side, withBoth } from "./pair.ts";
+import {
+  firstWrite,
+  waitUntilFollowing,
+  kinds,
+  leaderOf,
+  pause,
+  programOf,
+  referenceEtcd,
+  type Side,
+  withBoth,
+} from "./pair.ts";
 import { cpuSeconds, residentMegabytes } from "./process-figures.ts";
 
 const run = promisify(execFile);

@@ -39,7 +39,9 @@ async function timed(type: Type, line: string, times: number): Promise<number> {
 
 /** A bash that reads commands from a pipe and signals when each has finished. */
 function realBash(endpoint: string): { readonly type: Type; readonly end: () => void } {
-  const PATH = [...(referenceEtcd === undefined ? [] : [dirname(referenceEtcd.etcdctl)]), process.env.PATH].join(delimiter);
+  const PATH = [...(referenceEtcd === undefined ? [] : [dirname(referenceEtcd.etcdctl)]), process.env.PATH].join(
+    delimiter,
+  );
   const bash = spawn("bash", ["--norc"], {
     stdio: ["pipe", "pipe", "ignore"],
     env: { ...process.env, PATH, ETCDCTL_ENDPOINTS: endpoint },

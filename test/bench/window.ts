@@ -15,7 +15,14 @@ import { VALUE } from "./calls.ts";
 import { type Figures, median } from "./figures.ts";
 import { residentMegabytes } from "./process-figures.ts";
 import { telemetryCost } from "./telemetry-cost.ts";
-import { agesOfEntries, frameTimes, compressedUiSize, rendererLoad, percentile, SteadyPuts } from "./window-measures.ts";
+import {
+  agesOfEntries,
+  frameTimes,
+  compressedUiSize,
+  rendererLoad,
+  percentile,
+  SteadyPuts,
+} from "./window-measures.ts";
 
 const project = fileURLToPath(new URL("../../", import.meta.url));
 export const hasChromium = chromiumPath !== undefined;

@@ -93,7 +93,7 @@ interface Fuses {
  */
 export async function inspectableCopy(installed: Installed, into: string): Promise<string> {
   const binary = installed.copy(into);
-  const fuses = createRequire(resolve("tools/installers/package.json"))("@electron/fuses") as Fuses;
+  const fuses = createRequire(resolve("package.json"))("@electron/fuses") as Fuses;
   await fuses.flipFuses(binary, {
     version: "1",
     resetAdHocDarwinSignature: process.platform === "darwin",

@@ -118,9 +118,9 @@ describe.skipIf(program === undefined)(
       const found: string[] = [];
       for (const { what, object: body } of mutationsOf(object)) {
         if (slips++ % SLIP_STEP !== 0 || KNOWN_CREATE_DIFFERENCES.some(([known]) => known.test(what))) continue;
-        const [own, ours] = (await servers.both({ method: "POST", path: `${collectionPathOf(object)}?dryRun=All`, body })).map(
-          verdict,
-        );
+        const [own, ours] = (
+          await servers.both({ method: "POST", path: `${collectionPathOf(object)}?dryRun=All`, body })
+        ).map(verdict);
         if (own !== ours) found.push(`${what}: ${own} | ${ours}`);
       }
       return found;
@@ -250,9 +250,9 @@ describe.skipIf(program === undefined)(
     it("a finalizer without a path is taken by the same kinds", async () => {
       for (const object of objects) {
         const body = { ...object, metadata: { ...object.metadata, finalizers: ["resources-finalizer.example.com"] } };
-        const [own, ours] = (await servers.both({ method: "POST", path: `${collectionPathOf(object)}?dryRun=All`, body })).map(
-          verdict,
-        );
+        const [own, ours] = (
+          await servers.both({ method: "POST", path: `${collectionPathOf(object)}?dryRun=All`, body })
+        ).map(verdict);
         expect.soft(`${object.kind} ${ours}`).toBe(`${object.kind} ${own}`);
       }
     });

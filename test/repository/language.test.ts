@@ -55,12 +55,13 @@ function violations(rules: Record<string, string>, place: string, text: string):
 }
 
 it("finds a word in every spelling, and not inside another word", () => {
-  expect(violations(ANYWHERE, "a", "mendOf, PRETENDED_PODS, mail-room; recommended, applies in")).toHaveLength(3);
+  expect(violations(ANYWHERE, "a", "healOf, PRETENDED_PODS, mail-room; recommended, applies in")).toHaveLength(3);
 });
 
 describe.skipIf(!isCheckout)("standard terms (needs a git checkout)", () => {
-  const files = (isCheckout ? execFileSync("git", ["ls-files"], { cwd: root, encoding: "utf8" }).split("\n") : [])
-    .filter((file) => file !== "" && file !== "test/repository/language.test.ts" && existsSync(join(root, file)));
+  const files = (
+    isCheckout ? execFileSync("git", ["ls-files"], { cwd: root, encoding: "utf8" }).split("\n") : []
+  ).filter((file) => file !== "" && file !== "test/repository/language.test.ts" && existsSync(join(root, file)));
   const matching = (pattern: RegExp) =>
     files.filter((file) => pattern.test(file)).map((file) => [file, readFileSync(join(root, file), "utf8")] as const);
 

@@ -19,7 +19,10 @@ const candidates = [
 export const DISABLE_IDLE_CALLBACKS = "window.requestIdleCallback = () => 0";
 
 /** Animations take half of a page's CPU time. Tests that need them set `reducedMotion: "no-preference"`. */
-export const REDUCED_MOTION: BrowserContextOptions = { viewport: { width: 1280, height: 800 }, reducedMotion: "reduce" };
+export const REDUCED_MOTION: BrowserContextOptions = {
+  viewport: { width: 1280, height: 800 },
+  reducedMotion: "reduce",
+};
 
 /** The path of Chromium. If it is undefined, the tests that need a browser are skipped. */
 export const chromiumPath = candidates.find(

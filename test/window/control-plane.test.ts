@@ -73,7 +73,8 @@ function written(
 }
 const kubectl = { from: "http", agent: "kubectl/v1", command: "kubectl scale", code: 200 } as const;
 const scale = written(20, 0, 0, { ...kubectl, verb: "patch", subresource: "scale", at: 100 }, ["m2", "m1"]);
-const states = (followed: readonly FollowedRequest[]) => commandStages(followed).map(({ name, state }) => `${name} ${state}`);
+const states = (followed: readonly FollowedRequest[]) =>
+  commandStages(followed).map(({ name, state }) => `${name} ${state}`);
 
 describe("the stages of a command", () => {
   it("advance as more of the trace arrives", () => {

@@ -8,7 +8,12 @@ import { CommandError } from "../../core/contract/backend.ts";
 import type { ChangesFrame, LabBackend } from "../../core/contract/backend.ts";
 import type { Change, CommandName, Commands } from "../../core/contract/protocol.ts";
 import { RECORDED_VALUE_BYTES_MAX, KeyChangeLog } from "../../core/contract/key-change-log.ts";
-import { type RecordedReplies, RECORDING_MS_MAX, SAMPLES_RECORDED, TRACES_RECORDED } from "../../core/contract/recording.ts";
+import {
+  type RecordedReplies,
+  RECORDING_MS_MAX,
+  SAMPLES_RECORDED,
+  TRACES_RECORDED,
+} from "../../core/contract/recording.ts";
 import { deflateQuickly } from "../../core/lab/recording/deflate.ts";
 import { PastKeys } from "../../core/lab/recording/past-keys.ts";
 import { Recorder } from "../../core/lab/recording/recorder.ts";

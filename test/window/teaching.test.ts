@@ -109,7 +109,10 @@ describe("keystroke labels", () => {
     expect(keyPressLabel(press("k", { ctrlKey: true }), true)).toBe("Ctrl K");
     expect(keyPressLabel(press("F", { ctrlKey: true, shiftKey: true }), true)).toBe("Ctrl Shift F");
     expect(keyPressLabel(press("?", { shiftKey: true }), false)).toBe("?");
-    expect([press("s"), press("Shift", { shiftKey: true })].map((event) => keyPressLabel(event, true))).toEqual(["", ""]);
+    expect([press("s"), press("Shift", { shiftKey: true })].map((event) => keyPressLabel(event, true))).toEqual([
+      "",
+      "",
+    ]);
     expect(keyPressLabel(press("ArrowUp"), true)).toBe("↑");
   });
 });

@@ -59,7 +59,9 @@ export function mayBacktrackExponentially(source: string, ignoresCase: boolean):
 
 /** Like `new RegExp`, but a search may throw ExpressionError. */
 export function boundedExpression(source: string, flags: string): RegExp {
-  return mayBacktrackExponentially(source, flags.includes("i")) ? new Bounded(source, flags) : new RegExp(source, flags);
+  return mayBacktrackExponentially(source, flags.includes("i"))
+    ? new Bounded(source, flags)
+    : new RegExp(source, flags);
 }
 
 /** Returns a match test that, like Go's regexp, finishes in bounded time for any expression. @throws SyntaxError */

@@ -358,7 +358,8 @@ export class Connection {
   }
 
   private spendReset(): void {
-    if (!this.resets.spend(this.now)) throw new Http2ConnectionError(ErrorCode.EnhanceYourCalm, "too many streams reset");
+    if (!this.resets.spend(this.now))
+      throw new Http2ConnectionError(ErrorCode.EnhanceYourCalm, "too many streams reset");
   }
 
   // ---- DATA
@@ -367,7 +368,8 @@ export class Connection {
     if (id === 0) throw protocolError("DATA on stream 0");
     const length = end - start;
     this.receiveWindow -= length;
-    if (this.receiveWindow < 0) throw new Http2ConnectionError(ErrorCode.FlowControlError, "connection window exceeded");
+    if (this.receiveWindow < 0)
+      throw new Http2ConnectionError(ErrorCode.FlowControlError, "connection window exceeded");
     this.taken += length;
     // as in grpc-go, the connection window does not wait for slow readers of individual streams
     if (this.taken >= this.limits.connectionWindowBytes / 2) {
@@ -467,7 +469,8 @@ export class Connection {
     }
     if (this.role === "client" || id % 2 === 0) {
       if (this.isIdle(id)) throw protocolError("HEADERS on an idle stream");
-      if (this.recall(id) !== "reset") throw new Http2ConnectionError(ErrorCode.StreamClosed, "HEADERS on a closed stream");
+      if (this.recall(id) !== "reset")
+        throw new Http2ConnectionError(ErrorCode.StreamClosed, "HEADERS on a closed stream");
       return;
     }
     if (id <= this.lastPeerId) {
@@ -483,7 +486,8 @@ export class Connection {
     const head = known ?? requestHead(list);
     list.memo = head;
     if (typeof head === "string") throw new Http2StreamError(ErrorCode.ProtocolError, head);
-    if (this.streams.size >= this.limits.streamsMax) throw new Http2StreamError(ErrorCode.RefusedStream, "too many streams");
+    if (this.streams.size >= this.limits.streamsMax)
+      throw new Http2StreamError(ErrorCode.RefusedStream, "too many streams");
     if (ended && head.contentLength > 0)
       throw new Http2StreamError(ErrorCode.ProtocolError, "no DATA where content-length says some");
     const opened = new Stream(id, this.sender.peer.initialWindowSize, this.limits.streamWindowBytes, this.now);
@@ -501,7 +505,8 @@ export class Connection {
       // trailers, which end the stream
       const flaw = ended ? trailersFlaw(list) : "trailers that do not end their stream";
       if (flaw !== undefined) throw new Http2StreamError(ErrorCode.ProtocolError, flaw);
-      if (stream.contentLeft > 0) throw new Http2StreamError(ErrorCode.ProtocolError, "DATA do not match content-length");
+      if (stream.contentLeft > 0)
+        throw new Http2StreamError(ErrorCode.ProtocolError, "DATA do not match content-length");
     } else {
       const status = responseStatus(list);
       if (typeof status === "string") throw new Http2StreamError(ErrorCode.ProtocolError, status);
@@ -545,7 +550,8 @@ export class Connection {
     if (id !== 0) throw protocolError("SETTINGS on a stream");
     const length = end - start;
     if ((flags & Flag.Ack) !== 0) {
-      if (length !== 0) throw new Http2ConnectionError(ErrorCode.FrameSizeError, "SETTINGS acknowledgement with content");
+      if (length !== 0)
+        throw new Http2ConnectionError(ErrorCode.FrameSizeError, "SETTINGS acknowledgement with content");
       if (!this.greeted) throw protocolError("the first frame is not SETTINGS");
       return;
     }

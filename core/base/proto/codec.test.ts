@@ -128,7 +128,9 @@ function withoutDefaults(
 test("an answer that is written in parts has the same bytes and the same JSON", async () => {
   for (const codec of codecs(etcdserverpb).filter(({ name }) => name.endsWith("Response"))) {
     const same = fc.asyncProperty(arbitraryMessage(codec, 3), fc.nat({ max: 60 }), async (message, bytesPerTurn) => {
-      expect(await encodeIncrementally(codec, message, () => Promise.resolve(), bytesPerTurn)).toEqual(codec.encode(message));
+      expect(await encodeIncrementally(codec, message, () => Promise.resolve(), bytesPerTurn)).toEqual(
+        codec.encode(message),
+      );
       expect([...jsonPieces(codec, message)].join("")).toBe(toJson(codec, message));
     });
     await fc.assert(same, { numRuns: 15 });

@@ -87,7 +87,13 @@ export class CertificateAuthority {
   ) {}
 
   /** @param names subject alternative names for the CA certificate */
-  static make(name: string, now: Date, days: number, own = newPrivateKey(), names: readonly string[] = []): CertificateAuthority {
+  static make(
+    name: string,
+    now: Date,
+    days: number,
+    own = newPrivateKey(),
+    names: readonly string[] = [],
+  ): CertificateAuthority {
     const extensions = [
       basicConstraints(true, true),
       keyUsage(["keyCertSign", "cRLSign"], true),

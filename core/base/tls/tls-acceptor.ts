@@ -201,7 +201,9 @@ export class TlsAcceptor {
     const ignore = (): void => undefined;
     // ignore errors until the new owner takes over the socket
     socket.on("error", ignore);
-    const chain = requiresClientCert(info) ? peerChain(socket, this.authorities?.join("\n"), PURPOSE.client) : undefined;
+    const chain = requiresClientCert(info)
+      ? peerChain(socket, this.authorities?.join("\n"), PURPOSE.client)
+      : undefined;
     const certificate = chain?.path[0];
     const names = certificate === undefined ? undefined : namesOf(certificate);
     const reject = (error: string, alert?: number): void => {

@@ -19,7 +19,15 @@ export interface Amount {
   readonly step: number;
 }
 
-export const probability: Amount = { word: "PERCENT", unit: "percent", one: 0.01, highest: 1, usual: 20, most: 100, step: 1 };
+export const probability: Amount = {
+  word: "PERCENT",
+  unit: "percent",
+  one: 0.01,
+  highest: 1,
+  usual: 20,
+  most: 100,
+  step: 1,
+};
 
 export const percent = (amount: number): string => `${Math.round(amount * 1000) / 10}%`;
 

@@ -103,7 +103,12 @@ function startOnce(host: string, context: FaultContext): void {
 }
 
 /** Wraps entries of the lab's fault list as one fault, which is fixed when all of them are gone. */
-function fromFaultList(text: string, hosts: readonly string[], ids: readonly string[], { lab }: FaultContext): InjectedFault {
+function fromFaultList(
+  text: string,
+  hosts: readonly string[],
+  ids: readonly string[],
+  { lab }: FaultContext,
+): InjectedFault {
   const left = (): string[] =>
     lab.faults
       .list()
@@ -198,7 +203,10 @@ const corrupt: Injector = async ({ host }, context) => {
     .sort()
     .at(-1)!;
   const real = files.real(`${directory}/${name}`);
-  const spot = await findDamageTarget({ real, shown: name, kind: "wal", region: "middle", offset: 0 }, new WalRecords());
+  const spot = await findDamageTarget(
+    { real, shown: name, kind: "wal", region: "middle", offset: 0 },
+    new WalRecords(),
+  );
   const bytes = readFileSync(real);
   bytes[spot.offset] = bytes[spot.offset]! ^ SOME_BIT;
   writeFileSync(real, bytes);

@@ -54,7 +54,10 @@ describe("keys with same-as", () => {
   const original = ["1", "2", "3", "4", "5", "6"].map((name) => kv(`/a/${name}`, name));
   const ledger = new Ledger();
   ledger.marks.set("start", { name: "start", at: 0, revision: 9, recorded: { prefix: "/a/", kvs: original } });
-  const now = (kvs: KeyValue[]): Partial<ClusterInspector> => ({ ledger, range: () => Promise.resolve({ kvs, revision: 20 }) });
+  const now = (kvs: KeyValue[]): Partial<ClusterInspector> => ({
+    ledger,
+    range: () => Promise.resolve({ kvs, revision: 20 }),
+  });
   const CHECK = 'keys: {prefix: /a/, same-as: "@start"}';
 
   it("compares every value, not a sample", async () => {

@@ -12,7 +12,12 @@ export function flagValues(command: string, name: string): string[] {
   return [...command.matchAll(new RegExp(` --${name}(?:=| (?!--)|(?= |$))(\\S*)`, "g"))].map(([, value]) => value!);
 }
 
-export function changedSince(inspector: ClusterInspector, host: string, path: string, { startedAt }: ProcessRow): boolean {
+export function changedSince(
+  inspector: ClusterInspector,
+  host: string,
+  path: string,
+  { startedAt }: ProcessRow,
+): boolean {
   const file = inspector.resolvePath(host, path);
   const entry = inspector.directory(host, posix.dirname(file))?.find(({ name }) => name === posix.basename(file));
   // a file's time has fractions of a millisecond, and a process's has none

@@ -97,7 +97,11 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
   const size = needs(front.values.needs, flavourOf(front.values.flavour), (message) => say(TEXT, 1, message));
   const table: VariableTable = readVariables(front.values.vars, (_name, message) => say(TEXT, 1, message));
   const drawn = draw(table, seed);
-  const values = { ...addressVariables(places ?? sampleAddresses(size.hosts), size.members), ...drawn, seed: String(seed) };
+  const values = {
+    ...addressVariables(places ?? sampleAddresses(size.hosts), size.members),
+    ...drawn,
+    seed: String(seed),
+  };
   const filled = new Map<string, string>();
   for (const [name, text] of files.texts)
     filled.set(

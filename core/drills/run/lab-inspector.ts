@@ -10,7 +10,14 @@ import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { ShellSession } from "../../userland/shell-session.ts";
 import { CapturingTerminal } from "../../userland/terminal.ts";
 import { type ProcessRow, UnitError, type UnitStatus } from "../../userland/world.ts";
-import type { ChaosState, CommandResult, ClusterInspector, DirectoryEntry, MemberRow, MemberStatus } from "../checks/cluster-inspector.ts";
+import type {
+  ChaosState,
+  CommandResult,
+  ClusterInspector,
+  DirectoryEntry,
+  MemberRow,
+  MemberStatus,
+} from "../checks/cluster-inspector.ts";
 import type { AccessControl } from "../checks/access-control.ts";
 import type { Availability } from "./availability.ts";
 import type { Danger } from "./dangers.ts";

@@ -46,7 +46,14 @@ export function leafFor(root: Node, key: Uint8Array, pages: TreePages): Node {
 
 export function tooDeep(pages: { readonly path: string; readonly pageSize: number }, id: number): Error {
   const what = `the tree at page ${id} contains a cycle`;
-  return corruptionError("bbolt.tree_damaged", pages.path, id * pages.pageSize, what, `at most ${DEEPEST_TREE} levels`, `more`);
+  return corruptionError(
+    "bbolt.tree_damaged",
+    pages.path,
+    id * pages.pageSize,
+    what,
+    `at most ${DEEPEST_TREE} levels`,
+    `more`,
+  );
 }
 
 /**
@@ -103,7 +110,14 @@ function mergeInto(parent: Node, left: number, pages: TreePages): void {
   if (target.leaf !== source.leaf) {
     const kind = (node: Node): string => (node.leaf ? "leaf" : "branch");
     const what = `siblings ${target.pgid} and ${source.pgid} are of different types`;
-    throw corruptionError("bbolt.tree_damaged", pages.path, source.pgid * pages.pageSize, what, kind(target), kind(source));
+    throw corruptionError(
+      "bbolt.tree_damaged",
+      pages.path,
+      source.pgid * pages.pageSize,
+      what,
+      kind(target),
+      kind(source),
+    );
   }
   for (const item of source.items) target.items.push(item);
   // A merged node is not checked again; the next underfull node is merged into it.

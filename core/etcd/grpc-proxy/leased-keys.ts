@@ -29,7 +29,10 @@ interface LeasedKey {
 }
 
 /** The response that a member would return. */
-export function rangeResponseOf({ kv, header }: Pick<LeasedKey, "kv" | "header">, request: RangeRequest): RangeResponse {
+export function rangeResponseOf(
+  { kv, header }: Pick<LeasedKey, "kv" | "header">,
+  request: RangeRequest,
+): RangeResponse {
   const count = kv === undefined ? 0 : 1;
   const { minModRevision, maxModRevision, minCreateRevision, maxCreateRevision } = request;
   const left =

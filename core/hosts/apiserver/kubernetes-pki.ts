@@ -160,7 +160,8 @@ function openShared(folder: string, now: number): Shared {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const authority = (name: string, file: string): CertificateAuthority => {
     const [cert, key] = [join(folder, `${file}.crt`), join(folder, `${file}.key`)];
-    if (existsSync(cert) && existsSync(key)) return CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8"));
+    if (existsSync(cert) && existsSync(key))
+      return CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8"));
     const made = CertificateAuthority.make(name, new Date(now), CA_DAYS);
     replaceFile(key, made.keyPem, 0o600);
     replaceFile(cert, made.certificate);

@@ -64,7 +64,11 @@ export class LabPki {
     const folder = join(labFolder, "pki");
     const [cert, key] = [join(folder, "ca.crt"), join(folder, "ca.key")];
     if (existsSync(cert) && existsSync(key))
-      return new LabPki(CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8")), etcdPkiOf(flavour), now);
+      return new LabPki(
+        CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8")),
+        etcdPkiOf(flavour),
+        now,
+      );
     const authority = CertificateAuthority.make("etcd-ca", new Date(now()), CA_DAYS);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     replaceFile(key, authority.keyPem, 0o600);

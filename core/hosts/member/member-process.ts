@@ -27,7 +27,9 @@ export interface MemberProcess<Order = LabMessage, Word = MemberMessage> {
   kill(signal: NodeJS.Signals): boolean;
 }
 
-export type SpawnMember = <Order = LabMessage, Word = MemberMessage>(options: MemberSpawn) => MemberProcess<Order, Word>;
+export type SpawnMember = <Order = LabMessage, Word = MemberMessage>(
+  options: MemberSpawn,
+) => MemberProcess<Order, Word>;
 
 /**
  * This process's environment, without the variables that lab programs must not inherit. Like etcd, they read CAs from

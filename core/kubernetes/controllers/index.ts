@@ -47,7 +47,12 @@ export class Controllers {
 
   constructor(private readonly options: ControllersOptions) {
     const { api, clock, draw, log } = options;
-    const shared = { door: new InProcessApiAccess(api), clock, draw, log: (text: string) => log(`controllers: ${text}`) };
+    const shared = {
+      door: new InProcessApiAccess(api),
+      clock,
+      draw,
+      log: (text: string) => log(`controllers: ${text}`),
+    };
     this.own = new Cluster({ ...shared, mirrored: {} });
     this.cluster = new Cluster({ ...shared, mirrored: CACHED_RESOURCES });
   }

@@ -56,7 +56,13 @@ async function pass(seconds: number, ...alive: string[]): Promise<void> {
 beforeEach(async () => {
   ahead = 0;
   api = memoryApi(clock);
-  cluster = new Cluster({ door: new InProcessApiAccess(api), mirrored: CACHED_RESOURCES, clock, draw: () => 0.5, log: () => undefined });
+  cluster = new Cluster({
+    door: new InProcessApiAccess(api),
+    mirrored: CACHED_RESOURCES,
+    clock,
+    draw: () => 0.5,
+    log: () => undefined,
+  });
   lifecycle = new NodeLifecycle(cluster);
   kubelets = Object.fromEntries(
     ["m1", "m2"].map((name) => [

@@ -195,7 +195,12 @@ export class RemoteApiAccess implements ApiAccess {
     return pathOf(type, namespace, ...below);
   }
 
-  private async call(controller: string, method: string, path: string, asked: KubeRequestOptions = {}): Promise<KubeObject> {
+  private async call(
+    controller: string,
+    method: string,
+    path: string,
+    asked: KubeRequestOptions = {},
+  ): Promise<KubeObject> {
     const account = this.ownAccounts ? (ACCOUNTS[controller] ?? controller) : "";
     if (account === "") return this.client.call(method, path, asked);
     const agent = `${this.client.userAgent}/system:serviceaccount:kube-system:${account}`;

@@ -195,7 +195,12 @@ export class FileFaults {
     }
   }
 
-  private apply(kind: FaultKind, host: SimulatedHost, { text, changes }: DamagePlan, part?: ComponentName): ActiveFault {
+  private apply(
+    kind: FaultKind,
+    host: SimulatedHost,
+    { text, changes }: DamagePlan,
+    part?: ComponentName,
+  ): ActiveFault {
     let id: string;
     // skip an ID whose originals still exist: a stored lab may have originals without an undo record
     do id = `${kind}:${host.name}:${++this.count}`;

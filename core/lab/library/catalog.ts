@@ -20,7 +20,14 @@ import {
   wasLocked,
   writeLabFile,
 } from "./lab-file.ts";
-import { ARCHIVE_EXTENSION, ArchiveError, openArchive, type Progress, saveArchive, removePartialFiles } from "./archive.ts";
+import {
+  ARCHIVE_EXTENSION,
+  ArchiveError,
+  openArchive,
+  type Progress,
+  saveArchive,
+  removePartialFiles,
+} from "./archive.ts";
 import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";
 import { repairLinks } from "./host-links.ts";
 

@@ -80,9 +80,24 @@ const NODE_CONTROLLER = /(^|:)(node|taint-eviction)-controller$/;
 export class NodeEvents {
   private readonly lost = new Set<string>();
 
-  of({ resource, subresource, verb, user, agent, name, namespace, code, reason }: RequestFact): TimelineNote | undefined {
+  of({
+    resource,
+    subresource,
+    verb,
+    user,
+    agent,
+    name,
+    namespace,
+    code,
+    reason,
+  }: RequestFact): TimelineNote | undefined {
     if (code >= 300 || reason !== "") return undefined;
-    const note = (host: string, text: string, tone: TimelineNote["tone"], what: TimelineEvent["what"]): TimelineNote => ({
+    const note = (
+      host: string,
+      text: string,
+      tone: TimelineNote["tone"],
+      what: TimelineEvent["what"],
+    ): TimelineNote => ({
       host,
       kind: "service",
       text,

@@ -75,7 +75,9 @@ export const contentCommands: readonly Command[] = [
     use: "inspect <bbolt-file>",
     short: "Counts the keys in each bucket",
     refuses: exactlyOne,
-    run: withReadTransaction(({ root }, _flags, io) => io.stdout.write(`${JSON.stringify(structureOf("root", root), null, 4)}\n`)),
+    run: withReadTransaction(({ root }, _flags, io) =>
+      io.stdout.write(`${JSON.stringify(structureOf("root", root), null, 4)}\n`),
+    ),
   },
   {
     use: "info <bbolt-file>",

@@ -92,5 +92,7 @@ export const statsCommand: Command = {
   short: "Prints page, key and byte counts for all buckets, or for those with the prefix given as the second argument",
   refuses: ({ length }) =>
     length === 1 || length === 2 ? undefined : `accepts between 1 and 2 arg(s), received ${length}`,
-  run: withReadTransaction((transaction, flags, io) => io.stdout.write(new Census(transaction, flags.args[1] ?? "").text())),
+  run: withReadTransaction((transaction, flags, io) =>
+    io.stdout.write(new Census(transaction, flags.args[1] ?? "").text()),
+  ),
 };

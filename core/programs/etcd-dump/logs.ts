@@ -111,7 +111,9 @@ function* entryLines(entries: readonly Entry[], wanted: string): Iterable<string
 
 async function dumpEntries(dataDir: string, wal: string, flags: Flags, io: ProgramIo): Promise<void> {
   const after = await beginning(dataDir, wal, flags, io);
-  const { metadata, hardState, entries } = await withFatalErrors("Failed reading WAL: ", () => readWal(nodeDisk, wal, after));
+  const { metadata, hardState, entries } = await withFatalErrors("Failed reading WAL: ", () =>
+    readWal(nodeDisk, wal, after),
+  );
   const { nodeID, clusterID } = Metadata.decode(metadata ?? Buffer.alloc(0));
   const { term, commit, vote } = hardState;
   io.stdout.write(
@@ -168,6 +170,8 @@ export const etcdDumpLogs: Program = async (io) => {
     if (flags.get("raw") !== "true") return dumpEntries(dataDir, wal, flags, io);
     if (flags.has("start-snap") || flags.has("entry-type"))
       throw fatal("Flags --entry-type, --stream-decoder, --entrytype not supported in the RAW mode.");
-    return withFatalErrors("Error: Reading failed: ", () => dumpRecords(wal, Number(flags.get("start-index") ?? 0), io));
+    return withFatalErrors("Error: Reading failed: ", () =>
+      dumpRecords(wal, Number(flags.get("start-index") ?? 0), io),
+    );
   });
 };

@@ -15,7 +15,14 @@ import { LevelPanic, logSettings } from "./log-settings.ts";
 import { removedFlags } from "./removed-flags.ts";
 import { FlagValues, type Settings, SettingsError, UNSET_ADVERTISE, settingsOf, versionOf } from "./settings.ts";
 import { SelfSignedError } from "./self-signed-files.ts";
-import { ConfigFileExit, ConflictError, type DeferredLogEntry, type Source, addEnvironment, readConfigFile } from "./sources.ts";
+import {
+  ConfigFileExit,
+  ConflictError,
+  type DeferredLogEntry,
+  type Source,
+  addEnvironment,
+  readConfigFile,
+} from "./sources.ts";
 import { helpText, USAGE } from "./usage.ts";
 import { parseBool, ValueError } from "./values.ts";
 import { readdirSync } from "../../base/platform/permissions/fs.ts";

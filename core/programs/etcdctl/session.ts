@@ -34,7 +34,12 @@ export class Session {
   }
 
   private async keep(): Promise<void> {
-    const renewals = keepLease(this.client.channel, this.lease, firstKeepAliveTimeoutMs(this.connection.flags), this.stop.signal);
+    const renewals = keepLease(
+      this.client.channel,
+      this.lease,
+      firstKeepAliveTimeoutMs(this.connection.flags),
+      this.stop.signal,
+    );
     while ((await renewals.next()).done !== true) await this.connection.io.job?.continued();
   }
 

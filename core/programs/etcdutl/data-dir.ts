@@ -28,7 +28,10 @@ async function openWaiting(io: ProgramIo, dataDir: string, shown: string, flags:
     io.stderr.write(
       `waiting for etcd to close and release its lock on ${JSON.stringify(shown)}. To defrag a running etcd instance, use \`etcdctl defrag\` instead.\n`,
     );
-  return whenUnlocked(io, () => openOfflineBackend(dataDir), { ...lockTimeoutOf(flags), late: { afterMs: TOLD_AFTER_MS, tell } });
+  return whenUnlocked(io, () => openOfflineBackend(dataDir), {
+    ...lockTimeoutOf(flags),
+    late: { afterMs: TOLD_AFTER_MS, tell },
+  });
 }
 
 /** Hashing needs no leases: nothing is attached and nothing can expire. */

@@ -122,7 +122,13 @@ export async function lastRevision(disk: Disk, path: string): Promise<number> {
 }
 
 /** New members in the database, and the marks of a log of n entries. */
-async function rewriteDatabase(disk: Disk, clock: Clock, plan: RestorePlan, path: string, say: ProgressLog): Promise<void> {
+async function rewriteDatabase(
+  disk: Disk,
+  clock: Clock,
+  plan: RestorePlan,
+  path: string,
+  say: ProgressLog,
+): Promise<void> {
   say("Trimming membership information from the backend...");
   const latest = plan.bump > 0 ? await lastRevision(disk, path) : 0;
   const backend = await openBackend(disk, clock, path);

@@ -8,7 +8,11 @@ import { checkServerIdentity } from "node:tls";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
 import { HttpsAgent } from "../../base/tls/https-agent.ts";
-import { type AdmissionDependencies, OPTIONAL_PLUGINS, DEFAULT_PLUGINS } from "../../kubernetes/server/admission/index.ts";
+import {
+  type AdmissionDependencies,
+  OPTIONAL_PLUGINS,
+  DEFAULT_PLUGINS,
+} from "../../kubernetes/server/admission/index.ts";
 import { FlagError, type FlagValues } from "./flags.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
 
@@ -67,7 +71,9 @@ export function webhookCaller(book: AddressBook): AdmissionDependencies["post"] 
       const [response] = (await once(sent.end(jsonText(body)), "response")) as [IncomingMessage];
       return await json(response);
     } catch (error) {
-      throw new Error(signal.aborted ? "context deadline exceeded" : dialErrorText(error as Error, host), { cause: error });
+      throw new Error(signal.aborted ? "context deadline exceeded" : dialErrorText(error as Error, host), {
+        cause: error,
+      });
     }
   };
 }

@@ -5,7 +5,11 @@ import { hostname } from "node:os";
 import { dirname } from "node:path";
 import { ClusterIps } from "../../kubernetes/server/registry/cluster-ips.ts";
 import { NodePorts } from "../../kubernetes/server/registry/node-ports.ts";
-import { noEncryption, parseEncryptionConfig, type TransformerFor } from "../../kubernetes/server/storage/encryption-config.ts";
+import {
+  noEncryption,
+  parseEncryptionConfig,
+  type TransformerFor,
+} from "../../kubernetes/server/storage/encryption-config.ts";
 import { type AuditPolicy, auditPolicy, AuditPolicyError } from "../../kubernetes/server/http/audit.ts";
 import type { FrontProxy } from "../../kubernetes/server/auth/authentication.ts";
 import { parseTokens, type User } from "../../kubernetes/server/auth/identity.ts";

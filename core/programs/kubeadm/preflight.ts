@@ -112,7 +112,11 @@ export function etcdChecks({ cluster }: Plan, hasFiles: boolean): Check[] {
 }
 
 /** @throws KubeadmError with all that is wrong */
-export async function runChecks(machine: KubeadmHost, checks: readonly Check[], ignored: readonly string[]): Promise<void> {
+export async function runChecks(
+  machine: KubeadmHost,
+  checks: readonly Check[],
+  ignored: readonly string[],
+): Promise<void> {
   const isIgnored = ({ name }: Check): boolean =>
     ignored.some((one) => ["all", name.toLowerCase()].includes(one.toLowerCase()));
   let errors = "";

@@ -6,7 +6,14 @@ import { isIP } from "node:net";
 import { parseAllDocuments } from "yaml";
 import { yamlValue } from "../../base/platform/yaml-value.ts";
 import { kubernetesMinor } from "../../base/platform/kubernetes-versions.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
+import {
+  at,
+  isPlainObject,
+  type JsonMap,
+  listAt,
+  numberAt,
+  textAt,
+} from "../../kubernetes/server/objects/kube-object.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import {
   API_VERSION,

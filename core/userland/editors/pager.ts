@@ -26,7 +26,12 @@ const ROWS: Readonly<Record<string, (height: number) => number>> = {
   G: () => Number.POSITIVE_INFINITY,
 };
 
-export async function page(content: string, name: string, terminal: FullScreenTerminal, signal: AbortSignal): Promise<void> {
+export async function page(
+  content: string,
+  name: string,
+  terminal: FullScreenTerminal,
+  signal: AbortSignal,
+): Promise<void> {
   const text = Text.of(content);
   const screen = new Screen(
     () => terminal,

@@ -148,7 +148,8 @@ export class Conditions {
   /** All but `==`, `!=` and `=~`, which each of the two commands reads in its own way. */
   binary(left: string, operator: string, right: string): boolean {
     const compare = COMPARED[operator];
-    if (compare !== undefined) return compare(evaluateArithmetic(this.shell, left), evaluateArithmetic(this.shell, right));
+    if (compare !== undefined)
+      return compare(evaluateArithmetic(this.shell, left), evaluateArithmetic(this.shell, right));
     if (operator === "<") return left < right;
     if (operator === ">") return left > right;
     const [first, second] = [left, right].map((name) => statOf(this.real(name) ?? ""));

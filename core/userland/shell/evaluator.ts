@@ -14,7 +14,15 @@ import type { ShellHost } from "../world.ts";
 import { type BlockRunner, runBlock } from "./compound-commands.ts";
 import { Conditions } from "./conditions.ts";
 import { Expander } from "./expansion.ts";
-import { ShellExit, LineAbort, LoopControl, FunctionReturn, ShellError, FatalSignal, ArithmeticError } from "./control-flow.ts";
+import {
+  ShellExit,
+  LineAbort,
+  LoopControl,
+  FunctionReturn,
+  ShellError,
+  FatalSignal,
+  ArithmeticError,
+} from "./control-flow.ts";
 import { Lookup } from "./lookup.ts";
 import type { Process, Processes } from "./processes.ts";
 import { Programs, type Start } from "./programs.ts";

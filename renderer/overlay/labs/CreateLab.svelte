@@ -131,7 +131,11 @@
         ] as const}
         value={shape.flavour}
         onchange={(flavour) =>
-          (shape = normalizeShape({ ...shape, flavour, etcd: flavour === "kubeadm" ? defaultEtcd(flavour) : shape.etcd }))}
+          (shape = normalizeShape({
+            ...shape,
+            flavour,
+            etcd: flavour === "kubeadm" ? defaultEtcd(flavour) : shape.etcd,
+          }))}
       />
     </div>
   </div>

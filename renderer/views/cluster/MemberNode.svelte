@@ -36,7 +36,9 @@
       ? lab.members.map((other) => (other.id === member.id ? true : raft.votes[other.id]))
       : [],
   );
-  const name = $derived(text.cluster.node(member.host, memberLabel(member), hollow || raft === null ? null : raft.term));
+  const name = $derived(
+    text.cluster.node(member.host, memberLabel(member), hollow || raft === null ? null : raft.term),
+  );
 
   function openMenu(event: MouseEvent): void {
     event.preventDefault();

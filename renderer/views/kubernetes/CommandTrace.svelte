@@ -45,7 +45,7 @@
           </span>{/if}
         {#if one.request.agent === "kubelet" && one.request.from === "controller"}<span
             class="badge"
-            title={t.pretendedKubelet}
+            title={t.simulatedKubelet}
           >
             {t.pretended}
           </span>{/if}

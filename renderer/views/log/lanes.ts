@@ -93,7 +93,12 @@ export interface EntryStatus {
 }
 
 /** The replication status of the entry that was selected in `host`'s lane. */
-export function entryStatusOf(state: LabState, host: string, index: number, remembered: LogEntryView | null): EntryStatus {
+export function entryStatusOf(
+  state: LabState,
+  host: string,
+  index: number,
+  remembered: LogEntryView | null,
+): EntryStatus {
   const own = state.logs.find((log) => log.host === host);
   const there = own === undefined ? undefined : entryAt(own.entries, index);
   const lost = own?.overwritten.findLast(

@@ -2,7 +2,15 @@
  * Requests that apply to any object: create it, read it in each format, update it in each way, and make common
  * mistakes.
  */
-import { APPLY, collectionPathOf, type Manifest, MERGE, OPERATIONS, type ApiRequest, STRATEGIC } from "./api-request.ts";
+import {
+  APPLY,
+  collectionPathOf,
+  type Manifest,
+  MERGE,
+  OPERATIONS,
+  type ApiRequest,
+  STRATEGIC,
+} from "./api-request.ts";
 
 const TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io,application/json";
 
@@ -22,7 +30,11 @@ export const WATCHES: readonly ApiRequest[] = [
 ];
 
 export function creationRequest(object: Manifest): ApiRequest {
-  return { method: "POST", path: `${collectionPathOf(object)}?fieldManager=kubectl-create&fieldValidation=Strict`, body: object };
+  return {
+    method: "POST",
+    path: `${collectionPathOf(object)}?fieldManager=kubectl-create&fieldValidation=Strict`,
+    body: object,
+  };
 }
 
 /** It is made, gets the status that its file says, and is shown as `kubectl get` asks for it. */

@@ -44,7 +44,12 @@ function bodies(): ApiRequest[] {
 }
 
 function patches(path: string, custom: boolean): ApiRequest[] {
-  const patch = (type: string, body: unknown, more: Partial<ApiRequest> = {}, query = "?fieldManager=z"): ApiRequest => ({
+  const patch = (
+    type: string,
+    body: unknown,
+    more: Partial<ApiRequest> = {},
+    query = "?fieldManager=z",
+  ): ApiRequest => ({
     method: "PATCH",
     path: `${path}${query}`,
     type,

@@ -80,4 +80,7 @@ function keys(dice: StepRandom, known: GeneratorState): Values {
   };
 }
 
-const permission = (dice: StepRandom, known: GeneratorState): Values => ({ permType: BigInt(dice.below(3)), ...keys(dice, known) });
+const permission = (dice: StepRandom, known: GeneratorState): Values => ({
+  permType: BigInt(dice.below(3)),
+  ...keys(dice, known),
+});

@@ -1,6 +1,15 @@
 /** Generates etcdserverpb.KV requests: mostly valid ones that cover every field, and some that must be rejected. */
 import { KVService as KV } from "../../../core/base/proto/gen/etcdserverpb.ts";
-import { aKey, aNamedLease, anEnd, aRevision, aValue, type StepRandom, type GeneratorState, type Step } from "./step.ts";
+import {
+  aKey,
+  aNamedLease,
+  anEnd,
+  aRevision,
+  aValue,
+  type StepRandom,
+  type GeneratorState,
+  type Step,
+} from "./step.ts";
 import type { Values } from "./values.ts";
 
 const REQUEST_BYTES_MAX = 1_572_864;

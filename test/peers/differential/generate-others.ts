@@ -6,7 +6,17 @@ import {
   type MemberAddRequest,
 } from "../../../core/base/proto/gen/etcdserverpb.ts";
 import type { MethodInfo } from "../../../core/base/proto/wire.ts";
-import { aKey, aLease, aNamedLease, anEnd, aRevision, type StepRandom, type GeneratorState, madeMember, type Step } from "./step.ts";
+import {
+  aKey,
+  aLease,
+  aNamedLease,
+  anEnd,
+  aRevision,
+  type StepRandom,
+  type GeneratorState,
+  madeMember,
+  type Step,
+} from "./step.ts";
 import type { Value, Values } from "./values.ts";
 
 const call = (method: MethodInfo<never, never> | MethodInfo, ...requests: Values[]): Step => ({

@@ -57,7 +57,11 @@ function holdWhileWaiting(): void {
 }
 
 /** However it ends. @throws it could not be started */
-export async function runUntilExit(program: string, args: readonly string[], options: RunOptions = {}): Promise<RunResult> {
+export async function runUntilExit(
+  program: string,
+  args: readonly string[],
+  options: RunOptions = {},
+): Promise<RunResult> {
   const id = ++errands;
   const answer = await new Promise<Answer>((resolve) => {
     waiting.set(id, resolve);

@@ -4,7 +4,11 @@ import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, plural, type Verdict } from "../verdict.ts";
 
 /** A member may have any name, so its host is taken from its peer URL. */
-function checkHosts(rows: readonly MemberRow[], wanted: readonly string[], inspector: ClusterInspector): Verdict | undefined {
+function checkHosts(
+  rows: readonly MemberRow[],
+  wanted: readonly string[],
+  inspector: ClusterInspector,
+): Verdict | undefined {
   const hosts = rows
     .map(({ peerUrls: [url = ""] }) => inspector.hostAt(wanted[0]!, URL.parse(url)?.hostname ?? "") ?? url)
     .sort();
@@ -18,7 +22,11 @@ function checkPeerPort(rows: readonly MemberRow[], port: number): Verdict | unde
   return url === undefined ? undefined : bad(`the member list has the peer URL ${url}; its port should be ${port}`);
 }
 
-function checkReplaced(rows: readonly MemberRow[], hosts: readonly string[], inspector: ClusterInspector): Verdict | undefined {
+function checkReplaced(
+  rows: readonly MemberRow[],
+  hosts: readonly string[],
+  inspector: ClusterInspector,
+): Verdict | undefined {
   const kept = hosts.filter((host) =>
     inspector.starts(host).some(({ initial, member }) => initial && rows.some(({ id }) => id === member)),
   );

@@ -7,7 +7,10 @@ const evaluate: Evaluate = async (args, inspector) => {
   const [host, kind, name] = [args.text("host"), args.text("kind"), args.text("name")];
   const namespace = args.has("namespace") ? args.text("namespace") : undefined;
   const said = `${kind} ${namespace === undefined ? "" : `${namespace}/`}${name}`;
-  const answer = await inspector.run(host, `kubectl get ${quoteArgument(kind)} ${quoteArgument(name)}${namespaceFlag(namespace)} -o json`);
+  const answer = await inspector.run(
+    host,
+    `kubectl get ${quoteArgument(kind)} ${quoteArgument(name)}${namespaceFlag(namespace)} -o json`,
+  );
   const missing = answer.status !== 0 && /NotFound|not found/.test(answer.err);
   if (answer.status !== 0 && !missing) return bad(`kubectl failed on ${host}: ${lastErrorLine(answer)}`);
   if (args.flag("absent")) return missing ? good(`${said} does not exist`) : bad(`${said} still exists`);

@@ -8,7 +8,12 @@ import { all, bad, each, type Evaluate, seconds, type Verdict } from "../verdict
 /** A timer's interval may be this many times longer or shorter, because it can count from the end of a slow run. */
 const TOLERANCE = 2;
 
-function checkInterval({ name, timer }: UnitStatus, host: string, args: Args, inspector: ClusterInspector): Verdict | undefined {
+function checkInterval(
+  { name, timer }: UnitStatus,
+  host: string,
+  args: Args,
+  inspector: ClusterInspector,
+): Verdict | undefined {
   const subject = `${name} on ${host}`;
   const wanted = `it should fire every ${args.text("every")}`;
   if (timer === undefined) return bad(`${subject} is not a timer`);

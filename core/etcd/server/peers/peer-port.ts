@@ -89,7 +89,11 @@ export class PeerPort {
           continue;
         }
         const name = hostname.replace(/^\[(.*)\]$/, "$1");
-        const at = listenAddressFor({ host: name, port: port === "" ? (secure ? 443 : 80) : Number(port) }, addressBook, host);
+        const at = listenAddressFor(
+          { host: name, port: port === "" ? (secure ? 443 : 80) : Number(port) },
+          addressBook,
+          host,
+        );
         if (places.has(at, name)) continue;
         await this.bind(reusePort ? { ...socketAddress(at), reusePort } : socketAddress(at), gate, host);
       }

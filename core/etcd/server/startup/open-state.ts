@@ -1,7 +1,13 @@
 /** Opens a member's replicated state on its database, and determines where in the Raft log it resumes. */
 import { checkLearners } from "./initial-membership.ts";
 import type { OpenStorage } from "./open-storage.ts";
-import { type RecoveryPoint, applyForceNewCluster, refuseForeignDatabase, checkRecoveredCluster, findRecoveryPoint } from "./recovery.ts";
+import {
+  type RecoveryPoint,
+  applyForceNewCluster,
+  refuseForeignDatabase,
+  checkRecoveredCluster,
+  findRecoveryPoint,
+} from "./recovery.ts";
 import type { RuntimeStatus } from "../runtime-status.ts";
 import type { StartupContext } from "./startup-context.ts";
 import { MemberState } from "../storage/member-state.ts";

@@ -3,7 +3,12 @@ import { Metadata } from "../../../base/proto/gen/v2pb.ts";
 import { idHex } from "../../../base/proto/id-hex.ts";
 import type { WalContents } from "../../wal/read-records.ts";
 import { Wal } from "../../wal/wal.ts";
-import { BootstrapError, type InitialMembership, type JoiningParts, resolveInitialMembership } from "./initial-membership.ts";
+import {
+  BootstrapError,
+  type InitialMembership,
+  type JoiningParts,
+  resolveInitialMembership,
+} from "./initial-membership.ts";
 import type { MemberEnvironment } from "../member-environment.ts";
 import { type OpenFiles, openFiles, openWal } from "../storage/data-directory.ts";
 import { PeerCalls } from "../peers/peer-calls.ts";

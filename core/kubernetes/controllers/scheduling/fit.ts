@@ -115,7 +115,8 @@ function unevenness(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[])
     if (domainOf(rule, node) === undefined) return never(`${why} (missing required label)`);
     const honoursTaints = textAt(rule, "nodeTaintsPolicy") === "Honor";
     const eligible = all.filter(
-      (one) => domainOf(rule, one.node) !== undefined && (honoursTaints ? isNodeEligible : matchesNodeAffinity)(pod, one.node),
+      (one) =>
+        domainOf(rule, one.node) !== undefined && (honoursTaints ? isNodeEligible : matchesNodeAffinity)(pod, one.node),
     );
     const least = Math.min(...eligible.map((one) => neighbours(rule, pod, one.node, eligible)));
     if (neighbours(rule, pod, node, eligible) + Number(isAbout(rule, pod, pod)) - least > numberAt(rule, "maxSkew", 1))
@@ -152,7 +153,12 @@ function badCompany(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[])
 export type Volumes = readonly (KubeObject | undefined)[];
 
 /** @returns undefined where it fits */
-export function filterFailure(pod: KubeObject, place: NodeInfo, all: readonly NodeInfo[], volumes: Volumes): FilterFailure | undefined {
+export function filterFailure(
+  pod: KubeObject,
+  place: NodeInfo,
+  all: readonly NodeInfo[],
+  volumes: Volumes,
+): FilterFailure | undefined {
   const { node, pods } = place;
   if (
     at(node, "spec.unschedulable") === true &&

@@ -12,7 +12,10 @@ const KINDS = [
   ["secret", "secrets", "Secret"],
 ] as const;
 
-export async function missingReferences(pod: KubeObject, find: Find): Promise<Pick<PodEnvironment, "hindrance" | "unconfigured">> {
+export async function missingReferences(
+  pod: KubeObject,
+  find: Find,
+): Promise<Pick<PodEnvironment, "hindrance" | "unconfigured">> {
   const lack = async (holder: unknown, ending: "" | "Ref" | "KeyRef"): Promise<string | undefined> => {
     for (const [field, plural, kind] of KINDS) {
       const reference = at(holder, field + ending);

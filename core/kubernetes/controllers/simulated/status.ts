@@ -4,7 +4,15 @@
  */
 import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf, withCondition } from "../../server/objects/conditions.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/objects/kube-object.ts";
+import {
+  at,
+  isPlainObject,
+  type JsonMap,
+  listAt,
+  numberAt,
+  textAt,
+  timeText,
+} from "../../server/objects/kube-object.ts";
 import { SIMULATED_RUNTIME } from "../../server/registry/pod-log.ts";
 import { pullProblem } from "./images.ts";
 import { failureOf, runOf } from "./run.ts";

@@ -66,7 +66,9 @@ export function planDaemons(
     spec: { ...(at(set, "spec.template.spec") as object), tolerations: tolerationsOf(set) },
   } as KubeObject;
   const named = (node: KubeObject): boolean => ["", node.metadata.name].includes(textAt(model, "spec.nodeName"));
-  const wanted = nodes.filter((node) => named(node) && isNodeEligible(model, node)).map(({ metadata }) => metadata.name!);
+  const wanted = nodes
+    .filter((node) => named(node) && isNodeEligible(model, node))
+    .map(({ metadata }) => metadata.name!);
   // a taint of the effect NoSchedule keeps new pods away, and sends none off
   const bearable = (node: KubeObject): boolean =>
     taintsOf(node).every((taint) => taint["effect"] !== "NoExecute" || tolerationOf(model, taint) !== undefined);

@@ -30,7 +30,10 @@ export function rolloutLimitsOf(deployment: KubeObject): { readonly surge: numbe
 
 /** The annotations of a set that is scaled now. */
 export function replicaAnnotations(deployment: KubeObject): Record<string, string> {
-  return { [DESIRED]: String(desiredReplicasOf(deployment)), [MOST]: String(desiredReplicasOf(deployment) + rolloutLimitsOf(deployment).surge) };
+  return {
+    [DESIRED]: String(desiredReplicasOf(deployment)),
+    [MOST]: String(desiredReplicasOf(deployment) + rolloutLimitsOf(deployment).surge),
+  };
 }
 
 /** Whether the deployment has another size than its sets know of. */

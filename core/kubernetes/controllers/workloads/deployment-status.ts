@@ -1,7 +1,15 @@
 /** Computes a Deployment's status: its replica counts and its Available and Progressing conditions. Pure. */
 import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf } from "../../server/objects/conditions.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt, timeText } from "../../server/objects/kube-object.ts";
+import {
+  at,
+  isPlainObject,
+  type JsonMap,
+  listAt,
+  numberAt,
+  textAt,
+  timeText,
+} from "../../server/objects/kube-object.ts";
 import { positive } from "./counts.ts";
 import { availableOf, rolloutLimitsOf, replicasOf, sum, desiredReplicasOf } from "./deployment-scales.ts";
 

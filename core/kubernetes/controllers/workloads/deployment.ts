@@ -70,7 +70,8 @@ async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> 
   const onlyScales = at(deployment, "spec.paused") === true || isResized(deployment, sets);
   // with Recreate, also those that are being deleted have to be gone
   const waits =
-    recreates(deployment) && old.some((set) => replicasOf(set) > 0 || !cluster.ownedBy("pods", set).every(isPodTerminal));
+    recreates(deployment) &&
+    old.some((set) => replicasOf(set) > 0 || !cluster.ownedBy("pods", set).every(isPodTerminal));
   let current = known && (await keepUp(cluster, deployment, known, revision));
   if (known === undefined && !onlyScales && !waits)
     current = await cluster.create("apps", "replicasets", setFor(deployment, revision), NAME);

@@ -3,7 +3,15 @@
  * pkg/controller/statefulset). A pod below an update's partition is created from the previous template.
  */
 import type { KubeObject } from "../../schema/index.ts";
-import { at, isPlainObject, type JsonMap, listAt, numberAt, sameJson, textAt } from "../../server/objects/kube-object.ts";
+import {
+  at,
+  isPlainObject,
+  type JsonMap,
+  listAt,
+  numberAt,
+  sameJson,
+  textAt,
+} from "../../server/objects/kube-object.ts";
 import type { Cluster } from "../cluster.ts";
 import { isReady } from "../../server/objects/conditions.ts";
 import { isActive, ownerOf, podFrom } from "../pods.ts";

@@ -6,7 +6,8 @@ import { forbidden } from "../api-error.ts";
 import { at, textAt } from "../objects/kube-object.ts";
 import type { Lookups, Write } from "./write.ts";
 
-const sizeOf = (claim: unknown): bigint => (amountIn(at(claim, "spec.resources.requests"), "storage") ?? ZERO_QUANTITY).nanos;
+const sizeOf = (claim: unknown): bigint =>
+  (amountIn(at(claim, "spec.resources.requests"), "storage") ?? ZERO_QUANTITY).nanos;
 
 /** @throws ApiError 403 */
 export async function checkResize({ type, object, old }: Write, lookups: Lookups): Promise<void> {

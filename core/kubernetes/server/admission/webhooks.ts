@@ -72,7 +72,12 @@ export async function callWebhooks(
 }
 
 /** A refused URL counts as a failed call, so the failurePolicy decides. Where that ignores it, the client gets a warning. @throws Error */
-async function checkUrl(hook: JsonMap, { kind, metadata }: KubeObject, write: Write, ways: WebhookDependencies): Promise<void> {
+async function checkUrl(
+  hook: JsonMap,
+  { kind, metadata }: KubeObject,
+  write: Write,
+  ways: WebhookDependencies,
+): Promise<void> {
   const url = textAt(hook, "clientConfig.url");
   const refusal = url === "" ? undefined : await ways.refusal(url, metadata.uid ?? "");
   if (refusal === undefined) return;

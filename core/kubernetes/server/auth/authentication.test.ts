@@ -8,7 +8,8 @@ import { nodeAuthorizer } from "./node-authorizer.ts";
 import { accepted, PROTOBUF } from "../http/request-info.ts";
 
 const NOW = new Date(Date.UTC(2024, 0, 1));
-const certificateOf = (name: string): X509Certificate => new X509Certificate(CertificateAuthority.make(name, NOW, 1).certificate);
+const certificateOf = (name: string): X509Certificate =>
+  new X509Certificate(CertificateAuthority.make(name, NOW, 1).certificate);
 const [CLIENT_CA, PROXY_CA, LEAF] = [certificateOf("client-ca"), certificateOf("proxy-ca"), certificateOf("leaf")];
 const plain: AuthenticationOptions = {
   authorities: new Set([CLIENT_CA.fingerprint256]),

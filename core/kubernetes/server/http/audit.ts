@@ -97,7 +97,13 @@ export class Audit {
   ) {}
 
   /** @param now ms */
-  tell(stage: Stage, request: AuditedRequest, answer: AuditedResponse | undefined, decision: string, now: number): void {
+  tell(
+    stage: Stage,
+    request: AuditedRequest,
+    answer: AuditedResponse | undefined,
+    decision: string,
+    now: number,
+  ): void {
     const { policy } = this;
     if (policy === undefined) return;
     const rule = policy.rules.find((one) => fits(one, request));

@@ -1,7 +1,11 @@
 /** Discovery: which groups, versions and resources there are (/api, /apis and below), plain and aggregated (apidiscovery.k8s.io/v2). */
 import type { JsonMap } from "../objects/kube-object.ts";
 import { groupVersion, type ServedType } from "../served-type.ts";
-import { KUBERNETES_VARIABLE, KUBERNETES_VERSION, kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
+import {
+  KUBERNETES_VARIABLE,
+  KUBERNETES_VERSION,
+  kubernetesMinor,
+} from "../../../base/platform/kubernetes-versions.ts";
 
 const release = process.env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
 

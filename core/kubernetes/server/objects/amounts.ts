@@ -14,7 +14,10 @@ export const counted = (count: number): Quantity => ({ nanos: BigInt(count) * 1_
 /** In the format of the first that is something. */
 export function sum(amounts: readonly (Quantity | undefined)[]): Quantity {
   return amounts.reduce<Quantity>(
-    (all, one = ZERO_QUANTITY) => ({ nanos: all.nanos + one.nanos, format: all.nanos === 0n ? one.format : all.format }),
+    (all, one = ZERO_QUANTITY) => ({
+      nanos: all.nanos + one.nanos,
+      format: all.nanos === 0n ? one.format : all.format,
+    }),
     ZERO_QUANTITY,
   );
 }

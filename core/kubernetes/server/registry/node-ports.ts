@@ -29,7 +29,12 @@ export class NodePorts {
   /** @param draw from 0 up to 1. @returns undefined where all are taken */
   free(taken: ReadonlySet<number>, draw: () => number): number | undefined {
     const { first, count } = this;
-    const place = freeOffset(count, staticBandSize(count, 32, 128), (at) => first + at !== 0 && !taken.has(first + at), draw);
+    const place = freeOffset(
+      count,
+      staticBandSize(count, 32, 128),
+      (at) => first + at !== 0 && !taken.has(first + at),
+      draw,
+    );
     return place === undefined ? undefined : first + place;
   }
 }

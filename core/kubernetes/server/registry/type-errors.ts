@@ -16,7 +16,10 @@ function longName(apiVersion: string, kind: string): string {
   return `${apiVersion.includes("/") ? "" : "/"}${apiVersion}, Kind=${kind}`;
 }
 
-export function wrongTypeError(type: ServedType, { apiVersion = "", kind = "", metadata }: Partial<KubeObject>): ApiError {
+export function wrongTypeError(
+  type: ServedType,
+  { apiVersion = "", kind = "", metadata }: Partial<KubeObject>,
+): ApiError {
   if (type.custom && apiVersion === groupVersion(type))
     return invalid({ ...type, kind }, metadata?.name ?? "", [
       {

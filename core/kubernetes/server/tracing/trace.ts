@@ -4,7 +4,12 @@
  */
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { Clock, Timer } from "../../../base/platform/clock.ts";
-import type { ApiserverBatch, ApiserverRecord, CacheFact, ObservedEtcd } from "../../../base/probe/apiserver-channel.ts";
+import type {
+  ApiserverBatch,
+  ApiserverRecord,
+  CacheFact,
+  ObservedEtcd,
+} from "../../../base/probe/apiserver-channel.ts";
 import { RequestTrace, type RequestTraceStart } from "./request-trace.ts";
 import { Stream, type StreamStart } from "./trace-stream.ts";
 

@@ -59,7 +59,10 @@ export async function srvClients(
   return good;
 }
 
-async function lookup({ domain, serviceName }: SrvClientQuery, resolver: Pick<SrvResolver, "srv">): Promise<SrvClient[]> {
+async function lookup(
+  { domain, serviceName }: SrvClientQuery,
+  resolver: Pick<SrvResolver, "srv">,
+): Promise<SrvClient[]> {
   const suffix = serviceName === "" ? "" : `-${serviceName}`;
   const found: SrvClient[] = [];
   const failures: string[] = [];

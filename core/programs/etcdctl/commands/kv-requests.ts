@@ -78,7 +78,8 @@ function sortOf(flags: FlagSet): { sortOrder: number; sortTarget: number } {
 /** @throws ExitError in etcdctl's words */
 export function getRequest(flags: FlagSet): pb.RangeRequest {
   const { args } = flags;
-  if (args.length === 0) throw badArguments("get command needs one argument as key and an optional argument as range_end");
+  if (args.length === 0)
+    throw badArguments("get command needs one argument as key and an optional argument as range_end");
   const prefix = flags.bool("prefix");
   const fromKey = flags.bool("from-key");
   if (prefix && fromKey) throw badArguments(BOTH);

@@ -17,7 +17,8 @@ const get: Command = {
         flags.bool("stream") ? client.rangeStreamed(request, options) : client.range(request, options),
       );
       const format = flags.string("write-out");
-      if (flags.bool("count-only") && format !== "fields") throw badArguments("--count-only is only for `--write-out=fields`");
+      if (flags.bool("count-only") && format !== "fields")
+        throw badArguments("--count-only is only for `--write-out=fields`");
       if (flags.bool("print-value-only") && format !== "simple")
         throw badArguments("print-value-only is only for `--write-out=simple`");
       printResult({ kind: "get", response, valueOnly: flags.bool("print-value-only") }, flags, io);

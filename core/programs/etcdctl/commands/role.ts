@@ -24,7 +24,8 @@ function permissionRange(flags: FlagSet, args: readonly string[]): { readonly ke
   const prefix = flags.bool("prefix");
   const fromKey = flags.bool("from-key");
   const key = Buffer.from(args[0]!);
-  if (prefix && fromKey && args.length === 1) throw badArguments("--from-key and --prefix flags are mutually exclusive");
+  if (prefix && fromKey && args.length === 1)
+    throw badArguments("--from-key and --prefix flags are mutually exclusive");
   // the empty key stands for the lowest there is, and its prefix for all keys
   if (key.length === 0) return { key: lowest, rangeEnd: prefix || fromKey ? lowest : noBytes };
   if (args.length === 1) return { key, rangeEnd: prefix ? prefixEnd(key) : fromKey ? lowest : noBytes };
@@ -50,7 +51,8 @@ const add: Command = {
   short: "Adds a new role",
   run(flags, io) {
     const [name] = flags.args;
-    if (name === undefined || flags.args.length !== 1) throw badArguments("role add command requires role name as its argument");
+    if (name === undefined || flags.args.length !== 1)
+      throw badArguments("role add command requires role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
       printResult(
         roleAdded(name, await askLong((options) => client.call(AuthService.RoleAdd, { name }, options))),
@@ -85,7 +87,8 @@ const get: Command = {
   short: "Gets detailed information of a role",
   run(flags, io) {
     const [role] = flags.args;
-    if (role === undefined || flags.args.length !== 1) throw badArguments("role get command requires role name as its argument");
+    if (role === undefined || flags.args.length !== 1)
+      throw badArguments("role get command requires role name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
       printResult(
         roleGot(role, await askLong((options) => client.call(AuthService.RoleGet, { role }, options))),

@@ -104,7 +104,8 @@ const get: Command = {
   flags: [{ name: "detail", kind: "bool", default: "false", usage: "Show permissions of roles granted to the user" }],
   run(flags, io) {
     const [name] = flags.args;
-    if (name === undefined || flags.args.length !== 1) throw badArguments("user get command requires user name as its argument");
+    if (name === undefined || flags.args.length !== 1)
+      throw badArguments("user get command requires user name as its argument");
     return connected(flags, io, async ({ client, askLong }) => {
       const response = await askLong((options) => client.call(AuthService.UserGet, { name }, options));
       if (!flags.bool("detail")) {

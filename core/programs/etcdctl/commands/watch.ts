@@ -49,7 +49,8 @@ function watchArguments(flags: FlagSet, env: Readonly<Record<string, string | un
   const end = env.ETCDCTL_WATCH_RANGE_END ?? "";
   if (key === "" && end !== "")
     throw badArguments(`ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${JSON.stringify(end)}`);
-  if (key !== "" && before.length > 0) throw badArguments("bad number of arguments (found conflicting environment key)");
+  if (key !== "" && before.length > 0)
+    throw badArguments("bad number of arguments (found conflicting environment key)");
   const words = key === "" ? before : [key, ...(end === "" ? [] : [end])];
   if (words[0] === undefined) throw badArguments("bad number of arguments");
   // words beyond the second one mean nothing to etcdctl, and then the second means nothing either
@@ -58,7 +59,8 @@ function watchArguments(flags: FlagSet, env: Readonly<Record<string, string | un
 
 /** @throws ExitError 128 */
 function checkRange(flags: FlagSet, { end }: WatchArguments): void {
-  if (end !== undefined && flags.bool("prefix")) throw badArguments("`range_end` and `--prefix` are mutually exclusive");
+  if (end !== undefined && flags.bool("prefix"))
+    throw badArguments("`range_end` and `--prefix` are mutually exclusive");
 }
 
 function requestOf(flags: FlagSet, { key, end }: WatchArguments): Partial<pb.WatchCreateRequest> {

@@ -7,7 +7,14 @@ import { ensureAdminBinding } from "../cluster/admin-binding.ts";
 import { Api } from "../cluster/api.ts";
 import { markControlPlane, annotateCriSocket, uploadCluster, uploadKubelet } from "../cluster/configuration.ts";
 import { newCertificateKey, uploadCertificates } from "../cluster/shared-certificates.ts";
-import { allowJoining, joinCommandParts, newToken, partsOfToken, publishCluster, tokenSecret } from "../cluster/tokens.ts";
+import {
+  allowJoining,
+  joinCommandParts,
+  newToken,
+  partsOfToken,
+  publishCluster,
+  tokenSecret,
+} from "../cluster/tokens.ts";
 import { type BootstrapToken, durationMs, KUBERNETES_DIRECTORY, MANIFESTS, type Plan } from "../configuration.ts";
 import {
   ADMIN_CONFIG,

@@ -21,7 +21,15 @@ import { BOOTSTRAP_KUBECONFIG, KUBELET_KUBECONFIG } from "../files/kubelet.ts";
 import { COMPONENTS } from "../files/manifests.ts";
 import { awaitKubelet, restartKubelet, writeKubeletConfig, writeKubeletFlags, writeManifest } from "../kubelet.ts";
 import { KubeadmError, type KubeadmHost, wrapped } from "../host.ts";
-import { controlPlaneChecks, etcdChecks, fileAbsent, nodeChecks, ROOT, runChecks, printImagePull } from "../preflight.ts";
+import {
+  controlPlaneChecks,
+  etcdChecks,
+  fileAbsent,
+  nodeChecks,
+  ROOT,
+  runChecks,
+  printImagePull,
+} from "../preflight.ts";
 import { documentsOf, given, nodeOf } from "../read-configuration.ts";
 import { adminAccess } from "./admin-access.ts";
 import { JOIN_PHASE_FLAGS } from "./phase-flags.ts";

@@ -51,7 +51,9 @@ async function create(machine: KubeadmHost, flags: FlagSet): Promise<void> {
     const plane = flags.changed("certificate-key")
       ? `--control-plane --certificate-key ${flags.string("certificate-key")}`
       : "";
-    machine.say(flags.bool("print-join-command") ? `${joinCommandParts(api.client.access, made).join(" ")} ${plane}` : made);
+    machine.say(
+      flags.bool("print-join-command") ? `${joinCommandParts(api.client.access, made).join(" ")} ${plane}` : made,
+    );
   });
 }
 

@@ -170,7 +170,11 @@ function newKey({ encryptionAlgorithm }: ClusterConfiguration): Promise<PrivateK
 }
 
 /** @throws KubeadmError */
-export function loadCa(machine: KubeadmHost, { certificatesDir }: ClusterConfiguration, name: string): CertificateAuthority {
+export function loadCa(
+  machine: KubeadmHost,
+  { certificatesDir }: ClusterConfiguration,
+  name: string,
+): CertificateAuthority {
   const path = `${certificatesDir}/${CERTIFICATES.find((one) => one.name === name)!.file}`;
   const refuse = (why: string): KubeadmError =>
     new KubeadmError(`couldn't load ${name} certificate authority from ${certificatesDir}: ${why}`);

@@ -149,7 +149,11 @@ export async function infosOf(
 }
 
 /** The objects on the server that the words and those flags mean which the command has. */
-export function selectedObjects(session: Session, args = session.args, more: InfosOptions = {}): ReturnType<typeof infosOf> {
+export function selectedObjects(
+  session: Session,
+  args = session.args,
+  more: InfosOptions = {},
+): ReturnType<typeof infosOf> {
   const { flags } = session;
   const text = (name: string): string => (flags.has(name) ? flags.string(name) : "");
   const isSet = (name: string): boolean => flags.has(name) && flags.bool(name);

@@ -16,7 +16,10 @@ export async function cordon(session: Session, wanted: boolean): Promise<readonl
     throw session.usage(`USAGE: ${command.split(" ")[1]!} NODE [flags]`);
   if (args.length > 0 && flags.changed("selector"))
     throw session.usage("cannot specify both a node name and a --selector option");
-  const { infos, errors } = await selectedObjects(session, ["nodes", ...args.map((arg) => arg.replace(/^nodes?\//, ""))]);
+  const { infos, errors } = await selectedObjects(session, [
+    "nodes",
+    ...args.map((arg) => arg.replace(/^nodes?\//, "")),
+  ]);
   throwAll(errors);
   const print = resultPrinter(session);
   for (const info of infos) {

@@ -233,7 +233,8 @@ export const wait: KubectlCommand = {
       throw new KubectlError(`unrecognized condition: ${JSON.stringify(wanted)}`);
     const timeoutMs = session.flags.durationMs("timeout");
     const deadline = Date.now() + timeoutMs;
-    const look = (): ReturnType<typeof selectedObjects> => selectedObjects(session, session.args, { ignoreNotFound: isAboutBeing });
+    const look = (): ReturnType<typeof selectedObjects> =>
+      selectedObjects(session, session.args, { ignoreNotFound: isAboutBeing });
     let { infos, errors } = await look();
     while (wanted === "create" && infos.length === 0 && errors.length === 0) {
       if (Date.now() >= deadline) throw new KubectlError("timed out waiting for the condition");

@@ -14,7 +14,10 @@ const CONTAINERD_CONFIG = `version = 2
 
 const containerd: ShellCommand = async (io) => {
   if (io.argv.join(" ") !== "config default")
-    return refuseWithRemark(io, "containerd can only run as a systemd unit: see systemctl status containerd and crictl ps");
+    return refuseWithRemark(
+      io,
+      "containerd can only run as a systemd unit: see systemctl status containerd and crictl ps",
+    );
   io.stdout.write(CONTAINERD_CONFIG);
   return 0;
 };

@@ -13,7 +13,11 @@ export interface Counter {
   line(size: number, file: string): string;
 }
 
-export function checksumCommand(program: string, table: string, counter: (options: Arguments) => Counter): ShellCommand {
+export function checksumCommand(
+  program: string,
+  table: string,
+  counter: (options: Arguments) => Counter,
+): ShellCommand {
   return withUsage(`${program} [OPTION]... [FILE]...`, table, async (io) => {
     const options = new Arguments(io.argv, table);
     const wrong = options.misuse(program);

@@ -29,4 +29,6 @@ function systemV(): Counter {
 
 const SUM = "sysv,s r";
 
-export const commands: Commands = { sum: checksumCommand("sum", SUM, (options) => (options.has("sysv") ? systemV() : bsd())) };
+export const commands: Commands = {
+  sum: checksumCommand("sum", SUM, (options) => (options.has("sysv") ? systemV() : bsd())),
+};

@@ -30,7 +30,8 @@ function walk(call: Tool, path: string, from: string, depth: number, steps: Step
       const real = entryPath(call.io, own);
       const stats = lstatSync(real);
       const target = stats.isSymbolicLink() ? targetOf(call.shell.host, real) : undefined;
-      const mode = target === undefined ? `${stats.isDirectory() ? "d" : "-"}${permissionString(stats.mode)}` : "lrwxrwxrwx";
+      const mode =
+        target === undefined ? `${stats.isDirectory() ? "d" : "-"}${permissionString(stats.mode)}` : "lrwxrwxrwx";
       const facts = [mode, call.accounts.name("passwd", stats.uid), call.accounts.name("group", stats.gid)] as const;
       steps.push({ depth, text: target === undefined ? name : `${name} -> ${target}`, facts });
       at = target === undefined ? own : depth < LINKS_MAX ? walk(call, target, at, depth + 1, steps) : undefined;

@@ -28,7 +28,8 @@ async function overwrite(call: Tool, name: string, passes: readonly Pass[], want
     const { size: own } = await file.stat();
     const size = wanted ?? (call.has("x") ? own : Math.ceil(own / BLOCK_BYTES) * BLOCK_BYTES);
     for (const [index, pass] of size === 0 ? [] : passes.entries()) {
-      if (call.has("v")) io.stderr.write(`shred: ${quotedIfNeeded(name)}: pass ${index + 1}/${passes.length} (${pass})...\n`);
+      if (call.has("v"))
+        io.stderr.write(`shred: ${quotedIfNeeded(name)}: pass ${index + 1}/${passes.length} (${pass})...\n`);
       for (let at = 0; at < size; at += CHUNK_BYTES) {
         io.signal.throwIfAborted();
         const length = Math.min(CHUNK_BYTES, size - at);

@@ -45,7 +45,8 @@ function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[
   const side = options.value("dport") === undefined ? "--sport" : "--dport";
   const addresses = options.value(far)?.split(",") ?? [undefined];
   return addresses.map((given) => {
-    const address = given === undefined ? undefined : (resolveHost(shell, given.replace(/\/32$/, ""))?.address ?? given);
+    const address =
+      given === undefined ? undefined : (resolveHost(shell, given.replace(/\/32$/, ""))?.address ?? given);
     const parts = [
       `-A ${chain}`,
       ...(address === undefined ? [] : [`${chain === "INPUT" ? "-s" : "-d"} ${address}/32`]),
@@ -135,7 +136,8 @@ function perform(shell: ShellControl, options: Arguments): string {
       );
   } else if (deleted !== undefined) removeRules(shell, found(shell, deleted, options));
   else if (checked !== undefined) found(shell, checked, options);
-  else throw new ToolError("the lab supports only appending, inserting, deleting, checking, listing and flushing rules");
+  else
+    throw new ToolError("the lab supports only appending, inserting, deleting, checking, listing and flushing rules");
   return "";
 }
 

@@ -63,7 +63,8 @@ async function nc(call: Tool): Promise<number> {
   const [host, ...ports] = call.words;
   if (call.has("l") || call.has("u"))
     throw new ToolError("the lab supports only outgoing TCP connections, not listening or UDP");
-  if (host === undefined || ports.length === 0) throw new ToolError("usage: nc [-dNvz] [-w timeout] destination port...");
+  if (host === undefined || ports.length === 0)
+    throw new ToolError("usage: nc [-dNvz] [-w timeout] destination port...");
   if (!/^\d*\.?\d+$/.test(call.value("w") ?? "0")) throw new ToolError(`timeout invalid: ${call.value("w")!}`);
   if (!isInLab(io.addressBook.resolve({ host, port: 0 })) && call.shell.world.host(host) === undefined)
     throw new ToolError(`getaddrinfo for host "${host}" port ${ports[0]!}: Name or service not known`);

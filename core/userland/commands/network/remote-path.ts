@@ -73,7 +73,8 @@ export function expandGlobs(source: RemotePath): RemotePath[] {
       [""],
     );
   const places = paths.flatMap(
-    (one) => unlessPathConflict(() => (existsSync(realOf(one)) ? [{ ...source, path: one, real: realOf(one) }] : [])) ?? [],
+    (one) =>
+      unlessPathConflict(() => (existsSync(realOf(one)) ? [{ ...source, path: one, real: realOf(one) }] : [])) ?? [],
   );
   return places.length === 0 ? [source] : places;
 }

@@ -60,7 +60,9 @@ function copy(source: RemotePath, target: RemotePath, options: Arguments, io: Pr
     io.stderr.write(`scp: ${target.path}: No such file or directory\n`);
     return false;
   }
-  const real = isDirectoryPath(target.real) ? target.host.files.real(name, target.host.files.shown(target.real)) : target.real;
+  const real = isDirectoryPath(target.real)
+    ? target.host.files.real(name, target.host.files.shown(target.real))
+    : target.real;
   const folder = dirname(real);
   if (!isDirectoryPath(folder)) {
     if (!recursive) {

@@ -77,7 +77,8 @@ function show(shell: ShellControl, device: string | undefined): string {
 function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]): string {
   const at = words.indexOf("dev");
   const device = at < 0 ? undefined : words[at + 1];
-  if (device !== undefined && device !== "eth0" && device !== "lo") throw new ToolError(`Cannot find device "${device}"`);
+  if (device !== undefined && device !== "eth0" && device !== "lo")
+    throw new ToolError(`Cannot find device "${device}"`);
   if (/^(show|list|ls)$/.test(verb)) return show(shell, device);
   if (!/^(add|change|replace|del|delete)$/.test(verb))
     throw new ToolError(`Command "${verb}" is unknown, try "tc qdisc help".`);
@@ -97,7 +98,8 @@ function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]
   if (verb === "change" && there.length === 0)
     throw new ToolError("Error: Qdisc not found. To create specify NLM_F_CREATE flag.");
   const [kind = "", ...netem] = others.slice(others[1] === "handle" ? 3 : 1);
-  if (kind !== "netem") throw new ToolError(`the lab supports only the netem qdisc, not ${kind || "an unspecified one"}`);
+  if (kind !== "netem")
+    throw new ToolError(`the lab supports only the netem qdisc, not ${kind || "an unspecified one"}`);
   const links = outgoing(shell, readNetem(netem));
   removeRules(shell, there);
   addRule(shell, "tc", netem.join(" "), links);

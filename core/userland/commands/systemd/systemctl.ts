@@ -233,7 +233,11 @@ async function eachUnit(
 }
 
 /** A job that systemd refuses names itself; what only reads or links files speaks of those. */
-export function unitErrorText(verb: string, unit: string, { code, message }: UnitError): readonly [text: string, code: number] {
+export function unitErrorText(
+  verb: string,
+  unit: string,
+  { code, message }: UnitError,
+): readonly [text: string, code: number] {
   if (code === 5 && (verb === "enable" || verb === "disable"))
     return [`Failed to ${verb} unit: Unit file ${unit} does not exist.`, 1];
   if (code === 5 && verb === "cat") return [`No files found for ${unit}.`, 1];

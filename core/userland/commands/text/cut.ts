@@ -13,7 +13,10 @@ function rangesOf(list: string, isField: boolean): Range[] {
       throw new ToolError(isField ? `invalid field value ‘${one}’` : `invalid byte/character position ‘${one}’`, true);
     if (dash === "-" && from === "" && to === "") throw new ToolError("invalid range with no endpoint: -", true);
     if (from === "0" || to === "0" || one === "")
-      throw new ToolError(isField ? "fields are numbered from 1" : "byte/character positions are numbered from 1", true);
+      throw new ToolError(
+        isField ? "fields are numbered from 1" : "byte/character positions are numbered from 1",
+        true,
+      );
     const range: Range = [Number(from || 1), dash === "" ? Number(from) : Number(to || Infinity)];
     if (range[0] > range[1]) throw new ToolError("invalid decreasing range", true);
     return range;

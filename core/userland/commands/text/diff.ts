@@ -183,7 +183,8 @@ class Comparison {
 
   constructor(private readonly call: Tool) {
     const context = call.value("U") ?? call.value("C");
-    if (context !== undefined && !/^\d+$/.test(context)) throw new ToolError(`invalid context length '${context}'`, true);
+    if (context !== undefined && !/^\d+$/.test(context))
+      throw new ToolError(`invalid context length '${context}'`, true);
     if (!/^[1-9]\d*$/.test(call.value("W") ?? "1")) throw new ToolError(`invalid width '${call.value("W")!}'`, true);
     this.context = context !== undefined ? Number(context) : call.has("u") || call.has("c") ? 3 : undefined;
     this.excluded = call.values("x").map((one) => namePattern(one));

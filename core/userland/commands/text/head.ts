@@ -3,4 +3,6 @@ import type { Commands } from "../command.ts";
 import { withUsage } from "../shared/help.ts";
 import { headOf, HEAD_OPTIONS, headOrTailCommand } from "./head-tail.ts";
 
-export const commands: Commands = { head: withUsage("head [OPTION]... [FILE]...", HEAD_OPTIONS, headOrTailCommand("head", headOf)) };
+export const commands: Commands = {
+  head: withUsage("head [OPTION]... [FILE]...", HEAD_OPTIONS, headOrTailCommand("head", headOf)),
+};

@@ -23,7 +23,10 @@ async function nl(call: Tool): Promise<void> {
   };
   for (const [part, style] of Object.entries(styles))
     if (!/^(?:[atn]$|p)/.test(style))
-      throw new ToolError(`invalid ${{ 1: "footer", 2: "body", 3: "header" }[part]!} numbering style: ‘${style}’`, true);
+      throw new ToolError(
+        `invalid ${{ 1: "footer", 2: "body", 3: "header" }[part]!} numbering style: ‘${style}’`,
+        true,
+      );
   const width = numberOf(call, "w", 6, "invalid line number field width");
   const step = numberOf(call, "i", 1, "invalid line number increment");
   const start = numberOf(call, "v", 1, "invalid starting line number");

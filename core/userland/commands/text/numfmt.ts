@@ -10,7 +10,8 @@ function read(call: Tool, text: string): number {
   const from = call.value("from") ?? "none";
   if (digits === undefined)
     throw new ToolError(/^-?\d/.test(text) ? `invalid suffix in input: ‘${text}’` : `invalid number: ‘${text}’`);
-  if (unit !== "" && from === "none") throw new ToolError(`rejecting suffix in input: ‘${text}’ (consider using --from)`);
+  if (unit !== "" && from === "none")
+    throw new ToolError(`rejecting suffix in input: ‘${text}’ (consider using --from)`);
   if (from === "iec-i" && unit !== "" && i === "")
     throw new ToolError(`missing 'i' suffix in input: ‘${text}’ (e.g Ki/Mi/Gi)`);
   const base = from === "si" || (from === "auto" && i === "") ? 1000 : 1024;

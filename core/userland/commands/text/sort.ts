@@ -174,7 +174,9 @@ async function read(call: Tool, files: readonly string[], end: string): Promise<
       lines.push(linesOf(await call.text(file), end));
     } catch (error) {
       const why = fileError(error);
-      throw new ToolError(`${why === "Is a directory" ? "read failed" : "cannot read"}: ${quotedIfNeeded(file)}: ${why}`);
+      throw new ToolError(
+        `${why === "Is a directory" ? "read failed" : "cannot read"}: ${quotedIfNeeded(file)}: ${why}`,
+      );
     }
   }
   return lines.flat();

@@ -6,4 +6,6 @@ import { type Excerpt, rest, splitAtTail, TAIL_OPTIONS, headOrTailCommand } from
 const tailOf = (excerpt: Excerpt, sign: string): Promise<void> =>
   sign === "+" ? rest(excerpt) : splitAtTail(excerpt, "end");
 
-export const commands: Commands = { tail: withUsage("tail [OPTION]... [FILE]...", TAIL_OPTIONS, headOrTailCommand("tail", tailOf)) };
+export const commands: Commands = {
+  tail: withUsage("tail [OPTION]... [FILE]...", TAIL_OPTIONS, headOrTailCommand("tail", tailOf)),
+};

@@ -79,7 +79,12 @@ function listed(call: BuiltinCall, on: string, rest: readonly (string | Expanded
   return status;
 }
 
-function declared(call: BuiltinCall, given: readonly (string | ExpandedAssignment)[], more: string, local: boolean): number {
+function declared(
+  call: BuiltinCall,
+  given: readonly (string | ExpandedAssignment)[],
+  more: string,
+  local: boolean,
+): number {
   const { shell, fail } = call;
   const { on: typed, off, rest } = flagsOf(given);
   const on = typed + more;

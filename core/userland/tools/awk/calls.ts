@@ -15,7 +15,8 @@ export function callCode({ name, values, line }: Extract<Expression, { readonly 
   const isTable = target.parameters.map((parameter) => names.isTable(parameter, target));
   const tables = values.map((value, at) => {
     if (isTable[at] !== true) return undefined;
-    if (value.kind !== "name") throw new AwkSyntaxError(`line ${line}: type error in arg(${at + 1}) in call to ${name}`);
+    if (value.kind !== "name")
+      throw new AwkSyntaxError(`line ${line}: type error in arg(${at + 1}) in call to ${name}`);
     return scope.table(value.name);
   });
   const scalars = values.flatMap((value, at) => (isTable[at] === true ? [] : [{ at, code: scope.expression(value) }]));

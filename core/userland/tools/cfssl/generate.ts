@@ -64,10 +64,7 @@ export async function gencert(call: Call): Promise<void> {
 
 export async function genkey(call: Call): Promise<void> {
   const request = await givenRequest(call);
-  print(
-    call,
-    await (call.flags.has("initca") ? newCa(request, call) : keyFor(ofNoAuthority(request), call.log)),
-  );
+  print(call, await (call.flags.has("initca") ? newCa(request, call) : keyFor(ofNoAuthority(request), call.log)));
 }
 
 export async function gencsr(call: Call): Promise<void> {
@@ -90,7 +87,8 @@ export async function selfsign(call: Call): Promise<void> {
   if (more.length > 0) throw tooManyArguments();
   const { privateKey, key, csr } = await keyFor(requestOf(await readInput(io, file)), log);
   const { subject, publicKey, extensions } = signingRequestOf(csr);
-  const profile = policy === undefined ? { ...DEFAULT_PROFILE, expiry: THREE_MONTHS } : profileOf(policy, flags.value("profile"));
+  const profile =
+    policy === undefined ? { ...DEFAULT_PROFILE, expiry: THREE_MONTHS } : profileOf(policy, flags.value("profile"));
   const serial = randomBytes(8);
   serial[0]! &= 0x7f;
   const draft = {

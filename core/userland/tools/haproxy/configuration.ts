@@ -2,7 +2,16 @@
  * Parses the parts of haproxy.cfg that a load balancer for API servers or etcd needs. Valid keywords that do not matter
  * in the lab are accepted, and misspelled ones are rejected. It does no I/O.
  */
-import { BALANCES, IGNORED_KEYWORDS, IN_GLOBAL, OPTIONS, SECTIONS, SERVER_FLAGS, SERVER_VALUES, TIMEOUTS } from "./keywords.ts";
+import {
+  BALANCES,
+  IGNORED_KEYWORDS,
+  IN_GLOBAL,
+  OPTIONS,
+  SECTIONS,
+  SERVER_FLAGS,
+  SERVER_VALUES,
+  TIMEOUTS,
+} from "./keywords.ts";
 
 export interface Server {
   readonly name: string;
@@ -161,7 +170,8 @@ function take(proxy: Proxy, keyword: string, words: readonly string[], verifies:
     proxy.path = path ?? proxy.path;
     proxy.checksByTls ||= first === "connect" && words.includes("ssl");
     if (first === "expect" && second === "status") proxy.status = Number(words[2]);
-  } else if (!IGNORED_KEYWORDS.test(keyword)) throw new LineError(`unknown keyword '${keyword}' in '${proxy.kind}' section`);
+  } else if (!IGNORED_KEYWORDS.test(keyword))
+    throw new LineError(`unknown keyword '${keyword}' in '${proxy.kind}' section`);
 }
 
 /** Where a frontend's connections go: a rule without a condition, else the default, else the first rule. */

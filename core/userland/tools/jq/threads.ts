@@ -42,7 +42,11 @@ class JqThread {
   });
   private resting: NodeJS.Timeout | undefined;
 
-  run(run: Run, answer: (question: ThreadRequest) => Promise<ThreadResponse>, signal: AbortSignal): Promise<number | undefined> {
+  run(
+    run: Run,
+    answer: (question: ThreadRequest) => Promise<ThreadResponse>,
+    signal: AbortSignal,
+  ): Promise<number | undefined> {
     const { worker } = this;
     idle.delete(this);
     clearTimeout(this.resting);
@@ -63,11 +67,13 @@ class JqThread {
         resolve(undefined);
       };
       signal.addEventListener("abort", abort);
-      worker.on("error", fail).on("message", (said: ThreadRequest | { readonly kind: "exit"; readonly code: number }) => {
-        if (said.kind !== "exit") return void answer(said).then((one) => this.tell(one), fail);
-        leave(true);
-        resolve(said.code);
-      });
+      worker
+        .on("error", fail)
+        .on("message", (said: ThreadRequest | { readonly kind: "exit"; readonly code: number }) => {
+          if (said.kind !== "exit") return void answer(said).then((one) => this.tell(one), fail);
+          leave(true);
+          resolve(said.code);
+        });
       worker.postMessage(run);
     });
   }

@@ -112,7 +112,12 @@ async function ls(call: Tool): Promise<number> {
     const path = shell.fileSystem.resolvePath(io.cwd, name);
     // a link to a folder is followed, unless its own look is asked for
     const isOwn = (call.has("l") || call.has("d") || call.has("F")) && !name.endsWith("/");
-    const entry = await entryOf(call, name, path, call.has("L") || call.has("H") || (!isOwn && isDirectoryAt(io, name)));
+    const entry = await entryOf(
+      call,
+      name,
+      path,
+      call.has("L") || call.has("H") || (!isOwn && isDirectoryAt(io, name)),
+    );
     if (entry === undefined) {
       call.fail(`cannot access ${quoted(name)}: ${missingFileReason(call.io, name)}`);
     } else if (name.endsWith("/") && !entry.info.isDirectory && !isDirectoryAt(io, name))

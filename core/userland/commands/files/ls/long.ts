@@ -15,7 +15,10 @@ const STYLES: Readonly<Record<string, string>> = {
 };
 
 export function modeText(info: FileInfo): string {
-  return (info.isDirectory ? "d" : info.isSymbolicLink ? "l" : "-") + permissionString(info.isSymbolicLink ? 0o777 : info.mode);
+  return (
+    (info.isDirectory ? "d" : info.isSymbolicLink ? "l" : "-") +
+    permissionString(info.isSymbolicLink ? 0o777 : info.mode)
+  );
 }
 
 function timeText(call: Tool, entry: Entry): string {

@@ -59,7 +59,8 @@ async function started(run: Run): Promise<number> {
   const writes = asked.verb === "create" || asked.verb === "append" || asked.verb === "update";
   if (asked.verb === "create" && asked.members.length === 0)
     throw new UsageError("Cowardly refusing to create an empty archive", 2);
-  if (writes && asked.verb !== "create" && asked.has("gzip")) throw new UsageError("Cannot update compressed archives", 2);
+  if (writes && asked.verb !== "create" && asked.has("gzip"))
+    throw new UsageError("Cannot update compressed archives", 2);
   const members = await named(run.io, asked);
   try {
     await (writes ? pack : unpack)(run, members);

@@ -26,7 +26,8 @@ export class RotationError extends Error {}
 
 const DAY_MS = 86_400_000;
 
-export const oldDirectoryOf = (log: string, { oldDir }: LogSettings): string => posix.resolve(posix.dirname(log), oldDir);
+export const oldDirectoryOf = (log: string, { oldDir }: LogSettings): string =>
+  posix.resolve(posix.dirname(log), oldDir);
 
 export class Rotation {
   /** what stands before and behind the number or the date of an old log */
@@ -45,7 +46,10 @@ export class Rotation {
     private readonly dry: boolean,
   ) {
     this.ending = log.endsWith(settings.extension) ? settings.extension : "";
-    this.stem = posix.join(oldDirectoryOf(log, settings), posix.basename(log.slice(0, log.length - this.ending.length)));
+    this.stem = posix.join(
+      oldDirectoryOf(log, settings),
+      posix.basename(log.slice(0, log.length - this.ending.length)),
+    );
     this.dateFormat = settings.dateFormat ?? (settings.every === "hour" ? "-%Y%m%d%H" : "-%Y%m%d");
   }
 
