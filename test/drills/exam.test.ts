@@ -19,7 +19,7 @@ const exam = (...args: string[]): string => {
 describe.skipIf(!existsSync(program))("an exam (npm run build)", { timeout: 180_000 }, () => {
   it("is passed by the reference solutions", () => {
     expect(exam("--level", "1", "--topic", "set-up", "--solution", "reference")).toMatch(
-      /Task 1 of 1, 100 %: The first key[^]*\n100 of 100, counts 100 % {2}The first key\n\nPassed: 100 %; 66 % pass.\n\(status 0\)$/,
+      /Task 1 of 1 \(weight 100%\): Read, write and delete keys[^]*\n100 of 100, weight 100% {2}Read, write and delete keys\n\nPassed: 100% \(pass mark: 66%\)\.\n\(status 0\)$/,
     );
   });
 
@@ -27,7 +27,7 @@ describe.skipIf(!existsSync(program))("an exam (npm run build)", { timeout: 180_
     expect(exam("--level", "1", "--topic", "security", "--solution", "reference")).toBe(
       "no drill on security has a level of 1 or below\n(status 1)",
     );
-    expect(exam("--topic", "cooking")).toContain("--topic is one of set-up, backup");
-    expect(exam()).toMatch(/^an exam is written in a terminal/);
+    expect(exam("--topic", "cooking")).toContain("--topic must be one of set-up, backup");
+    expect(exam()).toMatch(/^an exam needs a terminal/);
   });
 });

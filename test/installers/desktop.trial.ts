@@ -121,7 +121,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     onTestFinished(() => shipped.close());
     const { page } = shipped;
     page.setDefaultTimeout(90_000);
-    await page.getByTestId("sentence").getByText("1 of 1 member serves.").waitFor();
+    await page.getByTestId("sentence").getByText("1 of 1 member serving.").waitFor();
     await page.getByTestId("terminal-input-m1").focus();
     await page.keyboard.type("etcdctl put a 1\n");
     // a moment later the line is there twice: drawn, and for screen readers

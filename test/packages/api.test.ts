@@ -83,11 +83,11 @@ describe.skipIf(!isBuilt)(`a cluster for tests${needs}`, () => {
   });
 
   it("rejects an unknown member by name", async () => {
-    await expect((await start({ members: 1 })).kill("m2")).rejects.toThrow("no host is called m2");
+    await expect((await start({ members: 1 })).kill("m2")).rejects.toThrow("unknown host m2");
   });
 
   it("rejects an invalid cluster size", async () => {
-    await expect(start({ members: 10 })).rejects.toThrow("a lab has 1 to 9 hosts");
+    await expect(start({ members: 10 })).rejects.toThrow("a lab must have 1 to 9 hosts");
   });
 
   it("stops when its process is killed, and the next cluster removes the leftover files", async () => {

@@ -124,7 +124,7 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
       ["fault list | cut -f1; ssh m3 systemctl is-enabled etcd", "flipped-bit:m3:1", "data-deleted:m3:2", "disabled"],
       [
         "fault undo data-deleted:m3:2 > /dev/null; fault undo flipped-bit:m3:1; ssh m3 bbolt check /var/lib/etcd/member/snap/db",
-        "nothing is broken",
+        "no active faults",
         "OK",
       ],
       [`ssh m3 systemctl start etcd; ${ALL_HEALTHY}`, ...Array<string>(3).fill(" 2517056282, 53")],
@@ -185,7 +185,7 @@ describe.skipIf(missing.length > 0)(`data stored by e31a59f8${needs}`, { timeout
 
   it("lab archives", async () => {
     expect(await inLab(await imported("secure"), `${SECURE}; ${ALL_HEALTHY}`)).toBe(
-      `${SECURE_SAYS}nothing is broken\n${" 572247963, 2\n".repeat(3)}`,
+      `${SECURE_SAYS}no active faults\n${" 572247963, 2\n".repeat(3)}`,
     );
     expect((await inLab(await imported("ha"), HA)).split("\n")).toEqual(HA_SAYS);
   });

@@ -495,7 +495,7 @@ describe.skipIf(!isBuilt(realCfssl) || !hasOpenssl)(
       expect(await ours("cfssl gencrl - ca.pem ca-key.pem", "7F3A\n")).toEqual({
         code: 1,
         out: "",
-        err: '"7F3A" is no serial number: write it in decimal, as certinfo does\n',
+        err: '"7F3A" is not a serial number: write it in decimal, as certinfo prints it\n',
       });
     });
 

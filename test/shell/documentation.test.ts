@@ -81,7 +81,7 @@ const pages: Readonly<Record<string, readonly PastedCommand[]>> = {
       "",
     ],
     ...["m1", "m2", "m3"].map((name) => [name, restore(name), "restored snapshot"] as const),
-    ...["m1", "m2", "m3"].map((name) => [name, start(name), "etcd listens on addresses"] as const),
+    ...["m1", "m2", "m3"].map((name) => [name, start(name), "etcd requires IP addresses"] as const),
     ["m2", "etcdctl get /registry/pods/default/web", "before", "eventually"],
     ["m3", "etcdctl endpoint health --cluster", /(.*is healthy.*\n){3}/, "eventually"],
   ],

@@ -143,7 +143,7 @@ inLab("on a kubeadm host", { voters: 1, flavour: "kubeadm", tls: true, kubernete
     await soon("kubectl logs deploy/d", /nginx[^]*Found 2 pods, using pod\/d-/);
     await soon("kubectl -n kube-system logs -l component=etcd --tail=1 | wc -l", /^1$/m);
     await says("kubectl logs deploy/none", 'deployments.apps "none" not found in namespace "default"');
-    await says("kubectl exec deploy/d -- true", /pod d-\S+ is pretended/);
+    await says("kubectl exec deploy/d -- true", /pod d-\S+ is simulated/);
   });
 
   it("kubectl cp needs tar, which etcd's image lacks", async () => {

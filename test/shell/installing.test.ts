@@ -53,7 +53,7 @@ describe.skipIf(missing.length > 0)(`packages${needs}`, { timeout: 90_000 }, () 
       code: 0,
       out: `Rules updated\nStatus: inactive\nQuorum Lab\n${installed} m2, http://localhost:2380\netcd\n1\n2\netcd is already the newest version.\n`,
     });
-    expect(err).toContain("lab: passed over, as nothing in a lab needs them: socat\n");
+    expect(err).toContain("lab: skipped packages that the lab does not need: socat\n");
   });
 
   it.skipIf(!existsSync(DEBIANS))("its unit has only lines that Debian's has (needs etcd-server)", async () => {

@@ -93,7 +93,7 @@ describe.skipIf(missing.length > 0)(
         ],
         ["m2", "for host in m2 m3; do ssh $host crictl ps --name etcd -q; done | wc -l", /^0$/m, "eventually"],
         ...["m1", "m2", "m3"].map((name) => [name, restore(name), "restored snapshot"] as const),
-        ...["m1", "m2", "m3"].map((name) => [name, start(name), "etcd listens on addresses"] as const),
+        ...["m1", "m2", "m3"].map((name) => [name, start(name), "etcd requires IP addresses"] as const),
         ["m2", "etcdctl get /registry/some/thing", "before", "eventually"],
         ["m3", "etcdctl endpoint health --cluster", /(.*is healthy.*\n){3}/, "eventually"],
         // The API servers find the restored cluster at the old endpoints.

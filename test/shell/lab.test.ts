@@ -240,9 +240,9 @@ describe.skipIf(missing.length > 0)(`a lab on real members${needs}`, { timeout: 
     await expect
       .poll(why, WAIT)
       .toEqual([
-        `campaign: asks for votes: ${old.host} has told it to`,
-        expect.stringMatching(/^hands-over: hands leadership to /),
-        "stopping: stops",
+        `campaign: started an election (leadership transfer from ${old.host})`,
+        expect.stringMatching(/^hands-over: started a leadership transfer to /),
+        "stopping: is shutting down",
       ]);
   });
 

@@ -75,7 +75,7 @@ describe.skipIf(missing.length > 0)(`the lab process${needs}`, () => {
         child.kill("SIGTERM");
       }
       const { code, err } = await finished;
-      expect([code, err.match(/a fault of Quorum Lab itself/g)?.length]).toEqual([1, 2]);
+      expect([code, err.match(/quorum-lab: internal error/g)?.length]).toEqual([1, 2]);
     },
   );
   it("leaves no member running after kill -9", { timeout: TIMEOUT }, async () => {

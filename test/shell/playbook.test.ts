@@ -62,7 +62,7 @@ etcdctl endpoint health --cluster | grep -c 'is healthy'
       "**",
       "--cacert",
       "4001",
-      "snapshot.db leads to it",
+      "linked as snapshot.db",
       "same restore on m2 and m3",
       "daemon-reload",
       "kube-apiserver start",

@@ -49,7 +49,7 @@ describe.skipIf(missing.length > 0)(`labs on the command line${needs}`, { timeou
       `systemctl is-active etcd; systemctl start etcd; systemctl stop etcd; ${undo}; echo $?; fault list | cut -f1
       rm -r /var/lib/etcd; ${undo}; systemctl start etcd; etcdctl get precious --print-value-only`,
     );
-    expect(out).toBe("inactive\n1\ndata-deleted:m1:1\nnothing is broken\ndata\n");
+    expect(out).toBe("inactive\n1\ndata-deleted:m1:1\nno active faults\ndata\n");
     expect(err).toMatch(/^fault: data-deleted:m1:1 cannot be undone: \/var\/lib\/etcd holds new data .*\n$/);
   });
 

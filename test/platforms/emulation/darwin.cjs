@@ -3,7 +3,7 @@
  */
 const fs = require("node:fs");
 const { Server, Socket } = require("node:net");
-const { disguise, failure, locked, wrap } = require("./disguise.cjs");
+const { emulate, failure, locked, wrap } = require("./common.cjs");
 
 const O_SHLOCK = 0x10;
 const O_EXLOCK = 0x20;
@@ -36,4 +36,4 @@ wrap(Socket.prototype, "connect", function (connect, ...args) {
   return this;
 });
 
-disguise("darwin", __filename);
+emulate("darwin", __filename);

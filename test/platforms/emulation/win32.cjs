@@ -5,7 +5,7 @@
 const { ChildProcess } = require("node:child_process");
 const fs = require("node:fs");
 const { Server } = require("node:net");
-const { disguise, failure, guard, locked, real, wrap } = require("./disguise.cjs");
+const { emulate, failure, guard, locked, real, wrap } = require("./common.cjs");
 
 guard(["symlink"], () => "EPERM");
 
@@ -85,4 +85,4 @@ wrap(process, "kill", (kill, pid, signal = "SIGTERM") => {
   return pid === process.pid ? process.exit(1) : kill(pid, "SIGKILL");
 });
 
-disguise("win32", __filename);
+emulate("win32", __filename);

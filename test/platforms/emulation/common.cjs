@@ -56,7 +56,7 @@ function locked(fd, how, code) {
 }
 
 /** Hides /proc and Linux programs, and preloads the same emulation in every Node child process. */
-function disguise(platform, emulation) {
+function emulate(platform, emulation) {
   guard(["open", "readFile", "readdir", "readlink"], (path) => String(path).startsWith("/proc/") && "ENOENT");
   for (const name of ["spawn", "spawnSync"]) {
     wrap(childProcess, name, (call, program, args, options) =>
@@ -69,4 +69,4 @@ function disguise(platform, emulation) {
   syncBuiltinESMExports();
 }
 
-module.exports = { disguise, failure, guard, locked, real, wrap };
+module.exports = { emulate, failure, guard, locked, real, wrap };
