@@ -11,6 +11,7 @@ import type { ApiserverService } from "./apiserver/apiserver-service.ts";
 import type { HostApiservers } from "./apiserver/host-apiservers.ts";
 import { ELECTED_PORTS, type ElectedName, ElectedComponent } from "./control-plane/elected-component.ts";
 import type { FileTree, HostTree } from "./files/host-tree.ts";
+import { isBuiltInProgram, isInstalled } from "./files/installed-programs.ts";
 import type { StartInContainer } from "./kubelet/container-runtime.ts";
 import type { KubeadmHost } from "./kubelet/kubeadm-host.ts";
 import { KUBELET_PORT } from "./kubelet/kubelet-server.ts";
@@ -48,8 +49,6 @@ interface StarterOptions {
   ) => RunningService;
 }
 
-const PROGRAM_FILES = /\/(etcd|kube-(apiserver|scheduler|controller-manager|proxy)|kubelet|containerd)$/;
-
 export class ProgramStarter {
   constructor(
     private readonly host: StartingHost,
@@ -65,14 +64,7 @@ export class ProgramStarter {
     how: StartedAs,
   ): RunningService | undefined {
     const path = command[0] ?? "";
-    // Programs in /usr/bin are built into every host. Elsewhere they are files, which may have been deleted.
-    if (
-      path.startsWith("/") &&
-      !path.startsWith("/usr/bin/") &&
-      PROGRAM_FILES.test(path) &&
-      !existsSync(this.host.files.real(path))
-    )
-      return undefined;
+    if (isBuiltInProgram(path) && !isInstalled(this.host.files, path)) return undefined;
     switch (path.split("/").at(-1)) {
       case "etcd":
         return this.options.startEtcd(command, environment, cwd, toJournal(log), this.host.files, how.user);

@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { componentFlags, StartupError } from "../../hosts/control-plane/flags.ts";
 import type { FileTree } from "../../hosts/files/host-tree.ts";
+import { isInstalled } from "../../hosts/files/installed-programs.ts";
 import { kubeletSettings, toleratesSwap } from "../../hosts/kubelet/settings.ts";
 import { listedSwaps } from "../../userland/kernel/settings.ts";
 import type { ServiceManager } from "../../hosts/units/service-manager.ts";
@@ -31,7 +32,7 @@ export function kubeletBootProblem(
     else if (!optional) return `the kubelet would not start, because its unit needs ${path}`;
   }
   const [program = "", ...args] = expandWords(unit.command, environment);
-  if (program.startsWith("/") && program !== "/usr/bin/kubelet" && !existsSync(files.real(program)))
+  if (program.startsWith("/") && !isInstalled(files, program))
     return `the kubelet would not start, because its unit runs ${program}, which does not exist`;
   try {
     // the swap that is on now does not survive the reboot
