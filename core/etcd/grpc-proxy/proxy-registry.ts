@@ -24,8 +24,6 @@ import type { UpstreamWatches } from "./upstream-watches.ts";
 
 /** At most one attempt a second, as in etcd. */
 const RETRY_MS = 1000;
-/** The longest delay that setTimeout supports. A lease's TTL can exceed it. */
-const TIMER_MS_MAX = 2_147_483_647;
 
 export interface Registration {
   readonly prefix: string;
@@ -117,12 +115,12 @@ export class ProxyRegistry {
     }
     this.log.info("registered session with lease", { addr: address, "lease-ttl": ttlSeconds });
     for (let expiresAt = performance.now() + ttl * 1000; ;) {
-      await pause(Math.min((ttl * 1000) / 3, TIMER_MS_MAX), signal);
+      await pause((ttl * 1000) / 3, signal);
       if (signal.aborted) return;
       const leftMs = Math.max(0, expiresAt - performance.now());
       const renewed = await Promise.race([
         this.keepAlives.renew(lease).catch(() => undefined), // retried until the lease expires
-        pause(Math.min(leftMs, TIMER_MS_MAX), signal).then(() => "late" as const),
+        pause(leftMs, signal).then(() => "late" as const),
       ]);
       if (signal.aborted) return;
       if (renewed !== undefined && renewed !== "late" && renewed.TTL > 0)
