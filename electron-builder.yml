@@ -1,4 +1,4 @@
-# What is packed for people: the main process in the archive, all else beside it as it lies in dist. `npm run installers` reads this.
+# Configuration of `npm run installers`: the main process goes in the asar archive, and the rest of dist next to it.
 appId: io.quorumlab.app
 productName: Quorum Lab
 copyright: Apache-2.0
@@ -9,7 +9,7 @@ directories:
 icon: resources/installers/icon.svg
 asar: true
 npmRebuild: false
-# The app looks for no updates.
+# The app does not check for updates.
 publish: null
 afterPack: tools/installers/commands.mjs
 # Everything of node_modules is bundled into dist.
@@ -19,7 +19,7 @@ files:
   - dist/electron/preload.cjs
   - package.json
   - "!node_modules/**"
-# Commands and what a lab's hosts run are processes of their own, started by path. Code caches would not fit Electron's V8.
+# Commands and a lab's servers are separate processes, started by path. Code caches would not fit Electron's V8.
 extraResources:
   - from: dist
     to: .
@@ -56,7 +56,7 @@ mac:
   category: public.app-category.developer-tools
   # Required by Electron 44 and later.
   minimumSystemVersion: "13.0"
-  # Signed ad hoc, which Apple's processors ask for at the least.
+  # Signed ad hoc, which Apple silicon requires.
   identity: "-"
   hardenedRuntime: false
   fileAssociations:

@@ -19,9 +19,9 @@ export default tseslint.config(
       // svelte-check and TypeScript know which names there are
       "no-undef": "off",
       "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_", varsIgnorePattern: "^_" }],
-      // a Map or Set in a store is a plain index that is replaced or read as a whole; reactivity hangs on the $state around it
+      // a Map or Set in a store is a plain index that is replaced or read as a whole; reactivity depends on the $state around it
       "svelte/prefer-svelte-reactivity": "off",
-      // a terminal speaks in control characters; a private rune is read by the template
+      // terminal code matches control characters; a private rune is read by the template
       "no-control-regex": "off",
       "no-unused-private-class-members": "off",
     },

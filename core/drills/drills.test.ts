@@ -607,7 +607,7 @@ describe("checks", () => {
       passed: true,
     });
   });
-  it("see values that lie in the open, and those of an old key", async () => {
+  it("detect unencrypted values, and values encrypted with an old key", async () => {
     const kv = (key: string, value: string) => ({
       key: Buffer.from(key),
       value: Buffer.from(value),

@@ -124,7 +124,7 @@ describe("certificates of a lab that is opened", () => {
     },
   );
 
-  it("lie beside the new ones as they were, and the host's journal has a line about it", async () => {
+  it("are kept unchanged next to the new ones, and the host's journal reports it", async () => {
     await openAndClose("lab", 0);
     const folder = join(base, "lab/hosts/m1/etc/etcd/pki");
     const before = readFileSync(join(folder, "server.crt"), "utf8");

@@ -1,4 +1,5 @@
 /** Compares IDs, the members bucket and the v2 store in .snap files with real etcd's. */
+import { idHex } from "../../core/base/proto/id-hex.ts";
 import { mkdtemp, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,7 +9,7 @@ import { Cluster } from "../../core/etcd/membership/cluster.ts";
 import { computeClusterId, computeMemberId } from "../../core/etcd/membership/ids.ts";
 import { bootstrapMembers, parseInitialCluster } from "../../core/etcd/membership/initial-cluster.ts";
 import { parseGoJson } from "../../core/etcd/membership/go-json.ts";
-import { decodeMember, encodeMember, formatId } from "../../core/etcd/membership/member.ts";
+import { decodeMember, encodeMember } from "../../core/etcd/membership/member.ts";
 import { decodeV2Snapshot, encodeV2Snapshot } from "../../core/etcd/membership/v2-snapshot.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
 import { nodeDisk } from "../../core/base/platform/node/disk.ts";
@@ -48,7 +49,7 @@ describe.skipIf(!hasEtcd())(
           .split("\n")
           .flatMap((line) => (line === "" ? [] : [line.split(", ")[0]!]))
           .sort(),
-      ).toEqual(members.map((member) => formatId(member.id)).sort());
+      ).toEqual(members.map((member) => idHex(member.id)).sort());
       const { header } = await etcds[0]!.call<{ header: { cluster_id: string } }>("cluster/member/list", {});
       expect(BigInt(header.cluster_id)).toBe(computeClusterId(members.map((member) => member.id)));
 

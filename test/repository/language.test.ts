@@ -35,8 +35,9 @@ const IN_NAMES = {
   "scenes?": "scenario",
   "tells?|told": "report",
 };
-/** Released keys and stored values, which must stay as they are. */
-const ALLOWED: Record<string, readonly string[]> = {};
+/** Released keys and stored values, which cannot change. */
+const RELEASED =
+  /mendedAt|"mended"|\bmended(?=:| and fixed)|quorum-lab\/pretended|\{\{folder\}\}|`folder`|\bfolder:|id: folder|cause: \[.*\]/g;
 
 /** `stepQueue`, `step-queue` and `STEP_QUEUE` all become "step queue". */
 const toWords = (text: string): string =>
@@ -46,11 +47,9 @@ const toWords = (text: string): string =>
     .toLowerCase();
 
 function violations(rules: Record<string, string>, place: string, text: string): string[] {
-  const words = toWords(text);
+  const words = toWords(text.replace(RELEASED, ""));
   return Object.entries(rules).flatMap(([pattern, term]) =>
-    [...words.matchAll(new RegExp(`\\b(${pattern})\\b`, "g"))]
-      .filter(([found]) => !ALLOWED[place]?.includes(found))
-      .map(([found]) => `${place}: "${found}" (use: ${term})`),
+    [...words.matchAll(new RegExp(`\\b(${pattern})\\b`, "g"))].map(([found]) => `${place}: "${found}" (use: ${term})`),
   );
 }
 

@@ -35,7 +35,6 @@ export interface ConfChangeContext {
 }
 
 /** The name under which the etcd programs import `idHex`. */
-export { idHex as formatId };
 
 /** A member as Go's %+v prints it, in logs and errors. */
 export function formatMember({ id, peerUrls, isLearner, name, clientUrls }: Member): string {

@@ -443,7 +443,7 @@ describe("faults", () => {
     ]);
   });
 
-  it("the mail room holds what it wants until it is let go", async () => {
+  it("the step queue holds messages until they are released", async () => {
     const held: (() => void)[] = [];
     const [one, two] = await start(2, {
       stepQueue: { hold: (message, deliver) => message.type === MessageType.MsgApp && held.push(deliver) > 0 },

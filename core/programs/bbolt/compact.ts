@@ -18,7 +18,7 @@ interface Item {
 function* itemsOf(bucket: Bucket, within: readonly Buffer[] = []): Iterable<Item> {
   for (const { key, value, isBucket } of bucket.entries()) {
     const nested = isBucket ? bucket.bucket(key) : undefined;
-    if (isBucket && nested === undefined) throw failure(`bucket ${key.toString("hex")} is not where its name belongs`);
+    if (isBucket && nested === undefined) throw failure(`bucket ${key.toString("hex")} is out of key order`);
     yield { within, key, content: nested ?? value };
     if (nested !== undefined) yield* itemsOf(nested, [...within, key]);
   }

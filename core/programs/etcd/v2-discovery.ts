@@ -8,7 +8,7 @@ import { posix } from "node:path";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { InitialClusterError, parseInitialCluster } from "../../etcd/membership/initial-cluster.ts";
-import { formatId } from "../../etcd/membership/member.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import type { ZapLog } from "./log.ts";
 import {
   NODE_EXISTS,
@@ -91,7 +91,7 @@ export class V2Discovery {
    * @throws V2DiscoveryRefused, V2KeyError, V2Unreachable while the member itself is written down
    */
   async join(id: bigint, self: string): Promise<string> {
-    const own = posix.join("/", this.token, formatId(id));
+    const own = posix.join("/", this.token, idHex(id));
     // a full cluster is not registered with at all
     await this.look(own);
     await this.register(own, self);

@@ -7,7 +7,7 @@
 import type { Client, ClientStream } from "../../etcd/client/index.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { parseInitialCluster } from "../../etcd/membership/initial-cluster.ts";
-import { formatId } from "../../etcd/membership/member.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
 import { type KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import {
   AuthService,
@@ -70,7 +70,7 @@ export class V3Discovery {
    */
   async join(id: bigint, self: string): Promise<string> {
     try {
-      const cluster = await this.joinCluster(`${this.membersPrefix}/${formatId(id)}`, self);
+      const cluster = await this.joinCluster(`${this.membersPrefix}/${idHex(id)}`, self);
       this.log.info("discovery joined cluster successfully", { cluster });
       return cluster;
     } catch (error) {

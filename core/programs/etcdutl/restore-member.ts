@@ -3,13 +3,14 @@
  * etcdutl/snapshot/v3_snapshot.go). The database is copied without its digest and given the new membership. The WAL and
  * the .snap file describe a cluster whose members were all added at bootstrap.
  */
+import { idHex } from "../../base/proto/id-hex.ts";
 import { createHash } from "node:crypto";
 import { join } from "node:path";
 import { openBackend } from "../../etcd/backend/open-backend.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import { clearMembers, saveMember } from "../../etcd/membership/cluster-records.ts";
 import { computeClusterId } from "../../etcd/membership/ids.ts";
-import { encodeMember, formatId, type Member } from "../../etcd/membership/member.ts";
+import { encodeMember, type Member } from "../../etcd/membership/member.ts";
 import { encodeV2Snapshot } from "../../etcd/membership/v2-snapshot.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -202,9 +203,9 @@ export async function restoreMember(disk: Disk, clock: Clock, plan: RestorePlan,
   await rewriteDatabase(disk, clock, plan, database, say);
   for (const member of plan.members) {
     say("added member", {
-      "cluster-id": formatId(computeClusterId(plan.members.map((one) => one.id))),
+      "cluster-id": idHex(computeClusterId(plan.members.map((one) => one.id))),
       "local-member-id": "0",
-      "added-peer-id": formatId(member.id),
+      "added-peer-id": idHex(member.id),
       "added-peer-peer-urls": member.peerUrls,
       "added-peer-is-learner": false,
     });

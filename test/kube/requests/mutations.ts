@@ -1,5 +1,5 @@
 /** Mutations of a manifest in which one field is omitted, empty, duplicated or mistyped. */
-import { isMap, sameJson } from "../../../core/kubernetes/server/objects/kube-object.ts";
+import { isPlainObject, sameJson } from "../../../core/kubernetes/server/objects/kube-object.ts";
 import type { Manifest } from "./api-request.ts";
 
 export interface Mutation {
@@ -86,7 +86,7 @@ export function mutationsOf(object: Manifest): Mutation[] {
 
 /** The merge patch that makes one of the other. */
 export function patchBetween(before: unknown, after: unknown): unknown {
-  if (!isMap(before) || !isMap(after)) return after ?? null;
+  if (!isPlainObject(before) || !isPlainObject(after)) return after ?? null;
   const names = Object.keys({ ...before, ...after }).filter((name) => !sameJson(before[name], after[name]));
   return Object.fromEntries(names.map((name) => [name, patchBetween(before[name], after[name])]));
 }

@@ -2,7 +2,7 @@
 import { parse } from "yaml";
 import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 import { parseEncryptionConfig } from "../../../kubernetes/server/storage/encryption-config.ts";
-import { isMap, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import { isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { hostPathOf, mountsOf } from "../containers.ts";
 import type { CheckKind } from "../kind.ts";
 import { changedSince, flagValues, processOf } from "../processes.ts";
@@ -11,7 +11,7 @@ import { bad, type Evaluate, good } from "../verdict.ts";
 function keysIn(config: unknown): unknown[] {
   return listAt(config, "resources")
     .flatMap((rule) => listAt(rule, "providers"))
-    .flatMap((provider) => (isMap(provider) ? Object.values(provider) : []))
+    .flatMap((provider) => (isPlainObject(provider) ? Object.values(provider) : []))
     .flatMap((settings) => listAt(settings, "keys"));
 }
 

@@ -16,7 +16,7 @@ function room(): { room: MemberStepQueue; told: string[]; done: string[]; send: 
   return { room: stepped, told, done, send };
 }
 
-describe("the mail room of step mode", () => {
+describe("the step queue", () => {
   it("lets everything pass until it is told to step", () => {
     const { send, told } = room();
     expect(send(1)).toBe(false);

@@ -2,7 +2,7 @@
 import { isPlainObject } from "../../../base/proto/plain-object.ts";
 import { isNumeric } from "../../schema/json-text.ts";
 
-export { isPlainObject, isPlainObject as isMap };
+export { isPlainObject };
 
 export type JsonMap = Record<string, unknown>;
 
