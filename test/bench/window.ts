@@ -96,7 +96,7 @@ async function underLoad(figures: Figures, page: Page, endpoint: string): Promis
  * second.
  */
 const NOTE_LED = `new MutationObserver((_, observer) => {
-  if (!/leads term/.test(document.body?.textContent ?? "")) return;
+  if (!/is leader in term/.test(document.body?.textContent ?? "")) return;
   observer.disconnect();
   requestAnimationFrame(() => setTimeout(() => (window.ledAt = Date.now())));
 }).observe(document, { subtree: true, childList: true, characterData: true });`;
@@ -130,7 +130,7 @@ export async function windowFigures(figures: Figures): Promise<void> {
     const url = /Quorum Lab: (\S+)/.exec(output)![1]!;
     await page.goto(url);
     await page
-      .getByText(/leads term/)
+      .getByText(/is leader in term/)
       .first()
       .waitFor({ timeout: 30_000 });
     const painted = (await page.evaluate<number>("window.ledAt")) - started;

@@ -35,8 +35,8 @@ export class CrashProgram {
   static async make(): Promise<CrashProgram> {
     const { bundleScript } = (await tool("bundle.mjs")) as Bundles;
     const { launcherText } = (await tool("launcher.mjs")) as Launchers;
-    const { text: script } = await bundleScript("mortal-etcd", { entryPoints: [join(here, "mortal-etcd.ts")] });
-    const parent = join(project, "node_modules", ".cache", "mortal-etcd");
+    const { text: script } = await bundleScript("crash-etcd", { entryPoints: [join(here, "crash-etcd.ts")] });
+    const parent = join(project, "node_modules", ".cache", "crash-etcd");
     const program = new CrashProgram(join(parent, createHash("sha256").update(script).digest("hex").slice(0, 16)));
     if (existsSync(program.folder)) return program;
     mkdirSync(parent, { recursive: true });

@@ -241,10 +241,10 @@ END
     await hosts.lab.execute("fault.part", { host: first, part: "kube-scheduler" });
     await expect.poll(() => leaderOf("kube-scheduler") ?? first, WAIT).not.toBe(first);
     await expect
-      .poll(() => whyOf(/scheduler has failed with exit code 1: .*unknown flag/), WAIT)
-      .toEqual([`${first}: the scheduler of ${first} has a wrong setting`]);
-    expect(whyOf(/scheduler has taken the lease/).at(-1)).toBe(
-      `${first}: the scheduler of ${first} has a wrong setting`,
+      .poll(() => whyOf(/scheduler failed with exit code 1: .*unknown flag/), WAIT)
+      .toEqual([`${first}: the scheduler on ${first} is misconfigured`]);
+    expect(whyOf(/scheduler acquired the leader lease/).at(-1)).toBe(
+      `${first}: the scheduler on ${first} is misconfigured`,
     );
     hosts.lab.faults.heal();
     await expect
@@ -290,8 +290,8 @@ END
       typed(`kubectl --kubeconfig /etc/kubernetes/admin.conf ${words}`, left);
     await expect.poll(() => kubectl("scale deployment web --replicas 3"), WAIT).toBe("deployment.apps/web scaled\n");
     await expect.poll(() => kubectl("get deployment web -o jsonpath={.status.readyReplicas}"), WAIT).toBe("3");
-    expect(whyOf(/controller manager has taken the lease/)[0]).toMatch(
-      new RegExp(`^${lost}: the controller manager has `),
+    expect(whyOf(/controller manager acquired the leader lease/)[0]).toMatch(
+      new RegExp(`^${lost}: the controller manager (stopped|failed|lost the leader lease)`),
     );
   });
 

@@ -449,7 +449,7 @@ describe
         ),
       ).toContain(unknown);
       expect(await refused("-n", "shop", "exec", "single", "--", "ls")).toContain(
-        "pod single is pretended on node m1: no container of it runs",
+        "pod single is simulated on node m1: its containers do not run",
       );
     });
 
@@ -470,7 +470,7 @@ describe
         );
         await comesTo("looks", ".status.ephemeralContainerStatuses[0].name", "pod", "single");
         expect(await refused("-n", "shop", "port-forward", "single", ":80")).toContain(
-          "there is nothing for portforward to reach",
+          "so portforward is not available",
         );
       },
     );

@@ -61,6 +61,6 @@ it("a member does not start on another member's database, as left by an interrup
     await member.start(`m1=${member.peerUrl}`, "new");
     expect(await member.ended()).toBe(2);
     expect(member.lastOutput).toMatch(/^panic: failed to update; member unknown/m);
-    expect(member.lastOutput).toContain("Restore it again into an empty folder");
+    expect(member.lastOutput).toContain("Restore the snapshot again into an empty directory");
   }
 });

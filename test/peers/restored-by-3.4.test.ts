@@ -62,7 +62,7 @@ describe.skipIf(!havePeers || realMinor !== "3.4")(`restored by etcdctl 3.4 (${n
       expect(await stranger.ended()).toBe(2);
       expect(stranger.output).toMatch(/^panic: failed to update; member unknown/m);
       if (program.real !== false) return;
-      expect(stranger.output).toContain(`The database in ${stranger.dataDir} is another cluster's`);
+      expect(stranger.output).toContain(`The database in ${stranger.dataDir} belongs to another cluster`);
       expect(stranger.output).toContain("etcdutl snapshot restore");
       expect(stranger.output).not.toContain("Warning:");
     });

@@ -154,7 +154,7 @@ describe.skipIf(!isBuilt(release))(`the files of a member of ${release.version} 
     expect((await real("check", at("broken.db"))).code).toBe(2);
     expect(await runProgram(bbolt, ["check", at("broken.db")])).toMatchObject({
       code: 1,
-      stdout: `${at("broken.db")} at offset ${id * PAGE}: page ${id} carries another page's number: expected ${id}, found 0\n1 errors found\n`,
+      stdout: `${at("broken.db")} at offset ${id * PAGE}: page ${id} has the wrong page ID: expected ${id}, found 0\n1 errors found\n`,
     });
     const { stdout, stderr } = await runProgram(etcdDumpDb, ["scan-keys", at("broken.db"), "0"]);
     expect(new Set(stdout.match(/key "k\d+"/g)).size).toBe(160);

@@ -136,7 +136,7 @@ function oddMember(minor: EtcdMinor, release?: Release): void {
 
   if (release === undefined)
     it("says what a flag is called in 3.7", () => {
-      expect(logged("flags that etcd 3.7 no longer has")).toMatchObject({
+      expect(logged("these flags were removed in etcd 3.7")).toMatchObject({
         "--experimental-initial-corrupt-check": "--feature-gates=InitialCorruptCheck=true",
       });
     });
