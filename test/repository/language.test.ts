@@ -54,7 +54,7 @@ function violations(rules: Record<string, string>, place: string, text: string):
 }
 
 it("finds a word in every spelling, and not inside another word", () => {
-  expect(violations(ANYWHERE, "a", "healOf, PRETENDED_PODS, mail-room; recommended, applies in")).toHaveLength(3);
+  expect(violations(ANYWHERE, "a", "mendOf, PRETENDED_PODS, mail-room; recommended, applies in")).toHaveLength(3);
 });
 
 describe.skipIf(!isCheckout)("standard terms (needs a git checkout)", () => {
