@@ -212,7 +212,7 @@ export const kubernetesText = {
   events: (n: number) => `plus ${plural(n, "Event")}`,
   ownRequests: "Direct requests",
   revisionTitle: "The etcd revision created by this write",
-  pretended: "simulated",
+  simulated: "simulated",
   simulatedKubelet:
     "This kubelet reports containers as running, but pulls no image and runs nothing. Everything else here is real.",
   moreFollowed: "Some effects are not shown.",

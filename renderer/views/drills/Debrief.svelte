@@ -42,7 +42,7 @@
       <button class="btn" disabled={busy || !lab.online} data-testid="drill-again" onclick={() => again(drill.seed)}>
         {t.again}
       </button>
-      <button class="btn" disabled={busy || !lab.online} onclick={() => again(0)}>{t.anew}</button>
+      <button class="btn" disabled={busy || !lab.online} onclick={() => again(0)}>{t.newSeed}</button>
       <button class="btn main" disabled={busy} data-testid="drill-leave" onclick={() => (drills.leaving = true)}>
         {t.leave}
       </button>
@@ -94,7 +94,7 @@
           <th scope="col">{t.fault.text}</th><th scope="col">{t.fault.at}</th><th scope="col">{t.fault.found}</th><th
             scope="col"
           >
-            {t.fault.mended}
+            {t.fault.fixed}
           </th>
         </tr>
       </thead>

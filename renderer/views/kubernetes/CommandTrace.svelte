@@ -47,7 +47,7 @@
             class="badge"
             title={t.simulatedKubelet}
           >
-            {t.pretended}
+            {t.simulated}
           </span>{/if}
         <span class="grow"></span>
         <span class="mono faint micro nowrap">+{t.after(one.request.at - begin)}</span>

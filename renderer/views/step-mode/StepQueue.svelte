@@ -54,7 +54,7 @@
   }
 </script>
 
-<section aria-label={t.title} data-testid="mail-room">
+<section aria-label={t.title} data-testid="step-queue">
   <div class="pane-head">
     <h2>{t.title}</h2>
     <span class="count" data-testid="mail-count">{t.waiting(letters.length)}</span>
