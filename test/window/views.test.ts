@@ -107,6 +107,8 @@ describe.skipIf(chromiumPath === undefined)(
 
     test("a write in the terminal appears in the Keys and Log views", async () => {
       await open();
+      // Newer entries would move the write's row in the Log view, or push it out of sight.
+      lab.freeze();
       await page.getByTestId("terminal-input-m1").focus();
       await page.keyboard.type("etcdctl put hello/world 1");
       await page.keyboard.press("Enter");
@@ -114,8 +116,6 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("keys-filter").fill("hello");
       await page.getByTestId("key-list").getByRole("option").filter({ hasText: "hello/world" }).click();
       await page.getByTestId("key-value").getByText("1", { exact: true }).waitFor();
-      // Newer entries would move that row while the browser clicks it.
-      lab.freeze();
       await page.getByTestId("view-log").click();
       await page.getByTestId("entry-list").getByRole("option").filter({ hasText: "hello/world" }).click();
       await page

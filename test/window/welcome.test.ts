@@ -155,7 +155,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         await page.reload();
         await step("Read it on another host");
         await click("rewind");
-        await shows("tour", "Viewing the past");
+        await shows("tour", "Not available while rewound");
         await click("go-live");
         await haveTyped("m2");
         await step("View its history, then delete it");
