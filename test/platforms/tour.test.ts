@@ -8,7 +8,10 @@ import { skipReason, Laptop, systems } from "./systems.ts";
 const tour = readFileSync(join(import.meta.dirname, "../../docs/tour.md"), "utf8");
 /** The commands in the first code block below a heading. */
 const linesOf = (heading: string): string[] =>
-  tour.split(`. ${heading}\n`)[1]!.split("```")[1]!.replaceAll("\\\n", "").trim().split("\n");
+  /```sh\n([^]*?)\n```/
+    .exec(tour.split(`### ${heading}\n`)[1]!)![1]!
+    .replaceAll("\\\n", "")
+    .split("\n");
 
 describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }) => {
   let laptop: Laptop;
@@ -34,8 +37,15 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
 
   it("writes the first keys and takes a backup", async () => {
     await lab.until("etcdctl put /color blue", "OK");
-    expect(await play("First keys")).toMatch(/^value1$[^]*^value1$[^]*^\/color$/m);
-    expect(await play("A backup")).toMatch(/Snapshot saved at snapshot\.db[^]*^[0-9a-f]+, \d+, \d+, /m);
+    expect(await play("1. Write and read a key")).toMatch(/^OK$[^]*^hello$[^]*^hello$[^]*^\/color$[^]*^\/greeting$/m);
+    const backup = await play("2. Back up the cluster");
+    expect(backup).toMatch(/Snapshot saved at backup\.db[^]*TOTAL KEYS/);
+    expect(backup).not.toContain("lab: ");
+  });
+
+  it("accepts the commands of older guides for keys and a backup", async () => {
+    expect(await play("Keys")).toMatch(/^value1$[^]*^value1$[^]*^\/color$/m);
+    expect(await play("Backup")).toMatch(/Snapshot saved at snapshot\.db[^]*^[0-9a-f]+, \d+, \d+, /m);
   });
 
   it("gives each host an address with the standard ports, and is reachable by external programs", async () => {
@@ -68,9 +78,17 @@ describe.skipIf(skipReason !== "").each(systems)("a lab on $name", ({ platform }
     await lab.until(`etcdctl --endpoints ${host}:2379 get /color`, "blue");
   });
 
-  it("restores the cluster after a disaster", async () => {
+  it("restores the cluster with etcdutl, without help from the lab", async () => {
+    await allServe();
+    const output = await play("4. Restore from the backup");
+    expect(output).toMatch(/^1$[^]*(started[^]*){3}^hello$/m);
+    expect(output).not.toContain("lab: ");
+    await allServe();
+  });
+
+  it("restores the cluster with the commands of older guides", async () => {
     await lab.until("etcdctl put /color red", "OK");
-    expect(await play("A disaster")).toMatch(/(started[^]*){3}/);
+    expect(await play("Restore")).toMatch(/(started[^]*){3}/);
     await allServe();
     await lab.until("etcdctl get /color", "blue");
   });

@@ -3,14 +3,14 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, type Plugin } from "esbuild";
-import type { Bug, OutsideBug } from "./bugs/bug.ts";
+import type { Bug, UnsimulatedBug } from "./bugs/bug.ts";
 import { withThresholds } from "./world/thresholds.ts";
 
 /** the project root, which is the working directory of the workers */
 export const project = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Returns the source with the bug patched in. @throws Error if the text to replace does not occur exactly once */
-export function withBug(path: string, source: string, { name, edits }: Bug | OutsideBug): string {
+export function withBug(path: string, source: string, { name, edits }: Bug | UnsimulatedBug): string {
   return edits
     .filter(({ file }) => path.endsWith(`/${file}`))
     .reduce((text, { file, from, to }) => {
@@ -21,7 +21,7 @@ export function withBug(path: string, source: string, { name, edits }: Bug | Out
 }
 
 /** @throws Error if the bug's patch no longer applies */
-export function checkBug(bug: Bug | OutsideBug): void {
+export function checkBug(bug: Bug | UnsimulatedBug): void {
   for (const { file } of bug.edits) withBug(join(project, file), readFileSync(join(project, file), "utf8"), bug);
 }
 
@@ -44,9 +44,9 @@ function plugin(bug: Bug | undefined): Plugin {
 export async function bundleWorker(bug?: Bug): Promise<string> {
   const directory = join(project, "node_modules", ".cache", "simulation");
   mkdirSync(directory, { recursive: true });
-  const outfile = join(directory, `player-${bug?.name ?? "whole"}-${process.pid}.mjs`);
+  const outfile = join(directory, `worker-${bug?.name ?? "whole"}-${process.pid}.mjs`);
   await build({
-    entryPoints: [join(project, "test", "simulation", "player.ts")],
+    entryPoints: [join(project, "test", "simulation", "worker.ts")],
     outfile,
     bundle: true,
     platform: "node",

@@ -1,7 +1,7 @@
 /** Lists the scenarios and the reintroduced bugs. Each is one file in its directory. */
 import { readdirSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import type { Bug, OutsideBug } from "./bugs/bug.ts";
+import type { Bug, UnsimulatedBug } from "./bugs/bug.ts";
 
 const filesOf = (directory: string, without: string): string[] =>
   readdirSync(fileURLToPath(new URL(directory, import.meta.url)))
@@ -9,11 +9,13 @@ const filesOf = (directory: string, without: string): string[] =>
     .map((name) => name.slice(0, -".ts".length))
     .sort();
 
-export const scenarioNames: readonly string[] = filesOf("scenarios", "scene.ts");
+export const scenarioNames: readonly string[] = filesOf("scenarios", "scenario.ts");
 export const bugNames: readonly string[] = filesOf("bugs", "bug.ts");
 
-export async function bugNamed(name: string): Promise<Bug | OutsideBug> {
-  const { bug } = (await import(`./bugs/${name}.ts`)) as { readonly bug: Omit<Bug, "name"> | Omit<OutsideBug, "name"> };
+export async function bugNamed(name: string): Promise<Bug | UnsimulatedBug> {
+  const { bug } = (await import(`./bugs/${name}.ts`)) as {
+    readonly bug: Omit<Bug, "name"> | Omit<UnsimulatedBug, "name">;
+  };
   return { name, ...bug };
 }
 

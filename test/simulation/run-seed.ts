@@ -1,7 +1,7 @@
 /** Runs one seed from start to finish. */
 import { Violation } from "./checkers/violation.ts";
 import { Recording } from "./recording.ts";
-import type { Scenario } from "./scenarios/scene.ts";
+import type { Scenario } from "./scenarios/scenario.ts";
 import { Simulation } from "./simulation.ts";
 
 export interface SeedOptions {
@@ -23,26 +23,26 @@ export interface Outcome {
   readonly digest: string;
 }
 
-export async function play(name: string, seed: number, options: SeedOptions = {}): Promise<Outcome> {
+export async function runSeed(name: string, seed: number, options: SeedOptions = {}): Promise<Outcome> {
   const { scenario } = (await import(`./scenarios/${name}.ts`)) as { readonly scenario: Scenario };
   const recording = options.record === undefined ? undefined : new Recording();
-  const stage = new Simulation(seed, { verbose: options.verbose === true, listener: recording });
-  recording?.begin(stage.world);
+  const sim = new Simulation(seed, { verbose: options.verbose === true, listener: recording });
+  recording?.begin(sim.world);
   let broken: Outcome["broken"];
   // an uncaught error would crash a real process
   const uncaught = (error: Error): void =>
-    stage.break(new Violation("no healthy member exits", `uncaught ${error.stack ?? error.message}`));
+    sim.break(new Violation("no healthy member exits", `uncaught ${error.stack ?? error.message}`));
   process.on("unhandledRejection", uncaught);
   process.on("uncaughtException", uncaught);
   try {
-    await scenario.play(stage);
-    await stage.finish();
+    await scenario.run(sim);
+    await sim.finish();
   } catch (error) {
     if (!(error instanceof Violation)) throw error;
     broken = { promise: error.promise, detail: error.detail };
-    stage.world.note(undefined, error.message);
+    sim.world.note(undefined, error.message);
   } finally {
-    await stage.world.end();
+    await sim.world.end();
     process.off("unhandledRejection", uncaught);
     process.off("uncaughtException", uncaught);
   }
@@ -51,7 +51,7 @@ export async function play(name: string, seed: number, options: SeedOptions = {}
     `${name} ${seed}`,
     broken === undefined ? "all invariants held" : `${broken.promise}: ${broken.detail}`,
   );
-  const { world, history } = stage;
+  const { world, history } = sim;
   return {
     scenario: name,
     seed,

@@ -5,7 +5,7 @@ import { bundleWorker, project } from "./bundle.ts";
 import type { Bug } from "./bugs/bug.ts";
 import { limitProcess } from "./limit.ts";
 import type { Outcome } from "./run-seed.ts";
-import type { SeedRequest } from "./player.ts";
+import type { SeedRequest } from "./worker.ts";
 
 export interface RunOptions {
   readonly processes: number;
@@ -42,7 +42,7 @@ export async function runSeeds(
   const left = seeds[Symbol.iterator]();
   let enough = false;
   const dead = new Set<ChildProcess>();
-  const playOne = (child: ChildProcess, seed: Seed): Promise<Outcome> =>
+  const runOne = (child: ChildProcess, seed: Seed): Promise<Outcome> =>
     new Promise((resolve) => {
       const over = (outcome: Outcome): void => {
         stopLimit();
@@ -65,7 +65,7 @@ export async function runSeeds(
     let child: ChildProcess | undefined;
     for (let next = left.next(); next.done !== true && !enough; next = left.next()) {
       if (child === undefined || dead.has(child)) child = fork(program, { cwd: project, execArgv: WORKER_FLAGS });
-      if (onOutcome(await playOne(child, next.value)) === true) enough = true;
+      if (onOutcome(await runOne(child, next.value)) === true) enough = true;
     }
     child?.kill();
   };

@@ -54,7 +54,7 @@ if (bug !== undefined && "test" in bug) {
   process.exit(failing === undefined ? 0 : 1);
 }
 const chosen = values.scenario ?? values.scene;
-const scenario = chosen === undefined ? bug?.scene : known("scenario", chosen, scenarioNames);
+const scenario = chosen === undefined ? bug?.scenario : known("scenario", chosen, scenarioNames);
 
 function* wanted(): Iterable<{ readonly scenario: string; readonly seed: number }> {
   if (values["once-failed"]) yield* onceFailed;

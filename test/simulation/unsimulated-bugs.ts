@@ -6,7 +6,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import type { OutsideBug } from "./bugs/bug.ts";
+import type { UnsimulatedBug } from "./bugs/bug.ts";
 import { project, withBug } from "./bundle.ts";
 
 const COPIED = ["core", "renderer", "resources", "test", "tools", "package.json", "tsconfig.json"];
@@ -19,7 +19,7 @@ interface Report {
 }
 
 /** @returns the name of the first failing test, or undefined if none fails */
-export function firstFailingTest(bug: OutsideBug): string | undefined {
+export function firstFailingTest(bug: UnsimulatedBug): string | undefined {
   const cwd = mkdtempSync(join(tmpdir(), "quorum-lab-bug-"));
   try {
     for (const name of COPIED)

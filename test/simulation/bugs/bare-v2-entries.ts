@@ -1,7 +1,7 @@
-import type { OutsideBug } from "./bug.ts";
+import type { UnsimulatedBug } from "./bug.ts";
 
-export const bug: Omit<OutsideBug, "name"> = {
-  about: "a young member sends its attributes as bare v2 entries, of which etcd 3.7.1 dies",
+export const bug: Omit<UnsimulatedBug, "name"> = {
+  about: "a new member publishes its attributes as bare v2 entries, which crash etcd 3.7.1",
   origin: "Quorum Lab itself",
   edits: [
     {

@@ -15,14 +15,14 @@ interface Fault {
 }
 
 /** A bug in code that is not simulated: real files and ports, or interoperation with real programs. */
-export interface OutsideBug extends Fault {
+export interface UnsimulatedBug extends Fault {
   /** the test file that finds it */
   readonly test: string;
 }
 
 export interface Bug extends Fault {
   /** the scenario that finds it soonest */
-  readonly scene: string;
+  readonly scenario: string;
   /** number of seeds, starting at 1, that it took to find the bug when last measured */
   readonly seeds: number;
   /** the first seed that `npm test` tries, if an earlier seed is slow to show the bug */

@@ -1,8 +1,8 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a heartbeat tells a follower to commit what it is not known to hold",
-  origin: "https://github.com/etcd-io/etcd/issues/3519 shows what it looks like",
+  about: "a heartbeat tells a follower to commit entries that it is not known to have",
+  origin: "https://github.com/etcd-io/etcd/issues/3519 shows the symptom",
   edits: [
     {
       file: "core/etcd/raft/heartbeat.ts",
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "raft.log.committed",
     },
   ],
-  scene: "chance",
+  scenario: "chance",
   seeds: 1,
 };

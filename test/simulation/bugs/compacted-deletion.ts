@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a compaction at the revision of a deletion forgets the deletion, and watchers from there on never hear of it",
+  about: "a compaction at the revision of a delete drops the delete, so watchers that start there miss it",
   origin: "https://github.com/etcd-io/etcd/issues/18089",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "this.mainAt(entry, first) <= at",
     },
   ],
-  scene: "compaction-and-watches",
+  scenario: "compaction-and-watches",
   seeds: 3,
 };

@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a defragmentation puts its copy of the old database in place of the one that has just come from the leader",
+  about: "a defragmentation replaces a database just received from the leader with its copy of the old one",
   origin: "Quorum Lab itself",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "state.backend.defragment()",
     },
   ],
-  scene: "chores-at-once",
+  scenario: "chores-at-once",
   seeds: 1,
 };

@@ -1,9 +1,9 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: 'the fault "double messages" doubles proposals too, which no connection does',
+  about: "injected message duplication also duplicates proposals, which no real connection does",
   origin: "Quorum Lab itself",
   edits: [{ file: "core/etcd/peer/link-faults.ts", from: "!once && fault.duplicate > 0", to: "fault.duplicate > 0" }],
-  scene: "chance",
+  scenario: "chance",
   seeds: 6,
 };

@@ -1,8 +1,8 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a vote is given before it is durable, and given to another one after a power cut",
-  origin: "what section 5.2 of the Raft paper forbids",
+  about: "a vote is granted before it is durable, and granted to another candidate after a power loss",
+  origin: "forbidden by section 5.2 of the Raft paper",
   edits: [
     {
       file: "core/etcd/wal/wal.ts",
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "entries.length > 0",
     },
   ],
-  scene: "death-of-the-elected",
+  scenario: "death-of-the-elected",
   seeds: 1,
 };

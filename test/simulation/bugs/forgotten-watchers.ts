@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "watchers of a member whose store was replaced by a snapshot are not told what lies between",
+  about: "watchers miss events when a snapshot replaces the member's store",
   origin: "https://github.com/etcd-io/etcd/issues/8411",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "    for (const watcher of [...this.synced].slice(0, Math.min(0, seen))) {",
     },
   ],
-  scene: "snapshot-then-death",
+  scenario: "snapshot-then-death",
   seeds: 3,
 };

@@ -2,8 +2,8 @@ import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
   about:
-    "the database is committed in the middle of a large deletion, so that a restarted member has a part of it and does it again",
-  origin: "https://github.com/etcd-io/etcd/issues/13766 is of the same kind",
+    "the database commits in the middle of a large delete, so a restarted member has part of it and applies it again",
+  origin: "https://github.com/etcd-io/etcd/issues/13766 is similar",
   edits: [
     {
       file: "core/etcd/server/consensus/apply-loop.ts",
@@ -11,6 +11,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "void applied;",
     },
   ],
-  scene: "large-requests",
+  scenario: "large-requests",
   seeds: 21,
 };

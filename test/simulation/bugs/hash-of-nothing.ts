@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "after a compaction at revision 0 the hash of now is for ever that of the empty store",
+  about: "after a compaction at revision 0, the hash of the current revision is always that of the empty store",
   origin: "etcd, and Quorum Lab itself",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "",
     },
   ],
-  scene: "compaction-and-watches",
+  scenario: "compaction-and-watches",
   seeds: 20,
 };

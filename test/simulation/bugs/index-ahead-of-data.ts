@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "the index up to which a database is whole is saved before the entry's own changes are",
+  about: "the consistent index is saved before the entry's changes",
   origin: "https://github.com/etcd-io/etcd/issues/13766",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: 'put("meta", indexKey, encodeUint64(this.at + 1))',
     },
   ],
-  scene: "death-at-a-call",
+  scenario: "death-at-a-call",
   seeds: 1,
 };

@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "leases end by the time of day, which somebody may set",
+  about: "leases expire by the wall clock, which can jump",
   origin: "https://github.com/etcd-io/etcd/issues/6700",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "return this.options.clock.now();",
     },
   ],
-  scene: "chance",
+  scenario: "chance",
   seeds: 11,
 };

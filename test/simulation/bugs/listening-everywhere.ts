@@ -1,7 +1,7 @@
-import type { OutsideBug } from "./bug.ts";
+import type { UnsimulatedBug } from "./bug.ts";
 
-export const bug: Omit<OutsideBug, "name"> = {
-  about: "0.0.0.0 on a host of a lab means every network of the user's machine",
+export const bug: Omit<UnsimulatedBug, "name"> = {
+  about: "0.0.0.0 on a lab host listens on every network interface of the user's computer",
   origin: "Quorum Lab itself",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<OutsideBug, "name"> = {
       to: '    listenAt(address) {\n      if (address.host === "0.0.0.0") return address;\n',
     },
   ],
-  // it asks the book alone, so that nothing is opened to anybody
+  // this test only queries the address book, so no port is opened
   test: "core/hosts/addresses.test.ts",
 };

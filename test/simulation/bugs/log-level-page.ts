@@ -1,7 +1,7 @@
-import type { OutsideBug } from "./bug.ts";
+import type { UnsimulatedBug } from "./bug.ts";
 
-export const bug: Omit<OutsideBug, "name"> = {
-  about: "the log level has a page that asks for no credentials",
+export const bug: Omit<UnsimulatedBug, "name"> = {
+  about: "an HTTP endpoint for the log level requires no credentials",
   origin: "Quorum Lab itself",
   edits: [
     {

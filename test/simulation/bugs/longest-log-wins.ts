@@ -1,8 +1,8 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "candidates are compared by the length of their logs alone",
-  origin: "what section 5.4.1 of the Raft paper forbids",
+  about: "candidates are compared only by the length of their logs",
+  origin: "forbidden by section 5.4.1 of the Raft paper",
   edits: [
     {
       file: "core/etcd/raft/log.ts",
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "return term > 0 && index >= own.index;",
     },
   ],
-  scene: "deposed-leader",
+  scenario: "deposed-leader",
   seeds: 7,
 };

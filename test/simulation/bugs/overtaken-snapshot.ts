@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "appends that were held back behind a received snapshot are overtaken by later ones on their way into the log",
+  about: "appends that were held back behind a received snapshot reach the WAL after later ones",
   origin: "Quorum Lab itself",
   edits: [
     {
@@ -15,6 +15,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "",
     },
   ],
-  scene: "snapshot-under-load",
+  scenario: "snapshot-under-load",
   seeds: 2,
 };

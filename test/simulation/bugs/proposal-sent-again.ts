@@ -1,9 +1,9 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a follower sends a proposal again when the connection breaks on which the leader had taken it",
+  about: "a follower resends a proposal that the leader had accepted before the connection broke",
   origin: "Quorum Lab itself",
   edits: [{ file: "core/etcd/peer/pipeline.ts", from: "message.type !== MessageType.MsgProp", to: "true" }],
-  scene: "compaction-and-watches",
+  scenario: "compaction-and-watches",
   seeds: 12,
 };

@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "the last snapshot that the log knows is purged for a newer one that it does not know yet",
+  about: "the last snapshot recorded in the WAL is purged in favor of a newer one that is not recorded yet",
   origin: "Quorum Lab itself",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "snapshotter.purge(maxSnapshots, Infinity)",
     },
   ],
-  scene: "purge",
+  scenario: "purge",
   seeds: 161,
 };

@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a new leader answers reads before it has committed anything, when it cannot know what its predecessor did",
+  about: "a new leader serves reads before it has committed an entry in its term",
   origin: "https://github.com/etcd-io/etcd/issues/7331",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "if (raft.term > 0) startRead",
     },
   ],
-  scene: "deposed-leader",
+  scenario: "deposed-leader",
   seeds: 4,
 };

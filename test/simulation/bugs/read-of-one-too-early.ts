@@ -1,8 +1,8 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "the only voter answers reads before its term's first commit, and has forgotten what it had acknowledged",
-  origin: "etcd's raft, and Quorum Lab itself",
+  about: "a single voter serves reads before the first commit of its term, and misses writes that it had acknowledged",
+  origin: "etcd's Raft library, and Quorum Lab itself",
   edits: [
     {
       file: "core/etcd/raft/read-index.ts",
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "if (raft.tracker.isSingleton || raft.hasCommittedInTerm()) startRead",
     },
   ],
-  scene: "death-at-a-call",
+  scenario: "death-at-a-call",
   seeds: 57,
 };

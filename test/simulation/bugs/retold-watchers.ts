@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "watchers of a member whose store was replaced by a snapshot are told again what they know",
+  about: "watchers receive duplicate events when a snapshot replaces the member's store",
   origin: "https://github.com/etcd-io/etcd/issues/15271",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "Math.min(watcher.minRevision, seen)",
     },
   ],
-  scene: "snapshot-then-death",
+  scenario: "snapshot-then-death",
   seeds: 31,
 };

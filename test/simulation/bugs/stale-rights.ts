@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "what a user may do is remembered beyond a received snapshot that says otherwise",
+  about: "cached permissions survive a received snapshot that changes them",
   origin: "https://github.com/etcd-io/etcd/issues/13883",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "    this.at = readRevision(this.backend);",
     },
   ],
-  scene: "users-and-roles",
+  scenario: "users-and-roles",
   seeds: 1,
 };

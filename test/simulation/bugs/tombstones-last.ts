@@ -2,7 +2,7 @@ import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
   about:
-    "a compaction deletes tombstones last: a member that starts in its midst counts the versions of a key anew, and differs for ever",
+    "a compaction deletes tombstones last, so a member that restarts during it resets a key's version and diverges permanently",
   origin: "Quorum Lab itself",
   edits: [
     {
@@ -16,6 +16,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "if (false &&",
     },
   ],
-  scene: "other-settings",
+  scenario: "other-settings",
   seeds: 38,
 };

@@ -1,8 +1,8 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a late append cuts off what came after it, though nothing contradicts it",
-  origin: "what section 5.3 of the Raft paper forbids",
+  about: "a delayed append truncates later entries although there is no conflict",
+  origin: "forbidden by section 5.3 of the Raft paper",
   edits: [
     {
       file: "core/etcd/raft/log.ts",
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "      if (own === term && index <= this.committed) continue;\n",
     },
   ],
-  scene: "chance",
+  scenario: "chance",
   seeds: 8,
 };

@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "raft.lead === NONE",
     },
   ],
-  scene: "death-of-the-elected",
+  scenario: "death-of-the-elected",
   seeds: 3,
 };

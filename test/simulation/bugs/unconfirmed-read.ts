@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a leader answers reads without asking whether it still is one",
+  about: "a leader serves reads without confirming its leadership",
   origin: "https://aphyr.com/posts/316-__call-me-maybe-etcd-and-consul",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "raft.term > 0",
     },
   ],
-  scene: "deposed-leader",
+  scenario: "deposed-leader",
   seeds: 42,
 };

@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a change of rights is not counted in the index of the database, so that a restarted member applies it again",
+  about: "a permission change does not advance the consistent index, so a restarted member applies it again",
   origin: "https://github.com/etcd-io/etcd/issues/11651",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "    const uncounted = entry.type === EntryType.EntryNormal && entry.data !== undefined && decodeRequest(entry.data)?.authRoleGrantPermission !== undefined;\n    if (fresh && !uncounted) consistentIndex.advance(entry.index, entry.term);",
     },
   ],
-  scene: "users-and-roles",
+  scenario: "users-and-roles",
   seeds: 5,
 };

@@ -1,6 +1,6 @@
-import type { OutsideBug } from "./bug.ts";
+import type { UnsimulatedBug } from "./bug.ts";
 
-export const bug: Omit<OutsideBug, "name"> = {
+export const bug: Omit<UnsimulatedBug, "name"> = {
   about: "a database that a real etcd has open is written to",
   origin: "Quorum Lab itself",
   edits: [

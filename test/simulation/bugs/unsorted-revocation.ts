@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "the keys of a revoked lease are deleted in the order in which a member happens to know them",
+  about: "the keys of a revoked lease are deleted in an order that differs between members",
   origin: "https://github.com/etcd-io/etcd/issues/6558",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "const keys = [...lease.keys];",
     },
   ],
-  scene: "chance",
+  scenario: "chance",
   seeds: 6,
 };

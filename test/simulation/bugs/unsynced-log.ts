@@ -2,7 +2,7 @@ import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
   about: "entries are acknowledged before they are durable",
-  origin: "etcd does it on purpose with --unsafe-no-fsync",
+  origin: "etcd does this deliberately with --unsafe-no-fsync",
   edits: [
     {
       file: "core/etcd/wal/wal.ts",
@@ -10,8 +10,8 @@ export const bug: Omit<Bug, "name"> = {
       to: "    if (batch.lastIndex > 0) return;\n    const { clock, onSync }",
     },
   ],
-  scene: "power-cut",
+  scenario: "power-cut",
   seeds: 1,
-  // in the first a follower that lost its log refuses the leader's appends for half a minute
+  // with seed 1, a follower that lost its WAL rejects the leader's appends for half a minute
   quickSeed: 2,
 };

@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a new file of the log is written to before its name is durable",
+  about: "a new WAL segment is written to before its directory entry is durable",
   origin: "https://github.com/etcd-io/etcd/issues/6368",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "    await this.disk.rename(file.path, path);",
     },
   ],
-  scene: "power-cut",
+  scenario: "power-cut",
   seeds: 5,
 };

@@ -2,7 +2,7 @@ import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
   about:
-    "the commit index behind a received snapshot is not synced: a follower that dies then has a database ahead of its log",
+    "the commit index after a received snapshot is not synced, so a follower that then loses power has a database ahead of its WAL",
   origin: "https://github.com/etcd-io/etcd/issues/10219, and Quorum Lab itself",
   edits: [
     {
@@ -11,6 +11,6 @@ export const bug: Omit<Bug, "name"> = {
       to: "await this.save(message);",
     },
   ],
-  scene: "snapshot-then-death",
+  scenario: "snapshot-then-death",
   seeds: 5,
 };

@@ -1,8 +1,8 @@
-import type { OutsideBug } from "./bug.ts";
+import type { UnsimulatedBug } from "./bug.ts";
 
-export const bug: Omit<OutsideBug, "name"> = {
+export const bug: Omit<UnsimulatedBug, "name"> = {
   about:
-    "who votes is read from the database, which after a restore by a 3.4 tool is another cluster's: the member hangs for ever",
+    "the voters are read from the database, which lists the old cluster after a restore by etcd 3.4, so the member hangs",
   origin: "Quorum Lab itself",
   edits: [
     {

@@ -1,7 +1,7 @@
 import type { Bug } from "./bug.ts";
 
 export const bug: Omit<Bug, "name"> = {
-  about: "a leader ends because an old process answers at the address of a new member, and refuses what is not for it",
+  about: "a leader exits because an old process at a new member's address rejects its messages",
   origin: "Quorum Lab itself",
   edits: [
     {
@@ -10,6 +10,6 @@ export const bug: Omit<Bug, "name"> = {
       to: '      if ((error as Error).message.includes("mismatch")) return answer(response, 403, "refused");\n      context.options.log?.("warn", "failed to process Raft message"',
     },
   ],
-  scene: "members-come-and-go",
+  scenario: "members-come-and-go",
   seeds: 2,
 };

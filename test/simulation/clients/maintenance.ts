@@ -21,7 +21,7 @@ export class MaintenanceClient {
   /** a member that is shutting down may fail its pending requests */
   private readonly ending = new Map<Host, number>();
 
-  constructor(private readonly stage: Simulation) {}
+  constructor(private readonly sim: Simulation) {}
 
   defragment(host: Host): void {
     this.begin("defrag", host, ({ maintenance }) => maintenance.defragment());
@@ -40,7 +40,7 @@ export class MaintenanceClient {
     const targetID = to.member?.memberId;
     if (targetID === undefined) return;
     const timeout = new AbortController();
-    this.stage.world.timeline.after(2000, () => timeout.abort());
+    this.sim.world.timeline.after(2000, () => timeout.abort());
     // the leader and the eligible targets keep changing, so the request only has to return
     this.begin(`move-leader ${to.name}`, from, ({ maintenance }) =>
       maintenance.moveLeader({ targetID }, anybody(timeout.signal)).catch(() => undefined),
@@ -55,7 +55,7 @@ export class MaintenanceClient {
 
   /** @param pauseMs how long the client waits before it reads the snapshot */
   backUp(host: Host, pauseMs: number): void {
-    const { timeline, random } = this.stage.world;
+    const { timeline, random } = this.sim.world;
     this.begin("snapshot save", host, async (member) => {
       const least = member.revision();
       const database = await member.maintenance.snapshot();
@@ -86,8 +86,8 @@ export class MaintenanceClient {
   async done(): Promise<void> {
     const left = (): string[] =>
       [...this.begun].filter(({ host, life }) => host.life === life).map(({ what, host }) => `${what} on ${host.name}`);
-    const ended = (withinMs: number): Promise<boolean> => this.stage.perhaps(() => left().length === 0, withinMs);
-    const { reliefAfterMs } = this.stage;
+    const ended = (withinMs: number): Promise<boolean> => this.sim.perhaps(() => left().length === 0, withinMs);
+    const { reliefAfterMs } = this.sim;
     if (reliefAfterMs !== undefined && !(await ended(reliefAfterMs))) for (const { host } of this.begun) host.recover();
     if (!(await ended(TIMEOUT_MS - (reliefAfterMs ?? 0))))
       throw new Violation("progress", `${left().join(", ")}: not within ${TIMEOUT_MS / 1000} s`);
@@ -98,11 +98,11 @@ export class MaintenanceClient {
     if (member === undefined) return;
     const chore = { what, host, life };
     this.begun.add(chore);
-    this.stage.world.note(host, `received a request: ${what}`);
+    this.sim.world.note(host, `received a request: ${what}`);
     void work(member)
       .catch((error: Error) => {
         if (host.life === life && this.ending.get(host) !== life)
-          this.stage.break(
+          this.sim.break(
             new Violation("maintenance succeeds on a healthy member", `${what} on ${host.name}: ${error.message}`),
           );
       })

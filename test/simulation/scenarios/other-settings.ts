@@ -12,7 +12,7 @@ import { scenario as powerCut } from "./power-cut.ts";
 import { scenario as rollingVersions } from "./rolling-versions.ts";
 import { scenario as snapshotThenDeath } from "./snapshot-then-death.ts";
 import { scenario as usersAndRoles } from "./users-and-roles.ts";
-import type { Scenario } from "./scene.ts";
+import type { Scenario } from "./scenario.ts";
 
 const scenarios = {
   chance,
@@ -30,30 +30,30 @@ const scenarios = {
 };
 
 /** Each applies to half of the seeds, so that every small combination occurs, and every setting is also absent. */
-const choices = (stage: Simulation): Host["settings"][] => [
+const choices = (sim: Simulation): Host["settings"][] => [
   { walDir: "/wal" },
   { preVote: false },
   { initialElectionTickAdvance: false },
-  { snapshotCount: stage.one([1, 7, 200]) },
+  { snapshotCount: sim.one([1, 7, 200]) },
   { maxSnapshots: 1, maxWals: 1 },
-  { backendBatchLimit: stage.one([1, 5, 50]) },
-  { backendBatchIntervalMs: stage.one([5, 2000]) },
-  { compactionBatchLimit: stage.one([1, 10]), compactionSleepMs: stage.one([1, 20]) },
-  { autoCompaction: { mode: "periodic", retentionMs: stage.some(500, 2000) } },
+  { backendBatchLimit: sim.one([1, 5, 50]) },
+  { backendBatchIntervalMs: sim.one([5, 2000]) },
+  { compactionBatchLimit: sim.one([1, 10]), compactionSleepMs: sim.one([1, 20]) },
+  { autoCompaction: { mode: "periodic", retentionMs: sim.some(500, 2000) } },
   { bootstrapDefragThresholdBytes: 1 },
   { initialCorruptCheck: true },
-  { corruptCheckMs: stage.some(50, 500) },
-  { compactHashCheckMs: stage.some(50, 500) },
+  { corruptCheckMs: sim.some(50, 500) },
+  { compactHashCheckMs: sim.some(50, 500) },
   { gates: { LeaseCheckpoint: true, LeaseCheckpointPersist: true } },
 ];
 
 export const scenario: Scenario = {
   about:
     "another scenario with commonly changed settings: batching, compaction, corruption checks, a separate WAL directory, no pre-vote",
-  async play(stage) {
-    for (const settings of choices(stage)) if (stage.chance(0.5)) Object.assign(stage.world.settings, settings);
-    const [name, other] = stage.one(Object.entries(scenarios));
-    stage.world.note(undefined, `${name} with ${JSON.stringify(stage.world.settings)}`);
-    await other.play(stage);
+  async run(sim) {
+    for (const settings of choices(sim)) if (sim.chance(0.5)) Object.assign(sim.world.settings, settings);
+    const [name, other] = sim.one(Object.entries(scenarios));
+    sim.world.note(undefined, `${name} with ${JSON.stringify(sim.world.settings)}`);
+    await other.run(sim);
   },
 };

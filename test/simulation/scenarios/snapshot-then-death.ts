@@ -1,26 +1,26 @@
-import type { Scenario } from "./scene.ts";
+import type { Scenario } from "./scenario.ts";
 
 export const scenario: Scenario = {
   about: "a follower that was partitioned receives a snapshot while no client writes, then fails and restarts",
-  async play(stage) {
-    await stage.begin();
-    const late = stage.follower();
-    stage.load.avoided.add(late);
-    stage.isolate(late);
-    await stage.pass(stage.some(1500, 3000));
-    stage.quiet();
-    await stage.pass(stage.some(100, 4500));
-    stage.heal();
-    await stage.until(
+  async run(sim) {
+    await sim.begin();
+    const late = sim.follower();
+    sim.load.avoided.add(late);
+    sim.isolate(late);
+    await sim.pass(sim.some(1500, 3000));
+    sim.quiet();
+    await sim.pass(sim.some(100, 4500));
+    sim.heal();
+    await sim.until(
       `${late.name} catches up`,
-      () => late.member!.appliedIndex() === stage.leader?.member!.appliedIndex(),
+      () => late.member!.appliedIndex() === sim.leader?.member!.appliedIndex(),
       30_000,
     );
-    await stage.pass(stage.some(0, 1500));
-    late.stop(stage.one(["kill", "crash"]));
-    await stage.pass(stage.some(50, 2000));
+    await sim.pass(sim.some(0, 1500));
+    late.stop(sim.one(["kill", "crash"]));
+    await sim.pass(sim.some(50, 2000));
     late.start();
-    stage.busy();
-    await stage.pass(stage.some(500, 1500));
+    sim.busy();
+    await sim.pass(sim.some(500, 1500));
   },
 };

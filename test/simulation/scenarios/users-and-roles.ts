@@ -1,30 +1,30 @@
-import type { Scenario } from "./scene.ts";
+import type { Scenario } from "./scenario.ts";
 
 export const scenario: Scenario = {
   about:
     "clients lose and regain permissions while they write, and members fail, restart or receive snapshots; all members must authorize alike",
-  async play(stage) {
-    await stage.begin();
-    await stage.operator.secure(stage.users);
-    for (let round = stage.some(2, 6); round > 0; round--) {
-      const host = stage.any();
-      if (stage.chance(0.3)) stage.isolate(host);
+  async run(sim) {
+    await sim.begin();
+    await sim.operator.secure(sim.users);
+    for (let round = sim.some(2, 6); round > 0; round--) {
+      const host = sim.any();
+      if (sim.chance(0.3)) sim.isolate(host);
       else
         host.dieAt({
-          operation: stage.one(["fdatasync", "write"]),
+          operation: sim.one(["fdatasync", "write"]),
           path: "",
-          count: stage.some(1, 12),
-          when: stage.one(["before", "after"]),
-          how: stage.one(["kill", "crash"]),
+          count: sim.some(1, 12),
+          when: sim.one(["before", "after"]),
+          how: sim.one(["kill", "crash"]),
         });
-      for (let changes = stage.some(1, 6); changes > 0; changes--) {
-        await stage.operator.allow(stage.one(stage.users), stage.chance(0.5));
-        await stage.pass(stage.some(0, 300));
+      for (let changes = sim.some(1, 6); changes > 0; changes--) {
+        await sim.operator.allow(sim.one(sim.users), sim.chance(0.5));
+        await sim.pass(sim.some(0, 300));
       }
-      stage.heal();
+      sim.heal();
       host.recover();
-      for (const one of stage.hosts) one.start();
+      for (const one of sim.hosts) one.start();
     }
-    for (const user of stage.users) await stage.operator.allow(user, true);
+    for (const user of sim.users) await sim.operator.allow(user, true);
   },
 };

@@ -4,5 +4,5 @@ import type { Simulation } from "../simulation.ts";
 export interface Scenario {
   /** one sentence, which docs/simulation.md lists */
   readonly about: string;
-  play(stage: Simulation): Promise<void>;
+  run(sim: Simulation): Promise<void>;
 }

@@ -1,5 +1,5 @@
 /** The worker process. `runner.ts` bundles it, with or without a reintroduced bug, and sends it one seed at a time. */
-import { play } from "./run-seed.ts";
+import { runSeed } from "./run-seed.ts";
 
 export interface SeedRequest {
   readonly scenario: string;
@@ -9,7 +9,7 @@ export interface SeedRequest {
 }
 
 process.on("message", ({ scenario, seed, ...options }: SeedRequest) => {
-  void play(scenario, seed, options).then(
+  void runSeed(scenario, seed, options).then(
     (outcome) => process.send!(outcome),
     (error: Error) => {
       console.error(error);
