@@ -14,7 +14,7 @@ export const thresholds: Readonly<Record<string, Readonly<Record<string, readonl
   "backend/hot-copy.ts": { CHUNK_BYTES: [8192] },
   "backend/open-backend.ts": {
     TURN_MS: [0],
-    WRITES_PER_LOOK: [1, 5],
+    WRITES_PER_CLOCK_CHECK: [1, 5],
     BYTES_PER_TURN: [1, 1000],
     ENTRIES_AHEAD: [1, 2],
   },
@@ -23,7 +23,7 @@ export const thresholds: Readonly<Record<string, Readonly<Record<string, readonl
   "bbolt/transaction.ts": { NODES_PER_TURN: [1] },
   "lease/lessor.ts": { EXPIRED_PER_TURN_MAX: [1] },
   "mvcc/hash-kv.ts": { RECORDS_PER_TURN: [3, 20], BYTES_PER_TURN: [200, 1000] },
-  "mvcc/keys/recent-key-changes.ts": { LIVES_KEPT: [1, 8] },
+  "mvcc/keys/recent-key-changes.ts": { KEY_CHANGES_KEPT: [1, 8] },
   "mvcc/record-slab.ts": { OWN_BUFFER_BYTES: [0] },
   "mvcc/revision.ts": { SUBS: [1] },
   "mvcc/store.ts": { VALUE_CACHE_BYTES: [0, 1500] },
