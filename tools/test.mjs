@@ -45,7 +45,7 @@ const SLOW_UNIT = [
   "core/lab/killed.test.ts",
   "core/lab/damaged-hosts.test.ts",
   "core/lab/library/same-lab.test.ts",
-  "core/userland/endless.test.ts",
+  "core/userland/resource-limits.test.ts",
   "test/repository/bench.test.ts",
 ];
 /** A cluster, a drill and the UI, each as built. */

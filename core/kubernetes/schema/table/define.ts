@@ -18,7 +18,7 @@
  */
 
 export type Scalar = "string" | "bool" | "int32" | "int64" | "double" | "bytes";
-/** Types whose JSON and protobuf forms differ; see special.ts. */
+/** Types whose JSON and protobuf forms differ. */
 export type Special =
   | "Quantity"
   | "IntOrString"
