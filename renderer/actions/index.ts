@@ -346,11 +346,11 @@ function paceActions(): Action[] {
 /** Actions on the selected key. */
 function keyActions(): Action[] {
   if (screen.selection?.kind !== "key") return [];
-  const key = printableKey(screen.selection.key);
+  const { key } = screen.selection;
   return [
     {
       id: "delete-key",
-      label: t.deleteKey(key),
+      label: t.deleteKey(printableKey(key)),
       icon: "trash",
       tone: "bad",
       blocked: offlineOr(""),

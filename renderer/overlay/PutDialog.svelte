@@ -1,7 +1,7 @@
 <!-- Writes a key through the leader. -->
 <script lang="ts">
   import { untrack } from "svelte";
-  import { base64OfText } from "../derive/bytes.ts";
+  import { base64OfText, printableKey } from "../derive/bytes.ts";
   import Dialog from "../parts/Dialog.svelte";
   import { lab, screen } from "../state/app.ts";
   import type { DialogRequest } from "../state/screen.svelte.ts";
@@ -11,7 +11,7 @@
 
   const { request, onclose }: { request: Extract<DialogRequest, { kind: "put" }>; onclose: () => void } = $props();
   const t = text.keys;
-  let key = $state(untrack(() => request.key));
+  let key = $state(untrack(() => printableKey(request.key)));
   let value = $state(untrack(() => request.value));
   const attempt = new Attempt();
 
@@ -22,7 +22,8 @@
       return;
     }
     await attempt.run(async () => {
-      const name = base64OfText(key);
+      // The field shows a binary key with escapes, so an edit must use the original bytes.
+      const name = request.editing ? request.key : base64OfText(key);
       await lab.call("keys.put", { key: name, value: base64OfText(value) });
       screen.selection = { kind: "key", key: name };
       onclose();

@@ -27,6 +27,7 @@ export type LabsPage =
 export type DialogRequest =
   | {
       readonly kind: "put";
+      /** base64, like every key in a selection or dialog request */
       readonly key: string;
       readonly value: string;
       readonly editing: boolean;
