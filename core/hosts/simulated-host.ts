@@ -367,18 +367,18 @@ export class SimulatedHost implements ShellHost {
   }
 
   async startMember(): Promise<void> {
-    if (this.off) throw new UnitError(1, `${this.name} is switched off`);
+    if (this.off) throw new UnitError(1, `${this.name} is powered off`);
     return this.pods?.startMember() ?? this.services.start("etcd");
   }
 
   async restartMember(): Promise<void> {
-    if (this.off) throw new UnitError(1, `${this.name} is switched off`);
+    if (this.off) throw new UnitError(1, `${this.name} is powered off`);
     return this.pods?.restartMember() ?? this.services.restart("etcd");
   }
 
   /** @throws UnitError */
   async turnPart(part: ComponentName, on: boolean): Promise<void> {
-    if (this.off) throw new UnitError(1, `${this.name} is switched off`);
+    if (this.off) throw new UnitError(1, `${this.name} is powered off`);
     await this.parts.turn(part, on);
   }
 

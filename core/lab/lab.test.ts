@@ -144,11 +144,11 @@ describe("a lab", () => {
         "fault power-off m3; ssh m3 hostname; echo $?; scp m3:/etc/hosts .; ping -c1 m3 | grep -v ^PING; nc -vz m3 2379",
       ),
     ).toMatch(
-      /^m3 is switched off\n255\nFrom \S+ icmp_seq=1 Destination Host Unreachable\n\n--- .*\n1 packets transmitted, 0 received, \+1 errors, 100% packet loss.*\n\nssh: connect to host m3 port 22: No route to host\nssh: connect to host m3 port 22: No route to host\nscp: Connection closed\nnc: connect to m3 port 2379 \(tcp\) failed: No route to host\n$/,
+      /^m3 is powered off\n255\nFrom \S+ icmp_seq=1 Destination Host Unreachable\n\n--- .*\n1 packets transmitted, 0 received, \+1 errors, 100% packet loss.*\n\nssh: connect to host m3 port 22: No route to host\nssh: connect to host m3 port 22: No route to host\nscp: Connection closed\nnc: connect to m3 port 2379 \(tcp\) failed: No route to host\n$/,
     );
-    expect(await said("hostname", "m3")).toBe("lab: m3 is switched off; fault undo off:m3 switches it on\n");
+    expect(await said("hostname", "m3")).toBe("lab: m3 is powered off; to power it on, run fault undo off:m3\n");
     expect(lab.machine("m3").processes()).toEqual([]);
-    await expect(lab.execute("member.start", { host: "m3" })).rejects.toThrow("m3 is switched off");
+    await expect(lab.execute("member.start", { host: "m3" })).rejects.toThrow("m3 is powered off");
     lab.faults.heal();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
     expect(await said("ssh m3 hostname")).toBe("m3\n");

@@ -122,11 +122,11 @@
   <dd class="mono">{member.id === "" ? t.unknown : member.id}</dd>
   {#if member.pid !== null}<dt>{t.pid}</dt>
     <dd class="mono">{member.pid}</dd>{/if}
-  {#each services as service (service.name)}<dt class="nowrap">
+  {#each services as service (service.name)}<dt>
       <Term id={SERVICE_TERMS[service.name]} label={service.name} />
     </dt>
     <dd class={service.active === "failed" ? "bad" : service.active === "active" ? "" : "muted"} title={service.detail}>
-      {service.detail === LEADS ? `${service.active}, ${LEADS}` : service.active}
+      {service.detail === LEADS ? `${service.active}, ${text.roles.leader}` : service.active}
       {#if service.pod === true}<span class="faint">
           <Term id="static-pod" label={glossaryText.staticPod} focusable={service === firstPod} />
         </span>{/if}

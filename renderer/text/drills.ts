@@ -90,7 +90,7 @@ export const drillsText = {
   problem: "This drill cannot be loaded",
 
   setUp: {
-    title: (title: string) => `Preparing ${title}`,
+    title: (title: string) => `Preparing the drill: ${title}`,
     hint: "The drill is being set up in a separate lab, with real members. This window switches to it when it is ready.",
     steps: {
       hosts: "Create the hosts, with their files, units and addresses",
@@ -105,8 +105,8 @@ export const drillsText = {
     cancel: "Cancel",
     cancelling: "Stopping the drill lab...",
     seed: (seed: number) => `Seed ${seed}`,
-    elapsed: (time: string) => `${time} elapsed; most drills take 10 to 40 seconds`,
-    failed: (title: string) => `Could not prepare ${title}`,
+    elapsed: (time: string) => `${time} elapsed; setup usually takes 10 to 40 seconds`,
+    failed: (title: string) => `Could not prepare the drill: ${title}`,
     failedHint: "Your lab was not changed. Error:",
     retry: "Try again",
     back: "Back to drills",
@@ -119,7 +119,7 @@ export const drillsText = {
     green: (passed: number, all: number) => `${passed} of ${all} passing`,
     hints: "Hints",
     hint: (next: number, all: number) => `Hint ${next} of ${all}`,
-    costs: (points: number) => `costs ${points}`,
+    costs: (points: number) => `costs ${plural(points, "point")}`,
     noHints: "No hints left",
     look: "Check now",
     finish: "Finish",

@@ -28,12 +28,12 @@ export const welcomeText = {
     kubernetes: {
       title: "Start a Kubernetes control plane",
       about: "Trace kubectl down to the etcd keys it writes.",
-      takes: "2 minutes, keep the lab",
+      takes: "2 minutes; the lab is kept",
     },
     snapshot: {
       title: "Inspect your own snapshot",
       about: "Verify a backup, and browse its keys and objects.",
-      takes: "It stays on this computer",
+      takes: "The file stays on this computer",
     },
   },
   blocked: {

@@ -168,7 +168,7 @@ export class DrillRun {
       clock: options.clock,
       onOutcome: ({ name, passed, reason }, changed) => {
         if (changed)
-          this.note(options.clock.now(), "check", "", `${passed ? "passes" : "fails again"}: ${name} (${reason})`);
+          this.note(options.clock.now(), "check", "", `${passed ? "passes" : "no longer passes"}: ${name} (${reason})`);
         for (const listener of this.listeners) listener();
       },
     });

@@ -62,7 +62,7 @@ export class ActiveFaults {
       host,
       "",
       0,
-      reboots ? `${host} is rebooting` : `${host} is switched off`,
+      reboots ? `${host} is rebooting` : `${host} is powered off`,
     );
   }
 
@@ -74,7 +74,7 @@ export class ActiveFaults {
   }
 
   stepMode(): ActiveFault {
-    return this.put(STEP_MODE, "step-mode", "", "", 0, "step mode: Raft messages and timers are paused");
+    return this.put(STEP_MODE, "step-mode", "", "", 0, "Raft messages and timers are paused");
   }
 
   /** @param skewMs how far the clock is ahead; negative if behind */

@@ -210,7 +210,7 @@ export class LabFaults implements FaultControl {
     this.parts.note({
       host,
       kind: "fault",
-      text: `${host} is cut off from all others`,
+      text: `${host} is isolated from all other hosts`,
       tone: "bad",
       what: "link-fault",
       peer: ALL_PEERS,
@@ -222,13 +222,13 @@ export class LabFaults implements FaultControl {
   partition(side: readonly string[]): void {
     const { cut, healed } = this.board.partition(side);
     const names = side.length < 2 ? (side[0] ?? "") : `${side.slice(0, -1).join(", ")} and ${side.at(-1)!}`;
-    const verb = side.length === 1 ? "is" : "are";
+    const verb = side.length === 1 ? "is isolated" : "are partitioned";
     if (cut.length > 0)
       for (const host of side)
         this.parts.note({
           host,
           kind: "fault",
-          text: `${names} ${verb} cut off from all others`,
+          text: `${names} ${verb} from all other hosts`,
           tone: "bad",
           what: "link-fault",
           peer: ALL_PEERS,
@@ -270,7 +270,7 @@ export class LabFaults implements FaultControl {
       return "";
     }
     const { fault, remark } = this.revert(id);
-    const over = fault.kind === "powered-off" ? `${fault.host} is switched on again` : `fault removed: ${fault.text}`;
+    const over = fault.kind === "powered-off" ? `${fault.host} is powered on` : `fault removed: ${fault.text}`;
     this.parts.note({
       host: fault.host,
       kind: "fault",

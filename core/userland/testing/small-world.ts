@@ -174,7 +174,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       flip: (on, { file, region, offset, bit }) =>
         Promise.resolve(put(`flipped-bit:${on}`, `${on}: ${file} ${region} ${offset} ${bit}`)),
       damage: (on, kind) => Promise.resolve(put(`${kind}:${on}`, `${on}: ${kind}`)),
-      powerOff: (on) => Promise.resolve(void put(`off:${on}`, `${on} is switched off`)),
+      powerOff: (on) => Promise.resolve(void put(`off:${on}`, `${on} is powered off`)),
       shutDown: (on, reboots) => void calls.push(`${reboots ? "reboot" : "shut down"} ${on}`),
       kill: (on) => void calls.push(`kill ${on}`),
       pause: (on) => void calls.push(`pause ${on}`),

@@ -4,7 +4,7 @@ import { plural } from "../wording.ts";
 export const stepModeText = {
   title: "Message queue",
   waiting: (n: number) => (n === 0 ? "empty" : `${plural(n, "message")} held`),
-  none: "No messages are held. Fire a timer or write a key in the terminal, and the Raft messages will queue here. etcdctl times out after 5 s; use --command-timeout=10m for more time.",
+  none: "No messages are held. Fire a timer or write a key in the terminal, and the Raft messages will queue here. By default, etcdctl times out after 5 s; use --command-timeout=10m for more time.",
   go: "Deliver",
   lose: "Drop",
   goAll: "Deliver all",

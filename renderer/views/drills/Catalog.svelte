@@ -228,6 +228,8 @@
     grid-template-columns: minmax(0, 1fr) clamp(240px, 45%, 380px);
   }
   .panes ul {
+    /* Contains the rows' screen reader labels, which would otherwise make the whole view scrollable. */
+    position: relative;
     padding: var(--s2);
     container-type: inline-size;
   }

@@ -34,7 +34,7 @@ export function sshHost(shell: ShellControl, name: string): ShellHost | undefine
   return resolveHost(shell, name);
 }
 
-/** What ssh says of a host that is switched off. */
+/** What ssh says of a host that is powered off. */
 export function noRoute(host: ShellHost, port = "22"): string {
   return `connect to host ${host.name} port ${port}: No route to host`;
 }
