@@ -1,6 +1,6 @@
 /**
- * What only ESLint reads: Svelte components and their stores. All other files are oxlint's, with the rules of .oxlintrc.json: it knows
- * types, and takes seconds where this takes minutes.
+ * ESLint checks only Svelte components and their stores. oxlint (.oxlintrc.json) checks all other files: it is
+ * type-aware, and much faster.
  */
 import eslint from "@eslint/js";
 import svelte from "eslint-plugin-svelte";
@@ -16,7 +16,7 @@ export default tseslint.config(
   },
   {
     rules: {
-      // svelte-check and TypeScript know which names there are
+      // svelte-check and TypeScript report undefined names.
       "no-undef": "off",
       "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_", varsIgnorePattern: "^_" }],
       // a Map or Set in a store is a plain index that is replaced or read as a whole; reactivity depends on the $state around it

@@ -2,7 +2,7 @@ import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
-/** Files that take longest, whatever their size says: begun last, each would run alone at the end. */
+/** The slowest files start first, or each would run alone at the end. */
 const LONGEST = /(eight-hours|same-answers-random|mixed-combinations|kubectl|cluster-life|same-as-bash)\.test\.ts$/;
 
 class LongestFirst extends BaseSequencer {
@@ -22,20 +22,20 @@ export default defineConfig({
   test: {
     include: ["core/**/*.test.ts", "electron/**/*.test.ts", "test/**/*.test.ts"],
     pool: "forks",
-    // the same on every machine; test/kube/installed-kubectl.test.ts has the machine's
+    // The same kubectl on every computer. Tests of an installed kubectl set this themselves.
     env: { QUORUM_LAB_KUBECTL: process.env["QUORUM_LAB_KUBECTL"] ?? "own" },
-    // those of tools/test.mjs
+    // The Node flags of tools/test-runner.mjs.
     execArgv: process.execArgv,
-    // files share a process and with it the modules, whose loading costs as much as many tests: none of them leaves anything behind
+    // Files share a process, because loading the modules costs as much as many tests. No file may leave state behind.
     isolate: false,
     sequence: { sequencer: LongestFirst },
-    // of tests in a file that run side by side because they wait
+    // For `it.concurrent`.
     maxConcurrency: 3,
-    // generous, for machines that are busy with other things: nothing is measured by it
+    // Generous, for busy computers: no test measures speed.
     testTimeout: 180_000,
     hookTimeout: 180_000,
     expect: { poll: { timeout: 30_000 } },
-    // what one part has compiled the next one need not
+    // Parts share their compiled modules.
     experimental: { fsModuleCache: true },
   },
 });

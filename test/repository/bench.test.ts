@@ -1,4 +1,4 @@
-/** No other test starts the benchmark: it could break unseen. */
+/** Smoke test of the benchmark, which no other test runs. */
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
 

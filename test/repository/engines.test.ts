@@ -1,4 +1,7 @@
-/** .npmrc silences npm's warnings about engines. This takes their place: a new package that refuses our oldest Node is looked at by somebody. */
+/**
+ * Fails when a new dependency requires a later Node than the project does. .npmrc silences npm's own warnings about
+ * that.
+ */
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";

@@ -82,7 +82,7 @@ describe("import directions", () => {
         },
       );
     } catch (error) {
-      // it ends with the number of violations
+      // Its exit code is the number of violations.
       report = String((error as { stdout: unknown }).stdout);
     }
   });

@@ -1,4 +1,6 @@
-/** How the programs of dist/bin start (tools/launcher.mjs): a code cache makes a start quicker and never changes what runs. */
+/**
+ * Tests the launchers in dist/bin (tools/launcher.mjs): a code cache speeds up a start, and never changes what runs.
+ */
 import { spawnSync } from "node:child_process";
 import {
   chmodSync,

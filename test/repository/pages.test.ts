@@ -1,4 +1,4 @@
-/** What pages say of programs is made from the programs: `npm test -- test/repository/pages.test.ts -u` writes it anew. */
+/** Checks the generated blocks of the docs. `npm test -- test/repository/pages.test.ts -u` regenerates them. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

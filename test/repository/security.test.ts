@@ -1,4 +1,4 @@
-/** docs/security.md names a test for each claim: here each one is found in its file, so that none goes without the page hearing of it. */
+/** Checks that the test which docs/security.md names for each claim exists. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
