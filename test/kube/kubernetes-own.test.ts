@@ -211,7 +211,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       await expect
         .poll(() => at("m1", "get", "nodes", "--no-headers"), WAIT)
         .toMatch(/m1 +Ready +control-plane .*\nm2 +Ready +control-plane .*\nm3 +Ready +control-plane /);
-      // its scheduler and controller manager lie beside it, and are the pods of these names
+      // its scheduler and controller manager are next to it, and are the pods of these names
       await at("m1", "create", "deployment", "web", "--image=nginx");
       await expect
         .poll(() => at("m1", "get", "deployment", "web", "-o", "jsonpath={.status.readyReplicas}"), WAIT)
