@@ -184,10 +184,10 @@ describe.skipIf(chromiumPath === undefined)(
       await open();
       await page.getByTestId("step").click();
       await page.getByTestId("mail-room").waitFor();
-      await page.getByTestId("faults").getByText("step mode").waitFor();
+      await page.getByTestId("faults").getByText("step mode", { exact: true }).waitFor();
       await page.keyboard.press("h");
       await page.getByTestId("mail-room").waitFor({ state: "detached" });
-      await page.getByTestId("faults").getByText("step mode").waitFor({ state: "detached" });
+      await page.getByTestId("faults").getByText("step mode", { exact: true }).waitFor({ state: "detached" });
     });
 
     test("the sign-in dialog reports rejected credentials and closes on success", async () => {
