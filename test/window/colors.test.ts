@@ -113,11 +113,11 @@ describe("the colors of terms", () => {
       ).toBeGreaterThan(4.5);
       for (const scheme of ["light", "dark"] as const) {
         expect(
-          contrastOf(token(`term-line-${term}`, scheme), token("ground", scheme)),
+          contrastOf(token(`term-line-${term}`, scheme), token("background", scheme)),
           `stroke of term ${term}, ${scheme}`,
         ).toBeGreaterThan(3);
         expect(
-          contrastOf(token(`term-line-${term}`, scheme, true), token("ground", scheme, true)),
+          contrastOf(token(`term-line-${term}`, scheme, true), token("background", scheme, true)),
           `stroke of term ${term}, ${scheme}, more`,
         ).toBeGreaterThan(6.9);
       }
@@ -128,7 +128,7 @@ describe("the colors of terms", () => {
 describe.each([false, true])("text (more contrast: %s)", (contrast) => {
   test.each(["light", "dark"] as const)("is legible on every surface, %s", (scheme) => {
     for (const ink of ["ink", "ink-2", "ink-3", "good", "warn", "bad", "accent"]) {
-      for (const surface of ["ground", "surface", "raised", "sunken"]) {
+      for (const surface of ["background", "surface", "raised", "sunken"]) {
         expect(
           contrastOf(token(ink, scheme, contrast), token(surface, scheme, contrast)),
           `${ink} on ${surface}`,
@@ -138,10 +138,10 @@ describe.each([false, true])("text (more contrast: %s)", (contrast) => {
     for (const name of ["good", "warn", "bad"])
       expect(
         contrastOf(token(name, scheme, contrast), token(`${name}-soft`, scheme, contrast)),
-        `${name} on its ground`,
+        `${name} on its background`,
       ).toBeGreaterThan(contrast ? 7 : 4.5);
     if (contrast)
       for (const line of ["line", "line-strong", "edge"])
-        expect(contrastOf(token(line, scheme, true), token("ground", scheme, true)), line).toBeGreaterThan(3);
+        expect(contrastOf(token(line, scheme, true), token("background", scheme, true)), line).toBeGreaterThan(3);
   });
 });

@@ -133,7 +133,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         .waitFor();
       await page.getByTestId("view-log").click();
       await palette("enter step mode");
-      await page.getByTestId("mail-room").waitFor();
+      await page.getByTestId("step-queue").waitFor();
       const roles = await Promise.all(hosts.map(async (host) => ({ host, leads: (await role(host)) === "leader" })));
       const s1 = roles.find((one) => one.leads)!.host;
       const [s2, s3, s4, s5] = hosts.filter((host) => host !== s1) as [string, string, string, string];

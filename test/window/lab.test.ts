@@ -111,7 +111,7 @@ describe.skipIf(chromiumPath === undefined)(
     });
 
     test("the playbook's first two plays work as written", async () => {
-      await type("./etcdctl set key1 value1", /lab: read as ETCDCTL_API=2/);
+      await type("./etcdctl set key1 value1", /lab: interpreted as ETCDCTL_API=2/);
       await type("clear");
       await type("./etcdctl get key1", /^value1\s*$/m);
       await type("etcdctl put before kept", /^OK\s*$/m);
@@ -224,12 +224,12 @@ describe.skipIf(chromiumPath === undefined)(
           "  --initial-cluster-token etcd-cluster-1 \\",
           "  --initial-advertise-peer-urls http://host1:2380",
         ].join("\n"),
-        /did the same restore on m2 and m3/,
+        /ran the same restore on m2 and m3/,
       );
       await type("clear");
-      await type("systemctl daemon reload", /read as systemctl daemon-reload/);
+      await type("systemctl daemon reload", /interpreted as systemctl daemon-reload/);
       await type("service etcd restart", /the old data is in/);
-      await type("service kube-apiser start", /read as service kube-apiserver start/);
+      await type("service kube-apiser start", /interpreted as service kube-apiserver start/);
       await sentence(/^3 of 3 members serving\./);
       await type("clear");
       await type("etcdctl get before", /^kept\s*$/m);

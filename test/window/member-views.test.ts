@@ -183,10 +183,10 @@ describe.skipIf(chromiumPath === undefined)(
     test("step mode is listed as an active fault, and H exits it", async () => {
       await open();
       await page.getByTestId("step").click();
-      await page.getByTestId("mail-room").waitFor();
+      await page.getByTestId("step-queue").waitFor();
       await page.getByTestId("faults").getByText("step mode", { exact: true }).waitFor();
       await page.keyboard.press("h");
-      await page.getByTestId("mail-room").waitFor({ state: "detached" });
+      await page.getByTestId("step-queue").waitFor({ state: "detached" });
       await page.getByTestId("faults").getByText("step mode", { exact: true }).waitFor({ state: "detached" });
     });
 

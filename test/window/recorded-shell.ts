@@ -67,7 +67,7 @@ export class RecordedShell {
     }
     if (words[0] === "etcdctl" && words[1] === "get" && words[2] !== undefined) {
       if (words.some((word) => word === "-keys-only"))
-        this.#say(`${DIM}lab: read as --keys-only (one dash would be refused by the real etcdctl)${OFF}\r\n`);
+        this.#say(`${DIM}lab: interpreted as --keys-only (the real etcdctl rejects a single dash)${OFF}\r\n`);
       const value = this.lab.keys.get(words[2]);
       if (value !== undefined) this.#say(`${words[2]}\r\n${value}\r\n`);
       return;

@@ -260,7 +260,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.getByTestId("mail-count").getByText("empty").waitFor();
       expect(await violations(page)).toEqual([]);
       await page.getByTestId("step").click();
-      await expect.poll(() => page.getByTestId("mail-room").count()).toBe(0);
+      await expect.poll(() => page.getByTestId("step-queue").count()).toBe(0);
     });
 
     test("an event shows its causes and effects", async () => {
