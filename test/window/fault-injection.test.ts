@@ -90,12 +90,12 @@ describe.skipIf(chromiumPath === undefined)(
       await open(3);
       await node("m2").click({ button: "right" });
       await page.getByRole("menuitem", { name: "Power off m2" }).click();
-      await faults().getByText("m2 is switched off").waitFor();
+      await faults().getByText("m2 is powered off").waitFor();
       await page.getByTestId("sentence").getByText("2 of 3 members serving.").waitFor();
       await node("m2").click({ button: "right" });
       await expect
         .poll(() => page.getByRole("menuitem", { name: "Start m2", exact: true }).getAttribute("title"))
-        .toContain("m2 is switched off");
+        .toContain("m2 is powered off");
       await page.getByRole("menuitem", { name: "Power on m2" }).click();
       await page.getByTestId("sentence").getByText("3 of 3 members serving.").waitFor();
     });

@@ -202,7 +202,7 @@ export class RecordedLab implements LabBackend {
           to: "",
           amount: 0,
           since: this.#now(),
-          text: `${a.host} is switched off`,
+          text: `${a.host} is powered off`,
         });
         return null;
       case "fault.isolate":
@@ -310,7 +310,7 @@ export class RecordedLab implements LabBackend {
           to: "",
           amount: 0,
           since: this.#now(),
-          text: "step mode: Raft messages and timers are paused",
+          text: "Raft messages and timers are paused",
         };
         this.#cluster.add({ type: "faults", faults: stepping ? [...others, fault] : others });
         return null;
