@@ -80,7 +80,7 @@ export class UsageError extends Error {
   }
 }
 
-export const USAGE = `quorum-lab: learn, practise and rehearse etcd operations on a simulated cluster
+export const USAGE = `quorum-lab: learn, practice and rehearse etcd operations on a simulated cluster
 
   quorum-lab [start] [--port N] [--lab DIR|NAME] [--members N] [--drills DIR] [--no-open] [--browser]
       Start a lab and open it in a browser. Ctrl-C stops all its processes.

@@ -24,7 +24,7 @@ export function impossibleFaults({ platform, runs, deaf, noCertificate }: FaultC
     ...(deaf
       ? Object.fromEntries(ASKED.map((kind) => [kind, "this fault needs the lab's own etcd, not an external binary"]))
       : {}),
-    ...(runs ? { "torn-write": "stop or kill it first: only a crash tears a write" } : {}),
+    ...(runs ? { "torn-write": "stop or kill it first: a torn write needs a crash" } : {}),
     ...(noCertificate === "" ? {} : { "certificate-expired": noCertificate }),
   };
 }

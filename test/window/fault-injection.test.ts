@@ -105,7 +105,7 @@ describe.skipIf(chromiumPath === undefined)(
       await page.keyboard.press("b");
       const list = page.getByTestId("break-list");
       await list.getByText("this member has no certificate: the lab runs without TLS").waitFor();
-      await list.getByText("stop or kill it first: only a crash tears a write").waitFor();
+      await list.getByText("stop or kill it first: a torn write needs a crash").waitFor();
       await expect.poll(() => page.getByTestId("break-torn-write-m1").getAttribute("aria-disabled")).toBe("true");
       expect(await window.violations()).toEqual([]);
       await page.getByTestId("break-kill-m1").click();

@@ -46,7 +46,7 @@ const FIRST_INDEX = 1001;
 function impossible(runs: boolean): ImpossibleFaults {
   return {
     "certificate-expired": "this member has no certificate: the lab runs without TLS",
-    ...(runs ? { "torn-write": "stop or kill it first: only a crash tears a write" } : {}),
+    ...(runs ? { "torn-write": "stop or kill it first: a torn write needs a crash" } : {}),
   };
 }
 

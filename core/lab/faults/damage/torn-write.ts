@@ -8,7 +8,7 @@ import { type DamagePlanner, existing } from "./damage.ts";
 
 export const damage: DamagePlanner = async (host) => {
   if (host.member.runs)
-    throw new CommandError("failed", `stop or kill etcd on ${host.name} first: only a crash tears a write`);
+    throw new CommandError("failed", `stop or kill etcd on ${host.name} first: a torn write needs a crash`);
   const below = posix.join(host.dataDirectory(), "member/wal");
   const name = readdirSync(existing(host, below))
     .filter((one) => one.endsWith(".wal"))
