@@ -1,4 +1,7 @@
-/** Keeps Chromium's caches and storage out of the top level of the user's data directory. On macOS, Electron's default is that directory. */
+/**
+ * Keeps Chromium's caches and storage out of the top level of the user's data directory. On macOS, Electron's default
+ * is that directory.
+ */
 import { existsSync, renameSync } from "node:fs";
 import { join, resolve } from "node:path";
 
@@ -33,7 +36,8 @@ export function chromiumDirectory(userData: string, dataDirectory: string): stri
 }
 
 /**
- * Moves Chromium's files, the UI's local storage among them. It replaces nothing, so an interrupted move continues at the next start.
+ * Moves Chromium's files, the UI's local storage among them. It replaces nothing, so an interrupted move continues at
+ * the next start.
  * @returns a message for each file that had to stay
  */
 export function adoptChromiumFiles(from: string, to: string): string[] {

@@ -19,7 +19,8 @@ export default tseslint.config(
       // svelte-check and TypeScript report undefined names.
       "no-undef": "off",
       "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_", varsIgnorePattern: "^_" }],
-      // a Map or Set in a store is a plain index that is replaced or read as a whole; reactivity depends on the $state around it
+      // a Map or Set in a store is a plain index that is replaced or read as a whole; reactivity depends on the $state
+      // around it
       "svelte/prefer-svelte-reactivity": "off",
       // terminal code matches control characters; a private rune is read by the template
       "no-control-regex": "off",

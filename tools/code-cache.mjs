@@ -193,7 +193,10 @@ async function trial(bin, lib, folder, signal) {
   await ended;
 }
 
-/** @param {string} dist with bin and lib built @param {Readonly<Record<string, object>>} programs their launchers' options by name */
+/**
+ * @param {string} dist with bin and lib built @param {Readonly<Record<string, object>>} programs their launchers'
+ *   options by name
+ */
 export async function makeCaches(dist, programs) {
   if (process.platform === "win32") return;
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-build-"));

@@ -1,4 +1,7 @@
-/** Runs a TypeScript program of the project: `node tools/run-ts.mjs FILE [ARG ...]`. Bundled first, so start-up is quick. */
+/**
+ * Runs a TypeScript program of the project: `node tools/run-ts.mjs FILE [ARG ...]`. Bundled first, so start-up is
+ * quick.
+ */
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync } from "node:fs";

@@ -70,7 +70,10 @@ export class Outcome {
     }
   }
 
-  /** Prints what was skipped and what failed, by name, and `N passed, N failed, N skipped`. @returns whether nothing failed */
+  /**
+   * Prints what was skipped and what failed, by name, and `N passed, N failed, N skipped`. @returns whether nothing
+   * failed
+   */
   close() {
     const files = [...this.#files];
     const skipped = files.flatMap(([, outcome]) => outcome.skipped);

@@ -1,4 +1,7 @@
-/** Progress of a long task on standard error: one line that a terminal overwrites, or a line for every tenth. A quick task shows nothing. */
+/**
+ * Progress of a long task on standard error: one line that a terminal overwrites, or a line for every tenth. A quick
+ * task shows nothing.
+ */
 const QUIET_BYTES = 512 * 1024 ** 2;
 const QUIET_MS = 1000;
 

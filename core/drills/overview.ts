@@ -29,7 +29,9 @@ const triedBy = ({ attempts }: Progress): string[] => [...new Set(attempts.map((
 const hasPassed = ({ attempts }: Progress, drill: string): boolean =>
   attempts.some((one) => one.drill === drill && one.passed);
 
-/** Spreadsheets split at semicolons in many locales, whatever the quotes say, so a formula can also start behind one. */
+/**
+ * Spreadsheets split at semicolons in many locales, whatever the quotes say, so a formula can also start behind one.
+ */
 function csvCell(text: string): string {
   const safe = plain(text).replace(/(^|;)(?=[\s"]*[=+\-@])/g, "$1'");
   return /[",;]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;

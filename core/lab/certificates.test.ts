@@ -79,7 +79,10 @@ function certificates(name: string): Record<string, X509Certificate> {
   return found;
 }
 
-/** What is not right about a lab's certificates at that time; each is to be good for a month, to fit its key, and to be of an authority that is there. */
+/**
+ * What is not right about a lab's certificates at that time; each is to be good for a month, to fit its key, and to be
+ * of an authority that is there.
+ */
 function problems(name: string, later: number): string[] {
   const all = Object.entries(certificates(name));
   const authorities = all.filter(([path]) => path.includes(`${name}/pki/`)).map(([, one]) => one);

@@ -107,7 +107,10 @@ function told(at: number, member: number, last: number, step: number): ProbeReco
   ];
 }
 
-/** What waits to be packed on zlib's threads is not kept, and here hours of it wait. What is packed is the same bytes each time it is read. */
+/**
+ * What waits to be packed on zlib's threads is not kept, and here hours of it wait. What is packed is the same bytes
+ * each time it is read.
+ */
 async function allPacked({ seen: { recorder } }: Lab): Promise<void> {
   for (const { id } of recorder.span().segments.slice(0, -1)) {
     while ((await recorder.read(id)) !== (await recorder.read(id)))

@@ -120,7 +120,10 @@ describe.skipIf(process.platform !== "linux")("a lab whose program was killed", 
     },
   );
 
-  /** Files and folders in the library and beside it, but for folders that were to be labs and have nothing in them: those go a day later. */
+  /**
+   * Files and folders in the library and beside it, but for folders that were to be labs and have nothing in them:
+   * those go a day later.
+   */
   const everything = (): string[] =>
     (readdirSync(base, { recursive: true }) as string[])
       .filter((name) => !/^labs\/\.new-\w+(\/\.?lab\.[^/]+)?$/.test(name))

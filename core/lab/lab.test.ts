@@ -29,7 +29,10 @@ function newFolder(): string {
   return folder;
 }
 
-/** Tests that run beside these take the lowest block of addresses that is free, also one that was released a moment ago: these have the last. */
+/**
+ * Tests that run beside these take the lowest block of addresses that is free, also one that was released a moment ago:
+ * these have the last.
+ */
 const OTHER_BLOCKS = new Set(Array.from({ length: 39 }, (_, at) => at + 1));
 
 async function make(folder = newFolder(), autoReady = true, clock: Clock = nodeClock) {

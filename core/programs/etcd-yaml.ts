@@ -5,7 +5,9 @@
 import { isScalar, parseAllDocuments, Scalar, visit } from "yaml";
 import { yamlValue } from "../base/platform/yaml-value.ts";
 
-/** Settings whose values people make up. etcd refuses `name: no` as a boolean; files that our members took stay good. */
+/**
+ * Settings whose values people make up. etcd refuses `name: no` as a boolean; files that our members took stay good.
+ */
 const TEXTS = /^(name|proxy|.*-(dir|file|id|name|password|token|user))$/;
 
 /** Booleans and numbers that YAML 1.2 reads otherwise; undefined for all else. */
@@ -18,7 +20,10 @@ function asGoReads(word: string): boolean | number | undefined {
   return sign === "-" ? -value : value;
 }
 
-/** The first document; of a key that is given twice the last value, and keys in any case. @throws Error where it is no YAML */
+/**
+ * The first document; of a key that is given twice the last value, and keys in any case. @throws Error where it is no
+ * YAML
+ */
 export function parseEtcdYaml(text: string): unknown {
   // its warnings would go to stderr past the log, and etcd has none
   const [document] = parseAllDocuments(text, { logLevel: "error", uniqueKeys: false, merge: true });

@@ -38,7 +38,8 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
     names,
     listenAt(address) {
       const at = inLab(address);
-      // what is left of 127.0.0.0/8 is a host's own, as anywhere; everything else is somebody else's, or the machine's that the lab is a guest on
+      // what is left of 127.0.0.0/8 is a host's own, as anywhere; everything else is somebody else's, or the machine's
+      // that the lab is a guest on
       if (at.host === own || (/^127(\.\d{1,3}){3}$/.test(at.host) && !others.has(at.host))) return onMachine(at);
       throw Object.assign(new Error(`listen EADDRNOTAVAIL: address not available ${address.host}:${address.port}`), {
         code: "EADDRNOTAVAIL",
@@ -47,7 +48,10 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
   };
 }
 
-/** @throws Error when the variable holds something else than a lab's host; undefined: this program runs on no host of a lab */
+/**
+ * @throws Error when the variable holds something else than a lab's host; undefined: this program runs on no host of a
+ *   lab
+ */
 export function hostOf(env: Readonly<Record<string, string | undefined>>): HostAddresses | undefined {
   const text = env[HOST_ADDRESSES];
   if (text === undefined || text === "") return undefined;

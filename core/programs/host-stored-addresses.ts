@@ -3,7 +3,10 @@ import type { Address, AddressBook } from "../base/platform/address-book.ts";
 import type { AddressRegister } from "../base/platform/node/address-register.ts";
 import type { StoredAddresses } from "../base/platform/stored-addresses.ts";
 
-/** etcd's client and peer ports, the API server's and the kubelet's. On other ports of a host's address a program of the machine may listen. */
+/**
+ * etcd's client and peer ports, the API server's and the kubelet's. On other ports of a host's address a program of the
+ * machine may listen.
+ */
 const LAB_PORTS = [2379, 2380, 6443, 10_250];
 
 /** undefined for a Unix socket, and for what is no URL */

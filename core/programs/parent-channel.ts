@@ -15,7 +15,10 @@ const BUSY_WORDS = 8;
 const isSignal = (word: unknown): word is SignalMessage => (word as Partial<SignalMessage> | null)?.type === "signal";
 const isClock = (word: unknown): word is ClockMessage => (word as Partial<ClockMessage> | null)?.type === "clock";
 
-/** undefined: nobody started it as a lab does. @param onGone called when the parent is no more: what a lab started does not outlive it */
+/**
+ * undefined: nobody started it as a lab does. @param onGone called when the parent is no more: what a lab started does
+ * not outlive it
+ */
 export function parentChannel<Word>(onGone: () => void): ParentChannel<Word> | undefined {
   if (process.send === undefined || !process.connected) return undefined;
   process.on("disconnect", onGone);

@@ -15,7 +15,10 @@ export interface ProgramIo {
   readonly stdinIsTerminal: boolean;
   readonly stdout: ProgramOutput;
   readonly stderr: ProgramOutput;
-  /** Switches the terminal's echo off and on again, where stdin is one: typed keys then come as they are, Enter as a carriage return. */
+  /**
+   * Switches the terminal's echo off and on again, where stdin is one: typed keys then come as they are, Enter as a
+   * carriage return.
+   */
   setEcho?(on: boolean): void;
   /** Maps a path as typed (absolute, or relative to `cwd`) to a real path on this machine. */
   path(name: string): string;
@@ -28,22 +31,28 @@ export interface ProgramIo {
   readonly umask?: number;
   /** Aborted on Ctrl-C or SIGTERM, with reason "SIGINT" or "SIGTERM". */
   readonly signal: AbortSignal;
-  /** Signals, for a program that does more than read and write. Absent where the system itself stops and ends the process. */
+  /**
+   * Signals, for a program that does more than read and write. Absent where the system itself stops and ends the
+   * process.
+   */
   readonly job?: {
     onStop(listener: (stopped: boolean) => void): () => void;
     /** undefined while it runs */
     continued(): Promise<void> | undefined;
     /**
-     * For long work: others get their turn, and who reads its output catches up. Rejects where a signal has come, and from then on its stderr shows
-     * no text, only bytes.
+     * For long work: others get their turn, and who reads its output catches up. Rejects where a signal has come, and
+     * from then on its stderr shows no text, only bytes.
      */
     heed(): Promise<void>;
   };
-  /** Says that signals may end the program on the spot, as they end any that does not catch them. Absent where there is no process of its own. */
+  /**
+   * Says that signals may end the program on the spot, as they end any that does not catch them. Absent where there is
+   * no process of its own.
+   */
   leaveSignals?(): void;
   /**
-   * Runs a child command line (`etcdctl watch -- cmd`, `lock`) with `env` added to this program's own and gives its exit
-   * code. Absent where no child can be started.
+   * Runs a child command line (`etcdctl watch -- cmd`, `lock`) with `env` added to this program's own and gives its
+   * exit code. Absent where no child can be started.
    * @param streams in place of this program's own; heeded inside a lab's shell, where such programs run
    */
   spawn?(argv: readonly string[], env: Readonly<Record<string, string>>, streams?: ChildStreams): Promise<number>;

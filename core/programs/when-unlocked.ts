@@ -7,7 +7,10 @@ import type { ProgramIo } from "./program.ts";
 /** Of a program that a signal ended. */
 const ENDED_BY_SIGNAL = 130;
 
-/** @throws ExitError when it was interrupted, without a word, as etcd's do not catch the signal; DiskError EWOULDBLOCK after `limitMs` */
+/**
+ * @throws ExitError when it was interrupted, without a word, as etcd's do not catch the signal; DiskError EWOULDBLOCK
+ *   after `limitMs`
+ */
 export async function whenUnlocked<T>(
   io: ProgramIo,
   open: () => Promise<T>,

@@ -36,7 +36,10 @@ interface Made {
   readonly read: () => Uint8Array;
 }
 
-/** Endless files, of which each reader gets a piece that is long enough for what one does with them: `head -c 32 /dev/urandom`. */
+/**
+ * Endless files, of which each reader gets a piece that is long enough for what one does with them: `head -c 32
+ * /dev/urandom`.
+ */
 const ENDLESS_BYTES = 1024 * 1024;
 
 const device = (read: () => Uint8Array): Made => ({ mode: 0o644, size: 0, read });

@@ -1,7 +1,10 @@
 /** Resolves a name or an address to a lab host. */
 import type { ShellHost, ShellWorld } from "./world.ts";
 
-/** The host that a name or an address leads to from where a shell stands: by its /etc/hosts too, and by addresses that the lab once had. */
+/**
+ * The host that a name or an address leads to from where a shell stands: by its /etc/hosts too, and by addresses that
+ * the lab once had.
+ */
 export function resolveHost(
   { host, world }: { readonly host: ShellHost; readonly world: ShellWorld },
   name: string,

@@ -89,7 +89,10 @@ export class ShellSession {
     return `${name}@${shortName(this.host.hostname)}:${shown}${uid === 0 ? "#" : "$"} `;
   }
 
-  /** Runs one whole command; gives its exit code. `signal` aborts with reason "SIGINT" or "SIGTERM". @param line where it stands in its script */
+  /**
+   * Runs one whole command; gives its exit code. `signal` aborts with reason "SIGINT" or "SIGTERM". @param line where
+   * it stands in its script
+   */
   async run(source: string, signal: AbortSignal, line = 1): Promise<number> {
     const frame = this.frames.at(-1);
     if (frame === undefined) return this.lastStatus;
@@ -162,7 +165,9 @@ export class ShellSession {
     return this.lastStatus;
   }
 
-  /** What scripts have left running gets so much time to end by itself: `exec > >(tee log)` has something to say yet. */
+  /**
+   * What scripts have left running gets so much time to end by itself: `exec > >(tee log)` has something to say yet.
+   */
   async settled(limitMs: number): Promise<void> {
     await Promise.all(this.frames.map((frame) => frame.processes.settled(limitMs)));
   }
@@ -266,7 +271,10 @@ function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, en
   return { host, bootedAt: host.bootedAt, user, shell, processes, remarks: remarks!, loggedIn: service !== undefined };
 }
 
-/** /etc/profile.d and ~/.bashrc, where the host has them. Every shell of a lab is a login shell, also the one that runs a single command. */
+/**
+ * /etc/profile.d and ~/.bashrc, where the host has them. Every shell of a lab is a login shell, also the one that runs
+ * a single command.
+ */
 async function logIn(frame: Frame, signal: AbortSignal): Promise<void> {
   frame.loggedIn = true;
   const files = profileFiles(frame);

@@ -17,13 +17,18 @@ import type { CrashProgram } from "./program.ts";
 
 /** So that a second of load brings what otherwise takes a day. */
 const flags = ["--snapshot-count=30", "--snapshot-catchup-entries=10", "--max-wals=2", "--max-snapshots=2"];
-/** Acknowledged writes that bring a member to every point of a load; a member that is still there is killed where it is. */
+/**
+ * Acknowledged writes that bring a member to every point of a load; a member that is still there is killed where it is.
+ */
 const ENOUGH = 120;
 /** Acknowledged writes after which the leader's log no longer reaches back to a member that was away. */
 const LEFT_BEHIND = 80;
 /** For any of this: longer than a busy machine takes. */
 const PATIENCE_MS = 240_000;
-/** Kills lose nothing that a file system has taken, so most clusters need no disk that takes time; some have one, for the order of things is another there. */
+/**
+ * Kills lose nothing that a file system has taken, so most clusters need no disk that takes time; some have one, for
+ * the order of things is another there.
+ */
 const MEMORY = "/dev/shm";
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));

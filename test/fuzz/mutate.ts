@@ -7,7 +7,9 @@ export const SEED = Number(process.env.FUZZ_SEED ?? 1);
 /** Long runs need their time. */
 export const FUZZ_TIMEOUT_MS = 30_000 + CASES * 20;
 
-/** What one case may leave allocated outside the heap: far above any input here, far below what a lying length asks for. */
+/**
+ * What one case may leave allocated outside the heap: far above any input here, far below what a lying length asks for.
+ */
 const ALLOCATION_BYTES_MAX = 128 * 1024 * 1024;
 
 export interface Case {
@@ -17,7 +19,8 @@ export interface Case {
 
 /**
  * Runs `take` with inputs made from `samples`.
- * @throws Error naming the case, with its input, where `take` throws what `declared` does not know, or allocates without bound
+ * @throws Error naming the case, with its input, where `take` throws what `declared` does not know, or allocates
+ *   without bound
  */
 export async function fuzz(
   samples: readonly Buffer[],

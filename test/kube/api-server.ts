@@ -138,7 +138,8 @@ export class ApiServer {
       cwd: folder,
       env: { ...process.env, KUBECONFIG: join(folder, "config"), HOME: folder },
     });
-    // some builds of kubectl come behind a dispatcher, which reads the line first and has a form of its own for two sentences
+    // some builds of kubectl come behind a dispatcher, which reads the line first and has a form of its own for two
+    // sentences
     const stderr = ended.stderr
       .replace(/^Error: unknown (command|flag)/, "error: unknown $1")
       .replace(/^E.*"command failed" err=(.*)/, (_, why: string) => `error: ${JSON.parse(why) as string}`);

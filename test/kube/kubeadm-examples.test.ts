@@ -144,7 +144,8 @@ describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { tim
   describe.skipIf(!existsSync(program))(
     "beside Kubernetes' own kubeadm (PEER_KUBE_APISERVER, with kubeadm beside it)",
     () => {
-      // its phases refuse a loopback address, so only its help is read here; kubeadm-same.test.ts compares what the phases of init write
+      // its phases refuse a loopback address, so only its help is read here; kubeadm-same.test.ts compares what the
+      // phases of init write
       const real = (...args: string[]): string =>
         spawnSync(program, args, { env: { HOME: hosts.folder }, encoding: "utf8" }).stdout;
 

@@ -1,4 +1,7 @@
-/** A restore without --initial-advertise-peer-urls leaves the peer URL http://localhost:2380, and the next join fails (kubernetes/kubeadm#2071). */
+/**
+ * A restore without --initial-advertise-peer-urls leaves the peer URL http://localhost:2380, and the next join fails
+ * (kubernetes/kubeadm#2071).
+ */
 import { expect, it, onTestFinished } from "vitest";
 import { EmptyHosts, isBuilt } from "./empty-hosts.ts";
 

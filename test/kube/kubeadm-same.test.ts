@@ -40,7 +40,10 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
     /** Both are to give the same to this. */
     const alike = (take: (run: Run) => unknown): void => expect(take(runs[1])).toEqual(take(runs[0]));
     const file = ({ folder }: Run, name: string): string => readFileSync(join(folder, name), "utf8");
-    /** A dry run's folder has a name by chance, the lab's etcd is of a minor version in which two flags have other names, and this machine is not called m1. */
+    /**
+     * A dry run's folder has a name by chance, the lab's etcd is of a minor version in which two flags have other
+     * names, and this machine is not called m1.
+     */
     const plain = (text: string): string =>
       text
         .replaceAll(runs[0].folder, "FOLDER")

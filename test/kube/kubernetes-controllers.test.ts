@@ -56,7 +56,8 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
       await run("create", "-f", join(folder, "node.json"));
       await run("apply", "-f", join(import.meta.dirname, "custom-type.yaml"));
       await run("wait", "--for=condition=established", "crd/crontabs.stable.example.com", "--timeout=60s");
-      // A pod made before the manager gives accounts to namespaces is refused, as everywhere, and it can be long in starting.
+      // A pod made before the manager gives accounts to namespaces is refused, as everywhere, and it can be long in
+      // starting.
       await vi.waitFor(() => run("get", "serviceaccount", "default"), WAIT);
       await run("apply", "-f", join(import.meta.dirname, "all-types.yaml"));
     });

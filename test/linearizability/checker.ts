@@ -9,7 +9,10 @@ import type { Operation } from "./history.ts";
 
 export interface Model<State, Input, Output> {
   readonly initial: State;
-  /** @param output undefined: unknown, any will do. @returns the state after it, or undefined where it cannot have happened like that */
+  /**
+   * @param output undefined: unknown, any will do. @returns the state after it, or undefined where it cannot have
+   *   happened like that
+   */
   step(state: State, input: Input, output: Output | undefined): State | undefined;
   /** Equal texts for equal states. */
   textOf(state: State): string;
@@ -51,8 +54,8 @@ interface Frame<State> {
 }
 
 /**
- * Those of known outcome are tried first. One without is put in only where it changes the state and what follows needs it there,
- * and of two ways to the same state the one that used up fewer of them is enough.
+ * Those of known outcome are tried first. One without is put in only where it changes the state and what follows needs
+ * it there, and of two ways to the same state the one that used up fewer of them is enough.
  * @param stepsMax the search gives up after so many tries of an operation
  */
 export function check<State, Input, Output>(

@@ -38,7 +38,8 @@ describe("random faults on three members", () => {
     async () => {
       await cluster.startNew([false, false, false]);
       const endpoints = cluster.endpoints;
-      // the clients draw as often as they are answered: from one generator with them the seed would not decide the faults
+      // the clients draw as often as they are answered: from one generator with them the seed would not decide the
+      // faults
       const clients = new StormClients(endpoints, seededRandom(SEED + 1), CLIENTS);
       const watchers = endpoints.map((_, at) => new StormWatcher(endpoints, at));
       const nemesis = new Nemesis(cluster, seededRandom(SEED));

@@ -95,7 +95,10 @@ describe.skipIf(!able)(
       return `${terminal.stdout.toString()}${terminal.stderr.toString()}`;
     }
 
-    /** What people write who want it to be reached: in all files of a host that name listeners. @returns how many flags were changed */
+    /**
+     * What people write who want it to be reached: in all files of a host that name listeners. @returns how many flags
+     * were changed
+     */
     function openUp(lab: Lab): number {
       let changed = 0;
       const edit = (path: string, change: (text: string) => string): void => {

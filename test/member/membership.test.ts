@@ -132,7 +132,8 @@ describe.skipIf(realEtcdctl === undefined)(`membership changes (${needsPeers})`,
   it("--force-new-cluster recovers one member after the others are lost", async () => {
     await cluster.startNew([false, false, false]);
     await etcdctl(cluster.endpoints, "put", "kept", "yes");
-    // what a member does not know to be committed it drops: its database must have it, and one that is defragmented does
+    // what a member does not know to be committed it drops: its database must have it, and one that is defragmented
+    // does
     await etcdctl([cluster.members[0]!.clientUrl], "get", "kept");
     await etcdctl([cluster.members[0]!.clientUrl], "defrag");
     await Promise.all(cluster.members.map((member) => member.stop("SIGKILL")));

@@ -55,7 +55,10 @@ export function npm(program: "npm" | "npx", args: readonly string[], folder: str
   });
 }
 
-/** @param home an empty folder @returns the folder in it that has the package in its node_modules, and what is in the package */
+/**
+ * @param home an empty folder @returns the folder in it that has the package in its node_modules, and what is in the
+ *   package
+ */
 export function install(home: string): { readonly folder: string; readonly packed: Packed } {
   const folder = join(home, "empty");
   mkdirSync(folder);

@@ -13,7 +13,10 @@ import { ALIKE, type Line, masked, ours, theirs } from "./etcdctl-lines.ts";
 import type { ProgramOutcome } from "./program-run.ts";
 import { hasRealEtcd, type RealEtcd, startRealEtcd, WHERE_FROM } from "./rpc-real-etcd.ts";
 
-/** What real 3.6.14 printed, compared by hand; 3.4 prints something else. Standard error, after its log lines, and exit code. */
+/**
+ * What real 3.6.14 printed, compared by hand; 3.4 prints something else. Standard error, after its log lines, and exit
+ * code.
+ */
 const NEWER: readonly (readonly [line: Line, code: number, stdout: string, stderr: string])[] = [
   // 3.4 says it twice
   [

@@ -1,4 +1,7 @@
-/** Real etcd processes for the mvcc and membership tests: a cluster on free loopback ports, driven over its JSON gateway. */
+/**
+ * Real etcd processes for the mvcc and membership tests: a cluster on free loopback ports, driven over its JSON
+ * gateway.
+ */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

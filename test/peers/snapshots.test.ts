@@ -92,8 +92,8 @@ describe.skipIf(absent.length > 0)(`snapshots in both directions (${absent.join(
     expect((await etcdctl(target.endpoints, "put", "after", "restore")).stdout).toBe("OK\n");
   });
 
-  // a store whose cluster version is 3.6 stays one: its log speaks of things that 3.4 cannot read, in real etcd too, so that a 3.4
-  // member can be started of it but not beside a 3.6 one
+  // a store whose cluster version is 3.6 stays one: its log speaks of things that 3.4 cannot read, in real etcd too, so
+  // that a 3.4 member can be started of it but not beside a 3.6 one
   const alone = [[false], [true]];
   for (const [made, isReal, starts] of [
     ["ours", false, alone],

@@ -16,7 +16,10 @@ const ours = (argv: readonly string[], input: string): Promise<ProgramOutcome> =
 const real = (argv: readonly string[], input: string): Promise<ProgramOutcome> =>
   outcomeOf(realEtcdctl!, argv, { env: { ...process.env, ...env }, input });
 
-/** Each call checks a password with bcrypt, which on a busy machine takes longer than the 2 s that v2 waits for an answer. */
+/**
+ * Each call checks a password with bcrypt, which on a busy machine takes longer than the 2 s that v2 waits for an
+ * answer.
+ */
 const PATIENT = ["--timeout=30s", "--total-timeout=60s"];
 
 /** Arguments, and what stdin holds. */

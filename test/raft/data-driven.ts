@@ -1,6 +1,7 @@
 /**
- * Data-driven test files (the format of cockroachdb/datadriven): a directive line, input up to `----`, then the expected output up to
- * a blank line or the end. Two `----` lines in a row start an output that may hold blank lines and ends at another such pair.
+ * Data-driven test files (the format of cockroachdb/datadriven): a directive line, input up to `----`, then the
+ * expected output up to a blank line or the end. Two `----` lines in a row start an output that may hold blank lines
+ * and ends at another such pair.
  */
 
 export interface Argument {

@@ -1,4 +1,7 @@
-/** Elections beyond the paper: pre-vote and check-quorum (thesis 4.2.3, 6.2, 9.6), forgetting a leader, leadership transfer (3.10). */
+/**
+ * Elections beyond the paper: pre-vote and check-quorum (thesis 4.2.3, 6.2, 9.6), forgetting a leader, leadership
+ * transfer (3.10).
+ */
 import { describe, expect, test } from "vitest";
 import { MessageType } from "../../core/base/proto/gen/raftpb.ts";
 import { NONE } from "../../core/etcd/raft/index.ts";

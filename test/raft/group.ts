@@ -64,7 +64,9 @@ export class Group {
     for (const id of ids) this.add(id, disks.get(id));
   }
 
-  /** A member that knows of the first ones, as all do before their first entry; with an empty log unless told otherwise. */
+  /**
+   * A member that knows of the first ones, as all do before their first entry; with an empty log unless told otherwise.
+   */
   add(id: bigint, disk: Disk = {}): Member {
     const confState = ConfState.create({ voters: [...this.ids] });
     const storage = new MemoryStorage();

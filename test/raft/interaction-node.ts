@@ -1,4 +1,6 @@
-/** One node of an interaction file: RawNode, its storage, its storage threads' queues, and an "appender" state machine. */
+/**
+ * One node of an interaction file: RawNode, its storage, its storage threads' queues, and an "appender" state machine.
+ */
 import {
   type ConfState,
   type Entry,

@@ -1,4 +1,7 @@
-/** Membership changes: one at a time (thesis 4.1), through joint configurations (4.3), learners (4.2.1), removed leaders (4.2.2). */
+/**
+ * Membership changes: one at a time (thesis 4.1), through joint configurations (4.3), learners (4.2.1), removed leaders
+ * (4.2.2).
+ */
 import { describe, expect, test } from "vitest";
 import { ConfChange, ConfChangeTransition, ConfChangeType, ConfChangeV2 } from "../../core/base/proto/gen/raftpb.ts";
 import { describeConfiguration, InvariantError, parseConfChanges } from "../../core/etcd/raft/index.ts";

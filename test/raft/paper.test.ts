@@ -47,7 +47,10 @@ for (const asyncStorageWrites of [false, true]) {
     });
 
     describe("figure 8: an entry of an earlier term on a majority", () => {
-      /** Up to (c): S1, back as leader of term 4, has brought its entry of term 2 to S3, but nothing of term 4 to anyone. */
+      /**
+       * Up to (c): S1, back as leader of term 4, has brought its entry of term 2 to S3, but nothing of term 4 to
+       * anyone.
+       */
       function untilC(): Group {
         const group = new Group(
           idsTo(5),

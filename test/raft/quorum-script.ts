@@ -1,4 +1,7 @@
-/** Steps of a quorum file: committed index or vote result of one majority or of two, checked against equivalent computations. */
+/**
+ * Steps of a quorum file: committed index or vote result of one majority or of two, checked against equivalent
+ * computations.
+ */
 import { describeIndex, describeQuorum } from "../../core/etcd/raft/format.ts";
 import { IdSet } from "../../core/etcd/raft/index.ts";
 import { committedIndex, jointCommittedIndex, jointVoteResult, voteResult } from "../../core/etcd/raft/quorum.ts";

@@ -75,7 +75,9 @@ function make(source: string, options: { server?: boolean; frugal?: boolean; par
   write("bin/p", launcherText("p", options));
 }
 
-/** The source of `p`, changed to another of the same length, with the cache's checksum of it put right: V8 cannot tell. */
+/**
+ * The source of `p`, changed to another of the same length, with the cache's checksum of it put right: V8 cannot tell.
+ */
 function swapSource(source: string): void {
   expect(source.length).toBe(readFileSync(join(folder, "lib/p.js")).length);
   writeFileSync(join(folder, "lib/p.js"), source);

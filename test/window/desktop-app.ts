@@ -126,7 +126,10 @@ async function showsPage(port: number): Promise<boolean> {
   }
 }
 
-/** The packed app as it is shipped. Its fuses refuse `--inspect`, which Playwright's launcher needs, so only its windows can be driven. */
+/**
+ * The packed app as it is shipped. Its fuses refuse `--inspect`, which Playwright's launcher needs, so only its windows
+ * can be driven.
+ */
 export async function openPackedApp(program: string, args: readonly string[], home: string): Promise<PackedApp> {
   const port = await freePort();
   const [file, ...words] = asUser([program, ...switchesFor(port), ...args]);

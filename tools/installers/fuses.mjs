@@ -1,4 +1,7 @@
-/** Electron's fuses in the packed app (item 19 of its security checklist). Each is set, because the defaults change between versions. */
+/**
+ * Electron's fuses in the packed app (item 19 of its security checklist). Each is set, because the defaults change
+ * between versions.
+ */
 import { FuseV1Options, FuseVersion } from "@electron/fuses";
 
 /** @type {import("@electron/fuses").FuseConfig} */

@@ -1,4 +1,6 @@
-/** Text files as editors and shells save them: UTF-8, or UTF-16 with a byte order mark (PowerShell 5's `>` writes that). */
+/**
+ * Text files as editors and shells save them: UTF-8, or UTF-16 with a byte order mark (PowerShell 5's `>` writes that).
+ */
 
 /** The byte order mark is not part of the result. */
 export function decodeText(bytes: Uint8Array): string {

@@ -83,7 +83,10 @@ export interface EntryRecord {
   readonly at: number;
   readonly index: number;
   readonly term: number;
-  /** put, delete, txn, compact, lease-grant, lease-revoke, alarm, conf-change, attributes, cluster-version, no-op, v2, other */
+  /**
+   * put, delete, txn, compact, lease-grant, lease-revoke, alarm, conf-change, attributes, cluster-version, no-op, v2,
+   * other
+   */
   readonly operation: string;
   /** the first key that it affects, in printable form; "" if none */
   readonly key: string;

@@ -33,7 +33,10 @@ export class Deframer {
   /** first byte of the prefix: 1 if the message is compressed */
   private format = 0;
 
-  /** @param receiveBytesMax a longer message throws StatusError ResourceExhausted, with grpc-go's text, before it is read */
+  /**
+   * @param receiveBytesMax a longer message throws StatusError ResourceExhausted, with grpc-go's text, before it is
+   *   read
+   */
   constructor(
     private readonly receiveBytesMax: number,
     private readonly onMessage: (message: Buffer, compressed: boolean) => void,

@@ -37,7 +37,10 @@ export function alertNumber(error: Error): number | undefined {
   return number === undefined ? undefined : Number(number);
 }
 
-/** @returns the alert's name ("unknown ca") and the line that `openssl` prints; undefined if the error is not a received alert */
+/**
+ * @returns the alert's name ("unknown ca") and the line that `openssl` prints; undefined if the error is not a received
+ *   alert
+ */
 export function opensslAlert(error: Error): { readonly name: string; readonly line: string } | undefined {
   const number = alertNumber(error);
   if (number === undefined) return undefined;

@@ -1,4 +1,6 @@
-/** Measures the availability of the Kubernetes API during a drill: it is available while an API server answers /readyz. */
+/**
+ * Measures the availability of the Kubernetes API during a drill: it is available while an API server answers /readyz.
+ */
 import { readFileSync } from "node:fs";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { APISERVER_PORT } from "../../hosts/addresses.ts";

@@ -1,4 +1,7 @@
-/** Evaluates the checks of a drill while the learner works. Each has its own schedule, so one that waits for a timeout delays no other. */
+/**
+ * Evaluates the checks of a drill while the learner works. Each has its own schedule, so one that waits for a timeout
+ * delays no other.
+ */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { type CheckSpec, evaluate } from "../checks/evaluate.ts";
 import type { ClusterInspector } from "../checks/cluster-inspector.ts";

@@ -4,7 +4,10 @@ import { HostChannel, type ChannelTarget } from "../../hosts/host-channel.ts";
 
 /** etcd closes the connection of a client that pings more often than every 5 s (--grpc-keepalive-min-time). */
 const KEEPALIVE_MS = 7000;
-/** Long enough for a TLS handshake on a busy laptop: a check must not fail for that. Each call has its own, shorter deadline. */
+/**
+ * Long enough for a TLS handshake on a busy laptop: a check must not fail for that. Each call has its own, shorter
+ * deadline.
+ */
 const DIAL_MS = 10_000;
 
 export function clientOf(host: ChannelTarget): Client {

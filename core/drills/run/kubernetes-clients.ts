@@ -1,6 +1,7 @@
 /**
- * A drill's own clients of the Kubernetes API. They have a certificate of their own from the cluster CA, so what a learner does to
- * admin.conf or to RBAC does not change what the drill measures. They verify the serving certificate, as any client does.
+ * A drill's own clients of the Kubernetes API. They have a certificate of their own from the cluster CA, so what a
+ * learner does to admin.conf or to RBAC does not change what the drill measures. They verify the serving certificate,
+ * as any client does.
  */
 import { type CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { KUBE_PKI } from "../../hosts/apiserver/kubernetes-pki.ts";

@@ -1,4 +1,7 @@
-/** Records each start of an etcd member during a drill, for checks of what must hold throughout or at the moment of a restore. */
+/**
+ * Records each start of an etcd member during a drill, for checks of what must hold throughout or at the moment of a
+ * restore.
+ */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { apiserverProcesses, type Host } from "./kubernetes-clients.ts";
@@ -12,7 +15,10 @@ export interface MemberStart {
   readonly initial: boolean;
   /** the member ID in hex; "" until the member has reported it */
   readonly member: string;
-  /** identifies its files whatever their path: a restore creates others, a restart keeps them; undefined until they exist */
+  /**
+   * identifies its files whatever their path: a restore creates others, a restart keeps them; undefined until they
+   * exist
+   */
   readonly data: string | undefined;
   /** the hosts on which an API server was running when it started */
   readonly apiservers: readonly string[];

@@ -78,7 +78,10 @@ export class Http2Session implements ConnectionEvents, LinkEvents {
     return this.machine.ended;
   }
 
-  /** Opens a stream. Returns undefined if the stream limit is reached (wait with `waitForStream`) or the session is unusable. */
+  /**
+   * Opens a stream. Returns undefined if the stream limit is reached (wait with `waitForStream`) or the session is
+   * unusable.
+   */
   open(fields: Pairs, changing: Pairs, handler: StreamHandler): Stream | undefined {
     const stream = this.machine.open(fields, changing);
     if (stream !== undefined) {

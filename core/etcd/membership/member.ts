@@ -1,6 +1,6 @@
 /**
- * A member of the cluster, and its JSON forms: in bucket `members`, in the context of a conf change, and split in two in
- * the v2 store (etcd server/etcdserver/api/membership/member.go). Field order and omissions are Go's, byte for byte.
+ * A member of the cluster, and its JSON forms: in bucket `members`, in the context of a conf change, and split in two
+ * in the v2 store (etcd server/etcdserver/api/membership/member.go). Field order and omissions are Go's, byte for byte.
  */
 import { idHex } from "../../base/proto/id-hex.ts";
 import {

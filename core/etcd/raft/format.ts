@@ -100,7 +100,10 @@ function describePayload(entry: Entry, format: EntryFormatter): string {
   }
 }
 
-/** `1->2 MsgApp Term:1 Log:1/10 Commit:10 Entries:[...]`; more than one line with several entries, a snapshot or responses. */
+/**
+ * `1->2 MsgApp Term:1 Log:1/10 Commit:10 Entries:[...]`; more than one line with several entries, a snapshot or
+ * responses.
+ */
 export function describeMessage(message: Message, format: EntryFormatter = quote, indent = ""): string {
   let text =
     `${indent}${describeTarget(message.from)}->${describeTarget(message.to)} ${messageTypeName(message.type)} ` +
@@ -172,7 +175,10 @@ export interface DescribedProgress {
   readonly inflightFull: boolean;
 }
 
-/** `StateReplicate match=4 next=5 learner paused pendingSnap=n inactive inflight=n[full]`, parts that do not apply left out. */
+/**
+ * `StateReplicate match=4 next=5 learner paused pendingSnap=n inactive inflight=n[full]`, parts that do not apply left
+ * out.
+ */
 export function describeProgress(progress: DescribedProgress): string {
   let text = `${progress.state} match=${progress.match} next=${progress.next}`;
   if (progress.isLearner) text += " learner";

@@ -20,7 +20,10 @@ export interface JointVoters {
 /** A scratch array of acknowledged indexes in descending order, reused because this runs for every acknowledgment. */
 const sortedAcks: number[] = [];
 
-/** Largest index that a majority of `voters` has acknowledged. Infinity for no voters, so that an empty half of a joint pair is neutral. */
+/**
+ * Largest index that a majority of `voters` has acknowledged. Infinity for no voters, so that an empty half of a joint
+ * pair is neutral.
+ */
 export function committedIndex(voters: IdSet, acked: AckedIndex): number {
   const count = voters.size;
   if (count === 0) return Infinity;

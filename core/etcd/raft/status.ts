@@ -40,7 +40,10 @@ export interface Status extends BasicStatus {
   readonly progress: readonly ProgressStatus[];
   /** The votes in this node's last campaign, in order of arrival. */
   readonly votes: ReadonlyMap<bigint, boolean>;
-  /** Ticks: an election starts when elapsed reaches the randomized timeout. On a leader elapsed counts towards its quorum check. */
+  /**
+   * Ticks: an election starts when elapsed reaches the randomized timeout. On a leader elapsed counts towards its
+   * quorum check.
+   */
   readonly electionElapsed: number;
   readonly electionTimeout: number;
   readonly randomizedElectionTimeout: number;

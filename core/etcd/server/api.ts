@@ -100,7 +100,10 @@ export interface GateCalls {
   requireUser(context: RequestContext): Promise<void>;
   /** @throws EtcdError InvalidAuthToken | UserEmpty | UserNotFound | PermissionDenied */
   requireAdmin(context: RequestContext): Promise<void>;
-  /** Whether these keys may be watched. @throws EtcdError InvalidAuthToken | UserEmpty | AuthOldRevision | PermissionDenied */
+  /**
+   * Whether these keys may be watched. @throws EtcdError InvalidAuthToken | UserEmpty | AuthOldRevision |
+   * PermissionDenied
+   */
   checkWatch(key: Buffer, rangeEnd: Buffer, context: RequestContext): Promise<void>;
 }
 

@@ -1,4 +1,7 @@
-/** A kubelet's CertificateSigningRequest: it creates a key, requests a certificate for it, and waits until the request is approved and signed. */
+/**
+ * A kubelet's CertificateSigningRequest: it creates a key, requests a certificate for it, and waits until the request
+ * is approved and signed.
+ */
 import type { Clock } from "../../base/platform/clock.ts";
 import { newPrivateKey } from "../../base/tls/certificate-authority.ts";
 import { requestPem } from "../../base/tls/requests.ts";

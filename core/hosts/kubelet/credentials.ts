@@ -62,7 +62,8 @@ export function credentialsOf(
     const access = canBootstrap ? usableAccess(kubeconfig, tree, now, log) : accessIn(tree, kubeconfig);
     if (access === undefined) return { access: accessIn(tree, bootstrapKubeconfig), isBootstrap: true };
     const { cert, key = "" } = access;
-    // kubeadm init, and the documented repair of an expired certificate, embed one in the kubeconfig and then wait for this file
+    // kubeadm init, and the documented repair of an expired certificate, embed one in the kubeconfig and then wait for
+    // this file
     if (cert !== undefined && expiredAt(cert, now) === undefined && !isStored(tree, cert, now))
       storePair(tree, KUBELET_CLIENT, { cert, key });
     return { access, isBootstrap: false };

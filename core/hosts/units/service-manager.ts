@@ -100,7 +100,8 @@ export class ServiceManager implements ServiceControl {
   }
 
   /**
-   * What the next start of a service would run after a daemon-reload, with its environment files read and its variables expanded.
+   * What the next start of a service would run after a daemon-reload, with its environment files read and its variables
+   * expanded.
    * @throws UnitFileError, UnitError
    */
   nextStart(name: string): Pick<UnitFile, "command" | "environment" | "workingDirectory"> {

@@ -77,7 +77,10 @@ export class KubeClient {
     });
   }
 
-  /** Each event of a watch, until it ends, which `onEnd` is told once. @returns the way to end it, of which nobody is told */
+  /**
+   * Each event of a watch, until it ends, which `onEnd` is told once. @returns the way to end it, of which nobody is
+   * told
+   */
   watch(path: string, onEvent: (type: string, object: KubeObject) => void, onEnd: () => void): () => void {
     let over = false;
     let sent: ClientRequest | undefined;

@@ -25,7 +25,9 @@ export interface ApiWatchSink {
 export interface ApiAccess {
   /** One for each place in the store. */
   stored(): Promise<readonly Kind[]>;
-  /** Group versions, such as "metrics.k8s.io/v1beta1", whose APIService is unavailable: `stored` lacks their resources. */
+  /**
+   * Group versions, such as "metrics.k8s.io/v1beta1", whose APIService is unavailable: `stored` lacks their resources.
+   */
   undiscovered(): Promise<readonly string[]>;
   byKind(apiVersion: string, kind: string): Promise<Kind | undefined>;
   get(group: string, plural: string, namespace: string, name: string, as: string): Promise<KubeObject>;

@@ -76,7 +76,9 @@ export const NODE_RULES: readonly JsonMap[] = [
   rule(`create ${READ}`, "certificates.k8s.io", "certificatesigningrequests"),
 ];
 
-/** Of a controller that makes things for an object: it reads the object, reports on it, and may hold its deletion up. */
+/**
+ * Of a controller that makes things for an object: it reads the object, reports on it, and may hold its deletion up.
+ */
 const tends = (groups: string, resource: string): JsonMap[] => [
   rule(`${READ} update`, groups, resource),
   rule("update", groups, `${resource}/finalizers ${resource}/status`),

@@ -98,7 +98,10 @@ function covers(
   );
 }
 
-/** A role that is there gets the rules that it lacks, unless its annotation forbids that: an earlier release may have made it. */
+/**
+ * A role that is there gets the rules that it lacks, unless its annotation forbids that: an earlier release may have
+ * made it.
+ */
 async function bootstrapRoles(cluster: Cluster, updates: boolean): Promise<void> {
   const reconcile = async (
     kind: string,

@@ -88,7 +88,10 @@ function subsetsOf({ service, pods: all, ports }: Behind): JsonMap[] {
   ];
 }
 
-/** The same as clients of today read it (kubernetes pkg/controller/endpointslice): one slice, since nobody here has a hundred pods behind a service. */
+/**
+ * The same as clients of today read it (kubernetes pkg/controller/endpointslice): one slice, since nobody here has a
+ * hundred pods behind a service.
+ */
 async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Promise<void> {
   const { name = "", namespace = "" } = service.metadata;
   const labels = {

@@ -97,7 +97,8 @@ export class Leader {
     }
     const holder = textAt(lease, "spec.holderIdentity");
     if (holder === identity) return this.write(lease, ours);
-    // Leases have the true time on every host, whatever its skew, so the time in the lease can be believed: a lab that is opened again has its leader at once.
+    // Leases have the true time on every host, whatever its skew, so the time in the lease can be believed: a lab that
+    // is opened again has its leader at once.
     const age = clock.now() - Date.parse(textAt(lease, "spec.renewTime"));
     if (holder !== "" && Math.abs(age) <= numberAt(lease, "spec.leaseDurationSeconds", LEASE_S) * 1000)
       return undefined;

@@ -1,4 +1,7 @@
-/** The APIServices of the built-in groups, which `kubectl get apiservices` lists as "Local" (kubernetes pkg/controlplane/apiserver/aggregator.go). */
+/**
+ * The APIServices of the built-in groups, which `kubectl get apiservices` lists as "Local" (kubernetes
+ * pkg/controlplane/apiserver/aggregator.go).
+ */
 import { RESOURCES } from "../schema/index.ts";
 import { ApiError } from "../server/api-error.ts";
 import type { Cluster } from "./cluster.ts";
@@ -26,7 +29,10 @@ const GROUP_PRIORITIES: Readonly<Record<string, number>> = {
   discovery: 16_200,
 };
 
-/** Creates those that are missing. A refusal, as by a full database or a webhook, does not keep the server from becoming ready. */
+/**
+ * Creates those that are missing. A refusal, as by a full database or a webhook, does not keep the server from becoming
+ * ready.
+ */
 export async function registerLocalApiServices(cluster: Cluster): Promise<void> {
   const versions = new Map(RESOURCES.map(({ group, version }) => [`${version}.${group}`, { group, version }]));
   try {

@@ -31,7 +31,10 @@ const UNSCHEDULABLE: JsonMap = { key: "node.kubernetes.io/unschedulable", effect
 
 export const isNodeUnreachable = (node: KubeObject): boolean => conditionOf(node, "Ready")?.["status"] === "Unknown";
 
-/** The taints that follow from a node's state, behind those that somebody else has set. @param evicts pods are to leave a node that is not ready */
+/**
+ * The taints that follow from a node's state, behind those that somebody else has set. @param evicts pods are to leave
+ * a node that is not ready
+ */
 function wantedTaints(node: KubeObject, evicts: boolean, now: string): JsonMap[] {
   const taints = taintsOf(node);
   const isOurs = ({ key, effect }: JsonMap): boolean =>

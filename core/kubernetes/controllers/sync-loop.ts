@@ -4,7 +4,10 @@
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 
-/** Changes that come within this time are looked at together. The first of them counts: a steady stream must not put the look off. */
+/**
+ * Changes that come within this time are looked at together. The first of them counts: a steady stream must not put the
+ * look off.
+ */
 const GATHER_MS = 40;
 
 export class SyncLoop {

@@ -41,7 +41,10 @@ function ifThere(object: Json, name: string, values: Json): void {
   if (isPlainObject(value)) set(value, values);
 }
 
-/** `registry:5000/app:1.2@sha256:...`: the tag, "latest" where there is none; "" of a digest, and of what names no image, as `$IMAGE` */
+/**
+ * `registry:5000/app:1.2@sha256:...`: the tag, "latest" where there is none; "" of a digest, and of what names no
+ * image, as `$IMAGE`
+ */
 function tagOf(image: string): string {
   if (!/^[\w.:/-]+$/.test(image)) return "";
   const last = image.slice(image.lastIndexOf("/") + 1);

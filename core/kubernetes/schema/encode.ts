@@ -1,6 +1,6 @@
 /**
- * JSON to protobuf by the type table, byte for byte as Kubernetes' generated marshallers write it: fields in ascending order, plain
- * strings, numbers and structs always present, pointers, lists and maps only if set, map keys sorted.
+ * JSON to protobuf by the type table, byte for byte as Kubernetes' generated marshallers write it: fields in ascending
+ * order, plain strings, numbers and structs always present, pointers, lists and maps only if set, map keys sorted.
  * @throws DecodeError for JSON that does not fit the type (callers that use readObject first never see it)
  */
 import { isPlainObject } from "../../base/proto/plain-object.ts";

@@ -1,6 +1,7 @@
 /**
- * Sets of field paths in Kubernetes' FieldsV1 form: `{"f:spec":{"f:ports":{"k:{\"port\":80}":{".":{},"f:port":{}}}}}`. A step is `f:name` of
- * an object or map, `k:{keys}` of a keyed list, `v:value` of a set; "." says that the path itself is a member.
+ * Sets of field paths in Kubernetes' FieldsV1 form: `{"f:spec":{"f:ports":{"k:{\"port\":80}":{".":{},"f:port":{}}}}}`.
+ * A step is `f:name` of an object or map, `k:{keys}` of a keyed list, `v:value` of a set; "." says that the path itself
+ * is a member.
  */
 import { byBytes } from "./encode.ts";
 import { isPlainObject } from "../../base/proto/plain-object.ts";
@@ -50,7 +51,9 @@ function canonical(value: unknown): string {
   return `{${parts.map((key) => `${JSON.stringify(key)}:${canonical(value[key])}`).join(",")}}`;
 }
 
-/** The step to an element of a keyed list or a set; undefined where a key is missing, so that the element has no name. */
+/**
+ * The step to an element of a keyed list or a set; undefined where a key is missing, so that the element has no name.
+ */
 export function stepTo(element: unknown, schema: ListSchema): string | undefined {
   if (schema.list === "set") return `v:${canonical(element)}`;
   if (!isPlainObject(element)) return undefined;
@@ -63,8 +66,8 @@ export function stepTo(element: unknown, schema: ListSchema): string | undefined
 }
 
 /**
- * All paths of a value: leaves, atomic wholes, the elements of keyed lists and sets. What holds others is a member only if `holders` says
- * so, as it does for updates (which own a map that they brought into being) and not for appliers.
+ * All paths of a value: leaves, atomic wholes, the elements of keyed lists and sets. What holds others is a member only
+ * if `holders` says so, as it does for updates (which own a map that they brought into being) and not for appliers.
  */
 export function fieldsIn(value: unknown, schema: Schema | undefined, holders: boolean): FieldSet {
   const into = new Set<string>();

@@ -72,7 +72,10 @@ export interface FieldError {
   readonly value?: unknown;
 }
 
-/** Bytes or JSON that are no object of the type they claim. `offset` counts bytes from the start of the value (0 for JSON). */
+/**
+ * Bytes or JSON that are no object of the type they claim. `offset` counts bytes from the start of the value (0 for
+ * JSON).
+ */
 export class DecodeError extends Error {
   override readonly name = "DecodeError";
   readonly code = "kube/decode";
@@ -87,7 +90,10 @@ export class DecodeError extends Error {
   }
 }
 
-/** A path below an object that has its own meaning: `status`, `log`, ... `kind` names what is sent there if it is not the object. */
+/**
+ * A path below an object that has its own meaning: `status`, `log`, ... `kind` names what is sent there if it is not
+ * the object.
+ */
 export interface Subresource {
   readonly name:
     | "status"

@@ -153,7 +153,10 @@ export function openapiV3(path: string, crds: readonly KubeObject[]): Json | und
   return { openapi: "3.0.0", info: INFO, paths: paths.paths, components: { schemas: definitions.made } };
 }
 
-/** `{"paths":{"apis/apps/v1":{"serverRelativeURL":"/openapi/v3/apis/apps/v1?hash=..."}}}`; the hash changes with the document. */
+/**
+ * `{"paths":{"apis/apps/v1":{"serverRelativeURL":"/openapi/v3/apis/apps/v1?hash=..."}}}`; the hash changes with the
+ * document.
+ */
 export function openapiV3Index(crds: readonly KubeObject[]): Json {
   const roots = new Set([...RESOURCES, ...customKinds(crds)].map(rootOf));
   const paths: Json = {};

@@ -112,13 +112,17 @@ function entries(owners: readonly Owner[]): ManagedFieldsEntry[] {
     });
 }
 
-/** Paths of either whose value is not the same in both; a path that holds others counts as changed only by coming or going. */
+/**
+ * Paths of either whose value is not the same in both; a path that holds others counts as changed only by coming or
+ * going.
+ */
 function changed(
   before: KubeObject | undefined,
   after: KubeObject,
   schema: Schema | undefined,
 ): { now: FieldSet; gone: FieldSet } {
-  // what Kubernetes compares a new object with is an empty one of its type, in which what has no omitempty is already there
+  // what Kubernetes compares a new object with is an empty one of its type, in which what has no omitempty is already
+  // there
   const base =
     before ?? (schema?.kind === "object" && schema.message !== undefined ? complete(schema.message, {}) : {});
   const old = fieldsIn(base, schema, true);
@@ -150,7 +154,8 @@ export function trackUpdate(
   schema: Schema | undefined = schemaOf(after.apiVersion, after.kind),
 ): ManagedFieldsEntry[] {
   const owners = ownersOf(before);
-  // an object that nobody is known to own anything of is not tracked until somebody applies it (managedfields, skipNonAppliedManager)
+  // an object that nobody is known to own anything of is not tracked until somebody applies it (managedfields,
+  // skipNonAppliedManager)
   if (before !== undefined && owners.length === 0) return [];
   const change = changed(before, after, schema);
   let mine = owners.find((owner) => isThe(owner.entry, manager, operation, subresource, after.apiVersion));
@@ -194,7 +199,10 @@ function overlay(live: unknown, applied: unknown, schema: Schema | undefined): u
   return applied;
 }
 
-/** Both orders are kept where they agree; where they do not, that of the applied list counts. Elements of one side alone come in turn. */
+/**
+ * Both orders are kept where they agree; where they do not, that of the applied list counts. Elements of one side alone
+ * come in turn.
+ */
 function overlayList(
   live: readonly unknown[],
   applied: readonly unknown[],
@@ -241,7 +249,8 @@ function removeAt(value: unknown, schema: Schema | undefined, steps: readonly st
 }
 
 /**
- * Server-side apply. With conflicts (and no `force`) the object is `live`, unchanged. Otherwise the object carries its new managedFields.
+ * Server-side apply. With conflicts (and no `force`) the object is `live`, unchanged. Otherwise the object carries its
+ * new managedFields.
  * @param live undefined: the object is created
  * @param now RFC 3339
  */

@@ -1,6 +1,6 @@
 /**
- * Resource quantities (`500m`, `1.5Gi`, `2e3`) in canonical form, as Kubernetes' resource.Quantity prints them: no precision lost down
- * to nano, no fraction, the largest suffix that fits. Kept as BigInt nanos.
+ * Resource quantities (`500m`, `1.5Gi`, `2e3`) in canonical form, as Kubernetes' resource.Quantity prints them: no
+ * precision lost down to nano, no fraction, the largest suffix that fits. Kept as BigInt nanos.
  */
 import { isNumeric } from "./json-text.ts";
 

@@ -61,7 +61,10 @@ function fill(message: Message, value: Json, into: Json): void {
   }
 }
 
-/** The value as Go's JSON encoder would print it: what may be left out if empty is, what may not is there. Makes a new object. */
+/**
+ * The value as Go's JSON encoder would print it: what may be left out if empty is, what may not is there. Makes a new
+ * object.
+ */
 export function complete(message: Message, value: Json): Json {
   const into: Json = {};
   fill(message, value, into);

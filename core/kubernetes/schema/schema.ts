@@ -31,7 +31,10 @@ export interface ListSchema {
   readonly element: () => Schema;
 }
 export type Node = ObjectSchema | MapSchema | ListSchema | { readonly kind: "scalar" } | { readonly kind: "any" };
-/** A node, with what a strategic merge patch may do to the field that holds it, and the JSON schema of a custom resource at the top. */
+/**
+ * A node, with what a strategic merge patch may do to the field that holds it, and the JSON schema of a custom resource
+ * at the top.
+ */
 export type Schema = Node & { readonly patch?: Patch | undefined; readonly openapi?: Json };
 
 const SCALAR: Schema = { kind: "scalar" };
@@ -156,8 +159,8 @@ function fromOpenapi(json: Json): Schema {
 }
 
 /**
- * The schema of a custom resource, from `spec.versions[].schema.openAPIV3Schema` of its definition; undefined preserves all fields.
- * Metadata is always Kubernetes' own.
+ * The schema of a custom resource, from `spec.versions[].schema.openAPIV3Schema` of its definition; undefined preserves
+ * all fields. Metadata is always Kubernetes' own.
  */
 export function schemaOfCrd(openAPIV3Schema: Json | undefined): Schema {
   const json = openAPIV3Schema ?? { type: "object", "x-kubernetes-preserve-unknown-fields": true };

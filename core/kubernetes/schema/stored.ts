@@ -56,8 +56,8 @@ function inEnvelope(apiVersion: string, kind: string, raw: Buffer): Buffer {
 }
 
 /**
- * One event of a watch in protobuf (apimachinery meta/v1 WatchEvent): its length in four bytes, then the type and the object's own
- * envelope. @throws DecodeError as encodeProtobuf
+ * One event of a watch in protobuf (apimachinery meta/v1 WatchEvent): its length in four bytes, then the type and the
+ * object's own envelope. @throws DecodeError as encodeProtobuf
  */
 export function encodeWatchEvent(type: string, object: Record<string, unknown>): Buffer {
   const out = new BackWriter();
@@ -170,7 +170,9 @@ export function unknownFields(value: Buffer): string[] {
   return found === undefined ? [] : [...new Set(unknownIn(found.message, found.raw))];
 }
 
-/** The value to store in place of `stored`: `written`, with the fields that `decodeStored` left out. @throws DecodeError */
+/**
+ * The value to store in place of `stored`: `written`, with the fields that `decodeStored` left out. @throws DecodeError
+ */
 export function keepUnknownFields(stored: Buffer, written: Buffer): Buffer {
   const [before, after] = [opened(stored), opened(written)];
   if (before === undefined || after === undefined || before.message !== after.message) return written;

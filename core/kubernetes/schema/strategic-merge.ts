@@ -128,8 +128,9 @@ function mergeList(
 }
 
 /**
- * The order that the patch asks for, or that of its own elements. Elements that only the server has keep their place: each stands before
- * the first ordered one that followed it there; ordered ones that are new come as soon as it is their turn.
+ * The order that the patch asks for, or that of its own elements. Elements that only the server has keep their place:
+ * each stands before the first ordered one that followed it there; ordered ones that are new come as soon as it is
+ * their turn.
  * @param live the list before the patch
  */
 function sort(

@@ -1,4 +1,7 @@
-/** Kubernetes' two times: Time (whole seconds) and MicroTime (six digits), both RFC 3339 in UTC. Seconds count from 1970. */
+/**
+ * Kubernetes' two times: Time (whole seconds) and MicroTime (six digits), both RFC 3339 in UTC. Seconds count from
+ * 1970.
+ */
 
 export interface Instant {
   readonly seconds: number;

@@ -1,6 +1,6 @@
 /**
- * Protobuf fields that the type table lacks, such as those of a later Kubernetes. They have no JSON name here, so no client sees or sends
- * them. A write copies them from the stored bytes into the new ones.
+ * Protobuf fields that the type table lacks, such as those of a later Kubernetes. They have no JSON name here, so no
+ * client sees or sends them. A write copies them from the stored bytes into the new ones.
  */
 import { isDeepStrictEqual } from "node:util";
 import { BackWriter } from "./back-writer.ts";
@@ -47,8 +47,8 @@ export function unknownIn(message: Message, bytes: Buffer, path = ""): string[] 
 }
 
 /**
- * For each new element of a list or map, the stored element that it continues: one that is unchanged, else the one with its key, else, in
- * a list without keys that has kept its length, the one at its index.
+ * For each new element of a list or map, the stored element that it continues: one that is unchanged, else the one with
+ * its key, else, in a list without keys that has kept its length, the one at its index.
  */
 function predecessors(
   field: Field,
@@ -99,7 +99,10 @@ function hasUnknown(message: Message, bytes: Buffer): boolean {
   });
 }
 
-/** `written` with the unknown fields of `stored`. Those within a part that the write removes go with it. @throws DecodeError */
+/**
+ * `written` with the unknown fields of `stored`. Those within a part that the write removes go with it. @throws
+ * DecodeError
+ */
 export function withUnknown(message: Message, stored: Buffer, written: Buffer): Buffer {
   if (!hasUnknown(message, stored)) return written;
   const [before, after] = [wireFields(stored), wireFields(written)];

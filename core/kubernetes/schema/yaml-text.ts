@@ -1,6 +1,6 @@
 /**
- * YAML as kubectl prints it (sigs.k8s.io/yaml over goyaml.v2, a libyaml): names in natural order, lists not indented, text that could be
- * read as something else in double quotes, long lines folded after 80 columns.
+ * YAML as kubectl prints it (sigs.k8s.io/yaml over goyaml.v2, a libyaml): names in natural order, lists not indented,
+ * text that could be read as something else in double quotes, long lines folded after 80 columns.
  */
 import { isPlainObject } from "../../base/proto/plain-object.ts";
 

@@ -27,7 +27,10 @@ export interface Kinds {
   encodeProtobuf(object: Json): Buffer;
   /** One event of a watch in protobuf, with its length before it. */
   encodeWatchEvent(type: string, object: Json): Buffer;
-  /** An object as typed Go code reads it: unknown fields told of as Go tells them (`unknown field "spec.x"`), wrong types refused. @throws Error */
+  /**
+   * An object as typed Go code reads it: unknown fields told of as Go tells them (`unknown field "spec.x"`), wrong
+   * types refused. @throws Error
+   */
   readObject(json: Json, schema?: KindSchema): { readonly object: KubeObject; readonly unknown: readonly string[] };
   applyDefaults(object: KubeObject, schema?: KindSchema): void;
   validate(object: KubeObject, schema?: KindSchema): readonly FieldError[];

@@ -58,7 +58,10 @@ function versionForm(served: string, stored: string): StoredForm {
   };
 }
 
-/** What a CustomResourceDefinition that is established serves, one for each version; all versions have the same fields (conversion None). */
+/**
+ * What a CustomResourceDefinition that is established serves, one for each version; all versions have the same fields
+ * (conversion None).
+ */
 export function customTypes(crd: KubeObject, kinds: Pick<Kinds, "schemaOfCrd">): ServedType[] {
   const group = textAt(crd, "spec.group");
   const plural = textAt(crd, "spec.names.plural");
@@ -102,7 +105,10 @@ export function customTypes(crd: KubeObject, kinds: Pick<Kinds, "schemaOfCrd">):
     });
 }
 
-/** Fields by which objects can be selected, beside metadata.name and metadata.namespace (pkg/apis/<group>/v1/conversion.go). */
+/**
+ * Fields by which objects can be selected, beside metadata.name and metadata.namespace
+ * (pkg/apis/<group>/v1/conversion.go).
+ */
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
   pods: [
     "spec.nodeName",

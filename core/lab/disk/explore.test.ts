@@ -35,7 +35,9 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Writes [key, value, deleted] with a revision each, as a store does; the file is cut to its pages, as a snapshot is. */
+/**
+ * Writes [key, value, deleted] with a revision each, as a store does; the file is cut to its pages, as a snapshot is.
+ */
 async function store(path: string, writes: readonly (readonly [string, string, boolean?])[]): Promise<void> {
   const database = await Database.open(nodeDisk, path);
   const transaction = database.beginWrite();

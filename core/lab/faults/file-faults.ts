@@ -1,6 +1,7 @@
 /**
- * Faults in the files of a host: a flipped bit, a torn last write, a deleted data directory, an expired certificate. What is needed for the
- * undo is recorded before a file is touched, and is part of the lab: it survives closing, cloning and saving.
+ * Faults in the files of a host: a flipped bit, a torn last write, a deleted data directory, an expired certificate.
+ * What is needed for the undo is recorded before a file is touched, and is part of the lab: it survives closing,
+ * cloning and saving.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
@@ -126,8 +127,8 @@ export class FileFaults {
   }
 
   /**
-   * Lets `change` write a lab's new addresses into the replaced files and their originals, without the undo taking that for a user's edit.
-   * It can be interrupted at any point: the next call completes it.
+   * Lets `change` write a lab's new addresses into the replaced files and their originals, without the undo taking that
+   * for a user's edit. It can be interrupted at any point: the next call completes it.
    */
   whileReaddressing<T>(change: (replaced: readonly ReplacedFile[]) => T): T {
     this.updateReplacements((undo, path) => (holds(path, undo.written) ? { ...undo, readdressing: true } : undo));
@@ -140,7 +141,9 @@ export class FileFaults {
     return result;
   }
 
-  /** @param update is given the real path of what the fault wrote: on the host, or among the originals of a later fault */
+  /**
+   * @param update is given the real path of what the fault wrote: on the host, or among the originals of a later fault
+   */
   private updateReplacements(update: (undo: Extract<Undo, { how: "moved" }>, path: string) => Undo): void {
     const updated = [...this.records.values()].map((record) => ({
       ...record,

@@ -301,7 +301,8 @@ export class LabFaults implements FaultControl {
   /** @throws CommandError that names each fault that stays active, after all others have been undone */
   heal(): void {
     this.step(false);
-    // newest first, since faults may have changed the same file; hosts last, so that they boot with their files restored
+    // newest first, since faults may have changed the same file; hosts last, so that they boot with their files
+    // restored
     const isPower = ({ kind }: ActiveFault): number => Number(kind === "powered-off");
     const faults = this.board
       .list()

@@ -1,4 +1,7 @@
-/** Whether a lab's faults leave a majority of its members that can elect a leader soon. An estimate: the lab does not know which members vote. */
+/**
+ * Whether a lab's faults leave a majority of its members that can elect a leader soon. An estimate: the lab does not
+ * know which members vote.
+ */
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import type { ActiveFault } from "../../contract/state.ts";
 

@@ -1,4 +1,7 @@
-/** file-faults.json: for each file fault, what is needed to undo it. The file may come from another person's saved lab, so its paths are not trusted. */
+/**
+ * file-faults.json: for each file fault, what is needed to undo it. The file may come from another person's saved lab,
+ * so its paths are not trusted.
+ */
 import { existsSync, realpathSync } from "node:fs";
 import { join } from "node:path";
 import { storedPath } from "../../base/platform/node/file-names.ts";
@@ -83,7 +86,10 @@ export function realPathOnHost(folder: string, path: string): string | undefined
   return real === tree.root ? undefined : real;
 }
 
-/** @param folder a real path @returns the real path; undefined if `path` is not that of an original, or leads through a link */
+/**
+ * @param folder a real path @returns the real path; undefined if `path` is not that of an original, or leads through a
+ *   link
+ */
 export function realPathOfOriginal(folder: string, path: string): string | undefined {
   const names = path.split("/");
   if (!path.startsWith(`${ORIGINALS}/`) || names.length !== 4 || names.some((name) => /^\.{0,2}$/.test(name)))

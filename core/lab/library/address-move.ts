@@ -21,7 +21,10 @@ const ADDRESSED_FILES = [
   ...["kubelet", "controller-manager", "scheduler", "super-admin"].map((name) => `/etc/kubernetes/${name}.conf`),
 ];
 
-/** Lines with URLs of this host: flags and settings of etcd and kube-apiserver, annotations of kubeadm, a kubeconfig's server. */
+/**
+ * Lines with URLs of this host: flags and settings of etcd and kube-apiserver, annotations of kubeadm, a kubeconfig's
+ * server.
+ */
 const URL_LINE =
   /(^|--|\s|\/)(listen-client-urls|advertise-client-urls|listen-peer-urls|listen-metrics-urls|etcd-servers|etcd-servers-overrides|etcd\.advertise-client-urls|server)[:=\s]/;
 /** Lines with the host's bare address, and with its API server's port. */

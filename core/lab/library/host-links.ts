@@ -13,7 +13,9 @@ import { ORIGINALS, readUndoRecords } from "../faults/undo-records.ts";
 const IN_ORIGINAL = new RegExp(`^(${ORIGINALS}/[^/]+/hosts_([a-z0-9-]+)_[^/]*)/.`, "s");
 const ON_HOST = /^(hosts\/([a-z0-9-]+))\/./s;
 
-/** @param path below the lab's directory @returns its host, and the directory that a relative link there must not leave */
+/**
+ * @param path below the lab's directory @returns its host, and the directory that a relative link there must not leave
+ */
 function homeOf(path: string): { readonly top: string; readonly host: string } | undefined {
   const [, top, host] = ON_HOST.exec(path) ?? IN_ORIGINAL.exec(path) ?? [];
   return top === undefined || host === undefined ? undefined : { top, host };

@@ -1,6 +1,6 @@
 /**
- * Keeps a lab's faults and the states of its units in state.json, and boots the hosts into that state. So closing a lab, which saving and cloning
- * need too, neither heals it nor starts what was stopped.
+ * Keeps a lab's faults and the states of its units in state.json, and boots the hosts into that state. So closing a
+ * lab, which saving and cloning need too, neither heals it nor starts what was stopped.
  */
 import { join } from "node:path";
 import type { Clock, Timer } from "../../base/platform/clock.ts";

@@ -31,7 +31,9 @@ export interface Command {
 /** Prints help for a command; `path` is the way to it, root first. */
 export type HelpPrinter = (path: readonly Command[]) => string;
 
-/** A failure with an exit code: `Error: <message>` on stderr (etcd pkg/cobrautl); nothing where the message is empty. */
+/**
+ * A failure with an exit code: `Error: <message>` on stderr (etcd pkg/cobrautl); nothing where the message is empty.
+ */
 export class ExitError extends Error {
   override readonly name = "ExitError";
   constructor(
@@ -112,8 +114,9 @@ export function findCommand(root: Command, argv: readonly string[]): { path: Com
 }
 
 /**
- * Index of the first argument that is neither a flag nor a flag's value; -1 where there is none before `--`. A flag that is not known
- * here (of a command that still has to be found) is taken to have a value, as cobra takes it: `etcdctl --consistency s get a`.
+ * Index of the first argument that is neither a flag nor a flag's value; -1 where there is none before `--`. A flag
+ * that is not known here (of a command that still has to be found) is taken to have a value, as cobra takes it:
+ * `etcdctl --consistency s get a`.
  */
 export function firstPositionalIndex(argv: readonly string[], flags: readonly FlagDefinition[]): number {
   for (let index = 0; index < argv.length; index++) {

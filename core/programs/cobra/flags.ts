@@ -41,7 +41,9 @@ export function parseGoInt(text: string, call = "ParseInt"): bigint {
 
 type Value = boolean | string | readonly string[] | bigint | number;
 
-/** pflag reads a list as a line of CSV, so that the quotes which an environment file leaves around a value do no harm. */
+/**
+ * pflag reads a list as a line of CSV, so that the quotes which an environment file leaves around a value do no harm.
+ */
 function fieldsOf(text: string): string[] {
   return [...`${text},`.matchAll(/"((?:[^"]|"")*)",|([^,]*),/g)].map(
     ([, quoted, bare]) => quoted?.replaceAll('""', '"') ?? bare!,

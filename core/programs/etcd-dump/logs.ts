@@ -34,7 +34,9 @@ const USAGE = `Usage of etcd-dump-logs:\n${[...FLAGS].map(([name, [kind, usage]]
 
 type Flags = ReadonlyMap<string, string>;
 
-/** As Go reads flags, but they may follow the data-dir too. @returns a text for what is wrong; "" when help is asked for */
+/**
+ * As Go reads flags, but they may follow the data-dir too. @returns a text for what is wrong; "" when help is asked for
+ */
 function readArguments(argv: readonly string[]): { readonly flags: Flags; readonly words: readonly string[] } | string {
   const flags = new Map<string, string>();
   const words: string[] = [];

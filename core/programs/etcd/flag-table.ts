@@ -29,7 +29,10 @@ export interface FlagSpec {
   readonly section: string;
   /** Why this program cannot honour the flag: a value other than those in `harmless` is refused with this. */
   readonly refused?: string;
-  /** Why the flag has no effect. Released command lines have it, so a value other than the initial one is accepted with a warning. */
+  /**
+   * Why the flag has no effect. Released command lines have it, so a value other than the initial one is accepted with
+   * a warning.
+   */
   readonly noEffect?: string;
   /** values that ask for nothing, beside the initial one */
   readonly harmless?: readonly string[];

@@ -37,7 +37,10 @@ const priorities: Readonly<Record<string, number>> = {
   fatal: 2,
 };
 
-/** One writer for each output named; what is named twice is written once, and /dev/null swallows all. @throws LogOutputError */
+/**
+ * One writer for each output named; what is named twice is written once, and /dev/null swallows all. @throws
+ * LogOutputError
+ */
 export function openOutputs(outputs: readonly string[], rotation: RotationSettings | undefined): readonly LogWriter[] {
   if (outputs.includes("/dev/null")) return [];
   const names = new Set(outputs.map((output) => (output === "default" ? "stderr" : output)));
@@ -65,8 +68,8 @@ function rotating(name: string, rotation: RotationSettings): LogWriter {
 }
 
 /**
- * The journal takes lines from a unit's standard error, each with its priority in front. Where standard error is no such
- * stream, systemd's own program makes one.
+ * The journal takes lines from a unit's standard error, each with its priority in front. Where standard error is no
+ * such stream, systemd's own program makes one.
  */
 function journal(): LogWriter {
   if (!existsSync(JOURNAL_SOCKET))

@@ -50,7 +50,10 @@ export function timestamp(now: Date): string {
   return `${day}T${two(now.getHours())}:${two(now.getMinutes())}:${two(now.getSeconds())}.${three(now.getMilliseconds())}${three(micros(now))}${zone}`;
 }
 
-/** bigints as JSON numbers, errors as their message; what JSON has no word for as text. @param space behind colons and commas */
+/**
+ * bigints as JSON numbers, errors as their message; what JSON has no word for as text. @param space behind colons and
+ * commas
+ */
 function toJson(value: unknown, space: string): string {
   switch (typeof value) {
     case "bigint":

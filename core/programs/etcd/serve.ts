@@ -163,7 +163,8 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       "advertise-client-urls": options.advertiseClientUrls,
     });
     if (end === undefined) {
-      // clients that have begun something, watchers too, are served for as long as a request may take (embed/etcd.go, Close)
+      // clients that have begun something, watchers too, are served for as long as a request may take (embed/etcd.go,
+      // Close)
       const patience = standing.pause(requestTimeoutMs(options));
       end = await Promise.race([
         Promise.race([clients.drain(), hurried, patience]).then(() => undefined),
@@ -205,7 +206,10 @@ function tracesOf(
   return { exporter, tracing: new Tracing(plan.samplingPerMillion, (span) => exporter.add(span)) };
 }
 
-/** The gate SetMemberLocalAddr: peers see this member under the first address that it advertises and that is not loopback. */
+/**
+ * The gate SetMemberLocalAddr: peers see this member under the first address that it advertises and that is not
+ * loopback.
+ */
 function localAddress({ member, gates }: Settings, log: ZapLog): { readonly localAddress?: string } {
   if (gates.SetMemberLocalAddr !== true) return {};
   const urls = { "advertise-peer-urls": member.advertisePeerUrls };

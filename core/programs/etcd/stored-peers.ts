@@ -5,7 +5,10 @@ import type { MemberOptions } from "../../etcd/server/options.ts";
 import type { Log } from "../../etcd/server/log.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 
-/** The member's own URLs. One that it advertises counts only if it is on a host of the lab: the flag may be copied from production. */
+/**
+ * The member's own URLs. One that it advertises counts only if it is on a host of the lab: the flag may be copied from
+ * production.
+ */
 export function registerOwnUrls(options: MemberOptions, book: HostAddressBook): void {
   const { stored } = book;
   if (stored === undefined) return;

@@ -62,7 +62,10 @@ export class Connection {
     this.opened.push(this.client);
   }
 
-  /** A token for the user, before anything else is asked: within --dial-timeout, as in etcd's client. @throws ExitError 2 */
+  /**
+   * A token for the user, before anything else is asked: within --dial-timeout, as in etcd's client. @throws ExitError
+   * 2
+   */
   async authenticate(): Promise<void> {
     if (!this.credentials.known) return;
     const limitMs = this.flags.durationMs("dial-timeout");
@@ -209,7 +212,10 @@ export interface CommandTraits {
   readonly ownSignals?: boolean;
 }
 
-/** What every command does that talks to a member: environment, checks of the global flags, and a connection that is closed whatever happens. */
+/**
+ * What every command does that talks to a member: environment, checks of the global flags, and a connection that is
+ * closed whatever happens.
+ */
 export async function connected(
   flags: FlagSet,
   io: ProgramIo,

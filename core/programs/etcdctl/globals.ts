@@ -79,7 +79,9 @@ const FORMATS = new Set(["fields", "json", "protobuf", "simple", "table"]);
 /** Read by `watch` alone. */
 const WATCH_VARIABLES: ReadonlySet<string> = new Set(["ETCDCTL_WATCH_KEY", "ETCDCTL_WATCH_RANGE_END"]);
 
-/** One line of zap's JSON log, as etcd's tools write it to stderr. @param logger of whom it is, where that has a name */
+/**
+ * One line of zap's JSON log, as etcd's tools write it to stderr. @param logger of whom it is, where that has a name
+ */
 export function logLine(
   io: ProgramIo,
   level: "info" | "warn" | "error" | "fatal",
@@ -94,8 +96,9 @@ export function logLine(
 }
 
 /**
- * Fills flags that were not given from ETCDCTL_* variables. The same setting in both places is fatal, even with equal values; a
- * bad value is dropped without a word; an unknown variable is told. ETCDCTL_API is what scripts for 3.4 and 3.5 set, and passes.
+ * Fills flags that were not given from ETCDCTL_* variables. The same setting in both places is fatal, even with equal
+ * values; a bad value is dropped without a word; an unknown variable is told. ETCDCTL_API is what scripts for 3.4 and
+ * 3.5 set, and passes.
  */
 export function applyEnvironment(flags: FlagSet, io: ProgramIo): void {
   const known = new Set<string>(["ETCDCTL_API"]);

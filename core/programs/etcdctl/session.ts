@@ -164,7 +164,10 @@ export function firstKeepAliveTimeoutMs(flags: ConnectionFlags): number {
   return flags.durationMs("dial-timeout") + 1000;
 }
 
-/** Events of a key or, with `rangeEnd`, of a range, over as many connections as it takes; ends when told to stop. @throws ExitError */
+/**
+ * Events of a key or, with `rangeEnd`, of a range, over as many connections as it takes; ends when told to stop.
+ * @throws ExitError
+ */
 export async function* watchKey(
   client: Client,
   key: Buffer,

@@ -34,13 +34,18 @@ export class SnapshotDownload {
     return Buffer.from(memory, 0, bytes);
   };
 
-  /** Writes on the spot: copying so little to the kernel takes less than handing it to a thread. @throws NodeJS.ErrnoException */
+  /**
+   * Writes on the spot: copying so little to the kernel takes less than handing it to a thread. @throws
+   * NodeJS.ErrnoException
+   */
   add(blob: Buffer): void {
     this.bytes += blob.length;
     if (this.held.push(blob) > BLOBS_A_WRITE) this.writeAllButTrailer();
   }
 
-  /** After the last blob. @throws NodeJS.ErrnoException of an early sync too: the kernel tells of a failure only once */
+  /**
+   * After the last blob. @throws NodeJS.ErrnoException of an early sync too: the kernel tells of a failure only once
+   */
   async durable(): Promise<void> {
     this.write(this.held);
     await this.syncing;

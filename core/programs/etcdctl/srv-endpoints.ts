@@ -1,4 +1,6 @@
-/** --discovery-srv: endpoints from DNS, `_etcd-client-ssl._tcp` and `_etcd-client._tcp` of a domain (client/pkg/srv). */
+/**
+ * --discovery-srv: endpoints from DNS, `_etcd-client-ssl._tcp` and `_etcd-client._tcp` of a domain (client/pkg/srv).
+ */
 import { getServers, resolveSrv } from "node:dns/promises";
 import { Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";

@@ -25,7 +25,10 @@ import { readKeys } from "./snapshot-keys.ts";
 export const DIGEST_BYTES = 32;
 /** So little is written on the spot, into a file that has the room. */
 const COPY_BYTES = 64 * 1024;
-/** Both meta pages, of the largest size. They are written last: the copy has its whole length from the start, and is not to open with holes. */
+/**
+ * Both meta pages, of the largest size. They are written last: the copy has its whole length from the start, and is not
+ * to open with holes.
+ */
 const HEAD_BYTES = 2 * 64 * 1024;
 /** Handed to the disk while the next so many come. */
 const SYNC_BYTES = 8 * 1024 * 1024;
@@ -56,8 +59,8 @@ const number64 = (value: number): Buffer => {
 };
 
 /**
- * The SHA-256 of the first `length` bytes, which are copied. Only the syncs go to other threads: with reads and writes there it is no quicker,
- * and on a busy machine slower by half.
+ * The SHA-256 of the first `length` bytes, which are copied. Only the syncs go to other threads: with reads and writes
+ * there it is no quicker, and on a busy machine slower by half.
  */
 async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Promise<Buffer> {
   const digest = createHash("sha256");

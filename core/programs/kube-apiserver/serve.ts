@@ -248,7 +248,8 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   log("[graceful-termination] shutdown event name=ShutdownInitiated");
   const pause = (ms: number): Promise<void> => new Promise((resolve) => void clock.after(ms, resolve));
   if (settings.shutdownDelayMs > 0) await pause(settings.shutdownDelayMs);
-  // who comes now should not be sent here any more, and another one may lead; an etcd that does not answer must not hold that up
+  // who comes now should not be sent here any more, and another one may lead; an etcd that does not answer must not
+  // hold that up
   await Promise.race([
     Promise.all([state.bootstrapped ? masters.close() : undefined, controllers.close()]),
     pause(FAREWELL_MS),

@@ -37,7 +37,10 @@ export async function restartKubelet(machine: KubeadmHost): Promise<void> {
     for (const words of [["daemon-reload"], ["restart", "kubelet"]]) await machine.run("systemctl", ...words);
 }
 
-/** Waits for something, and says how long that took. @param who "kubelet-check" @param advice is printed where it does not come */
+/**
+ * Waits for something, and says how long that took. @param who "kubelet-check" @param advice is printed where it does
+ * not come
+ */
 export async function awaitHealth(
   machine: KubeadmHost,
   who: string,

@@ -96,7 +96,9 @@ export function readDocuments(text: string, warn: (line: string) => void, strict
   return found;
 }
 
-/** v1beta3 has flags as a map; v1beta4, where one may stand twice, as a list. Mixing them up is the commonest mistake. */
+/**
+ * v1beta3 has flags as a map; v1beta4, where one may stand twice, as a list. Mixing them up is the commonest mistake.
+ */
 function withArgumentLists(value: unknown, isOld: boolean, field: string): unknown {
   if (!isPlainObject(value)) return value;
   if (!/^(kubeletE|e)xtraArgs$/.test(field))
@@ -120,7 +122,8 @@ export function documentsOf(machine: KubeadmHost, flags: FlagSet, strict = false
     throw new KubeadmError(
       `unable to read config from ${JSON.stringify(file)} : open ${file}: no such file or directory`,
     );
-  // Real kubeadm splits this file into lines before it decodes it, which cuts the last character of little-endian UTF-16 in half.
+  // Real kubeadm splits this file into lines before it decodes it, which cuts the last character of little-endian
+  // UTF-16 in half.
   if (machine.readBytes(file).toString("hex", 0, 2) === "fffe")
     throw new KubeadmError(
       "could not interpret GroupVersionKind; unmarshal error: error converting YAML to JSON: yaml: incomplete UTF-16 character",
@@ -149,7 +152,9 @@ export function documentsOf(machine: KubeadmHost, flags: FlagSet, strict = false
 export const given = (flags: FlagSet, name: string): string | undefined =>
   flags.has(name) && flags.changed(name) ? flags.string(name) : undefined;
 
-/** @param document a ClusterConfiguration @param own kubeadm's version, which stands for "stable" as nobody can be asked */
+/**
+ * @param document a ClusterConfiguration @param own kubeadm's version, which stands for "stable" as nobody can be asked
+ */
 export function clusterOf(document: JsonMap | undefined, own: string): ClusterConfiguration {
   const { apiVersion: _, kind: __, ...said } = (document ?? {}) as JsonMap & Partial<ClusterConfiguration>;
   const version = String(said.kubernetesVersion ?? "stable");

@@ -120,7 +120,10 @@ describe("beyond the lab", () => {
 });
 
 describe("no option is passed over", () => {
-  /** They have no options that change what they do here, take any as bash's own does, or are stand-ins in this small world. */
+  /**
+   * They have no options that change what they do here, take any as bash's own does, or are stand-ins in this small
+   * world.
+   */
   const TAKE_ANY =
     /^(dig|less|more|ssh-add|ssh-agent|update-ca-certificates|crictl|expr|etcd|etcdctl|etcdutl|kube-apiserver|kubelet)$/;
 

@@ -31,7 +31,10 @@ export const exampleAddresses: Rule = {
   },
 };
 
-/** Ids of the pages' members, by the host that each of them is on: those of etcd's page on runtime reconfiguration, and of Kubernetes'. */
+/**
+ * Ids of the pages' members, by the host that each of them is on: those of etcd's page on runtime reconfiguration, and
+ * of Kubernetes'.
+ */
 const EXAMPLE_IDS: readonly (readonly string[])[] = [
   ["a8266ecf031671f3", "8211f1d0f64f3269"],
   ["6e3bd23ae5f1eae0", "91bc3c398fb3c146"],

@@ -6,7 +6,10 @@ import { wordOf } from "../shell/syntax.ts";
 
 const OPAQUE = "\0";
 
-/** The command's words; what is to be expanded is opaque, but for the flag that it is the value of: `--endpoints=$ENDPOINT`. */
+/**
+ * The command's words; what is to be expanded is opaque, but for the flag that it is the value of:
+ * `--endpoints=$ENDPOINT`.
+ */
 export function wordsOf(command: Command): string[] {
   return nodesOf(command).map((node, at) => textOf(node) ?? `${flagOf(node)}${OPAQUE}${at}`);
 }
@@ -52,7 +55,10 @@ function renamed(word: string, nodes: readonly Word[]): Word | undefined {
   return at === undefined || node === undefined ? undefined : wordOf(flag + node.text.slice(flagOf(node).length));
 }
 
-/** What a word with nothing to expand says; a pattern counts as the text it is written with: `**snapshot` is a word here. */
+/**
+ * What a word with nothing to expand says; a pattern counts as the text it is written with: `**snapshot` is a word
+ * here.
+ */
 function textOf(node: Word): string | undefined {
   const plain = (parts: Word["parts"]): boolean =>
     parts?.every(

@@ -7,7 +7,10 @@
 import type { PodVerb } from "../static-pods.ts";
 import type { EtcdFiles, StagedRestore } from "../world.ts";
 
-/** One simple command. A word that the shell has yet to expand is opaque: it starts with a NUL and is passed on as it is. */
+/**
+ * One simple command. A word that the shell has yet to expand is opaque: it starts with a NUL and is passed on as it
+ * is.
+ */
 export interface CommandWords {
   readonly words: readonly string[];
   /** assignments in front of it, and the exported variables of the shell */

@@ -34,7 +34,10 @@ const CONTROLS: Readonly<Record<string, string>> = {
   "\x1b": "<Esc>",
 };
 
-/** What has no name is left out. Alt and a key is `<M-u>`, which an editor without such keys takes for <Esc> and the key. */
+/**
+ * What has no name is left out. Alt and a key is `<M-u>`, which an editor without such keys takes for <Esc> and the
+ * key.
+ */
 export function typedKeys(data: string): string[] {
   const keys: string[] = [];
   for (let rest = data; rest !== "";) {

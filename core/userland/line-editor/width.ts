@@ -28,7 +28,10 @@ function segments(text: string): string[] {
   return Array.from(segmenter.segment(text), (part) => part.segment);
 }
 
-/** Cells that a terminal gives it. Each character counts by itself, as in the window's terminal: a family of three takes six, and not `string-width`'s two. */
+/**
+ * Cells that a terminal gives it. Each character counts by itself, as in the window's terminal: a family of three takes
+ * six, and not `string-width`'s two.
+ */
 export function cellWidth(grapheme: string): number {
   let width = 0;
   for (const character of grapheme) width += widthOf(character);

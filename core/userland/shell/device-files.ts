@@ -17,7 +17,9 @@ const NAMING = words(
   "chgrp chmod chown df du file find findmnt flock fuser ln ls lsof mkdir mountpoint namei readlink realpath rm rmdir stat systemctl unlink",
 );
 
-/** They get all of /dev/stdin before they begin. Others read it as it comes, or hand it on to a program that they start. */
+/**
+ * They get all of /dev/stdin before they begin. Others read it as it comes, or hand it on to a program that they start.
+ */
 const READING_WHOLE = words(
   "auger cfssl cfssljson cp crontab curl etcdutl haproxy kubeadm kubectl logrotate openssl rsync ssh-keygen tar wget",
 );

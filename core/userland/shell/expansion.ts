@@ -25,7 +25,10 @@ export interface Substitutions {
   place(part: ProcessSubstitutionPart): Promise<string>;
 }
 
-/** Where a word stands: in an assignment `~` counts behind each colon, too, and so it does in an argument that looks like one (`dd of=~/a`). */
+/**
+ * Where a word stands: in an assignment `~` counts behind each colon, too, and so it does in an argument that looks
+ * like one (`dd of=~/a`).
+ */
 type Place = "word" | "argument" | "assignment";
 
 const HOMES: Readonly<Record<string, string>> = { root: "/root" };
@@ -95,7 +98,10 @@ export class Expander {
       .join(" ");
   }
 
-  /** A pattern to compare with: what is quoted is only text. @param extended `+(a|b)` is one, whatever `shopt extglob` says */
+  /**
+   * A pattern to compare with: what is quoted is only text. @param extended `+(a|b)` is one, whatever `shopt extglob`
+   * says
+   */
   async pattern(word: Word, extended = false): Promise<string> {
     const fields = new Fields(undefined);
     await this.add(word, fields, "text", "word");

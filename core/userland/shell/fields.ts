@@ -42,7 +42,8 @@ export class Fields {
       while (next < text.length && !separators.includes(text[next]!)) next++;
       if (next > at) (this.current ??= []).push({ text: text.slice(at, next), quoted: false });
       if (next === text.length) return;
-      // blanks around a separator belong to it, and a separator that is no blank ends a field also where there is nothing
+      // blanks around a separator belong to it, and a separator that is no blank ends a field also where there is
+      // nothing
       let visible = false;
       for (; next < text.length && separators.includes(text[next]!); next++) {
         if (/[ \t\n]/.test(text[next]!)) continue;

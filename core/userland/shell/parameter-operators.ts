@@ -95,9 +95,10 @@ const ESCAPE =
   /\\(?:(0[0-7]{0,3}|[1-7][0-7]{0,2})|x([0-9a-fA-F]{1,2})|u([0-9a-fA-F]{1,4})|U([0-9a-fA-F]{1,8})|(c)|([\s\S]))/g;
 
 /**
- * `\n`, `\t`, `\x41`, as `echo -e` and `printf` read them. Bytes above 127 are told as U+DC80 and up, until `bytesOf` writes them.
- * @param as in a "format" `\c` is text, and a number has three digits with its 0; in an "argument", as of `%b`, `\c` ends the text; for
- *   "echo" too, and only numbers that begin with 0 count
+ * `\n`, `\t`, `\x41`, as `echo -e` and `printf` read them. Bytes above 127 are told as U+DC80 and up, until `bytesOf`
+ * writes them.
+ * @param as in a "format" `\c` is text, and a number has three digits with its 0; in an "argument", as of `%b`, `\c`
+ *   ends the text; for "echo" too, and only numbers that begin with 0 count
  */
 export function escapesRead(
   text: string,

@@ -16,12 +16,18 @@ const STOPPING: ReadonlySet<string> = new Set(["SIGSTOP", "SIGTSTP", "SIGTTIN", 
 /** They say something to one process, which mostly has a trap for them. */
 const OWN: ReadonlySet<string> = new Set(["SIGUSR1", "SIGUSR2", "SIGALRM"]);
 
-/** After Ctrl-C who reads from a pipe has so long to say what came through it, unless that was more than it could work through meanwhile. */
+/**
+ * After Ctrl-C who reads from a pipe has so long to say what came through it, unless that was more than it could work
+ * through meanwhile.
+ */
 const REST_MS = 300;
 const RESTS_MAX = 2;
 const REST_BYTES = 1024 * 1024;
 
-/** Shells, subshells and jobs of one login at a time. A new job waits at fewer, so that those that run have room for their pipes. */
+/**
+ * Shells, subshells and jobs of one login at a time. A new job waits at fewer, so that those that run have room for
+ * their pipes.
+ */
 const SHELLS_MAX = 1536;
 const JOBS_MAX = 1024;
 /** As long as bash tries again. */
@@ -65,7 +71,8 @@ export class Process {
     this.controller.abort(signal);
     if (OWN.has(signal)) return;
     this.stop(undefined);
-    // what it runs in the foreground ends with it, as at a terminal; who reads from a pipe may still say what came through it
+    // what it runs in the foreground ends with it, as at a terminal; who reads from a pipe may still say what came
+    // through it
     for (const child of this.children) {
       if (child.reads && signal === "SIGINT" && rests > 0 && !child.hasReadMuch)
         setTimeout(() => child.kill(signal, rests - 1), REST_MS).unref();
@@ -144,7 +151,10 @@ export class Process {
     }
   }
 
-  /** Only who runs in the foreground waits for keys: a job that asks for them is stopped. Rejects when `signal` aborts first. */
+  /**
+   * Only who runs in the foreground waits for keys: a job that asks for them is stopped. Rejects when `signal` aborts
+   * first.
+   */
   async read(file: OpenFile, signal = this.signal): Promise<Buffer | undefined> {
     if (file.input?.isTerminal !== true) {
       const chunk = await file.read(signal);
@@ -248,7 +258,10 @@ export class Processes {
     if (this.shells >= most) throw new ShellError("fork: Resource temporarily unavailable", 254, "shell");
   }
 
-  /** A loop that starts thousands of jobs goes as fast as they end. @returns undefined where there is room; rejects as `mustHaveRoom` throws */
+  /**
+   * A loop that starts thousands of jobs goes as fast as they end. @returns undefined where there is room; rejects as
+   * `mustHaveRoom` throws
+   */
   roomForJob(signal: AbortSignal): Promise<void> | undefined {
     if (this.shells < JOBS_MAX) return undefined;
     return (async () => {

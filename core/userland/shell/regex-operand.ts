@@ -5,7 +5,9 @@ export interface RegexSegment {
   readonly quoted: boolean;
 }
 
-/** What is quoted stands for itself. Between brackets a backslash would be one more member, so there the quotes just go. */
+/**
+ * What is quoted stands for itself. Between brackets a backslash would be one more member, so there the quotes just go.
+ */
 export function regexOperandOf(pieces: readonly RegexSegment[]): string {
   const text = pieces.map((piece) => piece.text).join("");
   const shape = pieces.map((piece) => (piece.quoted ? "\0".repeat(piece.text.length) : piece.text)).join("");

@@ -112,7 +112,10 @@ export class Substitutions {
     return operator === "<" ? reader : writer;
   }
 
-  /** `diff <(a) <(b)`: programs here open names, so what is read is written into a file first, and what they wrote is read when they have ended. */
+  /**
+   * `diff <(a) <(b)`: programs here open names, so what is read is written into a file first, and what they wrote is
+   * read when they have ended.
+   */
   async place({ operator, script }: ProcessSubstitutionPart): Promise<string> {
     const commands = script?.commands ?? [];
     if (operator === "<") {

@@ -24,7 +24,10 @@ export interface Source {
 
 export type ParseResult =
   | { readonly kind: "whole"; readonly script: ParsedScript }
-  /** more lines are needed: an open quote, block, here-document or trailing backslash. `document`: only its end is missing */
+  /**
+   * more lines are needed: an open quote, block, here-document or trailing backslash. `document`: only its end is
+   * missing
+   */
   | { readonly kind: "open"; readonly message: string; readonly at: number; readonly document?: HereDoc }
   /** `at`: where in the text it goes wrong */
   | { readonly kind: "wrong"; readonly message: string; readonly at: number };
@@ -159,7 +162,10 @@ export function listIn(text: string): Assignment | undefined {
     : undefined;
 }
 
-/** What stands in the brackets of `name[...]`. @returns undefined where that is no word, as with a quote that does not end */
+/**
+ * What stands in the brackets of `name[...]`. @returns undefined where that is no word, as with a quote that does not
+ * end
+ */
 export function indexIn(text: string): Word | undefined {
   const { commands, errors } = parse(`name[${text}]=`);
   const first =

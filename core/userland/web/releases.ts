@@ -83,7 +83,10 @@ async function archiveOf(
   return gzipSync(await buffer(archive));
 }
 
-/** A program of the lab as a file of a host: it calls the one that every host has. @param version of etcd that it is; absent: the lab's */
+/**
+ * A program of the lab as a file of a host: it calls the one that every host has. @param version of etcd that it is;
+ * absent: the lab's
+ */
 export function programFile(program: string, version?: string): string {
   const named = version === undefined ? "" : `${VERSION_VARIABLE}=${version} `;
   return `#!/bin/sh\n# ${program} of this lab: the same program as dist/bin/${program}\n${named}/usr/bin/${program} "$@"\n`;

@@ -5,7 +5,10 @@
 import type { StormOperation, ObservedRevision } from "./clients.ts";
 import type { ObservedEvent } from "./watchers.ts";
 
-/** Every acknowledged write is in the history, at the revision that its answer named; and nothing is that nobody asked for. */
+/**
+ * Every acknowledged write is in the history, at the revision that its answer named; and nothing is that nobody asked
+ * for.
+ */
 export function lostOrPhantomWrites(
   told: readonly ObservedRevision[],
   operations: readonly StormOperation[],
@@ -33,7 +36,10 @@ export function lostOrPhantomWrites(
   return wrong;
 }
 
-/** The store's revision never goes back: who asks after an answer came is told at least its revision, and a later one for a write. */
+/**
+ * The store's revision never goes back: who asks after an answer came is told at least its revision, and a later one
+ * for a write.
+ */
 export function revisionOrderViolations(told: readonly ObservedRevision[]): string[] {
   const byCall = [...told].sort((left, right) => left.operation.called - right.operation.called);
   const byReturn = [...told].sort((left, right) => left.operation.returned - right.operation.returned);

@@ -109,7 +109,9 @@ const SORT_FIELDS = ["key", "version", "create_revision", "mod_revision", "value
 /** Up to so many, Go's sort is an insertion sort, and so keeps the order of equals. */
 const STABLE_MAX = 12;
 
-/** Go's sort does not keep the order of equals; here they stand by key, and those that a limit cut in two go by number. */
+/**
+ * Go's sort does not keep the order of equals; here they stand by key, and those that a limit cut in two go by number.
+ */
 function settleTies(request: Values, body: Values): Values {
   const field = SORT_FIELDS[Number(request.sort_target ?? 0n)] ?? "key";
   const kvs = body.kvs as readonly Values[] | undefined;

@@ -76,7 +76,8 @@ function watch(dice: StepRandom, known: GeneratorState): Values {
   const key = aKey(dice);
   const request: Record<string, Value> = { key, range_end: anEnd(dice, key, known) };
   if (dice.chance(0.5)) request.start_revision = aRevision(dice, known);
-  // 3.4 takes a negative one for one that was compacted, and drops deletions that stand right at a compaction, which 3.6 keeps
+  // 3.4 takes a negative one for one that was compacted, and drops deletions that stand right at a compaction, which
+  // 3.6 keeps
   const start = (request.start_revision as bigint | undefined) ?? 0n;
   if (known.target === "3.4" && (start < 0n || start === BigInt(known.compacted)))
     request.start_revision = BigInt(known.compacted + 1);

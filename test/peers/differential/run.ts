@@ -253,7 +253,10 @@ class Run {
     return this.look();
   }
 
-  /** One that reads history does so in its own time, and a compaction may come first; it tells nothing of its progress until then. */
+  /**
+   * One that reads history does so in its own time, and a compaction may come first; it tells nothing of its progress
+   * until then.
+   */
   private async watchersCaughtUp(): Promise<void> {
     await pause(Math.max(0, this.lastHistoryWatchAt + CATCHING_UP_MS - performance.now()));
   }
@@ -283,8 +286,8 @@ class Run {
   }
 
   /**
-   * What a stream told, watcher by watcher: how events are gathered into responses is a matter of the moment, and so is the
-   * revision told with them; their order is not.
+   * What a stream told, watcher by watcher: how events are gathered into responses is a matter of the moment, and so is
+   * the revision told with them; their order is not.
    */
   private transcript(bodies: readonly Buffer[], side: Side): string {
     const byWatcher = new Map<string, string[]>();

@@ -27,7 +27,10 @@ interface Versions {
   readonly storage?: string;
 }
 
-/** A young member decides the version of its cluster, and its storage follows a moment later. After that nothing changes by itself. */
+/**
+ * A young member decides the version of its cluster, and its storage follows a moment later. After that nothing changes
+ * by itself.
+ */
 function isSettled({ etcdserver, etcdcluster, storage = etcdcluster }: Versions): boolean {
   return etcdcluster === etcdserver.replace(/\d+$/, "0") && storage === etcdcluster;
 }

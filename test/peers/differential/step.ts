@@ -102,7 +102,10 @@ const KEYS: readonly Buffer[] = [
 
 export const aKey = (dice: StepRandom): Buffer => (dice.chance(0.01) ? Buffer.alloc(0) : dice.pick(KEYS));
 
-/** Of every kind; but where permissions are asked for none that lies before its key, for that etcd answers as its tree happens to stand. */
+/**
+ * Of every kind; but where permissions are asked for none that lies before its key, for that etcd answers as its tree
+ * happens to stand.
+ */
 export function anEnd(dice: StepRandom, key: Buffer, known: GeneratorState): Buffer {
   const end = anyEnd(dice, key);
   return known.auth.enabled && end.length > 0 && !end.equals(TO_THE_END) && key.compare(end) >= 0

@@ -39,7 +39,10 @@ export class ClusterProcesses {
     return member;
   }
 
-  /** Plans and starts a new cluster: ours and real members with the same call. @param kinds true: a real etcd; text: that program of one */
+  /**
+   * Plans and starts a new cluster: ours and real members with the same call. @param kinds true: a real etcd; text:
+   * that program of one
+   */
   async startNew(kinds: readonly (boolean | string)[], extra: readonly string[] = []): Promise<void> {
     for (const [at, real] of kinds.entries()) await this.add(`m${at + 1}`, { real, lab: this.lab });
     await Promise.all(this.members.map((member) => member.start(this.initialCluster, "new", extra)));
@@ -54,7 +57,10 @@ export class ClusterProcesses {
     return this.members.filter(({ running }) => running).map(({ clientUrl }) => clientUrl);
   }
 
-  /** Waits until the members have agreed on their version. Before that nobody can join; and with one added who is silent, they never do. */
+  /**
+   * Waits until the members have agreed on their version. Before that nobody can join; and with one added who is
+   * silent, they never do.
+   */
   async decided(timeoutMs = 60_000): Promise<void> {
     const deadline = Date.now() + timeoutMs;
     for (const { peerUrl } of this.members.filter(({ running }) => running)) {
@@ -66,8 +72,8 @@ export class ClusterProcesses {
   }
 
   /**
-   * Waits until all others know of a member that was added. One that starts asks whoever answers first for the list of members, and ends
-   * when it does not stand there; a member that was just restarted may be behind.
+   * Waits until all others know of a member that was added. One that starts asks whoever answers first for the list of
+   * members, and ends when it does not stand there; a member that was just restarted may be behind.
    */
   async knows(added: MemberProcess, timeoutMs = 60_000): Promise<void> {
     const deadline = Date.now() + timeoutMs;
@@ -95,7 +101,10 @@ export class ClusterProcesses {
     }
   }
 
-  /** Hands the lead to a member. On a busy machine a transfer may run out of time, or somebody else be elected meanwhile. */
+  /**
+   * Hands the lead to a member. On a busy machine a transfer may run out of time, or somebody else be elected
+   * meanwhile.
+   */
   async lead(wanted: MemberProcess): Promise<void> {
     for (let tries = 0; tries < 20; tries++) {
       const leader = await this.leader();

@@ -23,7 +23,8 @@ async function commonRevision(clients: readonly Client[], timeoutMs: number): Pr
 
 /**
  * One line for each member, "revision compacted hash": all equal where nothing diverged. Nobody may write meanwhile.
- * `etcdctl endpoint hashkv` of each will not do: a member hashes what it has applied so far, and a follower may be behind.
+ * `etcdctl endpoint hashkv` of each will not do: a member hashes what it has applied so far, and a follower may be
+ * behind.
  */
 export async function memberHashes(
   members: readonly MemberProcess[],

@@ -9,7 +9,9 @@ const project = fileURLToPath(new URL("../../..", import.meta.url));
 
 let built: Promise<string> | undefined;
 
-/** Path of our `etcd` as it is built, which is done first where a source has changed since; or what `OUR_ETCD` names. */
+/**
+ * Path of our `etcd` as it is built, which is done first where a source has changed since; or what `OUR_ETCD` names.
+ */
 export function ourEtcd(): Promise<string> {
   if (process.env.OUR_ETCD !== undefined) return Promise.resolve(process.env.OUR_ETCD);
   built ??= run(process.execPath, [join(project, "tools/build.mjs"), "--if-stale"]).then(() =>
@@ -25,7 +27,10 @@ function installed(name: string): string | undefined {
     .find(existsSync);
 }
 
-/** Real programs, undefined where they are not installed. `PEER_ETCD` and `PEER_ETCDCTL` name others, of a later version. */
+/**
+ * Real programs, undefined where they are not installed. `PEER_ETCD` and `PEER_ETCDCTL` name others, of a later
+ * version.
+ */
 export const realEtcd = process.env.PEER_ETCD ?? installed("etcd");
 export const realEtcdctl = process.env.PEER_ETCDCTL ?? installed("etcdctl");
 export const needsPeers = "needs etcd and etcdctl: apt-get install etcd-server etcd-client";

@@ -32,7 +32,10 @@ async function withClient<T>(member: MemberProcess, work: (client: Client) => Pr
   }
 }
 
-/** Overwrites, deletions, transactions, a lease with keys, a user with a role, and a compaction in the midst of it. @param by who does it */
+/**
+ * Overwrites, deletions, transactions, a lease with keys, a user with a role, and a compaction in the midst of it.
+ * @param by who does it
+ */
 function fill(member: MemberProcess, by: string): Promise<void> {
   return withClient(member, async (client) => {
     const lease = BigInt(by.length) * 1000n;
@@ -92,7 +95,10 @@ function picture(member: MemberProcess): Promise<unknown> {
   });
 }
 
-/** What both `etcdutl` print of a file, each command by itself; also where both refuse, as a member that was killed may lack its last batch. */
+/**
+ * What both `etcdutl` print of a file, each command by itself; also where both refuse, as a member that was killed may
+ * lack its last batch.
+ */
 async function bothSay(release: Release, database: string): Promise<void> {
   const status = ["snapshot", "status", database];
   // 3.6's own hashkv ends with a panic where a key has a lease; 3.7 draws tables with other lines

@@ -9,7 +9,10 @@ import { isBuilt, needsRelease, pinnedReleases } from "./releases.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-/** Without paths that lack a slash at their end: Go 1.26 redirects them with 307, Go before that, and the published programs, with 301. */
+/**
+ * Without paths that lack a slash at their end: Go 1.26 redirects them with 307, Go before that, and the published
+ * programs, with 301.
+ */
 const PATHS = [
   ..."/ /config /config/local/log /debug /debug/ /debug/vars /debug/vars/ /debug/requests /debug/events /debug/pprof/ /debug/pprof/cmdline /debug/pprof/symbol /debug/pprof/nosuch".split(
     " ",

@@ -1,6 +1,7 @@
 /**
- * The file in which a lab records the URLs that were entered in it: in flags, by `member add`, or through its Kubernetes API. It is outside
- * the hosts' files and outside etcd, so no snapshot or data directory can add to it. All processes of the lab append to it.
+ * The file in which a lab records the URLs that were entered in it: in flags, by `member add`, or through its
+ * Kubernetes API. It is outside the hosts' files and outside etcd, so no snapshot or data directory can add to it. All
+ * processes of the lab append to it.
  */
 import { closeSync, constants, existsSync, openSync, readFileSync, writeFileSync, writeSync } from "node:fs";
 

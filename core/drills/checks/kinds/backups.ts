@@ -4,7 +4,10 @@ import type { CheckKind } from "../kind.ts";
 import { all, bad, type Evaluate, list, plural, seconds } from "../verdict.ts";
 
 const PART_MS = 30_000;
-/** By check, the modification times of all valid snapshots that it has seen: a rotation may rename them or reuse their names. */
+/**
+ * By check, the modification times of all valid snapshots that it has seen: a rotation may rename them or reuse their
+ * names.
+ */
 const seenBy = new WeakMap<Args, Set<number>>();
 
 /** Every file in the directory must be a valid snapshot, except for the `spoiled` ones that the setup corrupted. */

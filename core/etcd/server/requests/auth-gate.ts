@@ -51,7 +51,10 @@ export class AuthGate {
     this.auth.checkAdmin(await this.identify(context));
   }
 
-  /** Whether these keys may be watched. @throws EtcdError InvalidAuthToken | UserEmpty | AuthOldRevision | PermissionDenied */
+  /**
+   * Whether these keys may be watched. @throws EtcdError InvalidAuthToken | UserEmpty | AuthOldRevision |
+   * PermissionDenied
+   */
   async checkWatch(key: Buffer, rangeEnd: Buffer, context: RequestContext): Promise<void> {
     if (this.enabled) this.auth.checkRange(await this.identify(context), key, rangeEnd);
   }

@@ -140,7 +140,10 @@ export class Scheduler {
     }
   }
 
-  /** @returns what is wrong with a claim, where something is; undefined while one that waited for this pod is being given its volume */
+  /**
+   * @returns what is wrong with a claim, where something is; undefined while one that waited for this pod is being
+   *   given its volume
+   */
   private volumesOf(pod: KubeObject): Volumes | string | undefined {
     const { cluster } = this;
     const volumes: (KubeObject | undefined)[] = [];

@@ -1,4 +1,7 @@
-/** The kubelet's admission of a pod by the resources that it requests (kubernetes pkg/kubelet/lifecycle, pkg/kubelet/preemption). Pure. */
+/**
+ * The kubelet's admission of a pod by the resources that it requests (kubernetes pkg/kubelet/lifecycle,
+ * pkg/kubelet/preemption). Pure.
+ */
 import type { KubeObject } from "../../schema/index.ts";
 import { amountIn, containersOf, counted, podAmount } from "../../server/objects/amounts.ts";
 import { at, type JsonMap, numberAt } from "../../server/objects/kube-object.ts";

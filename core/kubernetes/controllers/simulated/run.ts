@@ -30,7 +30,8 @@ function exitCodeOf(command: string): number {
 }
 
 /**
- * @param meant to "serve", where only a command that plainly ends does; to "end", as a job's and one that comes first; or "either"
+ * @param meant to "serve", where only a command that plainly ends does; to "end", as a job's and one that comes first;
+ *   or "either"
  * @returns undefined: it goes on
  */
 export function runOf(
@@ -49,7 +50,10 @@ export function runOf(
   return { ms: Math.max(WORK_MS, slept), exitCode: exitCodeOf(command) };
 }
 
-/** @returns what the probe says each time, and after how many ms that counts as failure; undefined: there is none, or it succeeds */
+/**
+ * @returns what the probe says each time, and after how many ms that counts as failure; undefined: there is none, or it
+ *   succeeds
+ */
 export function failureOf(
   container: JsonMap,
   which: "liveness" | "readiness" | "startup",

@@ -43,8 +43,8 @@ export function isResized(deployment: KubeObject, sets: readonly KubeObject[]): 
 }
 
 /**
- * A change of size that brings no rollout further: each set that has pods grows or shrinks by its share, so that a rollout that is stuck
- * does not get all the new pods.
+ * A change of size that brings no rollout further: each set that has pods grows or shrinks by its share, so that a
+ * rollout that is stuck does not get all the new pods.
  * @returns all that have pods, also where their number stays
  */
 export function proportionalScales(deployment: KubeObject, sets: readonly KubeObject[]): Scales {
@@ -70,7 +70,10 @@ export function proportionalScales(deployment: KubeObject, sets: readonly KubeOb
   return scales.set(first, Math.max(0, scales.get(first)! + left));
 }
 
-/** The next step from the old sets to the current one. With Recreate it is asked when the old ones have no pods any more. */
+/**
+ * The next step from the old sets to the current one. With Recreate it is asked when the old ones have no pods any
+ * more.
+ */
 export function nextScales(deployment: KubeObject, current: KubeObject, old: readonly KubeObject[]): Scales {
   const wanted = desiredReplicasOf(deployment);
   const scales = new Map<string, number>();

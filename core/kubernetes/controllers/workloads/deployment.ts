@@ -118,7 +118,10 @@ function setFor(deployment: KubeObject, revision: number): KubeObject {
   };
 }
 
-/** The set of the present template follows its deployment. @param least its revision: an old template that is the newest again gets a new one */
+/**
+ * The set of the present template follows its deployment. @param least its revision: an old template that is the newest
+ * again gets a new one
+ */
 function keepUp(cluster: Cluster, deployment: KubeObject, set: KubeObject, least: number): Promise<KubeObject> {
   const was = revisionOf(set);
   const earlier = was > 0 &&

@@ -27,7 +27,10 @@ function templateOf(revision: KubeObject | undefined): JsonMap | undefined {
 /** Revisions do not change, and every round compares them. */
 const normalised = new WeakMap<KubeObject, unknown>();
 
-/** A template as this server would store it. Another version of Kubernetes writes other empty fields and defaults, and fields unknown here. */
+/**
+ * A template as this server would store it. Another version of Kubernetes writes other empty fields and defaults, and
+ * fields unknown here.
+ */
 function normalTemplate(holder: KubeObject, template: unknown): unknown {
   if (!normalised.has(holder)) {
     try {

@@ -108,7 +108,10 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
   return msUntilNext(set, pods, now);
 }
 
-/** Claims stay, unless the set's retention policy gives them an owner to go with: the set, or a pod that is one too many. */
+/**
+ * Claims stay, unless the set's retention policy gives them an owner to go with: the set, or a pod that is one too
+ * many.
+ */
 async function tieClaims(cluster: Cluster, set: KubeObject, pod: KubeObject): Promise<void> {
   const deletes = (when: string): boolean =>
     textAt(set, `spec.persistentVolumeClaimRetentionPolicy.${when}`) === "Delete";
@@ -142,7 +145,10 @@ function earlierVersion(cluster: Cluster, set: KubeObject, name: string): KubeOb
   return setAt(cluster, set, textAt(set, "status.currentRevision"));
 }
 
-/** The claims of the pod of that name, where they are missing: they stay when it goes. @returns false where one is refused */
+/**
+ * The claims of the pod of that name, where they are missing: they stay when it goes. @returns false where one is
+ * refused
+ */
 async function makeClaims(cluster: Cluster, set: KubeObject, pod: string): Promise<boolean> {
   for (const template of listAt(set, "spec.volumeClaimTemplates").filter(isPlainObject)) {
     const name = claimName(template, pod);

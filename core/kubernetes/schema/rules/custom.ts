@@ -74,7 +74,10 @@ function bounds(schema: Json, value: unknown, field: string, into: FieldError[])
 /** As many as the definitions have patterns. */
 const testers = new Map<string, (text: string) => boolean>();
 
-/** A pattern that JavaScript cannot read (Go's syntax has its own corners) refuses nothing: the definition was accepted with it. */
+/**
+ * A pattern that JavaScript cannot read (Go's syntax has its own corners) refuses nothing: the definition was accepted
+ * with it.
+ */
 function patternMatches(pattern: string, value: string): boolean {
   try {
     if (!testers.has(pattern)) testers.set(pattern, testerOf(pattern));

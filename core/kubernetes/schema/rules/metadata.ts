@@ -6,7 +6,10 @@ import { type Findings, part, qualified, validateLabels } from "./findings.ts";
 import { strings } from "./printed.ts";
 
 const FINALIZERS = ["kubernetes", "orphan", "foregroundDeletion"];
-/** The groups whose finalizers are those, or have a domain and a path. Others take any name, as `resources-finalizer.argocd.argoproj.io` is. */
+/**
+ * The groups whose finalizers are those, or have a domain and a path. Others take any name, as
+ * `resources-finalizer.argocd.argoproj.io` is.
+ */
 const STRICT_GROUPS =
   /^(|apps|batch|autoscaling|(certificates|discovery|events|networking|node|rbac\.authorization|scheduling|storage)\.k8s\.io)$/;
 const FIXED = ["name", "namespace", "uid", "creationTimestamp", "deletionTimestamp"] as const;

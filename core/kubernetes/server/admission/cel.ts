@@ -35,7 +35,10 @@ function schemaOfField(schema: unknown, name: string): unknown {
   return (at(schema, "properties") as JsonMap | undefined)?.[name] ?? at(schema, "additionalProperties");
 }
 
-/** The rules that an object breaks. @param warn told of a rule that needs one of Kubernetes' own functions, and so is not checked */
+/**
+ * The rules that an object breaks. @param warn told of a rule that needs one of Kubernetes' own functions, and so is
+ * not checked
+ */
 export async function brokenRules(
   schema: unknown,
   object: unknown,

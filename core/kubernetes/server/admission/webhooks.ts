@@ -13,7 +13,9 @@ import { jsonValue } from "../../schema/json-text.ts";
 
 export interface WebhookDependencies extends Lookups {
   newUid(): string;
-  /** @param owner the UID of the webhook configuration @returns why the lab does not call this URL; undefined: it does */
+  /**
+   * @param owner the UID of the webhook configuration @returns why the lab does not call this URL; undefined: it does
+   */
   refusal(url: string, owner: string): Promise<string | undefined>;
   /** @param ca PEM; "": the system's @throws Error in Go's words */
   post(url: string, ca: string, body: unknown, timeoutMs: number): Promise<unknown>;
@@ -71,7 +73,10 @@ export async function callWebhooks(
   return changed;
 }
 
-/** A refused URL counts as a failed call, so the failurePolicy decides. Where that ignores it, the client gets a warning. @throws Error */
+/**
+ * A refused URL counts as a failed call, so the failurePolicy decides. Where that ignores it, the client gets a
+ * warning. @throws Error
+ */
 async function checkUrl(
   hook: JsonMap,
   { kind, metadata }: KubeObject,

@@ -9,7 +9,10 @@ import { at, isPlainObject, type JsonMap, listAt } from "../objects/kube-object.
 
 const PREFIX = "autoscaling.alpha.kubernetes.io/";
 
-/** Fields of each source of metrics: as version 1 has them, and where version 2 does. "@" is the target of a spec and what is current of a status. */
+/**
+ * Fields of each source of metrics: as version 1 has them, and where version 2 does. "@" is the target of a spec and
+ * what is current of a status.
+ */
 const USE: readonly (readonly [string, string])[] = [
   ["name", "name"],
   ["@AverageUtilization", "@.averageUtilization"],

@@ -159,7 +159,10 @@ export async function parsePatch(body: Buffer, type: PatchType): Promise<unknown
   return value ?? (list ? [] : {});
 }
 
-/** The DeleteOptions of a delete, which needs none. @returns undefined where nothing was sent. @throws ApiError 413, 415, 500 as Kubernetes answers */
+/**
+ * The DeleteOptions of a delete, which needs none. @returns undefined where nothing was sent. @throws ApiError 413,
+ * 415, 500 as Kubernetes answers
+ */
 export async function deleteBody(
   request: IncomingMessage,
   kinds: Pick<Kinds, "decodeProtobuf">,

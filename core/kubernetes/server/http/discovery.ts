@@ -1,4 +1,7 @@
-/** Discovery: which groups, versions and resources there are (/api, /apis and below), plain and aggregated (apidiscovery.k8s.io/v2). */
+/**
+ * Discovery: which groups, versions and resources there are (/api, /apis and below), plain and aggregated
+ * (apidiscovery.k8s.io/v2).
+ */
 import type { JsonMap } from "../objects/kube-object.ts";
 import { groupVersion, type ServedType } from "../served-type.ts";
 import {
@@ -104,7 +107,10 @@ export function resourceList(types: readonly ServedType[], group: string, versio
   return { kind: "APIResourceList", apiVersion: "v1", groupVersion: groupVersion({ group, version }), resources };
 }
 
-/** @param core the answer of /api rather than that of /apis @param unavailable versions whose APIService is not available */
+/**
+ * @param core the answer of /api rather than that of /apis @param unavailable versions whose APIService is not
+ *   available
+ */
 export function aggregated(
   types: readonly ServedType[],
   core: boolean,

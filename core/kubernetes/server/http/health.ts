@@ -2,7 +2,10 @@
 import type { Clock, Timer } from "../../../base/platform/clock.ts";
 import type { KeyValueStore } from "../storage/key-value-store.ts";
 
-/** A linearizable read of <prefix>/health, at most one at a time; in between the last answer is told again (storage/storagebackend/factory). */
+/**
+ * A linearizable read of <prefix>/health, at most one at a time; in between the last answer is told again
+ * (storage/storagebackend/factory).
+ */
 export class EtcdHealth {
   private last: { readonly at: number; readonly failure: string } | undefined;
   private asking: Promise<string> | undefined;

@@ -39,7 +39,10 @@ function noPage(response: ServerResponse): void {
 }
 
 export class NonResourceEndpoints {
-  /** Of the documents, which are large and asked for seldom, only the tags are kept; the second form as long as memory is plenty. */
+  /**
+   * Of the documents, which are large and asked for seldom, only the tags are kept; the second form as long as memory
+   * is plenty.
+   */
   private readonly tags = new Map<string, { readonly revision: number; readonly tag: string }>();
   private second: { readonly revision: number; readonly bytes: WeakRef<Buffer> } | undefined;
   private index: { readonly revision: number; readonly answer: JsonMap } | undefined;

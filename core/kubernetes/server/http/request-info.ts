@@ -12,7 +12,10 @@ export interface RequestInfo {
   readonly plural: string;
   readonly name: string;
   readonly subresource: string;
-  /** get, list, watch, create, update, patch, delete, deletecollection; the method in small letters where it is no resource */
+  /**
+   * get, list, watch, create, update, patch, delete, deletecollection; the method in small letters where it is no
+   * resource
+   */
   readonly verb: string;
 }
 

@@ -9,7 +9,10 @@ import type { RequestInfo } from "./request-info.ts";
 
 const READ_MS = 60_000;
 
-/** Its body has no kind, so clients report it in their own words: "the server was unable to return a response in the time allotted". */
+/**
+ * Its body has no kind, so clients report it in their own words: "the server was unable to return a response in the
+ * time allotted".
+ */
 export class ReadTimeout extends ApiError {
   constructor() {
     super(504, "Timeout", "Timeout: request did not complete within the allotted timeout", {});
@@ -21,7 +24,9 @@ export class ReadTimeout extends ApiError {
   }
 }
 
-/** Runs a request; a read is repeated when its call to etcd times out first. @throws ReadTimeout, and what `work` throws */
+/**
+ * Runs a request; a read is repeated when its call to etcd times out first. @throws ReadTimeout, and what `work` throws
+ */
 export async function withTimeout(
   { isResource, verb, subresource }: Pick<RequestInfo, "isResource" | "verb" | "subresource">,
   clock: Pick<Clock, "after">,

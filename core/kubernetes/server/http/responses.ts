@@ -105,8 +105,8 @@ export class Responder {
   }
 
   /**
-   * Where the mark ends the events that a watch begins with, it carries an empty list, from which a client makes the one that it did not
-   * ask for (apiserver pkg/endpoints/handlers/response.go, watchListTransformer).
+   * Where the mark ends the events that a watch begins with, it carries an empty list, from which a client makes the
+   * one that it did not ask for (apiserver pkg/endpoints/handlers/response.go, watchListTransformer).
    */
   private withBlueprint({ form, encoding, apiVersion }: Accepts, type: ServedType, mark: KubeObject): KubeObject {
     const { annotations } = mark.metadata;

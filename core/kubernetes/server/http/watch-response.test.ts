@@ -10,7 +10,9 @@ import { serveWatch } from "./watch-response.ts";
 
 const MEGABYTE = "x".repeat(1_000_000);
 
-/** A watch of config maps whose client has read nothing yet. @param before so many large ones are there when it begins */
+/**
+ * A watch of config maps whose client has read nothing yet. @param before so many large ones are there when it begins
+ */
 async function watching(
   before: number,
 ): Promise<{ served: ServerResponse; answer: IncomingMessage; add: (name: string, text: string) => Promise<unknown> }> {

@@ -14,7 +14,10 @@ import type { Stream } from "../tracing/trace-stream.ts";
 
 /** A watch that names no time lives half an hour to an hour. */
 const LIFE_S = 1800;
-/** A client that does not read is let go: bytes of news that wait for it. What was there before its watch began may be any amount. */
+/**
+ * A client that does not read is let go: bytes of news that wait for it. What was there before its watch began may be
+ * any amount.
+ */
 const WAITING_MAX = 8 * 1024 * 1024;
 
 export interface WatchResponseOptions {

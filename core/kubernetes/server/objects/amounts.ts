@@ -27,7 +27,10 @@ export const amountText = (amount: Quantity | undefined): string => printQuantit
 export const containersOf = (pod: unknown): JsonMap[] =>
   [...listAt(pod, "spec.initContainers"), ...listAt(pod, "spec.containers")].filter(isPlainObject);
 
-/** What a pod needs at its most: its containers together, or the greediest of those that run before them, with the sidecars that are up by then. */
+/**
+ * What a pod needs at its most: its containers together, or the greediest of those that run before them, with the
+ * sidecars that are up by then.
+ */
 export function podAmount(pod: unknown, which: "requests" | "limits", name: string): Quantity {
   const of = (container: unknown): Quantity => amountIn(at(container, `resources.${which}`), name) ?? ZERO_QUANTITY;
   const first = listAt(pod, "spec.initContainers");

@@ -6,7 +6,9 @@ export { isPlainObject };
 
 export type JsonMap = Record<string, unknown>;
 
-/** Caches split paths, because lookups with freshly split strings are slow. It is bounded: clients supply some paths. */
+/**
+ * Caches split paths, because lookups with freshly split strings are slow. It is bounded: clients supply some paths.
+ */
 const knownSteps = new Map<string, readonly string[]>();
 const KNOWN_PATHS_MAX = 2000;
 

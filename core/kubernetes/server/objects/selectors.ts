@@ -1,4 +1,7 @@
-/** Label and field selectors (apimachinery pkg/labels, pkg/fields): their text, their object form, and whether they match. */
+/**
+ * Label and field selectors (apimachinery pkg/labels, pkg/fields): their text, their object form, and whether they
+ * match.
+ */
 import { badRequest } from "../api-error.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import { at, isPlainObject, type JsonMap } from "./kube-object.ts";
@@ -33,7 +36,10 @@ export function selectorOf(value: unknown): LabelSelector | undefined {
   ];
 }
 
-/** The pods that an object takes for its own. Replication controllers are older than metav1.LabelSelector, and name labels alone. */
+/**
+ * The pods that an object takes for its own. Replication controllers are older than metav1.LabelSelector, and name
+ * labels alone.
+ */
 export function ownPods(object: KubeObject): LabelSelector | undefined {
   const selector = at(object, "spec.selector");
   return selectorOf(object.kind === "ReplicationController" ? { matchLabels: selector } : selector);
@@ -81,7 +87,10 @@ export interface FieldRequirement {
 
 const COMMON = ["metadata.name", "metadata.namespace"];
 
-/** @param known which fields the type can be selected by, beside metadata.name and metadata.namespace. @throws ApiError 400 */
+/**
+ * @param known which fields the type can be selected by, beside metadata.name and metadata.namespace. @throws ApiError
+ *   400
+ */
 export function parseFieldSelector(text: string, known: readonly string[]): readonly FieldRequirement[] {
   return text
     .split(/(?<!\\),/)

@@ -1,4 +1,7 @@
-/** YAML read as kubectl and the API server read it (sigs.k8s.io/yaml): version 1.1, with exact integers and without dates. */
+/**
+ * YAML read as kubectl and the API server read it (sigs.k8s.io/yaml): version 1.1, with exact integers and without
+ * dates.
+ */
 import { type Document, parseDocument, visit } from "yaml";
 import { yamlValue } from "../../../base/platform/yaml-value.ts";
 import { jsonText, jsonValue } from "../../schema/json-text.ts";

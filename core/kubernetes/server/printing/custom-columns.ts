@@ -1,10 +1,15 @@
-/** additionalPrinterColumns of custom resources (apiextensions-apiserver pkg/registry/customresource/tableconvertor). */
+/**
+ * additionalPrinterColumns of custom resources (apiextensions-apiserver pkg/registry/customresource/tableconvertor).
+ */
 import { age } from "../../schema/durations.ts";
 import { isPlainObject, type JsonMap } from "../objects/kube-object.ts";
 import { AGE, type Column } from "./columns.ts";
 import { jsonText } from "../../schema/json-text.ts";
 
-/** `.spec.names[0].kind` and `.metadata.labels['a\.b/c']`: no filters, no wildcards. undefined where nothing stands there */
+/**
+ * `.spec.names[0].kind` and `.metadata.labels['a\.b/c']`: no filters, no wildcards. undefined where nothing stands
+ * there
+ */
 function find(object: unknown, path: string): unknown {
   const steps = path.match(/\.(?:\\.|[^.[\\])+|\[(?:\d+|'[^']*'|"[^"]*")\]/g) ?? [];
   let here = object;

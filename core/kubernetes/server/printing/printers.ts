@@ -1,4 +1,7 @@
-/** The columns of each built-in kind, as `kubectl get` prints them (kubernetes pkg/printers/internalversion/printers.go). */
+/**
+ * The columns of each built-in kind, as `kubectl get` prints them (kubernetes
+ * pkg/printers/internalversion/printers.go).
+ */
 import type { KubeObject } from "../../schema/index.ts";
 import { age, humanDuration } from "../../schema/durations.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../objects/kube-object.ts";
@@ -14,7 +17,10 @@ const text = (name: string, path: string, otherwise = NONE): Column =>
   column(name, (object) => textAt(object, path) || otherwise);
 const wideText = (name: string, path: string, otherwise = NONE): Column =>
   wide(name, (object) => textAt(object, path) || otherwise);
-/** Some numbers stand in columns that are said to be text: what kubectl makes of them is the same, what a program sees is not. */
+/**
+ * Some numbers stand in columns that are said to be text: what kubectl makes of them is the same, what a program sees
+ * is not.
+ */
 const count = (name: string, path: string, type: "integer" | "string" = "integer"): Column => ({
   name,
   type,

@@ -1,4 +1,6 @@
-/** Objects as a Table (meta.k8s.io/v1): what `kubectl get` prints (kubernetes pkg/printers/internalversion/printers.go). */
+/**
+ * Objects as a Table (meta.k8s.io/v1): what `kubectl get` prints (kubernetes pkg/printers/internalversion/printers.go).
+ */
 import type { KubeObject } from "../../schema/index.ts";
 import type { JsonMap } from "../objects/kube-object.ts";
 import { type Column, NAME } from "./columns.ts";

@@ -1,6 +1,7 @@
 /**
- * APIServices that name a Service (kube-aggregator, pkg/controllers/status/remote): their condition Available follows the Service and its
- * endpoints, and discovery reports those that are unavailable. No request is ever sent to one: its pods are simulated.
+ * APIServices that name a Service (kube-aggregator, pkg/controllers/status/remote): their condition Available follows
+ * the Service and its endpoints, and discovery reports those that are unavailable. No request is ever sent to one: its
+ * pods are simulated.
  */
 import type { Clock, Timer } from "../../../base/platform/clock.ts";
 import type { KubeObject } from "../../schema/index.ts";
@@ -129,7 +130,8 @@ export class ApiServices {
       if (!listAt(endpoints, "subsets").some(serves))
         return failed("MissingEndpoints", `endpoints for ${subject} have no addresses with port name "${portName}"`);
     }
-    // a simulated pod that is ready counts as answering, or a healthy metrics-server would block the deletion of every namespace
+    // a simulated pod that is ready counts as answering, or a healthy metrics-server would block the deletion of every
+    // namespace
     return { status: "True", reason: "Passed", message: "all checks passed" };
   }
 

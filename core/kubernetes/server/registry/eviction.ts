@@ -60,7 +60,10 @@ function isFree(pod: KubeObject, budget: KubeObject): boolean {
   );
 }
 
-/** The budget with one disruption less, noted under the pod's name until the controller has seen it go. @throws ApiError 429 */
+/**
+ * The budget with one disruption less, noted under the pod's name until the controller has seen it go. @throws ApiError
+ * 429
+ */
 function charged(budget: KubeObject, podName: string, now: string): KubeObject {
   const name = `The disruption budget ${budget.metadata.name!}`;
   if (count(budget, "observedGeneration") < (budget.metadata.generation ?? 0))

@@ -101,7 +101,10 @@ export class KubeletClient {
     });
   }
 
-  /** Joins a client that wants to speak another protocol with the kubelet: from here on bytes only pass. @throws ApiError 500 */
+  /**
+   * Joins a client that wants to speak another protocol with the kubelet: from here on bytes only pass. @throws
+   * ApiError 500
+   */
   async join(place: KubeletLocation, request: IncomingMessage, head: Buffer): Promise<void> {
     const kubelet = await new Promise<TLSSocket>((resolve, reject) => {
       const made = new HttpsAgent(this.credentials.ca).createConnection({

@@ -7,7 +7,10 @@ export class NodePorts {
   private readonly first: number;
   private readonly count: number;
 
-  /** @param range "30000-32767", "30000+2767" or one port; the usual one where it is empty. @throws Error where it is no such range */
+  /**
+   * @param range "30000-32767", "30000+2767" or one port; the usual one where it is empty. @throws Error where it is no
+   *   such range
+   */
   constructor(range = DEFAULT_NODE_PORTS) {
     const [, first, sign, other] = /^(\d+)(?:([-+])(\d+))?$/.exec(range.trim() || DEFAULT_NODE_PORTS) ?? [];
     if (first === undefined) throw new Error(`unable to parse port range: ${range}`);

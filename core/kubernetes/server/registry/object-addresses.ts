@@ -1,4 +1,7 @@
-/** The URLs in objects that this server connects to. In a lab it does so only if they were written through the lab's API. */
+/**
+ * The URLs in objects that this server connects to. In a lab it does so only if they were written through the lab's
+ * API.
+ */
 import type { StoredAddresses } from "../../../base/platform/stored-addresses.ts";
 import type { KubeObject } from "../../schema/index.ts";
 import type { Lookups, Write } from "../admission/write.ts";
@@ -22,7 +25,10 @@ function urlsOf(object: KubeObject): string[] {
     .filter((url) => url !== "");
 }
 
-/** A change to a restored object does not register the addresses that it already had: a node's, not even with another port. */
+/**
+ * A change to a restored object does not register the addresses that it already had: a node's, not even with another
+ * port.
+ */
 export function registerWritten(stored: StoredAddresses, { type, object, old, operation, context }: Write): void {
   if (
     operation === "DELETE" ||
@@ -40,8 +46,8 @@ export function registerWritten(stored: StoredAddresses, { type, object, old, op
 }
 
 /**
- * Registers, once, what a lab of an earlier release has stored, unless that is a real cluster's data: every kube-apiserver since 1.20
- * stores FlowSchemas, and those releases stored none.
+ * Registers, once, what a lab of an earlier release has stored, unless that is a real cluster's data: every
+ * kube-apiserver since 1.20 stores FlowSchemas, and those releases stored none.
  * @param root --etcd-prefix @throws ApiError, StoreError
  */
 export async function registerExisting(

@@ -67,7 +67,10 @@ export class Reads {
     return this.pages(namespace, options, exact ? revision : 0);
   }
 
-  /** What etcd holds, whatever the cache says: for decisions of the server itself, such as which addresses are free. @throws ApiError */
+  /**
+   * What etcd holds, whatever the cache says: for decisions of the server itself, such as which addresses are free.
+   * @throws ApiError
+   */
   async stored(namespace: string): Promise<readonly KubeObject[]> {
     return (await this.pages(namespace, EVERYTHING, 0)).items;
   }

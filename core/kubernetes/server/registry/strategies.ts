@@ -165,7 +165,9 @@ const definitions: Strategy = {
   },
 };
 
-/** Nothing is to run on a node of which nobody has said yet that it is ready (admission plugin TaintNodesByCondition). */
+/**
+ * Nothing is to run on a node of which nobody has said yet that it is ready (admission plugin TaintNodesByCondition).
+ */
 export const NOT_READY: JsonMap = { key: "node.kubernetes.io/not-ready", effect: "NoSchedule" };
 
 const nodes: Strategy = {
@@ -202,14 +204,18 @@ const daemonsets: Strategy = {
 
 const JOB_UID = "batch.kubernetes.io/controller-uid";
 
-/** A job finds its pods by its own uid, unless somebody says that he knows better (pkg/registry/batch/job, generateSelector). */
+/**
+ * A job finds its pods by its own uid, unless somebody says that he knows better (pkg/registry/batch/job,
+ * generateSelector).
+ */
 const jobs: Strategy = {
   create(job) {
     const spec = part(job, "spec");
     if (spec["manualSelector"] === true) return;
     const [uid, name] = [job.metadata.uid!, job.metadata.name!];
     const labels = part(part(part(spec, "template"), "metadata"), "labels");
-    // those of another job stay, and are refused: so it goes with a job that is made again from what `get -o yaml` printed
+    // those of another job stay, and are refused: so it goes with a job that is made again from what `get -o yaml`
+    // printed
     for (const [label, value] of Object.entries(jobLabels(name, uid))) labels[label] ??= value;
     part(part(spec, "selector"), "matchLabels")[JOB_UID] ??= uid;
     labelJob(job);

@@ -54,7 +54,10 @@ function foundText(expected: string, value: unknown): string {
   return expected.startsWith("numeric") && typeof value === "string" ? "string" : `&{${goText(value)}}`;
 }
 
-/** An applied configuration that is not as the type's schema says. @param found what reading it found: an error, or the first unknown field */
+/**
+ * An applied configuration that is not as the type's schema says. @param found what reading it found: an error, or the
+ * first unknown field
+ */
 export function applySchemaError({ apiVersion, kind, metadata }: KubeObject, found: ShapeError | string): ApiError {
   const said =
     typeof found === "string"

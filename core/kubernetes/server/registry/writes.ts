@@ -171,7 +171,10 @@ export class Writes {
     return { object, created: false };
   }
 
-  /** Any change of the server's own, such as a new scale; "scale" changes the object too, "binding" may give a pod its node. */
+  /**
+   * Any change of the server's own, such as a new scale; "scale" changes the object too, "binding" may give a pod its
+   * node.
+   */
   async change(
     namespace: string,
     name: string,
@@ -231,7 +234,9 @@ export class Writes {
     return object;
   }
 
-  /** What was stored before there was a rule against it can still be labelled, given a status and rid of its finalizers. */
+  /**
+   * What was stored before there was a rule against it can still be labelled, given a status and rid of its finalizers.
+   */
   private newlyWrong(next: KubeObject, current: KubeObject): readonly FieldError[] {
     const { kinds } = this.around;
     const errors = kinds.validate(next, this.type.schema);
@@ -362,7 +367,10 @@ export class Writes {
     return applied;
   }
 
-  /** @param context absent: admission is not asked @returns what DELETE answers: the object while it remains, otherwise a Status. @throws ApiError */
+  /**
+   * @param context absent: admission is not asked @returns what DELETE answers: the object while it remains, otherwise
+   *   a Status. @throws ApiError
+   */
   async delete(
     namespace: string,
     name: string,

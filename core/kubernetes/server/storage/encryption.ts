@@ -11,7 +11,9 @@ export interface Transformer {
   seal(plain: Buffer, key: string): Buffer;
   /** @throws Error where none of the providers can read it */
   open(sealed: Buffer, key: string): Buffer;
-  /** whether it would be sealed otherwise today: then even an unchanged object is written, which is how keys are rotated */
+  /**
+   * whether it would be sealed otherwise today: then even an unchanged object is written, which is how keys are rotated
+   */
   isStale(sealed: Buffer): boolean;
 }
 

@@ -165,8 +165,9 @@ function storeError(error: unknown): StoreError {
 }
 
 /**
- * Each prefix has a stream of its own, as each resource has in Kubernetes. etcd tells no progress on a stream while one of its watchers waits for a
- * revision that is still to come, as every new one does: on a shared stream that held up fresh reads of all other resources until somebody wrote.
+ * Each prefix has a stream of its own, as each resource has in Kubernetes. etcd tells no progress on a stream while one
+ * of its watchers waits for a revision that is still to come, as every new one does: on a shared stream that held up
+ * fresh reads of all other resources until somebody wrote.
  */
 function streamFor(prefix: string): Readonly<Record<string, string>> {
   return { ...REQUIRE_LEADER, prefix: encodeURIComponent(prefix) };

@@ -15,7 +15,10 @@ import { groupVersion, type ServedType, typeName } from "../served-type.ts";
 const WINDOW = 200;
 /** How long a read waits for a revision that the cache has not seen, ms. */
 const FRESH_MS = 3000;
-/** etcd leaves a question for progress unanswered while any watcher of the stream is behind: it is asked again, as Kubernetes does, ms. */
+/**
+ * etcd leaves a question for progress unanswered while any watcher of the stream is behind: it is asked again, as
+ * Kubernetes does, ms.
+ */
 const ASK_MS = 100;
 const RELIST_MS = [100, 200, 500, 1000];
 const LIST_PAGE = 500;
@@ -54,7 +57,10 @@ export class WatchCache {
     private readonly log: (text: string) => void,
   ) {}
 
-  /** Every cache is filled at the server's start: one that was filled only by its first reader would miss what a restore does to it. */
+  /**
+   * Every cache is filled at the server's start: one that was filled only by its first reader would miss what a restore
+   * does to it.
+   */
   start(): void {
     void this.fill();
     this.beat();
@@ -78,7 +84,8 @@ export class WatchCache {
   }
 
   /**
-   * The wait of a consistent list. A cache that is ahead of etcd passes at once, which is why lists are stale after a restore.
+   * The wait of a consistent list. A cache that is ahead of etcd passes at once, which is why lists are stale after a
+   * restore.
    * @param revision etcd's current one @returns false where the cache has failed or stays behind
    */
   async catchesUp(revision: number): Promise<boolean> {

@@ -82,7 +82,10 @@ export class MemoryStore implements KeyValueStore {
     this.compacted = revision;
   }
 
-  /** Goes back to a snapshot of that revision; watches resume where they were. @param bump --bump-revision, with --mark-compacted */
+  /**
+   * Goes back to a snapshot of that revision; watches resume where they were. @param bump --bump-revision, with
+   * --mark-compacted
+   */
   restore(revision: number, bump = 0): void {
     this.history.splice(this.history.findLastIndex((event) => event.revision <= revision) + 1);
     this.revision = revision + bump;

@@ -9,7 +9,10 @@ type Found = Pick<EtcdOperation, "revision" | "found" | "keys"> & { readonly con
 
 export type StoreTrace = Pick<Trace, "sight" | "on" | "current" | "now" | "add">;
 
-/** For another etcd than the main one: its calls are noted, but its revisions are a count of their own and tell nothing of the main one. */
+/**
+ * For another etcd than the main one: its calls are noted, but its revisions are a count of their own and tell nothing
+ * of the main one.
+ */
 export function secondaryStoreTrace(trace: Trace): StoreTrace {
   return {
     sight: { ...trace.sight },
@@ -76,7 +79,10 @@ export class TraceStore implements KeyValueStore {
   }
 }
 
-/** The client's grants of leases with the same eye on them: most objects that live for a while share a lease, and ask for none. */
+/**
+ * The client's grants of leases with the same eye on them: most objects that live for a while share a lease, and ask
+ * for none.
+ */
 export function tracedGrants(client: Pick<Client, "leaseGrant">, trace: StoreTrace): Pick<Client, "leaseGrant"> {
   return {
     leaseGrant: (request, options) =>

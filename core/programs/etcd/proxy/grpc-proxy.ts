@@ -286,8 +286,8 @@ function memberTls(given: FlagSet, log: ZapLog): TlsDialer | undefined {
 }
 
 /**
- * With a common name the proxy itself would be the user of every call that brings no token. etcd looks for the name in the
- * certificate also where none is given, and stops there.
+ * With a common name the proxy itself would be the user of every call that brings no token. etcd looks for the name in
+ * the certificate also where none is given, and stops there.
  * @throws TlsError
  */
 function mustBeNameless({ certFile, keyFile }: TlsInfo): void {
@@ -296,7 +296,10 @@ function mustBeNameless({ certFile, keyFile }: TlsInfo): void {
   if (name !== undefined && name !== "") throw new TlsError(`cert has non empty Common Name (${name}): ${certFile}`);
 }
 
-/** Members' metrics over https; etcd shows its certificate there only with an authority to check theirs. @throws ProxyFailure */
+/**
+ * Members' metrics over https; etcd shows its certificate there only with an authority to check theirs. @throws
+ * ProxyFailure
+ */
 function memberHttps(given: FlagSet): AgentOptions {
   const [cert, key, ca] = [given.string("cert"), given.string("key"), given.string("cacert")];
   if (cert === "" || key === "" || ca === "")

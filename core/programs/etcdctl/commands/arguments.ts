@@ -69,7 +69,9 @@ export async function* readLines(io: ProgramIo): AsyncGenerator<string> {
   }
 }
 
-/** Words of a line as etcdctl cuts them: "..." with Go's escapes, '...' as it stands, and anything else between spaces. */
+/**
+ * Words of a line as etcdctl cuts them: "..." with Go's escapes, '...' as it stands, and anything else between spaces.
+ */
 export function splitArguments(line: string): string[] {
   return [...line.matchAll(/"(?:[^"\\]|\\.)*"|'[^']*'|[^'"\s]\S*[^'"\s]?/g)].map(([word]) => {
     if (word.startsWith("'")) return word.slice(1, -1);

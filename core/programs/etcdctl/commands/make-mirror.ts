@@ -1,4 +1,7 @@
-/** make-mirror: copies keys to another cluster and follows their changes (etcd etcdctl make_mirror_command.go, client/v3/mirror). */
+/**
+ * make-mirror: copies keys to another cluster and follows their changes (etcd etcdctl make_mirror_command.go,
+ * client/v3/mirror).
+ */
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 import { type Command, Exit, ExitError } from "../../cobra/command.ts";

@@ -20,7 +20,10 @@ export class V2Exit extends Error {
 export const failure = (message: string): V2Exit => new V2Exit(1, message, "plain");
 
 export interface V2Context {
-  /** asks for a password where one is missing, and learns the members' addresses first. @throws V2Exit, V2ConnectionError */
+  /**
+   * asks for a password where one is missing, and learns the members' addresses first. @throws V2Exit,
+   * V2ConnectionError
+   */
   client(options?: { readonly sync: boolean }): Promise<V2Client>;
   readonly io: ProgramIo;
   readonly flags: V2Flags;

@@ -113,8 +113,8 @@ async function make(plan: BackupPlan, source: string): Promise<void> {
 }
 
 /**
- * What a lone member has on its disk is committed, although its log says so only with the next write: without that, a write that was
- * acknowledged a moment ago would not be in the backup.
+ * What a lone member has on its disk is committed, although its log says so only with the next write: without that, a
+ * write that was acknowledged a moment ago would not be in the backup.
  */
 function committedAlone(backend: Backend, entries: readonly Entry[]): number {
   // a database may be younger than its first commit; the log of a cluster begins with its members
@@ -181,8 +181,8 @@ function memberOf({ memberId }: BackupPlan): Member {
 }
 
 /**
- * The v2 store of a snapshot with the new member for the old ones, as 3.5 makes it: a member started alone would first have to remove the
- * last voter. A version that is too new for 3.4 goes too; newer members do not look for it here.
+ * The v2 store of a snapshot with the new member for the old ones, as 3.5 makes it: a member started alone would first
+ * have to remove the last voter. A version that is too new for 3.4 goes too; newer members do not look for it here.
  */
 function ofNewCluster(data: Buffer | undefined, plan: BackupPlan): Buffer | undefined {
   if (data === undefined || data.length === 0) return data;

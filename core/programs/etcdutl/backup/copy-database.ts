@@ -24,8 +24,8 @@ export async function lockDatabase(path: string, signal: AbortSignal, told: () =
 }
 
 /**
- * Without a lock, so also of a running member: pages of a commit are overwritten only after the next one, so a copy during which
- * nothing was committed is one commit's.
+ * Without a lock, so also of a running member: pages of a commit are overwritten only after the next one, so a copy
+ * during which nothing was committed is one commit's.
  * @throws BboltError a damaged file, or one that never comes to rest; DiskError
  */
 export async function copyDatabase(from: string, to: string): Promise<void> {

@@ -138,7 +138,10 @@ export class StackedEtcd {
     return `https://${this.plan.node.address}:2380`;
   }
 
-  /** kubeadm compares peer URLs as text. The only exception is a URL with an address that this host had before its lab moved. */
+  /**
+   * kubeadm compares peer URLs as text. The only exception is a URL with an address that this host had before its lab
+   * moved.
+   */
   private isOwn({ peerURLs: [url = ""] }: Member): boolean {
     if (url === this.peerUrl) return true;
     const [, host, port] = /^https:\/\/(127\.[\d.]+):(\d+)$/.exec(url) ?? [];

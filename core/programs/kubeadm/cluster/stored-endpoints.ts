@@ -7,7 +7,9 @@ export function endpointsIn({ controlPlaneEndpoint = "", etcd }: ClusterConfigur
   return [...(controlPlaneEndpoint === "" ? [] : [`https://${withPort}`]), ...(etcd.external?.endpoints ?? [])];
 }
 
-/** Any port of a lab's host is accepted, because a load balancer listens wherever its user chose. @throws KubeadmError */
+/**
+ * Any port of a lab's host is accepted, because a load balancer listens wherever its user chose. @throws KubeadmError
+ */
 export function checkStored({ io }: KubeadmHost, urls: readonly string[]): void {
   const { stored } = io.addressBook;
   for (const url of urls) {

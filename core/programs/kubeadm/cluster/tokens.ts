@@ -130,8 +130,8 @@ export function clusterIn(kubeconfig: string): Access {
 }
 
 /**
- * Whoever answers at first is not believed: the token's signature says that it knows the token, the pin that its authority is the one
- * meant, and a second request that it has that authority's key.
+ * Whoever answers at first is not believed: the token's signature says that it knows the token, the pin that its
+ * authority is the one meant, and a second request that it has that authority's key.
  * @param pins none: any authority will do @throws KubeadmError
  */
 export async function discover(

@@ -7,8 +7,9 @@ import { KubeadmError, type KubeadmHost } from "../host.ts";
 import { readDocuments } from "../read-configuration.ts";
 
 /**
- * kubeadm writes the control plane endpoint into admin.conf. The lab's template has no load balancer and names each host's own API server,
- * which cannot answer while the host has no etcd member. To add that member, kubeadm uses the endpoint, as it would on a real cluster.
+ * kubeadm writes the control plane endpoint into admin.conf. The lab's template has no load balancer and names each
+ * host's own API server, which cannot answer while the host has no etcd member. To add that member, kubeadm uses the
+ * endpoint, as it would on a real cluster.
  * @throws KubeadmError
  */
 export function adminAccess(machine: KubeadmHost, node: NodeConfiguration, addsMember: boolean): Access {

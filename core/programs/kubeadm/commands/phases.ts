@@ -19,7 +19,10 @@ export interface Workflow<Run> {
   readonly flags: readonly FlagDefinition[];
   readonly phases: readonly Phase<Run>[];
   readonly phaseFlags: PhaseFlags;
-  /** What all phases work on. `skipPhases` are those that its configuration leaves out, and `dryRun` comes from there too. @param phase the one that is run by itself */
+  /**
+   * What all phases work on. `skipPhases` are those that its configuration leaves out, and `dryRun` comes from there
+   * too. @param phase the one that is run by itself
+   */
   begin(machine: KubeadmHost, flags: FlagSet, phase?: string): Promise<Run> | Run;
   /** after all phases, but not after a single one */
   end?(run: Run): void;

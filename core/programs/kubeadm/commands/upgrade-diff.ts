@@ -1,4 +1,7 @@
-/** `kubeadm upgrade diff`: how an upgrade would change this host's manifests, which shows the manual edits that it would drop. */
+/**
+ * `kubeadm upgrade diff`: how an upgrade would change this host's manifests, which shows the manual edits that it would
+ * drop.
+ */
 import { Readable } from "node:stream";
 import { kubernetesMinor } from "../../../base/platform/kubernetes-versions.ts";
 import { Api } from "../cluster/api.ts";

@@ -125,7 +125,10 @@ export const CERTIFICATES: readonly Certificate[] = [
 const embedded = (whom: string): string => `certificate embedded in the kubeconfig file for the ${whom}`;
 const local = ({ node }: Plan): string => localServer(node);
 
-/** The parts that are led by a lease ask the API server beside them: they may be no newer than it, and the others may be older. */
+/**
+ * The parts that are led by a lease ask the API server beside them: they may be no newer than it, and the others may be
+ * older.
+ */
 export const KUBECONFIGS: readonly Kubeconfig[] = [
   {
     name: "admin",

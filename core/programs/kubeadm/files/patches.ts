@@ -1,4 +1,6 @@
-/** `--patches`: files named `target[suffix][+type].yaml`, applied in the order of their names to what kubeadm writes. */
+/**
+ * `--patches`: files named `target[suffix][+type].yaml`, applied in the order of their names to what kubeadm writes.
+ */
 import { parse, parseAllDocuments } from "yaml";
 import { yamlValue } from "../../../base/platform/yaml-value.ts";
 import { jsonMerge, jsonPatch, strategicMerge } from "../../../kubernetes/schema/index.ts";

@@ -227,8 +227,8 @@ export class ApiClient {
         sent.once("close", () => clearTimeout(timer));
       }
       sent.once("error", (error: NodeJS.ErrnoException) => {
-        // the server has closed a connection that lay idle: as Go's client does, a question goes out again on another; a change may have
-        // been made already
+        // the server has closed a connection that lay idle: as Go's client does, a question goes out again on another;
+        // a change may have been made already
         if (!answered && method === "GET" && sent.reusedSocket && error.code === "ECONNRESET" && !io.signal.aborted)
           this.open(method, path, asked).then(resolve, reject);
         else reject(this.lost(method, path, asked, error));

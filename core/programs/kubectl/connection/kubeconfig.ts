@@ -134,7 +134,10 @@ export class Kubeconfig {
     this.documents.set(file, document);
   }
 
-  /** All of it as one document, as `config view` has it. @param shown what stands there for an entry; undefined: it is left out */
+  /**
+   * All of it as one document, as `config view` has it. @param shown what stands there for an entry; undefined: it is
+   * left out
+   */
   merged(shown: (entry: Named) => Json | undefined): Json {
     const list = (section: Section): Json[] | null => {
       const entries = this[section]

@@ -18,7 +18,10 @@ export interface DelegatedCommand {
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.split(" "));
 
-/** Not config, cp, diff, edit and exec, which need the host's files or programs; nor cluster-info, which would show the machine's addresses. */
+/**
+ * Not config, cp, diff, edit and exec, which need the host's files or programs; nor cluster-info, which would show the
+ * machine's addresses.
+ */
 const VERBS = setOf(
   "annotate api-resources api-versions apply attach auth autoscale certificate cordon create debug delete describe drain events explain expose get " +
     "kustomize label logs patch port-forward proxy replace rollout run scale set taint top uncordon version wait",
@@ -61,7 +64,10 @@ export function delegateCommand(io: ProgramIo): DelegatedCommand {
   return { words: [verb, ...own, ...rest], target, typed: files.typed, readsInput };
 }
 
-/** Each word is looked at, though it may be the value of the flag before it; what is rewritten becomes one word, so that none slips by. */
+/**
+ * Each word is looked at, though it may be the value of the flag before it; what is rewritten becomes one word, so that
+ * none slips by.
+ */
 function sorted(
   verb: string,
   words: string[],
@@ -93,7 +99,10 @@ function sorted(
   return { passed, connecting, rest: [] };
 }
 
-/** @returns `name` is "" of a word that is no flag, or none that is rewritten; `switches` stood before it in one word, as in -Rf */
+/**
+ * @returns `name` is "" of a word that is no flag, or none that is rewritten; `switches` stood before it in one word,
+ *   as in -Rf
+ */
 function flagOf(
   word: string,
   verb: string,

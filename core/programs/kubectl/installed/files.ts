@@ -44,7 +44,10 @@ export class DelegatedFiles {
     }
   }
 
-  /** A folder, where all that its kustomization names is the same for the host and for the machine. @throws NotHandedOver */
+  /**
+   * A folder, where all that its kustomization names is the same for the host and for the machine. @throws
+   * NotHandedOver
+   */
   kustomization(name: string): string {
     const real = this.real(name);
     if (this.kustomizations.has(real)) return real;

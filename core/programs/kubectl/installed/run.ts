@@ -74,7 +74,9 @@ async function pass(from: Readable, to: ProgramOutput, shown: (data: Buffer) => 
   }
 }
 
-/** With the address at which the machine finds the server, and the name by which the host knows it for its certificate. */
+/**
+ * With the address at which the machine finds the server, and the name by which the host knows it for its certificate.
+ */
 function kubeconfigOf(
   target: Target,
   { addressBook }: ProgramIo,

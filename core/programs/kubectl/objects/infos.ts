@@ -15,7 +15,9 @@ export interface Info {
   readonly source: string;
 }
 
-/** Finds an object's type and gives it a namespace, as the command line and its own words have it. @throws KubectlError */
+/**
+ * Finds an object's type and gives it a namespace, as the command line and its own words have it. @throws KubectlError
+ */
 export async function ensureNamespace(session: Session, { object, source }: Manifest): Promise<Info> {
   const apiVersion = textAt(object, "apiVersion");
   const kind = textAt(object, "kind");

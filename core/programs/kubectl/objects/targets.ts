@@ -180,7 +180,10 @@ function labelled(manifests: readonly Manifest[], selector = ""): readonly Manif
   }
 }
 
-/** Works through the objects of -f in their order, in which one may bring the type of the next. One that fails stops no other. */
+/**
+ * Works through the objects of -f in their order, in which one may bring the type of the next. One that fails stops no
+ * other.
+ */
 export async function eachOfFiles(
   session: Session,
   verb: string,

@@ -12,7 +12,10 @@ const TABLE: TabFormat = { minWidth: 6, padding: 3 };
 
 const wide = (text: string): number => [...text].length;
 
-/** @param remembered widths of columns that earlier calls had (liggitt/tabwriter's RememberWidths); it is brought up to date */
+/**
+ * @param remembered widths of columns that earlier calls had (liggitt/tabwriter's RememberWidths); it is brought up to
+ *   date
+ */
 export function tabbed(text: string, format: TabFormat = DESCRIBE, remembered?: number[]): string {
   const ended = text.endsWith("\n");
   const lines = text.split("\n").map((line) => line.split("\t"));

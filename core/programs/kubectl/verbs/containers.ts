@@ -125,7 +125,10 @@ const logs: KubectlCommand = {
   },
 };
 
-/** A host's shell enters the pods in which something runs by itself. Of all others the server tells why there is nothing to enter. */
+/**
+ * A host's shell enters the pods in which something runs by itself. Of all others the server tells why there is nothing
+ * to enter.
+ */
 const exec: KubectlCommand = {
   name: "exec",
   use: "(POD | TYPE/NAME) [-c CONTAINER] -- COMMAND [args...]",

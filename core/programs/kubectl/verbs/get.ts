@@ -354,7 +354,10 @@ function objectPrinter(session: Session): (object: Json) => string {
   };
 }
 
-/** By a field, as `--sort-by` sorts: numbers and quantities by value, text in natural order, objects without the field first. */
+/**
+ * By a field, as `--sort-by` sorts: numbers and quantities by value, text in natural order, objects without the field
+ * first.
+ */
 function sortObjects<T>(rows: readonly T[], path: JsonPath, of: (row: T) => unknown): T[] {
   const keyed = rows.map((row) => ({ row, key: path.find(of(row))[0] }));
   if (keyed.length > 0 && keyed.every(({ key }) => key === undefined))

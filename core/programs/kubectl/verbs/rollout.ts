@@ -13,7 +13,10 @@ import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, FILE_FLAGS, SELECTO
 import { rollbackCommands } from "./rollback.ts";
 import { patch } from "./write.ts";
 
-/** Calls `done` with the object as it is and as it changes, until it says so. `undefined`: it is gone. @throws KubectlError when time is out */
+/**
+ * Calls `done` with the object as it is and as it changes, until it says so. `undefined`: it is gone. @throws
+ * KubectlError when time is out
+ */
 async function until(
   session: Session,
   info: Info,

@@ -41,7 +41,10 @@ export function validationOf({ flags }: Session): string {
   return VALIDATION[asked]!;
 }
 
-/** Has the server make an object what `wanted` is, by a patch of what differs; a dry run on this side only says so. @returns undefined where nothing does */
+/**
+ * Has the server make an object what `wanted` is, by a patch of what differs; a dry run on this side only says so.
+ * @returns undefined where nothing does
+ */
 export async function change(session: Session, info: Info, wanted: KubeObject): Promise<KubeObject | undefined> {
   const made = threeWayPatch(info.object, recorded(session, wanted), info.object);
   if (Object.keys(made.patch).length === 0) return undefined;

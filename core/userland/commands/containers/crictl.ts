@@ -75,7 +75,9 @@ const crictl: ShellCommand = async (io, shell) => {
   }
 };
 
-/** `crictl config --set NAME=VALUE ...` or `NAME VALUE`: it is written down, and there is one runtime whatever it says. */
+/**
+ * `crictl config --set NAME=VALUE ...` or `NAME VALUE`: it is written down, and there is one runtime whatever it says.
+ */
 function configure(io: ProgramIo, words: readonly string[]): number {
   const options = new Arguments(words, "set: get: list");
   const path = io.path("/etc/crictl.yaml");

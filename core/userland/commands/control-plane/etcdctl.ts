@@ -6,7 +6,10 @@ import { versionedProgram } from "./versioned-program.ts";
 
 const runEtcdctl = versionedProgram("etcdctl");
 
-/** `snapshot restore` and `snapshot status` work for the sake of older guides, but the user must not expect them in production. */
+/**
+ * `snapshot restore` and `snapshot status` work for the sake of older guides, but the user must not expect them in
+ * production.
+ */
 const etcdctl: ShellCommand = (io, shell) => {
   const [group, verb] = etcdctlArguments({ words: ["etcdctl", ...io.argv], env: io.env })!.positional;
   const minor = minorOf(io.env[VERSION_VARIABLE] ?? shell.host.versionOf("etcdctl"));

@@ -14,7 +14,9 @@ const LINGER_SECONDS = 10;
 const INTERVAL_MS_MIN = 2;
 const HEADER_BYTES = 8;
 const IP_BYTES = 20;
-/** They say which way a packet takes and what it holds: between two hosts of a lab there is one way, for all packets. */
+/**
+ * They say which way a packet takes and what it holds: between two hosts of a lab there is one way, for all packets.
+ */
 const WITHOUT_EFFECT = "4 I: t: M: Q: m: p: S: l: a b B d L r U v";
 
 function numberOf(call: Tool, option: string, usual: number): number {

@@ -55,7 +55,10 @@ export function locate(word: string, io: ProgramIo, shell: ShellControl): Remote
   }
 }
 
-/** The other host fills in the stars of a source, which the shell here has left as they are. One that fits nothing stays as it is. */
+/**
+ * The other host fills in the stars of a source, which the shell here has left as they are. One that fits nothing stays
+ * as it is.
+ */
 export function expandGlobs(source: RemotePath): RemotePath[] {
   const { host, path, remote } = source;
   if (!remote || !isPattern(path) || existsSync(source.real)) return [source];

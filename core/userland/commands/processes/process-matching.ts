@@ -8,7 +8,9 @@ import { expressionOf } from "../shared/regex-argument.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { signalOf } from "../../shell/signals.ts";
 
-/** Lines that only lead to a process which is listed itself, or to the search: bash would have put that in their place. */
+/**
+ * Lines that only lead to a process which is listed itself, or to the search: bash would have put that in their place.
+ */
 const LEADING = /^(\S*sh (-c )?|sudo |nohup )*(\S*\/)?(etcd|kube-apiserver)( |$)|\b(pgrep|pkill|pidof|killall)\b/;
 
 function candidates(shell: ShellControl): ProcessRow[] {

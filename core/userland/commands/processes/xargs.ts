@@ -66,7 +66,10 @@ function read(argv: readonly string[]): Options | string {
   };
 }
 
-/** Words as a shell has them: blanks part them, quotes and backslashes keep them together. Undefined: a quote stays open. */
+/**
+ * Words as a shell has them: blanks part them, quotes and backslashes keep them together. Undefined: a quote stays
+ * open.
+ */
 function wordsOf(text: string, last: string | undefined): string[][] | undefined {
   const lines: string[][] = [];
   for (const line of text.split("\n")) {

@@ -3,7 +3,10 @@ import { type StatsFs, statfsSync } from "node:fs";
 import { isDiskFull } from "./fault-effects.ts";
 import type { Tool } from "./tool.ts";
 
-/** The disk on which a file lies. One that the lab makes full is full for whoever asks here, too. @throws an error of the file system */
+/**
+ * The disk on which a file lies. One that the lab makes full is full for whoever asks here, too. @throws an error of
+ * the file system
+ */
 export function diskOf({ io, shell }: Tool, path: string): StatsFs {
   const disk = statfsSync(io.path(path));
   return isDiskFull(shell) ? Object.assign(disk, { bavail: 0, bfree: 0 }) : disk;

@@ -21,8 +21,8 @@ export function throwIfDiskFull(place: Place): void {
 }
 
 /**
- * A real sync of an open file, and what a member's would take longer. The lab stands still for the first, so that its other work is not
- * counted as the disk's.
+ * A real sync of an open file, and what a member's would take longer. The lab stands still for the first, so that its
+ * other work is not counted as the disk's.
  * @returns ms that it took @throws EIO
  */
 export async function syncFile(place: Place, file: number, signal: AbortSignal): Promise<number> {
@@ -42,7 +42,10 @@ export function isCut(place: Place, other: string): boolean {
   );
 }
 
-/** @returns ms that a packet and its answer take longer, for each answer that comes: none, one, or more where they are doubled */
+/**
+ * @returns ms that a packet and its answer take longer, for each answer that comes: none, one, or more where they are
+ *   doubled
+ */
 export function roundTrips(place: Place, other: string): number[] {
   if (isCut(place, other)) return [];
   const way = (link: string, before: number): number[] => {

@@ -3,7 +3,9 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { piecesOf as ownPiecesOf } from "../../tools/text/input.ts";
 import type { ShellControl } from "../command.ts";
 
-/** A file, or the input for "-". @param from so many bytes of a file are left out @throws an error of the file system */
+/**
+ * A file, or the input for "-". @param from so many bytes of a file are left out @throws an error of the file system
+ */
 export async function* piecesOf(
   file: string,
   io: ProgramIo,

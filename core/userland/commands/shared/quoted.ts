@@ -16,7 +16,10 @@ const inQuotes = (text: string): string => `'${text.replaceAll("'", String.raw`'
 const escaped = (text: string): string =>
   `$'${[...text].map((char) => `\\${ESCAPES[char] ?? char.charCodeAt(0).toString(8).padStart(3, "0")}`).join("")}'`;
 
-/** Always in quotes. What does not print is spelt out: `'snapshot.db'$'\r'` is how people learn that their script came from Windows. */
+/**
+ * Always in quotes. What does not print is spelt out: `'snapshot.db'$'\r'` is how people learn that their script came
+ * from Windows.
+ */
 export function quoted(name: string): string {
   const parts = name.split(UNPRINTABLE);
   if (parts.length > 1)

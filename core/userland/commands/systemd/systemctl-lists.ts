@@ -54,7 +54,10 @@ export function listTimers(units: readonly UnitStatus[], now: number, all: boole
     : text;
 }
 
-/** @param names of the properties; none: all of them. They come in systemd's order, whatever the order they are asked in. */
+/**
+ * @param names of the properties; none: all of them. They come in systemd's order, whatever the order they are asked
+ *   in.
+ */
 export function show(unit: UnitStatus, names: readonly string[], valueOnly: boolean): string {
   // of one that runs, nothing has ended yet
   const status = unit.pid === null ? (/status=(\d+)/.exec(unit.result)?.[1] ?? "0") : "0";

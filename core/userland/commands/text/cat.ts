@@ -10,7 +10,9 @@ function picture(byte: number): string {
   return byte === 127 ? "^?" : byte < 32 ? `^${String.fromCharCode(byte + 64)}` : String.fromCharCode(byte);
 }
 
-/** Lines as the options want them shown. It remembers from one piece to the next whether it stands at a line's start. */
+/**
+ * Lines as the options want them shown. It remembers from one piece to the next whether it stands at a line's start.
+ */
 class Shown {
   private line = 0;
   private blank = 0;

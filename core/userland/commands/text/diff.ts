@@ -32,7 +32,10 @@ export interface Change {
   readonly b: readonly [from: number, to: number];
 }
 
-/** The places of those lines that are searched for in the other file. Of long ones only those that it has: the search costs by the lines that differ. */
+/**
+ * The places of those lines that are searched for in the other file. Of long ones only those that it has: the search
+ * costs by the lines that differ.
+ */
 function candidates(lines: readonly string[], other: readonly string[]): number[] {
   const known = lines.length + other.length > LONG_LINES ? new Set(other) : undefined;
   return [...lines.keys()].filter((at) => known?.has(lines[at]!) ?? true);

@@ -20,7 +20,10 @@ export function numberOf(text: string | undefined, otherwise: number): number {
 /** As many bytes as are worked through in a moment. */
 const BATCH_BYTES = 8192;
 
-/** The bytes of files, one after the other, in batches of whole rows: a dump of a database begins at once, and ends with who reads it. */
+/**
+ * The bytes of files, one after the other, in batches of whole rows: a dump of a database begins at once, and ends with
+ * who reads it.
+ */
 export class Dump {
   /** of the batch that has come, in all files together; then of the end */
   at: number;

@@ -99,7 +99,9 @@ function orderOf(letters: string): Order {
   };
 }
 
-/** Where each field begins and ends. Blanks before a field belong to it, unless something else stands between fields. */
+/**
+ * Where each field begins and ends. Blanks before a field belong to it, unless something else stands between fields.
+ */
 function fieldsOf(line: string, separator: string | undefined): readonly (readonly [from: number, to: number])[] {
   if (separator === undefined)
     return [...line.matchAll(/[ \t\n]*[^ \t\n]+|[ \t\n]+$/g)].map(

@@ -2,7 +2,10 @@
 
 const PAIR = /[\ud800-\udbff]/;
 
-/** Of a text of one byte a character the engine knows it without looking: loops ask about the same long line again and again. */
+/**
+ * Of a text of one byte a character the engine knows it without looking: loops ask about the same long line again and
+ * again.
+ */
 const hasPairs = (text: string): boolean => PAIR.test(text);
 
 export function lengthOf(text: string): number {

@@ -82,7 +82,9 @@ export class Outputs {
     return output?.close();
   }
 
-  /** What was kept back comes after what commands print, as in mawk, but where it is shown or nobody can wait for them. */
+  /**
+   * What was kept back comes after what commands print, as in mawk, but where it is shown or nobody can wait for them.
+   */
   async closeAll(): Promise<void> {
     if (this.io.stdout.isTerminal || this.io.signal.aborted) this.standard.flush();
     for (const name of [...this.files.keys(), ...this.commands.keys()]) await this.close(name);

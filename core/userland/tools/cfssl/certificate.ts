@@ -108,7 +108,8 @@ export function certificateFrom(draft: Draft, { key, certificate }: Signer): str
     throw numbered(1000, "x509: provided PrivateKey doesn't match parent's PublicKey");
   const { subject: issuer, extensions } =
     certificate === undefined ? { subject: draft.subject, extensions: [] } : partsOf(certificate);
-  // one that has its authority's name is taken to sign itself: that is why OpenSSL refuses such a certificate, and Go does not
+  // one that has its authority's name is taken to sign itself: that is why OpenSSL refuses such a certificate, and Go
+  // does not
   const issuerId = issuer.equals(draft.subject) ? undefined : subjectKeyIdOf(extensions);
   return pem(
     "CERTIFICATE",

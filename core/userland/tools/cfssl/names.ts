@@ -18,7 +18,10 @@ export function valuesOf(parts: readonly NamePart[], name: string): string[] {
   return name === "CN" || name === "serialNumber" ? values.slice(-1) : values;
 }
 
-/** @param parts all values of a known kind stand in one set. @param more each in a set of its own, and in place of the parts of its kind */
+/**
+ * @param parts all values of a known kind stand in one set. @param more each in a set of its own, and in place of the
+ *   parts of its kind
+ */
 export function subjectOf(parts: readonly NamePart[], more: readonly NamePart[] = []): Buffer {
   const sets = KNOWN.flatMap((name) => {
     const type = parts.find((part) => attributeName(part.type) === name)?.type;

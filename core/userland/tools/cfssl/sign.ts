@@ -132,7 +132,10 @@ export function issueAsCalled({ io, flags, policy, log }: Call, csr: string, wis
   );
 }
 
-/** A policy may name a server that signs, so with one this is not asked. @returns what is missing, for a line of the log; the exit code stays 0 */
+/**
+ * A policy may name a server that signs, so with one this is not asked. @returns what is missing, for a line of the
+ * log; the exit code stays 0
+ */
 export function missingCa({ flags, policy }: Call): string | undefined {
   if (policy !== undefined) return undefined;
   if (flags.value("ca") === "") return "CA certificate (provide one with -ca)";

@@ -100,7 +100,9 @@ function padded({ value, width, fill }: Digits, flags: string, wanted: string): 
   return with0 ? sign + text.padStart(size - sign.length, "0") : (sign + text).padStart(size);
 }
 
-/** Its width says how many digits there are: %3N is milliseconds. %-N has as many as the clock tells, which are nine. */
+/**
+ * Its width says how many digits there are: %3N is milliseconds. %-N has as many as the clock tells, which are nine.
+ */
 function fraction(nanos: number, flags: string, width: string): string {
   const size = Number(width) || 9;
   const text = String(nanos).padStart(9, "0").slice(0, size);

@@ -3,8 +3,8 @@
 export type Unit = "year" | "month" | "day" | "hour" | "minute" | "second";
 
 /**
- * U number, N number with a sign, F and G the same with a fraction; D day of the week, M month, m am or pm, u unit, o ordinal, a "ago", s "yesterday",
- * z zone, d "DST", T the letter; other characters stand for themselves.
+ * U number, N number with a sign, F and G the same with a fraction; D day of the week, M month, m am or pm, u unit, o
+ * ordinal, a "ago", s "yesterday", z zone, d "DST", T the letter; other characters stand for themselves.
  */
 export interface Token {
   readonly kind: string;

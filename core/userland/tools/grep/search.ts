@@ -49,7 +49,10 @@ export class Search {
   }
 }
 
-/** Lines of what is no text end at its zeros, too. Byte by byte: etcd's log has 64 million, and to replace them in a text takes half a minute. */
+/**
+ * Lines of what is no text end at its zeros, too. Byte by byte: etcd's log has 64 million, and to replace them in a
+ * text takes half a minute.
+ */
 function withZerosAsEnds(block: Buffer): Buffer {
   const copy = Buffer.from(block);
   for (let at = 0; at < copy.length; at++) if (copy[at] === 0) copy[at] = 0x0a;

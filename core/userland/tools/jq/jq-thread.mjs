@@ -99,7 +99,9 @@ class System {
     });
   }
 
-  /** The room that it then takes from its heap holds the arguments as well: long ones would overrun its stack unseen. */
+  /**
+   * The room that it then takes from its heap holds the arguments as well: long ones would overrun its stack unseen.
+   */
   environmentSizes(countAt, sizeAt) {
     this.bytes.writeUInt32LE(this.variables.length, countAt);
     this.bytes.writeUInt32LE(4 * (this.words.length + 1) + sizeOf(this.words) + sizeOf(this.variables), sizeAt);
@@ -190,7 +192,10 @@ class System {
 
 const sizeOf = (texts) => texts.reduce((sum, text) => sum + Buffer.byteLength(text) + 1, 0);
 
-/** A new instance for each run: jq was written to run once. @param {import("./threads.ts").Run} run @returns its exit code */
+/**
+ * A new instance for each run: jq was written to run once. @param {import("./threads.ts").Run} run @returns its exit
+ * code
+ */
 async function jq(run) {
   const system = new System(run);
   await loadJq({

@@ -22,7 +22,10 @@ const ALGORITHMS: Readonly<Record<string, string>> = {
 };
 const PER_ROW = 18;
 
-/** Lines by the names with which -certopt and -reqopt leave them out (no_pubkey); in the order in which they are printed. */
+/**
+ * Lines by the names with which -certopt and -reqopt leave them out (no_pubkey); in the order in which they are
+ * printed.
+ */
 type Lines = readonly (readonly [name: string, lines: readonly string[]])[];
 
 const NAMES = "header version serial signame issuer validity subject pubkey extensions attributes sigdump".split(" ");

@@ -147,7 +147,10 @@ function extensionOf(name: string, text: string, source: ExtensionSource): Exten
   }
 }
 
-/** @param place how openssl names the section. @param trouble what it says first where a line is wrong. @throws OpensslError */
+/**
+ * @param place how openssl names the section. @param trouble what it says first where a line is wrong. @throws
+ *   OpensslError
+ */
 export function extensionsOf(section: Section, place: string, source: ExtensionSource, trouble: string): Extension[] {
   return [...section].map(([name, value]) => {
     try {
@@ -172,7 +175,8 @@ export function withExtensions(all: readonly Extension[], more: readonly Extensi
 }
 
 /**
- * What openssl 3 adds by itself to a certificate that has extensions: the identifiers of both keys. "none" in the configuration keeps one out.
+ * What openssl 3 adds by itself to a certificate that has extensions: the identifiers of both keys. "none" in the
+ * configuration keeps one out.
  * @param selfSigned needs no identifier of its authority
  */
 export function withKeyIds(

@@ -51,7 +51,9 @@ export const subjectText = (certificate: X509Certificate, style?: string): strin
 export const issuerText = (certificate: X509Certificate, style?: string): string =>
   nameText(partsOf(certificate).issuer, style);
 
-/** The number by which OpenSSL finds an authority's file in a folder: of the name in small letters, with single blanks. */
+/**
+ * The number by which OpenSSL finds an authority's file in a folder: of the name in small letters, with single blanks.
+ */
 export function nameHash(name: Buffer): string {
   const plain = readName(name).map((part) => ({
     ...part,

@@ -14,7 +14,10 @@ const makeEd25519 = async (): Promise<KeyObject> => (await generate("ed25519")).
 export const makeEc = async (curve: string): Promise<KeyObject> =>
   (await generate("ec", { namedCurve: curve })).privateKey;
 
-/** A key of the kind that `-newkey` and `-algorithm` name, with what -pkeyopt says of it; undefined where that cannot be made. */
+/**
+ * A key of the kind that `-newkey` and `-algorithm` name, with what -pkeyopt says of it; undefined where that cannot be
+ * made.
+ */
 export async function makeKey(kind: string, options: readonly string[]): Promise<KeyObject | undefined> {
   const given = new Map(options.map((option) => [option.split(":")[0]!, option.slice(option.indexOf(":") + 1)]));
   switch (kind.toLowerCase()) {

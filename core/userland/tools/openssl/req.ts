@@ -56,7 +56,10 @@ export async function req(io: ProgramIo, argv: readonly string[]): Promise<numbe
 
 type MadeExtensions = (source: ExtensionSource) => Extension[];
 
-/** The extensions of the configuration, and those of the command line after them; looked at before anything else is done. */
+/**
+ * The extensions of the configuration, and those of the command line after them; looked at before anything else is
+ * done.
+ */
 function checkedExtensions({ options, config, place }: Order): MadeExtensions {
   const [kind, option, setting] = options.has("x509")
     ? (["x509", "extensions", "x509_extensions"] as const)

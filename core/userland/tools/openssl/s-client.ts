@@ -92,7 +92,10 @@ function report(socket: TLSSocket, code: string, all: boolean): string {
   ].join("");
 }
 
-/** What is typed goes to the server, what it says is shown, until either ends. TLS 1.3 refuses a client only after the handshake. */
+/**
+ * What is typed goes to the server, what it says is shown, until either ends. TLS 1.3 refuses a client only after the
+ * handshake.
+ */
 async function exchange(socket: TLSSocket, io: ProgramIo): Promise<number> {
   let code = 0;
   const ended = new Promise<void>((resolve) => {

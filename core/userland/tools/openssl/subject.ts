@@ -22,7 +22,10 @@ const fits = ({ type, value }: NamePart): boolean =>
 const tooLong = ({ type }: NamePart): string =>
   `error:asn1 encoding routines:string too long:maxsize=${MOST[type] ?? 0}`;
 
-/** @param text "/O=etcd/CN=m1"; a plus sign joins two of one set, a backslash makes the next letter plain. @throws OpensslError */
+/**
+ * @param text "/O=etcd/CN=m1"; a plus sign joins two of one set, a backslash makes the next letter plain. @throws
+ *   OpensslError
+ */
 export function subjectOf(io: ProgramIo, text: string): NamePart[] {
   if (!text.startsWith("/")) {
     const format = "/type0=value0/type1=value1/type2=... where characters may be escaped by \\.";
@@ -69,7 +72,10 @@ function toldName(section: Section): NamePart[] {
   });
 }
 
-/** Asks until the answer is neither too short nor too long; a full stop stands for nothing. @param quiet takes what is the default */
+/**
+ * Asks until the answer is neither too short nor too long; a full stop stands for nothing. @param quiet takes what is
+ * the default
+ */
 async function ask(io: ProgramIo, section: Section, name: string, quiet: boolean): Promise<string> {
   const preset = section.get(`${name}_value`);
   if (preset !== undefined) return preset;

@@ -22,7 +22,10 @@ async function checkedRequest(io: ProgramIo, file: string | undefined): Promise<
   return request;
 }
 
-/** One more than the last certificate of this authority had: openssl keeps that number beside the authority's certificate. */
+/**
+ * One more than the last certificate of this authority had: openssl keeps that number beside the authority's
+ * certificate.
+ */
 function nextSerial(io: ProgramIo, options: OpensslOptions): Buffer {
   if (!options.has("CA")) return randomSerial();
   const file = options.value("CAserial") ?? `${options.value("CA")!.replace(/\.[^./]*$/, "")}.srl`;

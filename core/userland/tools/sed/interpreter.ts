@@ -154,7 +154,9 @@ export class Interpreter implements Current {
     this.output.line(this.pattern.text, this.pattern.isWhole);
   }
 
-  /** Does commands until the cycle is over. @returns false: it must wait for input first, or let others have their turn */
+  /**
+   * Does commands until the cycle is over. @returns false: it must wait for input first, or let others have their turn
+   */
   private advance(): boolean {
     const { commands } = this.script;
     while (this.at < commands.length) {

@@ -93,7 +93,10 @@ export class EditedFile {
   readonly output: LineOutput;
   private readonly parts: Buffer[] = [];
 
-  /** @param source what is read @param path where the new file goes: a link there is replaced @param beside the real path of a name seen from there */
+  /**
+   * @param source what is read @param path where the new file goes: a link there is replaced @param beside the real
+   *   path of a name seen from there
+   */
   constructor(
     private readonly source: string,
     private readonly path: string,

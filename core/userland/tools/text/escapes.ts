@@ -43,7 +43,10 @@ function numberAt(text: string): readonly [whole: string, digits: string, base: 
   return undefined;
 }
 
-/** Numbers as the characters that they stand for, and everything else as it was: in an expression `\\x2a` is a star that repeats. */
+/**
+ * Numbers as the characters that they stand for, and everything else as it was: in an expression `\\x2a` is a star that
+ * repeats.
+ */
 export function withoutNumbers(text: string): string {
   return text.replace(/\\(?:([xdo][0-9a-fA-F]+(?:\\[xdo][0-9a-fA-F]+)*)|[^])/g, (whole, numbers?: string) => {
     const escaped = numbers === undefined ? undefined : readEscape(numbers);

@@ -140,8 +140,8 @@ export class Expression {
   }
 
   /**
-   * For an expression of one line, and a text of many: tells from where on the next line may match. Lines before it do not, and whether that
-   * one does is to be tested.
+   * For an expression of one line, and a text of many: tells from where on the next line may match. Lines before it do
+   * not, and whether that one does is to be tested.
    */
   over(text: string): (from: number) => number {
     const side = this.sideFor(text);

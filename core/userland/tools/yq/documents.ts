@@ -20,7 +20,10 @@ export const YAML_OPTIONS = {
   logLevel: "error",
 } as const;
 
-/** For the same reason a new text such as `yes` is quoted. One that a file has without quotes stays so: there it means true. */
+/**
+ * For the same reason a new text such as `yes` is quoted. One that a file has without quotes stays so: there it means
+ * true.
+ */
 export const yamlOf = (value: unknown, indent = 2): string =>
   stringify(value, { ...YAML_OPTIONS, compat: "yaml-1.1", indent });
 

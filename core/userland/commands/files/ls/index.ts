@@ -46,7 +46,9 @@ function labelOf(call: Tool, entry: Entry): Label {
 
 const GAP = 2;
 
-/** As many columns as fit, each as wide as its longest name. @param across row by row, and not down the columns first */
+/**
+ * As many columns as fit, each as wide as its longest name. @param across row by row, and not down the columns first
+ */
 function inColumns(labels: readonly Label[], columns: number, across: boolean): string {
   const sizes = labels.map(({ plain }) => textWidth(plain));
   for (let count = Math.max(1, Math.min(labels.length, Math.ceil(columns / (1 + GAP)))); ; count--) {

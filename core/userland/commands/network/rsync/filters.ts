@@ -26,7 +26,9 @@ function ruleOf(text: string, includes: boolean): Rule {
 export class Filters {
   private readonly rules: Rule[] = [];
 
-  /** @param kind what a line is that does not say so itself, with `+ ` or `- `; undefined: it has to. @throws RsyncError */
+  /**
+   * @param kind what a line is that does not say so itself, with `+ ` or `- `; undefined: it has to. @throws RsyncError
+   */
   add(line: string, kind: "include" | "exclude" | undefined): void {
     const [, sign = kind, text] = (
       kind === undefined ? /^(?:([-+]|include|exclude)[ _])?(.*)$/s : /^(?:([-+]) )?(.*)$/s

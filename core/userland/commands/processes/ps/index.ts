@@ -22,7 +22,10 @@ function commandOf(row: ProcessRow, options: Arguments): string {
   ].join(" ");
 }
 
-/** What is chosen in any of the ways; without one, what has a terminal. A shell that only waits is listed where it is asked for. */
+/**
+ * What is chosen in any of the ways; without one, what has a terminal. A shell that only waits is listed where it is
+ * asked for.
+ */
 function chosen(options: Arguments, { host }: ShellControl): Listed[] {
   const [accounts, services, logins] = [new Accounts(host.files), host.processes(), loginsOf(host)];
   const pids = listOf(options, "p");

@@ -24,7 +24,10 @@ export interface AppliedHunk {
   readonly fuzz: number;
 }
 
-/** Puts a hunk near to where it was, and with as few strange lines as possible. @param shift how far it is to be from there */
+/**
+ * Puts a hunk near to where it was, and with as few strange lines as possible. @param shift how far it is to be from
+ * there
+ */
 export function applyHunk(
   lines: readonly string[],
   hunk: StructuredPatchHunk,
