@@ -169,7 +169,7 @@ describe("can-i", () => {
 
 describe("drained", () => {
   /** @param history the node at the revisions 1, 2, ...: its kubelet's version, then "cordoned" if it is */
-  const look = (history: string[], pods: object[] = [], compacted = 0): Promise<string> =>
+  const look = (history: string[], pods: { name: string; since?: number }[] = [], compacted = 0): Promise<string> =>
     check(
       "drained",
       { node: "m1", kubelet: "new" },
@@ -184,12 +184,14 @@ describe("drained", () => {
             status: { nodeInfo: { kubeletVersion } },
           };
           const objects = prefix
-            ? pods.map((metadata) => ({
-                kind: "Pod",
-                metadata,
-                spec: { nodeName: "m1" },
-                status: { phase: "Running" },
-              }))
+            ? pods
+                .filter(({ since = 1 }) => since <= revision)
+                .map((metadata) => ({
+                  kind: "Pod",
+                  metadata,
+                  spec: { nodeName: "m1" },
+                  status: { phase: "Running" },
+                }))
             : [node];
           return Promise.resolve({
             revision,
@@ -203,6 +205,11 @@ describe("drained", () => {
     const daemon = { name: "proxy", ownerReferences: [{ kind: "DaemonSet" }] };
     expect(await look(["old", "old cordoned", "new cordoned", "new"], [daemon])).toMatch(/^passed/);
     expect(await look(["old", "old cordoned", "old", "new"])).toMatch(/^passed/);
+  });
+
+  it("ignores a pod that was scheduled after the uncordon, before the new kubelet reported", async () => {
+    expect(await look(["old cordoned", "old", "new"], [{ name: "web", since: 2 }])).toMatch(/^passed/);
+    expect(await look(["old cordoned", "old", "new"], [{ name: "web", since: 1 }])).toMatch(/^failed: m1 still ran/);
   });
 
   it("fails before the upgrade, without a drain, after a late drain and after a cordon alone", async () => {

@@ -26,6 +26,13 @@ const isEvictable = (pod: KubeObject): boolean =>
   textAt(pod, "status.phase") === "Running" &&
   !listAt(pod, "metadata.ownerReferences").some((owner) => textAt(owner, "kind") === "DaemonSet");
 
+async function podsOn(node: string, revision: number, inspector: ClusterInspector): Promise<KubeObject[]> {
+  const { kvs } = await inspector.range("/registry/pods/", true, revision);
+  return kvs.map(({ value }) => decodeStored(value)).filter((pod) => textAt(pod, "spec.nodeName") === node);
+}
+
+const identityOf = ({ metadata }: KubeObject): string | undefined => metadata.uid ?? metadata.name;
+
 /** A node can be drained for less than a second, so this reads etcd's history instead of sampling. */
 const evaluate: Evaluate = async (args, inspector) => {
   const [node, version] = [args.text("node"), args.text("kubelet")];
@@ -39,10 +46,10 @@ const evaluate: Evaluate = async (args, inspector) => {
       return bad(`the kubelet of ${node} is ${found}; drain the node, then upgrade the kubelet`);
     // a script can uncordon the node before the new kubelet reports, so any cordon under the old version counts
     else if (at(object, "spec.unschedulable") === true) {
-      const pods = (await inspector.range("/registry/pods/", true, upgradedAt)).kvs.map(({ value }) =>
-        decodeStored(value),
-      );
-      const left = pods.filter((pod) => textAt(pod, "spec.nodeName") === node && isEvictable(pod));
+      // A pod that arrived after the cordon, or after that uncordon, is not one that the drain left behind.
+      const cordoned = new Set((await podsOn(node, revision, inspector)).map(identityOf));
+      const pods = await podsOn(node, upgradedAt, inspector);
+      const left = pods.filter((pod) => cordoned.has(identityOf(pod)) && isEvictable(pod));
       if (left.length === 0) return good(`${node} was drained before ${event}`);
       return bad(
         `${node} still ran ${plural(left.length, "pod")}, such as ${left[0]!.metadata.name!}, when ${event}; ${advice}`,
