@@ -53,9 +53,9 @@ describe("quorum-lab lab", () => {
     ["lab rename a", "and a new name"],
     ["lab create a --members 9 --learners 1", "1 to 9 hosts"],
     ["lab create a --template seven", "--template must be one of"],
-    ["lab create a --flags 3.5", "--flags is"],
-    ["lab create a --flavour docker", "--flavour is"],
-    ["lab create a --kubernetes --auth", "no password for etcd"],
+    ["lab create a --flags 3.5", "--flags must be"],
+    ["lab create a --flavour docker", "--flavour must be"],
+    ["lab create a --kubernetes --auth", "cannot use an etcd password"],
     ["start --tls", "applies only to quorum-lab lab"],
     ["sh --template tls -c x", "applies only to quorum-lab lab"],
   ])("%s is refused: %s", (line, words) => {

@@ -54,7 +54,7 @@ it("a record of a later release is refused by name, and stays as it is", () => {
   const theirs = JSON.stringify({ version: 2, learner: "ada", attempts: "elsewhere" });
   writeFileSync(file, theirs);
   expect(() => readProgress(file, "")).toThrow(
-    `${file} was written by a later release of Quorum Lab: it has version 2`,
+    `${file} was written by a later release of Quorum Lab: its format version is 2`,
   );
   expect(() => saveAttempt(file, "ada", report("one"))).toThrow("later release");
   expect(readFileSync(file, "utf8")).toBe(theirs);

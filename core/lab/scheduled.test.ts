@@ -263,7 +263,7 @@ describe("systemd-run", () => {
     );
     expect(ran.out).toBe("1\n");
     expect(ran.err).toMatch(
-      /no --?\w+\nFailed to find executable nosuch: [^\n]*\nFailed to parse timer value: soon\n[^\n]*Colour[^\n]*\nCommand line to execute required.\n$/,
+      /does not support --?\w+\nFailed to find executable nosuch: [^\n]*\nFailed to parse timer value: soon\n[^\n]*Colour[^\n]*\nCommand line to execute required.\n$/,
     );
     expect(manager.list()).toEqual([]);
   });

@@ -88,7 +88,7 @@ it("a pod that outlasts its restart is told of, and has its manifest back", asyn
   skipMinute();
   await expect
     .poll(failures, PATIENT)
-    .toContainEqual(expect.stringMatching(/^failed to restart etcd: after 45 s etcd still runs/));
+    .toContainEqual(expect.stringMatching(/^failed to restart etcd: after 45 s etcd is still running/));
   etcd.end(0, null);
   await expect
     .poll(() => host.view(), PATIENT)
@@ -105,7 +105,7 @@ it("a restored folder does not take the place of one whose member cannot be stop
   lab.world.memory.stagedRestore = { by: "m1", file: "snapshot.db", folders: { m1: "/root/m1.etcd" } };
   await type("systemctl stop kubelet");
   expect(await type("systemctl start etcd")).toMatch(
-    /etcd on m1 was not stopped: kubelet does not run.*\n.*no data folder was replaced/,
+    /etcd on m1 could not be stopped: the kubelet is not running.*\n.*no data directory was replaced/,
   );
   expect(readFileSync(mark("/var/lib/etcd"), "utf8")).toBe("/var/lib/etcd");
   await type("systemctl start kubelet");

@@ -100,8 +100,8 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
   });
 
   it.each([
-    [undefined, "none is installed on your machine"],
-    [20, "your machine's is 1.20, too old for this cluster"],
+    [undefined, "none is installed on your computer"],
+    [20, "the one on your computer is 1.20, too old for this cluster"],
   ])("of version %s leaves it to ours, which says so once at a terminal", async (minor, why) => {
     if (minor !== undefined) install(minor);
     const inner = world.programs["kubectl"]!;

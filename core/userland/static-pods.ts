@@ -14,7 +14,7 @@ export async function controlStaticPod(host: ShellHost, pod: string, verb: PodVe
   if (verb !== "start" && existsSync(manifest)) {
     renameSync(manifest, parked);
     if (!(await until(host, () => running(host, pod) === undefined)))
-      return `${pod} still runs: see journalctl -u kubelet`;
+      return `${pod} is still running: see journalctl -u kubelet`;
   }
   if (verb === "stop") return undefined;
   if (!existsSync(manifest)) {

@@ -21,7 +21,7 @@ beforeEach(() => {
   const fake = setTimeout;
   vi.stubGlobal("setTimeout", (...asked: Parameters<typeof setTimeout>) => {
     const callers = new Error().stack!.split("\n").slice(2);
-    return (callers.some((line) => line.includes("serving-channel")) ? fake : real)(...asked);
+    return (callers.some((line) => line.includes("failover-channel")) ? fake : real)(...asked);
   });
 });
 afterEach(() => void vi.unstubAllGlobals().useRealTimers());

@@ -476,8 +476,8 @@ describe("a saved lab", () => {
     const broken = join(base, "broken");
     for (const [data, words] of [
       [Buffer.from("hello"), "not a gzip file"],
-      [whole.subarray(0, whole.length / 2), /ends in the middle|not a gzip file/],
-      [gzipSync("hello".repeat(1000)), "no tar archive"],
+      [whole.subarray(0, whole.length / 2), /is truncated|not a gzip file/],
+      [gzipSync("hello".repeat(1000)), "not a tar archive"],
       [gzipSync(""), "does not begin with manifest.json"],
     ] as const) {
       writeFileSync(broken, data);

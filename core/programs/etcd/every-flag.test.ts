@@ -137,7 +137,9 @@ describe("in a config file", () => {
 
 describe("feature gates", () => {
   const sources = ["core/etcd/server", "core/programs/etcd"]
-    .flatMap((directory) => readdirSync(directory).map((name) => join(directory, name)))
+    .flatMap((directory) =>
+      readdirSync(directory, { recursive: true, encoding: "utf8" }).map((name) => join(directory, name)),
+    )
     .filter((path) => path.endsWith(".ts") && !/(\.test|feature-gates|ineffective-flags)\.ts$/.test(path))
     .map((path) => readFileSync(path, "utf8"))
     .join("");
