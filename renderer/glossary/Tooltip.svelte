@@ -1,7 +1,6 @@
 <!-- The open glossary tooltip. It is rendered outside all panes, so that none of them clips it. -->
 <script lang="ts">
   import { GLOSSARY } from "../../core/contract/glossary.ts";
-  import { TEXT_FIELDS } from "../frame/key-label.ts";
   import { screen } from "../state/app.ts";
   import { glossaryText } from "../text/glossary.ts";
   import Definition from "./Definition.svelte";
@@ -31,9 +30,10 @@
 
   function dismiss(event: KeyboardEvent): void {
     if (event.key !== "Escape" || term === undefined) return;
+    const hasFocus = event.target === tooltip.target?.label;
     tooltip.close();
-    // A text field or a terminal still gets the key: vi needs it.
-    if (event.target instanceof Element && event.target.matches(TEXT_FIELDS)) return;
+    // A tooltip that only happens to be under the pointer must not take the key from a terminal or a shortcut.
+    if (!hasFocus) return;
     event.preventDefault();
     event.stopPropagation();
   }

@@ -75,6 +75,16 @@ describe.skipIf(chromiumPath === undefined)("the glossary (apt-get install chrom
     await page.getByTestId("details").waitFor({ state: "detached" });
   });
 
+  test("Escape closes a tooltip under the pointer, and still has its usual effect", async () => {
+    await page.getByTestId("node-m2").click();
+    await page.getByTestId("details").waitFor();
+    await label("commit-index").hover();
+    await expectTooltip("commit-index");
+    await page.keyboard.press("Escape");
+    await tooltip.waitFor({ state: "detached" });
+    await page.getByTestId("details").waitFor({ state: "detached" });
+  });
+
   test("a tooltip closes when its label is removed", async () => {
     await label("fsync").focus();
     await expectTooltip("fsync");

@@ -193,11 +193,11 @@ describe("a fault that cannot be undone", { timeout: 60_000 }, () => {
     expect(await type("fault list | cut -f1")).toBe("data-deleted:m1:1\n");
     await expect(lab.execute("fault.undo", { id: "data-deleted:m1:1" })).rejects.toMatchObject({ code: "failed" });
     expect(await type(`mv /var/lib/etcd /root/new; fault undo data-deleted:m1:1; cat ${WAL}/0.wal`)).toBe(
-      "nothing is broken\nprecious\n",
+      "no active faults\nprecious\n",
     );
     expect(
       await type(`fault delete-data m1 > /dev/null; ${write("new")}; fault forget data-deleted:m1:2; cat ${WAL}/0.wal`),
-    ).toBe("nothing is broken\nnew\n");
+    ).toBe("no active faults\nnew\n");
     expect(readdirSync(join(lab.folder, "run/deleted"))).toEqual([]);
   });
 });
@@ -205,7 +205,7 @@ describe("a fault that cannot be undone", { timeout: 60_000 }, () => {
 describe("the stored state", { timeout: 60_000 }, () => {
   const path = (name: string): string => join(catalogue.folderOf("one"), name);
 
-  it("is written while the lab runs, and is gone when nothing is broken", async () => {
+  it("is written while the lab runs, and is gone when no active faults", async () => {
     const { type } = await create({ voters: 2 });
     await type("fault cut m1 m2");
     await expect.poll(() => existsSync(path("state.json")), PATIENT).toBe(true);
