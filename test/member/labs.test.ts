@@ -79,7 +79,7 @@ describe.skipIf(!existsSync(etcdProgram))(
         kubernetes: false,
       });
       const lab = await start(id);
-      // the terminal, as people have it at work; a learner answers nobody who wants a token first, as in etcd
+      // The terminal is set up as in production. As in etcd, a learner rejects clients that authenticate first.
       const said = await shell(
         lab,
         "m1",

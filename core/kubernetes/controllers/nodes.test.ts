@@ -42,7 +42,7 @@ const taints = (node: string): string[] =>
     ({ key, effect }) => `${String(key).split("/").at(-1)}:${String(effect)}`,
   );
 
-/** Time goes by in steps of ten seconds, with the kubelets of these nodes at work. */
+/** Advances time in steps of ten seconds, while the kubelets of these nodes send heartbeats. */
 async function pass(seconds: number, ...alive: string[]): Promise<void> {
   for (let left = seconds; left > 0; left -= 10) {
     ahead += 10_000;

@@ -91,7 +91,7 @@ describe("what is spelled right is not touched", () => {
   it("one dash is right on v2", () => {
     expect(read("etcdctl -endpoints http://127.0.0.1:2379 ls", { ETCDCTL_API: "2" }).remarks).toEqual([]);
   });
-  it("v2 commands under an explicit ETCDCTL_API=3 fail as they would at work", () => {
+  it("v2 commands under an explicit ETCDCTL_API=3 fail as they do in production", () => {
     expect(read("etcdctl set a b", { ETCDCTL_API: "3" }).env).toEqual({});
   });
 });

@@ -11,7 +11,7 @@ import { existsSync, readFileSync, statSync, writeFileSync } from "../../base/pl
 
 const INVERSE = "\x1b[7m";
 
-/** An editor at work: what a key does, and what is to be seen. */
+/** A running editor: it handles keys and draws the screen. */
 interface Editor {
   readonly text: Text;
   press(key: string): void;
