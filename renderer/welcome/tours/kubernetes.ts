@@ -5,6 +5,8 @@ import { kubernetes } from "../../views/kubernetes/store.svelte.ts";
 import type { Tour } from "../tour.ts";
 import { countBelow, versionOf } from "./observed.ts";
 
+/** kubeadm writes it after it has given admin.conf its permissions. Until then, kubectl gets "forbidden". */
+const KUBEADM_CONFIG = "/registry/configmaps/kube-system/kubeadm-config";
 const DEPLOYMENT = "/registry/deployments/default/web";
 
 function showDeployment(): void {
@@ -20,7 +22,7 @@ export const kubernetesTour: Tour = {
       ...t.plane,
       view: "kubernetes",
       at: ["kubernetes-strip"],
-      until: async () => (await countBelow("/registry/pods/kube-system/")) > 0,
+      until: async () => (await countBelow("/registry/pods/kube-system/")) > 0 && (await versionOf(KUBEADM_CONFIG)) > 0,
     },
     {
       ...t.create,
