@@ -89,6 +89,7 @@ const may = {
   ],
   "kubernetes/schema": ["base/proto", "base/expressions", "base/schedule"],
   "kubernetes/server": ["kubernetes/schema", "etcd/client", "base/tls", "base/platform", "base/probe", "base/proto"],
+  "kubernetes/upstream": ["kubernetes/schema", "kubernetes/server", "base/proto"],
   "kubernetes/client": ["kubernetes/server", "kubernetes/schema", "base/tls", "base/platform"],
   "kubernetes/controllers": [
     "kubernetes/client",
@@ -206,6 +207,8 @@ const may = {
   ],
   // bbolt, wal, snap and mvcc are for reading a member's data directory, never for writing.
   lab: [
+    "backup",
+    "kubernetes/upstream",
     "hosts",
     "userland",
     "contract",
@@ -221,6 +224,18 @@ const may = {
     "base/platform",
     "base/probe",
     "base/proto",
+  ],
+  backup: [
+    "contract",
+    "kubernetes/schema",
+    "kubernetes/server",
+    "kubernetes/upstream",
+    "etcd/bbolt",
+    "etcd/mvcc",
+    "etcd/wal",
+    "base/platform",
+    "base/proto",
+    "base/tls",
   ],
   contract: ["base/probe"],
   drills: [
@@ -242,7 +257,7 @@ const may = {
     "base/proto",
   ],
   api: ["lab", "hosts", "cli", "base/platform"],
-  cli: ["drills", "lab", "hosts", "contract", "userland", "programs", "base/platform", "base/probe"],
+  cli: ["backup", "kubernetes/schema", "drills", "lab", "hosts", "contract", "userland", "programs", "base/platform", "base/probe"],
 };
 const tests = "\\.test\\.ts$|/testing/";
 

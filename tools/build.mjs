@@ -44,7 +44,11 @@ const TOOL_RARE = ["node:crypto", "node:fs/promises", "node:http", "node:os", "n
 /** just-bash is a separate bundle: it is large, and few commands need it. */
 const SHELL_LIBRARY = "just-bash";
 /** Worker threads: Node starts each from its own file, not through a launcher. */
-const THREADS = ["core/etcd/server/requests/password-thread.mjs", "core/userland/tools/jq/jq-thread.mjs"];
+const THREADS = [
+  "core/backup/database/digest-thread.mjs",
+  "core/etcd/server/requests/password-thread.mjs",
+  "core/userland/tools/jq/jq-thread.mjs",
+];
 const JQ = "jq.wasm";
 
 const PROGRAMS = {

@@ -70,6 +70,8 @@ export type Arguments =
   | OpenArguments
   | DrillArguments
   | LabArguments
+  /** Its subcommands have options of their own; see backup/index.ts. */
+  | { readonly command: "backup"; readonly argv: readonly string[] }
   | { readonly command: "help" }
   | { readonly command: "version" };
 
@@ -103,6 +105,8 @@ ${LAB_USAGE}  quorum-lab drill list [--json]
   quorum-lab exam [--tasks N] [--level N] [--topic ${DRILL_TOPICS.join("|")}] [--seed N] [--json]
       Take a timed exam of drills up to a level, without hints, graded at the end. Exits with 0 if it is passed.
       --drills DIR uses the drills in another directory.
+  quorum-lab backup check|size|get|extract|diff|serve FILE ...
+      Check your own etcd backup, see what fills it, and get objects back from it. See quorum-lab backup --help.
   quorum-lab --version
       Print the version and the commit it was built from.
 `;
@@ -150,6 +154,7 @@ export function positionalArguments(argv: readonly string[]): string[] {
 
 /** @throws UsageError */
 export function readArguments(argv: readonly string[]): Arguments {
+  if (argv[0] === "backup") return { command: "backup", argv: argv.slice(1) };
   const { values, positionals } = parse(argv);
   if (values.help === true) return { command: "help" };
   if (values.version === true) return { command: "version" };

@@ -34,6 +34,8 @@ async function run(): Promise<number> {
     case "version":
       process.stdout.write(`quorum-lab ${version}${commit === "" ? "" : ` (commit ${commit})`}\n`);
       return 0;
+    case "backup":
+      return (await import("./backup/index.ts")).runBackup(args.argv, stop.signal);
     case "sh":
       return (await import("./run-sh.ts")).runSh(args, version, stop.signal);
     case "lab":

@@ -1,10 +1,10 @@
 /** --encryption-provider-config: an EncryptionConfiguration as YAML, checked as kube-apiserver checks it. */
 import { parse } from "yaml";
-import { type Cipher, type Provider, type Transformer, transformerOf } from "./encryption.ts";
+import { type Cipher, type NamedKey, type Provider, type Transformer, transformerOf } from "./encryption.ts";
 import { isPlainObject, type JsonMap } from "../objects/kube-object.ts";
 import { type ServedType, typeName } from "../served-type.ts";
 
-/** The second is from before Kubernetes 1.13: it is still taken, and still stands in guides. */
+/** The second predates Kubernetes 1.13. It is still accepted, and guides still use it. */
 const KINDS = [
   ["EncryptionConfiguration", "apiserver.config.k8s.io/v1"],
   ["EncryptionConfig", "v1"],
@@ -26,11 +26,12 @@ export type TransformerFor = (type: Pick<ServedType, "group" | "plural">) => Tra
 
 export const noEncryption: TransformerFor = () => transformerOf([]);
 
-/** @throws EncryptionConfigError */
-export function parseEncryptionConfig(text: string): TransformerFor {
-  const fail = (why: string): never => {
-    throw new EncryptionConfigError(`error while parsing file: ${why}`);
-  };
+function fail(why: string): never {
+  throw new EncryptionConfigError(`error while parsing file: ${why}`);
+}
+
+/** The entries of `resources`. Their providers are not validated yet. */
+function rulesOf(text: string): { readonly names: readonly string[]; readonly providers: readonly JsonMap[] }[] {
   let config: unknown;
   try {
     config = parse(text);
@@ -47,13 +48,29 @@ export function parseEncryptionConfig(text: string): TransformerFor {
   }
   const resources = Array.isArray(config["resources"]) ? (config["resources"] as JsonMap[]) : [];
   if (resources.length === 0) fail("resources: Required value: at least one resource is required");
-  const rules = resources.map((rule) => {
+  return resources.map((entry) => {
+    const rule = isPlainObject(entry) ? entry : {};
     const names = Array.isArray(rule["resources"]) ? (rule["resources"] as unknown[]).map(String) : [];
     const providers = Array.isArray(rule["providers"]) ? (rule["providers"] as JsonMap[]) : [];
     if (names.length === 0) fail("resources[0].resources: Required value: at least one resource is required");
     if (providers.length === 0) fail("resources[0].providers: Required value: at least one provider is required");
-    return { names, transformer: transformerOf(providers.map((provider) => providerOf(provider, fail))) };
+    return { names, providers: providers.map((provider) => (isPlainObject(provider) ? provider : {})) };
   });
+}
+
+/** Every key in the file, whichever resources it is for. KMS providers have none. @throws EncryptionConfigError */
+export function encryptionKeys(text: string): (NamedKey & { readonly cipher: Cipher })[] {
+  return rulesOf(text)
+    .flatMap(({ providers }) => providers.filter((provider) => !("kms" in provider)).map(providerOf))
+    .flatMap((one) => (one.cipher === "identity" ? [] : one.keys.map((key) => ({ ...key, cipher: one.cipher }))));
+}
+
+/** @throws EncryptionConfigError */
+export function parseEncryptionConfig(text: string): TransformerFor {
+  const rules = rulesOf(text).map(({ names, providers }) => ({
+    names,
+    transformer: transformerOf(providers.map(providerOf)),
+  }));
   const none = transformerOf([]);
   return (type) => {
     const full = typeName(type);
@@ -68,7 +85,7 @@ export function parseEncryptionConfig(text: string): TransformerFor {
   };
 }
 
-function providerOf(provider: JsonMap, fail: (why: string) => never): Provider {
+function providerOf(provider: JsonMap): Provider {
   const names = Object.keys(provider);
   if (names.length !== 1)
     return fail(

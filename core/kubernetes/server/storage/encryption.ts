@@ -19,7 +19,7 @@ export interface Transformer {
 
 export type Cipher = "aescbc" | "aesgcm" | "secretbox";
 
-interface NamedKey {
+export interface NamedKey {
   readonly name: string;
   readonly secret: Buffer;
 }

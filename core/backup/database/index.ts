@@ -1,0 +1,70 @@
+/** An etcd database that is read in place, as far as it is readable. */
+import { BackupError } from "../backup-error.ts";
+import type { Task } from "../task.ts";
+import { type Digest, DIGEST_BYTES, type DigestCheck, startDigestCheck } from "./digest.ts";
+import { PageFile } from "./page-file.ts";
+import type { StoredRecord } from "./record-index.ts";
+import { type Scan, scanDatabase } from "./scan.ts";
+
+const PROGRESS_MS = 100;
+
+export interface BackupDatabase extends Scan {
+  readonly digest: Digest;
+  readonly pageSize: number;
+  /** what etcd reports as the database's size, and compares with the quota */
+  readonly bytes: number;
+  /** the number of keys that exist */
+  readonly liveKeys: number;
+  readonly revision: number;
+  /** Another process wrote to the file while it was read, so `damage` may be false. */
+  readonly changedWhileRead: boolean;
+  /** Reads a record's value from the file, as it is stored. */
+  value(record: StoredRecord): Buffer;
+  close(): void;
+}
+
+/** @throws BackupError if it is not a database of etcd; the signal's reason */
+export async function openDatabase(path: string, task: Task = {}): Promise<BackupDatabase> {
+  const file = new PageFile(path);
+  let check: DigestCheck | undefined;
+  try {
+    task.signal?.throwIfAborted();
+    const { progress } = (check = startDigestCheck(file));
+    // Reading the pages and hashing run side by side, and the slower of them is reported.
+    const report = (done: number): void =>
+      task.onProgress?.({ phase: "reading", done: Math.min(done, progress() * file.bytes), total: file.bytes });
+    const scan = await scanDatabase(file, { ...task, onProgress: ({ done }) => report(done) });
+    if (file.meta === undefined && scan.records.count === 0)
+      throw new BackupError("damaged", "neither meta page is valid, and no record was found in it");
+    const digest = await waitFor(check.result, task, () => report(file.bytes));
+    let liveKeys = 0;
+    for (const { deleted } of scan.records.latest()) if (!deleted) liveKeys++;
+    return {
+      ...scan,
+      digest,
+      pageSize: file.pageSize,
+      bytes:
+        file.meta === undefined
+          ? file.bytes - (digest.status === "none" ? 0 : DIGEST_BYTES)
+          : file.meta.hwm * file.pageSize,
+      liveKeys,
+      revision: Math.max(1, scan.records.lastRevision, scan.metadata.compactRevision),
+      changedWhileRead: file.hasChanged(),
+      value: (record) => file.read(record.valueOffset, record.valueBytes),
+      close: () => file.close(),
+    };
+  } catch (error) {
+    await check?.stop();
+    file.close();
+    throw error;
+  }
+}
+
+/** Waits for the digest, and meanwhile reports progress and stays cancelable. */
+function waitFor(digest: Promise<Digest>, { signal }: Task, report: () => void): Promise<Digest> {
+  let timer: NodeJS.Timeout;
+  return new Promise<Digest>((resolve, reject) => {
+    timer = setInterval(() => (signal?.aborted === true ? reject(signal.reason) : report()), PROGRESS_MS);
+    digest.then(resolve, reject);
+  }).finally(() => clearInterval(timer));
+}

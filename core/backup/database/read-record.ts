@@ -1,0 +1,62 @@
+/** Reads and validates one element of a leaf of the `key` bucket: a revision and an mvccpb.KeyValue. */
+import { isUtf8 } from "node:buffer";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
+import { ELEMENT_BYTES } from "../../etcd/bbolt/page.ts";
+import { isRevision, isTombstone, mainOf } from "../../etcd/mvcc/revision.ts";
+import type { StoredRecord } from "./record-index.ts";
+import type { Leaf } from "./tree-walk.ts";
+
+/** A KMS provider's name can be long. */
+const ENCRYPTED_PREFIX_BYTES_MAX = 256;
+const ENCRYPTED_PREFIX = /^k8s:enc:[a-z]+:v\d+:[^:]*:/;
+
+/** @returns the record, or what is wrong with it */
+export function readRecord({ page, offset }: Leaf, index: number): StoredRecord | string {
+  const { data } = page;
+  const start = page.keyStartAt(index);
+  const end = start + page.keySizeAt(index);
+  if (!isRevision(data, start, end) || page.flagsAt(index) !== 0) return "a record's key is not a revision";
+  const revision = mainOf(data, start);
+  const deleted = isTombstone(data, start, end);
+  let pair: KeyValue;
+  try {
+    pair = KeyValue.decode(page.valueAt(index));
+  } catch {
+    return `the record of revision ${revision} cannot be decoded`;
+  }
+  if (pair.key.length === 0 || (!deleted && pair.modRevision !== revision))
+    return `the record of revision ${revision} has no key, or another revision`;
+  const { value } = pair;
+  return {
+    key: keyText(pair.key),
+    revision,
+    createRevision: pair.createRevision,
+    version: pair.version,
+    deleted,
+    leased: pair.lease !== 0n,
+    encoding: encodingOf(value),
+    // The decoder returns a view of the page, not a copy.
+    valueOffset: value.length === 0 ? offset : offset + value.byteOffset - data.byteOffset,
+    valueBytes: value.length,
+    storedBytes: ELEMENT_BYTES + (end - start) + page.valueSizeAt(index),
+  };
+}
+
+function keyText(key: Buffer): string {
+  if (isUtf8(key)) return key.toString("utf8");
+  return key.toString("latin1").replace(/[\u0080-\u00ff]/g, (byte) => `\\x${byte.charCodeAt(0).toString(16)}`);
+}
+
+/** As `StoredRecord.encoding`. */
+export function encodingOf(value: Buffer): string {
+  if (value[0] === 0x7b) return "json";
+  // CBOR's self-described tag
+  if (value[0] === 0xd9 && value[1] === 0xd9 && value[2] === 0xf7) return "cbor";
+  if (value[0] !== 0x6b || value[1] !== 0x38 || value[2] !== 0x73) return "other";
+  if (value[3] === 0) return "protobuf";
+  return ENCRYPTED_PREFIX.exec(value.toString("latin1", 0, ENCRYPTED_PREFIX_BYTES_MAX))?.[0] ?? "other";
+}
+
+export function isEncrypted(record: Pick<StoredRecord, "encoding">): boolean {
+  return record.encoding.startsWith("k8s:enc:");
+}

@@ -1,0 +1,152 @@
+/**
+ * Every record of the `key` bucket, by key. Values stay in the file. The numbers are kept in typed arrays, because an
+ * uncompacted database has millions of records.
+ */
+
+export interface StoredRecord {
+  /** UTF-8; in a key that is not valid UTF-8, every byte above 0x7f is written as `\xNN` */
+  readonly key: string;
+  readonly revision: number;
+  readonly createRevision: number;
+  /** writes since the key was created; 0 for a deletion */
+  readonly version: number;
+  readonly deleted: boolean;
+  readonly leased: boolean;
+  /**
+   * By the value's first bytes: "protobuf" (Kubernetes' envelope), "json", "cbor", "other", or for an encrypted value
+   * its whole prefix, such as "k8s:enc:aescbc:v1:key1:".
+   */
+  readonly encoding: string;
+  readonly valueOffset: number;
+  readonly valueBytes: number;
+  /** what it takes in its page: the value, the key, and etcd's and bbolt's metadata */
+  readonly storedBytes: number;
+}
+
+const CHUNK_BITS = 14;
+const CHUNK_MASK = (1 << CHUNK_BITS) - 1;
+const [REVISION, CREATE_REVISION, VALUE_OFFSET, VERSION, WIDE] = [0, 1, 2, 3, 4] as const;
+const [KEY, ENCODING, FLAGS, VALUE_BYTES, STORED_BYTES, SUB, PREVIOUS, NARROW] = [0, 1, 2, 3, 4, 5, 6, 7] as const;
+const [DELETED, LEASED] = [1, 2] as const;
+
+/** Gives each distinct string a number. */
+class Names {
+  readonly all: string[] = [];
+  readonly ids = new Map<string, number>();
+
+  idOf(name: string): number {
+    let id = this.ids.get(name);
+    if (id === undefined) this.ids.set(name, (id = this.all.push(name) - 1));
+    return id;
+  }
+}
+
+export class RecordIndex {
+  /** the number of records */
+  count = 0;
+  private readonly keyNames = new Names();
+  private readonly encodings = new Names();
+  private readonly wide: Float64Array[] = [];
+  private readonly narrow: Int32Array[] = [];
+  /** records by revision, and each key's newest record; set by `link` */
+  private order = new Int32Array();
+  private newest = new Int32Array();
+
+  /** @param sub the record's position in its transaction */
+  add(record: StoredRecord, sub: number): void {
+    const slot = this.count++ & CHUNK_MASK;
+    if (slot === 0) {
+      this.wide.push(new Float64Array(WIDE << CHUNK_BITS));
+      this.narrow.push(new Int32Array(NARROW << CHUNK_BITS));
+    }
+    const [wide, w, narrow, n] = [this.wide.at(-1)!, slot * WIDE, this.narrow.at(-1)!, slot * NARROW];
+    wide[w + REVISION] = record.revision;
+    wide[w + CREATE_REVISION] = record.createRevision;
+    wide[w + VALUE_OFFSET] = record.valueOffset;
+    wide[w + VERSION] = record.version;
+    narrow[n + KEY] = this.keyNames.idOf(record.key);
+    narrow[n + ENCODING] = this.encodings.idOf(record.encoding);
+    narrow[n + FLAGS] = (record.deleted ? DELETED : 0) | (record.leased ? LEASED : 0);
+    narrow[n + VALUE_BYTES] = record.valueBytes;
+    narrow[n + STORED_BYTES] = record.storedBytes;
+    narrow[n + SUB] = sub;
+  }
+
+  /** Chains the records of each key. Call it once, after the last `add`. */
+  link(addedInOrder: boolean): void {
+    this.order = new Int32Array(this.count).map((_, id) => id);
+    if (!addedInOrder)
+      this.order.sort(
+        (a, b) => this.wideAt(a, REVISION) - this.wideAt(b, REVISION) || this.narrowAt(a, SUB) - this.narrowAt(b, SUB),
+      );
+    this.newest = new Int32Array(this.keyNames.all.length).fill(-1);
+    for (const id of this.order) {
+      const key = this.narrowAt(id, KEY);
+      this.narrow[id >> CHUNK_BITS]![(id & CHUNK_MASK) * NARROW + PREVIOUS] = this.newest[key]!;
+      this.newest[key] = id;
+    }
+  }
+
+  /** Every key that has a record, deleted ones too, in no particular order. */
+  get keys(): readonly string[] {
+    return this.keyNames.all;
+  }
+
+  /** The highest revision of any record. */
+  get lastRevision(): number {
+    return this.count === 0 ? 0 : this.wideAt(this.order.at(-1)!, REVISION);
+  }
+
+  /** The key's newest record at or before a revision, which may be its deletion. */
+  at(key: string, revision = Infinity): StoredRecord | undefined {
+    let id = this.newestOf(key);
+    while (id >= 0 && this.wideAt(id, REVISION) > revision) id = this.narrowAt(id, PREVIOUS);
+    return id < 0 ? undefined : this.record(id);
+  }
+
+  /** The key's records, newest first. */
+  *history(key: string): Generator<StoredRecord> {
+    for (let id = this.newestOf(key); id >= 0; id = this.narrowAt(id, PREVIOUS)) yield this.record(id);
+  }
+
+  /** Each key's newest record, which may be its deletion, in no particular order. */
+  *latest(): Generator<StoredRecord> {
+    for (const id of this.newest) yield this.record(id);
+  }
+
+  /** All records, oldest first. `live`: it is the current value of its key. */
+  *all(): Generator<{ readonly record: StoredRecord; readonly live: boolean }> {
+    for (const id of this.order) {
+      const record = this.record(id);
+      yield { record, live: !record.deleted && this.newest[this.narrowAt(id, KEY)] === id };
+    }
+  }
+
+  private newestOf(key: string): number {
+    return this.newest[this.keyNames.ids.get(key) ?? -1] ?? -1;
+  }
+
+  private wideAt(id: number, column: number): number {
+    return this.wide[id >> CHUNK_BITS]![(id & CHUNK_MASK) * WIDE + column]!;
+  }
+
+  private narrowAt(id: number, column: number): number {
+    return this.narrow[id >> CHUNK_BITS]![(id & CHUNK_MASK) * NARROW + column]!;
+  }
+
+  private record(id: number): StoredRecord {
+    const flags = this.narrowAt(id, FLAGS);
+    return {
+      key: this.keyNames.all[this.narrowAt(id, KEY)]!,
+      revision: this.wideAt(id, REVISION),
+      createRevision: this.wideAt(id, CREATE_REVISION),
+      version: this.wideAt(id, VERSION),
+      deleted: (flags & DELETED) !== 0,
+      leased: (flags & LEASED) !== 0,
+      encoding: this.encodings.all[this.narrowAt(id, ENCODING)]!,
+      valueOffset: this.wideAt(id, VALUE_OFFSET),
+      valueBytes: this.narrowAt(id, VALUE_BYTES),
+      storedBytes: this.narrowAt(id, STORED_BYTES),
+    };
+  }
+}

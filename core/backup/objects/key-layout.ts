@@ -1,0 +1,93 @@
+/** Finds the prefixes under which Kubernetes stores objects, and splits their keys into resource, namespace and name. */
+import type { BackupObjectName } from "../../contract/backups.ts";
+import { upstreamResources } from "../../kubernetes/upstream/index.ts";
+import { typeName } from "../../kubernetes/server/served-type.ts";
+import { BackupError } from "../backup-error.ts";
+import type { RecordIndex } from "../database/record-index.ts";
+
+/** OpenShift stores its own kinds under a second prefix. */
+const OPENSHIFT = ["/kubernetes.io", "/openshift.io"];
+const WELL_KNOWN = ["/registry", ...OPENSHIFT];
+/** Every cluster has these, whatever its --etcd-prefix. */
+const MARKERS = ["/namespaces/default", "/namespaces/kube-system"];
+/** The API server's own state, which no API serves. */
+const INTERNAL = new Set(["ranges", "masterleases", "peerserverleases", "health"]);
+
+/** The prefixes of each cluster in the database; several API servers can share one etcd. */
+function findClusters(records: RecordIndex): string[][] {
+  const found = new Set<string>();
+  for (const { key, encoding } of records.latest()) {
+    if (encoding !== "protobuf" && !encoding.startsWith("k8s:")) continue;
+    const known = WELL_KNOWN.find((prefix) => key.startsWith(prefix) && key[prefix.length] === "/");
+    if (known !== undefined) found.add(known);
+  }
+  for (const key of records.keys) {
+    const marker = MARKERS.find((one) => key.endsWith(one));
+    if (marker === undefined || records.at(key)!.encoding === "other") continue;
+    const prefix = key.slice(0, -marker.length);
+    // Not a ConfigMap named "default" in a namespace named "namespaces".
+    if (MARKERS.every((one) => records.at(prefix + one) !== undefined)) found.add(prefix);
+  }
+  // With --etcd-prefix=/registry/a, nothing is stored directly under /registry.
+  const isOnlyParent = (prefix: string): boolean =>
+    MARKERS.every((one) => records.at(prefix + one) === undefined) &&
+    [...found].some((other) => other.startsWith(`${prefix}/`));
+  const prefixes = [...found].filter((prefix) => !isOnlyParent(prefix)).sort();
+  const openshift = prefixes.filter((prefix) => OPENSHIFT.includes(prefix));
+  const others = prefixes.filter((prefix) => !OPENSHIFT.includes(prefix)).map((prefix) => [prefix]);
+  const usual = others.filter(([prefix]) => prefix === "/registry");
+  return [...new Set([...usual, ...(openshift.length > 0 ? [openshift] : []), ...others])];
+}
+
+export class KeyLayout {
+  /** of the cluster that is read; empty without Kubernetes */
+  readonly prefixes: readonly string[];
+  /** of the other clusters in the database, whose keys are treated as plain keys */
+  readonly otherPrefixes: readonly string[];
+  private readonly builtIn = new Map<string, { readonly name: string; readonly namespaced: boolean }>();
+
+  /** @param chosen the cluster to read; by default the one under /registry, or else the first @throws BackupError */
+  constructor(records: RecordIndex, chosen?: string) {
+    const clusters = findClusters(records);
+    const wanted = chosen?.replace(/\/+$/, "");
+    const own = wanted === undefined ? clusters[0] : clusters.find((prefixes) => prefixes.includes(wanted));
+    if (wanted !== undefined && own === undefined && !records.keys.some((key) => key.startsWith(`${wanted}/`)))
+      throw new BackupError("not-found", `no key begins with ${wanted}/`);
+    this.prefixes = own ?? (wanted === undefined ? [] : [wanted]);
+    this.otherPrefixes = clusters.filter((prefixes) => prefixes !== own).flat();
+    for (const resource of upstreamResources().toReversed())
+      this.builtIn.set(resource.storagePrefix, { name: typeName(resource), namespaced: resource.namespaced });
+  }
+
+  /** A key that is not an object has the resource "", and the whole key as its name. */
+  locate(key: string): BackupObjectName {
+    return this.objectAt(key) ?? { key, resource: "", namespace: "", name: key };
+  }
+
+  private objectAt(key: string): BackupObjectName | undefined {
+    const under = (prefix: string): boolean => key.startsWith(prefix) && key[prefix.length] === "/";
+    const prefix = this.prefixes.find(under);
+    if (prefix === undefined || this.otherPrefixes.some((other) => other.length > prefix.length && under(other)))
+      return undefined;
+    const start = prefix.length + 1;
+    const one = key.indexOf("/", start);
+    if (one < 0) return undefined;
+    const first = key.slice(start, one);
+    let end = one;
+    let known = this.builtIn.get(first);
+    let resource = known?.name ?? first;
+    if (known === undefined) {
+      if (INTERNAL.has(first)) return undefined;
+      const two = key.indexOf("/", one + 1);
+      known = two < 0 ? undefined : this.builtIn.get(key.slice(start, two));
+      // The group of a custom resource has a dot. OpenShift stores its OAuth kinds under oauth/.
+      if (two >= 0 && (known !== undefined || first.includes(".") || first === "oauth")) {
+        end = two;
+        resource = known?.name ?? `${key.slice(one + 1, two)}.${first}`;
+      }
+    }
+    const slash = known?.namespaced === false ? -1 : key.indexOf("/", end + 1);
+    const name = key.slice((slash < 0 ? end : slash) + 1);
+    return name === "" ? undefined : { key, resource, namespace: slash < 0 ? "" : key.slice(end + 1, slash), name };
+  }
+}

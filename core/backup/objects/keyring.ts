@@ -1,0 +1,60 @@
+/** The keys of an EncryptionConfiguration, for decrypting values. */
+import { encryptionKeys, EncryptionConfigError } from "../../kubernetes/server/storage/encryption-config.ts";
+import { type Transformer, transformerOf } from "../../kubernetes/server/storage/encryption.ts";
+import { BackupError } from "../backup-error.ts";
+import { encodingOf } from "../database/read-record.ts";
+
+/** The parts of an encrypted record's `encoding`. For KMS, `keyName` is the name of the provider. */
+export function encryptionOf(encoding: string): { readonly provider: string; readonly keyName: string } {
+  const [, , provider = "", , keyName = ""] = encoding.split(":");
+  return { provider, keyName };
+}
+
+export class Keyring {
+  /** by the prefix of the values that they encrypt; different resources may use one name for different keys */
+  private readonly keys = new Map<string, Transformer[]>();
+
+  /** @param config the text of the file; undefined: no keys @throws BackupError */
+  constructor(readonly config?: string) {
+    try {
+      for (const { cipher, name, secret } of config === undefined ? [] : encryptionKeys(config)) {
+        const prefix = `k8s:enc:${cipher}:v1:${name}:`;
+        const transformer = transformerOf([{ cipher, keys: [{ name, secret }] }]);
+        this.keys.set(prefix, [...(this.keys.get(prefix) ?? []), transformer]);
+      }
+    } catch (error) {
+      if (!(error instanceof EncryptionConfigError)) throw error;
+      // The lines after the first quote the file, and so its keys.
+      throw new BackupError("invalid", `the encryption configuration is not valid: ${error.message.split("\n")[0]}`);
+    }
+  }
+
+  /** Whether it has a key of the provider and name that this `encoding` gives. The key may still be the wrong one. */
+  has(encoding: string): boolean {
+    return this.keys.has(encoding);
+  }
+
+  /** @returns the plain value, or why it cannot be decrypted */
+  decrypt(key: string, encoding: string, value: Buffer): Buffer | string {
+    const { provider, keyName } = encryptionOf(encoding);
+    if (provider === "kms") return `encrypted by the KMS provider "${keyName}", which only that service can decrypt`;
+    const subject = `encrypted with the ${provider} key "${keyName}"`;
+    if (this.config === undefined) return `${subject}; the cluster's encryption configuration is needed`;
+    if (!this.has(encoding)) return `${subject}, which is not in the encryption configuration`;
+    for (const transformer of this.keys.get(encoding)!) {
+      try {
+        const plain = transformer.open(value, key);
+        if (provider !== "aescbc" || looksLikeObject(plain)) return plain;
+      } catch {
+        // not this key
+      }
+    }
+    return `${subject}, but the key of that name in the encryption configuration does not decrypt it`;
+  }
+}
+
+/** aescbc authenticates nothing: with a wrong key, one value in 256 has valid padding. */
+function looksLikeObject(plain: Buffer): boolean {
+  const encoding = encodingOf(plain);
+  return encoding === "json" ? plain[1] === 0x22 : encoding !== "other";
+}

@@ -1,0 +1,104 @@
+/** Connects a subcommand of `quorum-lab backup` to the process: its options, files, output and progress. */
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { BackupError } from "../../backup/backup-error.ts";
+import { Backup } from "../../backup/backup.ts";
+import { decodeText } from "../../base/platform/decode-text.ts";
+import type { BackupProgress } from "../../contract/backups.ts";
+import { UsageError } from "../arguments.ts";
+import { plainLine } from "../plain-line.ts";
+import type { BackupCall } from "./command.ts";
+
+/** A quick command shows no progress. */
+const QUIET_MS = 500;
+
+type Values = Readonly<Record<string, string | boolean | (string | boolean)[] | undefined>>;
+
+export class ProcessCall implements BackupCall {
+  readonly task: BackupCall["task"];
+  private readonly opened: Backup[] = [];
+  private readonly began = performance.now();
+  private progressLine = "";
+
+  constructor(
+    readonly positionals: readonly string[],
+    private readonly values: Values,
+    signal: AbortSignal,
+  ) {
+    this.task = { signal, onProgress: (progress) => this.showProgress(progress) };
+  }
+
+  get json(): boolean {
+    return this.flag("json");
+  }
+
+  text(option: string): string | undefined {
+    const value = this.values[option];
+    return typeof value === "string" ? value : undefined;
+  }
+
+  flag(option: string): boolean {
+    return this.values[option] === true;
+  }
+
+  list(option: string): readonly string[] {
+    const value = this.values[option];
+    return Array.isArray(value) ? value.map(String) : [];
+  }
+
+  count(option: string): number | undefined {
+    const text = this.text(option);
+    if (text === undefined) return undefined;
+    if (!/^0*[1-9]\d{0,14}$/.test(text)) throw new UsageError(`--${option} must be a positive integer`);
+    return Number(text);
+  }
+
+  async open(path: string, { quiet = false } = {}): Promise<Backup> {
+    const config = this.text("encryption-config");
+    const backup = await Backup.open(path, {
+      ...this.task,
+      prefix: this.text("prefix"),
+      encryptionConfig: config === undefined ? undefined : this.readText(config),
+    });
+    this.opened.push(backup);
+    if (!quiet) for (const warning of await backup.warnings()) this.note(`warning: ${warning}`);
+    return backup;
+  }
+
+  readText(path: string): string {
+    try {
+      return decodeText(readFileSync(path));
+    } catch (error) {
+      const reason = /^\w+: ([^,]+)/.exec((error as Error).message)?.[1] ?? (error as Error).message;
+      throw new BackupError("not-found", `cannot read ${path}: ${reason}`, { cause: error });
+    }
+  }
+
+  async print(text: string): Promise<void> {
+    this.setProgressLine("");
+    this.task.signal.throwIfAborted();
+    if (!process.stdout.write(text)) await once(process.stdout, "drain", { signal: this.task.signal });
+  }
+
+  note(line: string): void {
+    this.setProgressLine("");
+    process.stderr.write(`${plainLine(line)}\n`);
+  }
+
+  /** Also removes temporary copies. */
+  close(): void {
+    this.setProgressLine("");
+    for (const backup of this.opened.splice(0)) backup.close();
+  }
+
+  /** Only on a terminal: cron mails whatever a job writes to standard error. */
+  private showProgress({ phase, done, total }: BackupProgress): void {
+    if (!process.stderr.isTTY || performance.now() - this.began < QUIET_MS) return;
+    const percent = total > 0 ? ` ${Math.min(100, Math.floor((100 * done) / total))}%` : "";
+    this.setProgressLine(`${phase}${percent} (Ctrl-C cancels)`);
+  }
+
+  private setProgressLine(line: string): void {
+    if (line !== this.progressLine) process.stderr.write(`\r${(this.progressLine = line)}\x1b[K`);
+  }
+}

@@ -1,0 +1,43 @@
+/** What a subcommand of `quorum-lab backup` declares, and what it is called with. */
+import type { ParseArgsConfig } from "node:util";
+import type { Backup } from "../../backup/backup.ts";
+import type { Task } from "../../backup/task.ts";
+
+export interface BackupCommand {
+  /** its arguments after `quorum-lab backup` */
+  readonly synopsis: string;
+  /** what it does, then its own options; lines of at most 110 characters */
+  readonly help: string;
+  /** beside --json, --encryption-config, --prefix and --help */
+  readonly options: NonNullable<ParseArgsConfig["options"]>;
+  /**
+   * @returns the exit code
+   * @throws UsageError (exit code 2), BackupError (exit code 1)
+   */
+  run(call: BackupCall): Promise<number>;
+}
+
+export interface BackupCall {
+  /** the arguments after the subcommand's name */
+  readonly positionals: readonly string[];
+  readonly json: boolean;
+  /** the values of an option, by its type */
+  text(option: string): string | undefined;
+  flag(option: string): boolean;
+  list(option: string): readonly string[];
+  /** @throws UsageError unless it is an integer of at least 1 */
+  count(option: string): number | undefined;
+  /** shows progress on standard error, and is canceled by Ctrl-C */
+  readonly task: Required<Task>;
+  /**
+   * Opens a backup, which is closed when the command ends.
+   * @param options `quiet`: do not print its warnings, such as that it is damaged
+   */
+  open(path: string, options?: { readonly quiet?: boolean }): Promise<Backup>;
+  /** Reads a small text file that an option names, in any encoding that editors save. @throws BackupError */
+  readText(path: string): string;
+  /** Writes to standard output as it is, and waits while the reader is behind. */
+  print(text: string): Promise<void>;
+  /** Writes one line to standard error, without control characters. */
+  note(line: string): void;
+}

@@ -1,0 +1,83 @@
+/** `quorum-lab backup size`. */
+import { formatBytes, formatCount, plural } from "../../backup/format.ts";
+import { measureSize } from "../../backup/size/index.ts";
+import type { NamedUsage, SizeReport } from "../../contract/backups.ts";
+import { UsageError } from "../arguments.ts";
+import { plainLine } from "../plain-line.ts";
+import type { BackupCommand } from "./command.ts";
+import { table } from "./table.ts";
+
+const TOP = 10;
+
+export const size: BackupCommand = {
+  synopsis: "size FILE [--top N]",
+  help: `Show what fills the database: by kind, namespace and key, and what compaction and defragmentation would free.
+  --top N   rows in each table (default ${TOP}); --json always has all kinds and namespaces`,
+  options: { top: { type: "string" } },
+  async run(call) {
+    const [file] = call.positionals;
+    if (file === undefined || call.positionals.length > 1) throw new UsageError("size takes one FILE");
+    const top = call.count("top") ?? TOP;
+    const report = await measureSize(await call.open(file), { ...call.task, top });
+    await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : sizeText(report, top));
+    return 0;
+  },
+};
+
+function sizeText(report: SizeReport, top: number): string {
+  const { backup, total, afterDefragBytes, afterCompactAndDefragBytes } = report;
+  const share = (bytes: number): string => `${Math.round((100 * bytes) / backup.databaseBytes)}%`;
+  const part = (name: string, bytes: number, meaning: string): string[] => [
+    name,
+    formatBytes(bytes),
+    share(bytes),
+    meaning,
+  ];
+  const saving = (after: number): string =>
+    `about ${formatBytes(backup.databaseBytes - after)}, leaving ${formatBytes(after)}`;
+  const stored = total.liveBytes + total.historyBytes;
+  const groups = (heading: string, list: readonly NamedUsage[]): string => {
+    const rows = list
+      .slice(0, top)
+      .map(({ name, keys, liveBytes, historyBytes }) => [
+        name,
+        formatCount(keys),
+        formatBytes(liveBytes),
+        formatBytes(historyBytes),
+        `${Math.round((100 * (liveBytes + historyBytes)) / stored)}%`,
+      ]);
+    const rest = list.length > top ? `and ${formatCount(list.length - top)} more\n` : "";
+    return list.length === 0
+      ? ""
+      : table([[heading, "KEYS", "LIVE", "HISTORY", "OF DATA"], ...rows], [1, 2, 3, 4]) + rest;
+  };
+  const keys = (heading: readonly string[], rows: readonly string[][]): string =>
+    rows.length === 0 ? "" : table([heading, ...rows], [0, 1]);
+  const keyName = ({ name, keys: exists }: NamedUsage): string => (exists > 0 ? name : `${name} (deleted)`);
+  return [
+    `${plainLine(backup.file.name)}: ${formatBytes(backup.databaseBytes)}, ${plural(total.keys, "key")} at revision ${backup.revision}\n`,
+    table(
+      [
+        part("Live", total.liveBytes, "current values"),
+        part("History", total.historyBytes, `${plural(total.historyRecords, "older record")}, kept until a compaction`),
+        part("Overhead", total.overheadBytes, "partly filled pages and metadata"),
+        part("Free", total.freeBytes, "free pages, kept until a defragmentation"),
+      ],
+      [1, 2],
+    ),
+    `Defragmentation would free ${saving(afterDefragBytes)}.\n` +
+      `Compaction and defragmentation would free ${saving(afterCompactAndDefragBytes)}.\n`,
+    groups(backup.prefixes.length > 0 ? "KIND" : "PREFIX", report.kinds),
+    groups("NAMESPACE", report.namespaces),
+    keys(
+      ["LIVE", "HISTORY", "LARGEST KEYS"],
+      report.largestKeys.map((key) => [formatBytes(key.liveBytes), formatBytes(key.historyBytes), keyName(key)]),
+    ),
+    keys(
+      ["WRITES", "IN HISTORY", "KEYS THAT CHANGE MOST"],
+      report.mostWrittenKeys.map((key) => [formatCount(key.writes), formatCount(key.historyRecords), keyName(key)]),
+    ),
+  ]
+    .filter((section) => section !== "")
+    .join("\n");
+}

@@ -1,0 +1,108 @@
+/**
+ * The commands of the Backups view. They are replies only: nothing about a backup enters the lab's stream of changes,
+ * so nothing is recorded. The view polls `backups.list` while work is in progress.
+ */
+import type {
+  BackupChange,
+  BackupObjectName,
+  BackupProgress,
+  CheckReport,
+  DiffReport,
+  ExtractReport,
+  SizeReport,
+} from "./backups.ts";
+
+export interface OpenBackup {
+  readonly id: string;
+  /** the file's name, without its directory */
+  readonly name: string;
+  readonly state: "opening" | "ready" | "failed";
+  /** of the opening, or of a long command; null when idle */
+  readonly progress: BackupProgress | null;
+  /** why it failed, or what the file is instead of an etcd backup */
+  readonly error: string;
+  readonly hasEncryptionConfig: boolean;
+  readonly hasToken: boolean;
+}
+
+export interface BackupRow extends BackupObjectName {
+  /** of its last value */
+  readonly revision: number;
+  readonly bytes: number;
+  /** the revision of its deletion; 0 if it exists */
+  readonly deletedAt: number;
+}
+
+export interface BackupSearch {
+  /** words that must all occur in the resource, namespace or name, in any case */
+  readonly text: string;
+  /** the name of an entry of `SizeReport.kinds`; "" for all */
+  readonly kind: string;
+  /** the name of an entry of that kind's `namespaces`; null for all */
+  readonly namespace: string | null;
+  readonly show: "all" | "existing" | "deleted";
+}
+
+export interface BackupObjectDetail {
+  /** newest first */
+  readonly history: readonly { readonly revision: number; readonly deleted: boolean; readonly bytes: number }[];
+  /** the revision that is shown */
+  readonly revision: number;
+  /** YAML; for a key that is not an object, its text or a hex dump; "" if it cannot be read */
+  readonly text: string;
+  /** whether `text` has secret values masked */
+  readonly masked: boolean;
+  /** why it cannot be read, or which fields could not be decoded */
+  readonly problems: readonly string[];
+}
+
+interface Page {
+  readonly from: number;
+  readonly limit: number;
+}
+
+/** Objects by key, or all matches of a search, or a namespace as `extract -n` exports it. */
+export type BackupSelection =
+  | { readonly keys: readonly string[] }
+  | { readonly search: BackupSearch }
+  | { readonly namespace: string };
+
+export interface BackupCommands {
+  /** The backups that are open in the app, oldest first. They outlast a reload and a switch to another lab. */
+  "backups.list": { args: Record<string, never>; reply: { backups: readonly OpenBackup[] } };
+  /** Cancels its opening or closes it, and removes any temporary copy. */
+  "backups.close": { args: { id: string }; reply: null };
+  /** Cancels its long commands, which then fail with the code "canceled". */
+  "backups.cancel": { args: { id: string }; reply: null };
+  /** Sets the content of an EncryptionConfiguration or of a K3s or RKE2 token file, in memory only. null: unchanged. */
+  "backups.unlock": { args: { id: string; encryptionConfig: string | null; token: string | null }; reply: null };
+  "backups.check": { args: { id: string }; reply: { report: CheckReport } };
+  "backups.size": { args: { id: string }; reply: { report: SizeReport } };
+  /** Searches all keys. Rows are sorted by resource, namespace and name. */
+  "backups.search": {
+    args: { id: string; search: BackupSearch } & Page;
+    reply: { rows: readonly BackupRow[]; total: number };
+  };
+  /** Revision 0: its last value. `reveal` shows the values of a Secret. */
+  "backups.object": {
+    args: { id: string; key: string; revision: number; reveal: boolean };
+    reply: { detail: BackupObjectDetail };
+  };
+  /** Without `secrets`, Secrets are left out and listed as such. */
+  "backups.extract": {
+    args: { id: string; selection: BackupSelection; secrets: boolean };
+    reply: { report: ExtractReport };
+  };
+  /** The report's `changes` are one page of those of the given types. */
+  "backups.diff": {
+    args: { old: string; new: string; changes: readonly BackupChange["change"][] } & Page;
+    reply: { report: DiffReport; total: number };
+  };
+  /** A unified diff of one key's YAML, with secret values masked. */
+  "backups.diffObject": { args: { old: string; new: string; key: string }; reply: { diff: string } };
+  /**
+   * Creates a one-member lab from the backup, of the etcd version closest to the backup's own, and returns its name.
+   * `note` says if that version is a different one.
+   */
+  "backups.createLab": { args: { id: string }; reply: { lab: string; note: string } };
+}

@@ -1,0 +1,162 @@
+/**
+ * The reports on a user's backup. `quorum-lab backup ... --json` prints them and the Backups view shows them, so their
+ * field names are a public interface. None of them contains the value of a Secret.
+ */
+
+export type BackupContainer = "gzip" | "zlib" | "zstd" | "zip" | "tar";
+
+/** What the input is, recognized by its content. */
+export interface BackupFile {
+  /** as the user gave it */
+  readonly name: string;
+  /** of the file as given; for a directory, of its database */
+  readonly bytes: number;
+  /** RFC 3339 */
+  readonly modifiedAt: string;
+  /** snapshot: a database followed by its SHA-256. database: without one, such as a copy of `member/snap/db`. */
+  readonly kind: "snapshot" | "database" | "data-directory";
+  /** outermost first */
+  readonly containers: readonly BackupContainer[];
+  /** the database's path in the archive or directory; "" if there is none */
+  readonly entry: string;
+}
+
+export interface BackupProgress {
+  readonly phase: "unpacking" | "reading" | "decoding" | "comparing";
+  /** bytes or objects */
+  readonly done: number;
+  readonly total: number;
+}
+
+export interface BackupSummary {
+  readonly file: BackupFile;
+  readonly digest: "valid" | "invalid" | "none";
+  /** the cluster version, such as "3.6"; "" if it is not stored */
+  readonly etcdVersion: string;
+  readonly revision: number;
+  /** The history begins here. 0: never compacted. */
+  readonly compactRevision: number;
+  /** keys that exist at `revision` */
+  readonly keys: number;
+  readonly databaseBytes: number;
+  /** the prefixes of the Kubernetes objects; empty for a database without Kubernetes */
+  readonly prefixes: readonly string[];
+  /** whether anything in the file is corrupt or missing */
+  readonly damaged: boolean;
+}
+
+export type FindingStatus = "error" | "warning" | "info" | "passed" | "not-checked";
+
+/** The result of one rule of `check`. */
+export interface Finding {
+  /** a stable ID, such as "digest" */
+  readonly rule: string;
+  readonly status: FindingStatus;
+  /** one sentence; for "not-checked", "<subject>: not checked: needs <input>" */
+  readonly message: string;
+  /** what was measured, a line each */
+  readonly evidence: readonly string[];
+  /** the limit and who publishes it; "" if the rule has none */
+  readonly threshold: string;
+  /** "" if there is nothing to do */
+  readonly fix: string;
+}
+
+export interface CheckReport {
+  readonly restores: boolean;
+  /** one line: will this restore, and what else must be kept to use it */
+  readonly verdict: string;
+  /** what else must be kept, such as an encryption key or a token */
+  readonly keep: readonly string[];
+  readonly backup: BackupSummary;
+  /** one for each rule, the most severe first */
+  readonly findings: readonly Finding[];
+}
+
+/** Bytes are those of whole records (key, value and metadata), without the unused space in their pages. */
+export interface Usage {
+  /** keys that exist */
+  readonly keys: number;
+  /** their current values */
+  readonly liveBytes: number;
+  /** older values and deletions, which a compaction removes */
+  readonly historyRecords: number;
+  readonly historyBytes: number;
+}
+
+export interface NamedUsage extends Usage {
+  readonly name: string;
+}
+
+export interface KindUsage extends NamedUsage {
+  /** largest first; the name is "" for cluster-scoped objects */
+  readonly namespaces: readonly NamedUsage[];
+}
+
+/** Every list is sorted, largest first. */
+export interface SizeReport {
+  readonly backup: BackupSummary;
+  /** `liveBytes`, `historyBytes`, `overheadBytes` and `freeBytes` add up to `backup.databaseBytes`. */
+  readonly total: Usage & {
+    /** unused space in pages that are in use, branch pages, and etcd's own buckets */
+    readonly overheadBytes: number;
+    readonly freeBytes: number;
+  };
+  /** estimates of the database's size */
+  readonly afterDefragBytes: number;
+  readonly afterCompactAndDefragBytes: number;
+  /**
+   * By resource, such as "deployments.apps". Helm's release Secrets are a kind of their own. Keys that are not
+   * Kubernetes objects are grouped by key prefix, and the next segment of the key takes the place of the namespace.
+   */
+  readonly kinds: readonly KindUsage[];
+  readonly namespaces: readonly NamedUsage[];
+  /** the name is the etcd key */
+  readonly largestKeys: readonly NamedUsage[];
+  /** `writes`: since the key was created, including compacted ones */
+  readonly mostWrittenKeys: readonly (NamedUsage & { readonly writes: number })[];
+}
+
+/** A Kubernetes object, or with `resource` "" any other key. */
+export interface BackupObjectName {
+  readonly key: string;
+  /** "pods", "deployments.apps" */
+  readonly resource: string;
+  readonly namespace: string;
+  /** the whole key, if it is not an object */
+  readonly name: string;
+}
+
+export interface ExtractReport {
+  /** documents in the order in which to apply them */
+  readonly yaml: string;
+  readonly objects: readonly (BackupObjectName & { readonly revision: number })[];
+  readonly leftOut: readonly (BackupObjectName & { readonly reason: string })[];
+  /** what the user should know before applying it, a sentence each */
+  readonly notes: readonly string[];
+}
+
+export interface BackupChange extends BackupObjectName {
+  /** from the old backup to the new one */
+  readonly change: "added" | "removed" | "changed";
+}
+
+export interface DiffReport {
+  readonly old: BackupSummary;
+  readonly new: BackupSummary;
+  /** These counts exclude the summarized resources. */
+  readonly added: number;
+  readonly removed: number;
+  readonly changed: number;
+  readonly unchanged: number;
+  /** sorted by resource, namespace and name */
+  readonly changes: readonly BackupChange[];
+  /** leases and events, which change all the time */
+  readonly summarized: readonly {
+    readonly resource: string;
+    readonly added: number;
+    readonly removed: number;
+    readonly changed: number;
+  }[];
+  readonly notes: readonly string[];
+}
