@@ -1,7 +1,9 @@
 /** Recognizes a backup by its content, and finds or unpacks its database. */
 import { statSync } from "node:fs";
+import { open, stat } from "node:fs/promises";
 import type { BackupFile } from "../../contract/backups.ts";
 import type { Task } from "../task.ts";
+import { formatOf, HEAD_BYTES } from "./formats.ts";
 
 export interface InputOptions extends Task {
   /** the name to show, if it is not the path */
@@ -42,4 +44,19 @@ export async function openInput(path: string, options: InputOptions = {}): Promi
     walAfter: () => Promise.resolve(undefined),
     close: () => {},
   };
+}
+
+/**
+ * Whether `openInput` would read or explain this file, by its first bytes. False for the lab's own recordings and saved
+ * labs, which open elsewhere, and for anything but a readable regular file.
+ */
+export async function looksLikeBackup(path: string): Promise<boolean> {
+  try {
+    if (!(await stat(path)).isFile()) return false;
+    const file = await open(path);
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(HEAD_BYTES)).finally(() => file.close());
+    return !["unknown", "recording", "saved-lab"].includes(formatOf(buffer.subarray(0, bytesRead)));
+  } catch {
+    return false;
+  }
 }

@@ -5,7 +5,7 @@
 import { alignedBuffer, MAX_EXACT_ID, setUint64, getUint64, wordsOf } from "./bytes.ts";
 import { pageFlags, PAGE_HEADER_BYTES, writePageHeader } from "./page.ts";
 
-const META_MAGIC = 0xed0cdaed;
+export const META_MAGIC = 0xed0cdaed;
 const META_VERSION = 2;
 /** Bytes of the meta body, after the page header; the last eight are the checksum of the others. */
 export const META_BYTES = 64;
