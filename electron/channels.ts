@@ -6,6 +6,8 @@ export const HELLO = "quorum-lab:hello";
 export const COMMAND = "quorum-lab:command";
 /** Renderer to main: acknowledges a frame. */
 export const TAKEN = "quorum-lab:taken";
+/** Renderer to main, with a reply: open the backup at a path, which the preload script took from a File. */
+export const OPEN_BACKUP = "quorum-lab:open-backup";
 /** Main to renderer: one frame. */
 export const FRAME = "quorum-lab:frame";
 /** Main to renderer: open a dialog from the Help menu. */

@@ -1,8 +1,12 @@
-/** Exposes the link to the backend and the Help menu's events to the page. The page gets nothing else from Electron. */
-import { contextBridge, ipcRenderer } from "electron";
+/**
+ * Exposes the link to the backend, the Help menu's events and the opening of backups to the page. The page gets nothing
+ * else from Electron.
+ */
+import { contextBridge, ipcRenderer, webUtils } from "electron";
+import type { AppFilesLink, BackupOpening } from "../core/contract/backup-commands.ts";
 import type { AppMenuLink, HelpDialog } from "../core/contract/glossary.ts";
 import type { BackendFrame, BackendConnection } from "../core/contract/protocol.ts";
-import { COMMAND, FRAME, HELLO, HELP, TAKEN } from "./channels.ts";
+import { COMMAND, FRAME, HELLO, HELP, OPEN_BACKUP, TAKEN } from "./channels.ts";
 
 const frameListeners: ((frame: BackendFrame) => void)[] = [];
 const connectionListeners: Parameters<BackendConnection["onConnection"]>[0][] = [];
@@ -35,5 +39,11 @@ const menu: AppMenuLink = {
   onHelp: (listener) => void ipcRenderer.on(HELP, (_event, dialog: HelpDialog) => listener(dialog)),
 };
 
+const files: AppFilesLink<File> = {
+  // Only a File that the user picked or dropped has a path, so the page cannot name one.
+  openBackup: (file) => ipcRenderer.invoke(OPEN_BACKUP, webUtils.getPathForFile(file)) as Promise<BackupOpening>,
+};
+
+contextBridge.exposeInMainWorld("quorumLabFiles", files);
 contextBridge.exposeInMainWorld("quorumLab", link);
 contextBridge.exposeInMainWorld("quorumLabMenu", menu);

@@ -43,13 +43,17 @@ const RARE = [
 const TOOL_RARE = ["node:crypto", "node:fs/promises", "node:http", "node:os", "node:tls"];
 /** just-bash is a separate bundle: it is large, and few commands need it. */
 const SHELL_LIBRARY = "just-bash";
-/** Worker threads: Node starts each from its own file, not through a launcher. */
+/** Worker threads and the process that reads backups: Node starts each from its own file, not through a launcher. */
 const THREADS = [
+  "core/lab/backups/backup-reader.ts",
   "core/backup/database/digest-thread.mjs",
   "core/etcd/server/requests/password-thread.mjs",
   "core/userland/tools/jq/jq-thread.mjs",
 ];
 const JQ = "jq.wasm";
+/** Lets the CommonJS dependencies in an ES module bundle load Node's own modules. */
+const REQUIRE =
+  'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);';
 
 const PROGRAMS = {
   etcd: { ownAuthorities: true, server: true, frugal: true },
@@ -59,15 +63,18 @@ const PROGRAMS = {
   "quorum-lab": { parts: [SHELL_LIBRARY], entry: "core/api/script.ts", calls: "main" },
 };
 
+const threadName = (source) => basename(source).replace(/\.ts$/, ".mjs");
+
 /** @returns the bundled source files */
 async function buildThread(source) {
-  const path = join(dist, "lib", basename(source));
+  const path = join(dist, "lib", threadName(source));
   const { metafile } = await build({
     ...common,
     entryPoints: [join(project, source)],
     outfile: `${path}.new`,
     format: "esm",
     metafile: true,
+    ...(source.endsWith(".ts") && { banner: { js: REQUIRE }, minifyWhitespace: true, lineLimit: 500 }),
   });
   renameSync(`${path}.new`, path);
   return Object.keys(metafile.inputs);
@@ -110,7 +117,7 @@ async function buildPrograms() {
   // Remove the scripts and caches of earlier builds.
   const names = new Set([
     JQ,
-    ...THREADS.map((path) => basename(path)),
+    ...THREADS.map(threadName),
     ...scripts.flatMap(({ name }) => [`${name}.js`, ...(maps ? [`${name}.js.map`] : [])]),
   ]);
   for (const name of readdirSync(join(dist, "lib")))
@@ -150,9 +157,7 @@ async function buildElectron() {
     format: "esm",
     sourcemap: "external",
     sourcesContent: false,
-    banner: {
-      js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
-    },
+    banner: { js: REQUIRE },
   });
   // npm always packs the file that `main` names. This stub keeps the desktop app out of the npm package.
   writeFileSync(join(dist, "electron/main.mjs"), 'import "./app.mjs";\n');

@@ -1,5 +1,5 @@
 /** Opens the user's labs and drills, for the browser UI or the desktop app. */
-import { resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
   createLab,
@@ -76,7 +76,7 @@ export async function openManager(
       { folder: args.drills ?? drillsFolder, record: progressFile(), lab: every },
       door,
     );
-  const desk = await LabManager.begin({ catalogue, open, drills }, first);
+  const desk = await LabManager.begin({ catalogue, open, drills, dist: dirname(dirname(etcdProgram)) }, first);
 
   async function applyLaterStart(later: StartOptions): Promise<string | undefined> {
     refuseChange("--labs", later.library, args.library ?? libraryDirectory());

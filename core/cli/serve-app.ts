@@ -26,6 +26,7 @@ export async function serveApp(args: ServeArguments, version: string, signal: Ab
     // Serve the UI first, so that the browser starts while the members do.
     const served = await serveUi({
       host: desk,
+      backups: desk.backups,
       folder: uiDirectory(),
       port: args.port,
       settings: windowSettings(),

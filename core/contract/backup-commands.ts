@@ -106,3 +106,27 @@ export interface BackupCommands {
    */
   "backups.createLab": { args: { id: string }; reply: { lab: string; note: string } };
 }
+
+export function isBackupCommand(name: string): name is keyof BackupCommands {
+  return name.startsWith("backups.");
+}
+
+/** The backup's ID once the backend has begun to open it, or why it was refused. */
+export type BackupOpening = { readonly id: string } | { readonly error: string };
+
+/**
+ * In a browser, a backup is the body of `POST /backups?name=NAME&modified=MS`, with the UI's token as a bearer token.
+ * The response is a `BackupOpening`.
+ */
+export const BACKUP_UPLOAD_PATH = "/backups";
+/**
+ * `POST /backups/check?bytes=N` has no body, and returns 204 or the error with which that upload would be refused. A
+ * browser does not reliably show a response that arrives while it is still sending.
+ */
+export const BACKUP_UPLOAD_CHECK_PATH = "/backups/check";
+
+/** What the desktop app's preload script exposes as `window.quorumLabFiles`. */
+export interface AppFilesLink<PickedFile> {
+  /** Opens a file or directory that the user picked or dropped, in place. */
+  openBackup(file: PickedFile): Promise<BackupOpening>;
+}

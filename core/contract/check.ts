@@ -2,6 +2,7 @@
  * The trust boundary between the UI and the backend: every command is validated here at run time, before the lab sees
  * it. Arguments must have the declared type and be within bounds; undeclared fields are dropped.
  */
+import { backupChecks } from "./check-backups.ts";
 import { drillChecks } from "./check-drills.ts";
 import { kubernetesChecks } from "./check-kubernetes.ts";
 import { labsChecks } from "./check-labs.ts";
@@ -70,6 +71,7 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   ...viewChecks,
   ...kubernetesChecks,
   ...labsChecks,
+  ...backupChecks,
   ...drillChecks,
   "member.kill": onHost,
   "member.pause": onHost,

@@ -4,6 +4,7 @@
  */
 import type { DiskFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
+import type { BackupCommands } from "./backup-commands.ts";
 import type { DataDirCommands } from "./data-dir.ts";
 import type { DrillCommands } from "./drills.ts";
 import type { ApiserverView, KubernetesCommands, KubeRequest } from "./kubernetes.ts";
@@ -64,6 +65,7 @@ export interface Commands
     WatchingCommands,
     FileFaultCommands,
     LabsCommands,
+    BackupCommands,
     DrillCommands,
     RecordingCommands {
   /** SIGKILL, SIGSTOP and SIGCONT; then stop, start and restart through the service manager. */

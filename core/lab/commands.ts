@@ -1,5 +1,6 @@
 /** Executes the UI's commands on a lab. The arguments have already been validated by the transport. */
 import { CommandError } from "../contract/backend.ts";
+import type { BackupCommands } from "../contract/backup-commands.ts";
 import type { CommandName, Commands } from "../contract/protocol.ts";
 import type { DrillCommands } from "../contract/drills.ts";
 import type { LabsCommands } from "../contract/labs.ts";
@@ -37,7 +38,7 @@ export interface CommandContext {
 }
 
 /** The transport handles `window.keep`. */
-type OwnCommand = Exclude<CommandName, keyof LabsCommands | keyof DrillCommands | "window.keep">;
+type OwnCommand = Exclude<CommandName, keyof LabsCommands | keyof BackupCommands | keyof DrillCommands | "window.keep">;
 type Handlers = {
   readonly [K in OwnCommand]: (
     lab: CommandContext,

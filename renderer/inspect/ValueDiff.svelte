@@ -1,6 +1,7 @@
 <!-- A line diff of two values. JSON is indented, and binary data is compared as a hex dump. -->
 <script lang="ts">
-  import { bytesOf, hexDump, prettyJson, textOf } from "../derive/bytes.ts";
+  import { hexDump } from "../../core/contract/hex-dump.ts";
+  import { bytesOf, prettyJson, textOf } from "../derive/bytes.ts";
   import { diffLines, visibleDiffLines } from "../derive/diff.ts";
   import { text } from "../text/index.ts";
 

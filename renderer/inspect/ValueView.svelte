@@ -1,6 +1,7 @@
 <!-- A value as text, indented JSON or a hex dump. A long value is truncated, with a note. -->
 <script lang="ts">
-  import { bytesOf, hexDump, prettyJson, textOf } from "../derive/bytes.ts";
+  import { hexDump } from "../../core/contract/hex-dump.ts";
+  import { bytesOf, prettyJson, textOf } from "../derive/bytes.ts";
   import { text } from "../text/index.ts";
   import type { ValueFormat } from "./value-format.ts";
 

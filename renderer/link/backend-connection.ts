@@ -1,4 +1,5 @@
 /** The link to the backend: the one from Electron's preload script, or else a WebSocket to this page's server. */
+import type { AppFilesLink } from "../../core/contract/backup-commands.ts";
 import type { BackendConnection } from "../../core/contract/protocol.ts";
 import { webSocketLink } from "./websocket-link.ts";
 import type { AppMenuLink } from "../../core/contract/glossary.ts";
@@ -7,6 +8,7 @@ declare global {
   interface Window {
     readonly quorumLab?: BackendConnection;
     readonly quorumLabMenu?: AppMenuLink;
+    readonly quorumLabFiles?: AppFilesLink<File>;
   }
 }
 

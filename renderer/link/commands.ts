@@ -1,4 +1,5 @@
 /** Sends numbered commands and matches their replies. A command is rejected on a disconnect or a timeout. */
+import { isBackupCommand } from "../../core/contract/backup-commands.ts";
 import type { CommandName, Commands, BackendFrame, BackendConnection } from "../../core/contract/protocol.ts";
 import { text } from "../text/index.ts";
 
@@ -66,7 +67,7 @@ export class CommandChannel {
           this.#waiting.delete(id);
           reject(new CommandFailed("timeout", text.errors.timeout));
         },
-        LONG.has(name) ? LONG_MS : TIMEOUT_MS,
+        LONG.has(name) || isBackupCommand(name) ? LONG_MS : TIMEOUT_MS,
       );
       this.#waiting.set(id, { resolve: resolve as (value: unknown) => void, reject, timer });
       this.#link.send({ type: "command", id, name, args });

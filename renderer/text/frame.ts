@@ -345,7 +345,13 @@ export const frameText = {
     awayRest: (when: string) => `Showing the state at ${when}. Nothing is live until the lab reconnects.`,
   },
   notices: { label: "Messages", dismiss: "Dismiss", failed: (what: string, why: string) => `${what}: ${why}` },
-  errors: { disconnected: "not connected to the lab", timeout: "the lab did not respond within 30 s" },
+  errors: {
+    disconnected: "not connected to the lab",
+    timeout: "the lab did not respond within 30 s",
+    unreadableFile:
+      "the browser cannot read it. For a data directory, choose its member/snap/db or a tar archive of it",
+    uploadFailed: "the upload was interrupted",
+  },
   /** The label of an animated Raft message; "" for types that are too frequent to label. */
   message(mark: MessageMark): string {
     switch (mark.type) {

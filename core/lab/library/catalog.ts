@@ -44,6 +44,11 @@ export interface CatalogOptions {
 /** A lab summary without the window-specific fields. */
 export type LabEntry = Omit<LabSummary, "shown" | "windows">;
 
+export interface TemporaryDirectory {
+  readonly path: string;
+  remove(): Promise<void>;
+}
+
 const ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
 /** Temporary directories of labs that are being created or deleted. */
 const PASSING = /^\.(?:new|gone)-/;
@@ -142,6 +147,13 @@ export class LabCatalog {
     const folder = this.draft();
     this.describe(folder, name, shape);
     return folder;
+  }
+
+  /** Creates a private directory for large temporary files. If the program is killed, `sweep` removes it. */
+  temporaryDirectory(): TemporaryDirectory {
+    const path = this.draft();
+    const unlock = lock(path);
+    return { path, remove: () => rm(path, { recursive: true, force: true, maxRetries: 3 }).finally(unlock) };
   }
 
   /**

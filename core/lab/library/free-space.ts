@@ -1,11 +1,11 @@
-/** Checks that a saved lab fits on the disk before anything is unpacked. */
+/** Checks that a saved lab or a backup fits on the disk before anything is written. */
 import { statfs } from "node:fs/promises";
 
 /** Left free for the lab's members and for other programs. */
 const RESERVE_BYTES = 64 * 1024 ** 2;
 
 /** @param sizes of the files and directories that are to be created in `folder` @returns "" if they fit */
-export async function spaceProblem(folder: string, sizes: readonly number[]): Promise<string> {
+export async function spaceProblem(folder: string, sizes: readonly number[], subject = "the lab"): Promise<string> {
   // some network and virtual file systems report no numbers: there a failed write reports the problem
   const disk = await statfs(folder).catch(() => undefined);
   if (disk === undefined || disk.blocks === 0) return "";
@@ -13,7 +13,7 @@ export async function spaceProblem(folder: string, sizes: readonly number[]): Pr
   const free = disk.bavail * disk.bsize;
   return needed <= free
     ? ""
-    : `not enough disk space: the lab needs ${mebibytes(needed)} MiB, and ${mebibytes(free)} MiB are free`;
+    : `not enough disk space: ${subject} needs ${mebibytes(needed)} MiB, and ${mebibytes(free)} MiB are free`;
 }
 
 const mebibytes = (bytes: number): number => Math.round(bytes / 1024 ** 2);

@@ -43,7 +43,10 @@ beforeEach(async () => {
       etcdProgram: "/nowhere/etcd",
       programs: {},
     });
-  desk = await LabManager.begin({ catalogue, open }, join(base, "lab"));
+  desk = await LabManager.begin(
+    { catalogue, open, dist: join(import.meta.dirname, "../../../dist") },
+    join(base, "lab"),
+  );
   desk.first.start();
 });
 afterEach(async () => {

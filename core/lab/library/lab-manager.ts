@@ -3,7 +3,9 @@
  * leaves a lab, the user chooses whether it keeps running. No lab outlives the process.
  */
 import { CommandError, type MultiLabBackend, type WindowBackend } from "../../contract/backend.ts";
+import { isBackupCommand } from "../../contract/backup-commands.ts";
 import { isTemporaryLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../../contract/labs.ts";
+import { BackupService } from "../backups/backup-service.ts";
 import type { Lab } from "../lab.ts";
 import type { DrillCommands } from "../../contract/drills.ts";
 import { DOCUMENT_EXTENSION } from "./archive.ts";
@@ -20,6 +22,8 @@ export interface LabManagerOptions {
   readonly catalogue: LabCatalog;
   /** opens the lab in that directory without starting it @throws LabDirectoryError */
   readonly open: (folder: string, id: string) => Promise<Lab>;
+  /** the built dist directory, with the programs that read and restore backups */
+  readonly dist: string;
   /** called on the first drill command; absent if drills are not available */
   readonly drills?: DrillBackendFactory;
 }
@@ -32,6 +36,7 @@ type Args<K extends keyof LabsCommands> = LabsCommands[K]["args"];
 type Reply<K extends keyof LabsCommands> = LabsCommands[K]["reply"];
 
 export class LabManager implements MultiLabBackend {
+  readonly backups: BackupService;
   private readonly running = new Map<string, Lab>();
   private readonly windows = new Set<LabWindow>();
   /** the library lab that each window showed before a drill or a tour */
@@ -48,6 +53,7 @@ export class LabManager implements MultiLabBackend {
     private home: string,
   ) {
     this.imports = new Imports(options.catalogue);
+    this.backups = new BackupService(options.catalogue, options.dist);
     this.tour = new TourLab({ ...options, vacate: (id) => this.vacate(id) });
   }
 
@@ -115,7 +121,7 @@ export class LabManager implements MultiLabBackend {
 
   async close(): Promise<void> {
     this.closed = true;
-    await this.imports.cancel();
+    await Promise.all([this.imports.cancel(), this.backups.close()]);
     await (await this.drills)?.close();
     await Promise.allSettled(this.queues.values());
     await Promise.all([this.tour.end(), ...[...this.running.values()].map((lab) => lab.close())]);
@@ -124,6 +130,7 @@ export class LabManager implements MultiLabBackend {
   private async execute(window: LabWindow, name: ManagerCommand, args: unknown): Promise<unknown> {
     const { catalogue } = this.options;
     if (isOfDrills(name)) return (await this.drillsHost()).execute(name, args);
+    if (isBackupCommand(name)) return this.backups.execute(name, args);
     switch (name) {
       case "labs.list":
         return this.list(window);

@@ -32,12 +32,17 @@ export function originAllowed(header: string | undefined, port: number, absentAl
 export function tokenGiven(headers: IncomingHttpHeaders, token: string): boolean {
   const offered = (headers["sec-websocket-protocol"] ?? "").split(",").map((one) => one.trim());
   if (!offered.includes(SUBPROTOCOL)) return false;
-  const wanted = Buffer.from(token);
-  return offered.some((one) => {
-    if (!one.startsWith(TOKEN_PREFIX)) return false;
-    const given = Buffer.from(one.slice(TOKEN_PREFIX.length));
-    return given.length === wanted.length && timingSafeEqual(given, wanted);
-  });
+  return offered.some((one) => isSame(one, TOKEN_PREFIX + token));
+}
+
+/** The token of an upload, which is a plain HTTP request. */
+export function bearerTokenGiven(headers: IncomingHttpHeaders, token: string): boolean {
+  return isSame(headers.authorization ?? "", `Bearer ${token}`);
+}
+
+function isSame(text: string, secret: string): boolean {
+  const [given, wanted] = [Buffer.from(text), Buffer.from(secret)];
+  return given.length === wanted.length && timingSafeEqual(given, wanted);
 }
 
 /**

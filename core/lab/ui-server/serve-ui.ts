@@ -10,13 +10,24 @@ import type { Duplex } from "node:stream";
 import { WebSocketServer } from "ws";
 import { UI_FRAME_BYTES_MAX } from "../../contract/check.ts";
 import type { LabBackend, MultiLabBackend } from "../../contract/backend.ts";
-import { hostAllowed, newToken, originAllowed, safeHeaders, SUBPROTOCOL, tokenGiven } from "./guard.ts";
+import { answerUpload, type BackupUploads, isUpload } from "./backup-upload.ts";
+import {
+  bearerTokenGiven,
+  hostAllowed,
+  newToken,
+  originAllowed,
+  safeHeaders,
+  SUBPROTOCOL,
+  tokenGiven,
+} from "./guard.ts";
 import { SocketWindow } from "./socket-window.ts";
 import { responseBody, StaticFiles } from "./static-files.ts";
 import type { UiSettingsFile } from "./ui-settings.ts";
 
 export interface ServeUiOptions {
   readonly host: LabBackend | MultiLabBackend;
+  /** receives uploaded backups; absent: uploads are refused */
+  readonly backups?: BackupUploads;
   /** the built UI: dist/window */
   readonly folder: string;
   /** 0 picks a free port */
@@ -61,7 +72,15 @@ export async function serveUi(options: ServeUiOptions): Promise<UiServer> {
     if (!hostAllowed(request.headers.host, port)) return refuse(421, "This server accepts only loopback host names.");
     if (!originAllowed(request.headers.origin, port, true))
       return refuse(403, "This server accepts only requests from its own origin.");
+    if (options.backups !== undefined && isUpload(request)) {
+      if (!originAllowed(request.headers.origin, port, false) || !bearerTokenGiven(request.headers, token))
+        return refuse(403, "An upload needs the origin and the token of this server's page.");
+      return void answerUpload(options.backups, request, response, headers);
+    }
     if (request.method !== "GET" && request.method !== "HEAD") return refuse(405, "Only GET and HEAD are allowed.");
+    // The server has no request timeout, so a body could keep the connection open forever.
+    if (request.headers["transfer-encoding"] !== undefined || Number(request.headers["content-length"] ?? 0) > 0)
+      return refuse(400, "This request must not have a body.");
     const file = files.find(request.url ?? "");
     if (file === undefined) return refuse(404, "No such file.");
     const body = responseBody(file, nonce, options.settings?.text);
@@ -74,7 +93,8 @@ export async function serveUi(options: ServeUiOptions): Promise<UiServer> {
     response.end(request.method === "HEAD" ? undefined : body);
   }
 
-  const server = createServer({ maxHeaderSize: 16 * 1024, requestTimeout: 10_000, headersTimeout: 10_000 }, answer);
+  // No request timeout: a large upload takes minutes. It has an idle timeout instead.
+  const server = createServer({ maxHeaderSize: 16 * 1024, requestTimeout: 0, headersTimeout: 10_000 }, answer);
   const sockets = new WebSocketServer({
     noServer: true,
     maxPayload: UI_FRAME_BYTES_MAX,

@@ -3,7 +3,8 @@
   import { untrack } from "svelte";
   import type { ObjectDetail, KubeRequest } from "../../../core/contract/kubernetes.ts";
   import { isDoneWrite } from "../../../core/contract/kube-commands.ts";
-  import { bytesOf, hexDump, printableKey } from "../../derive/bytes.ts";
+  import { hexDump } from "../../../core/contract/hex-dump.ts";
+  import { bytesOf, printableKey } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";

@@ -3,7 +3,8 @@
   import { untrack } from "svelte";
   import type { Damage } from "../../../core/contract/damage.ts";
   import type { PageRow, PageView } from "../../../core/contract/data-dir.ts";
-  import { bytesOf, hexDump } from "../../derive/bytes.ts";
+  import { hexDump } from "../../../core/contract/hex-dump.ts";
+  import { bytesOf } from "../../derive/bytes.ts";
   import { count } from "../../derive/format.ts";
   import DamageNote from "../../parts/DamageNote.svelte";
   import Empty from "../../parts/Empty.svelte";

@@ -1,0 +1,199 @@
+/**
+ * The backups that are open in the app, for all windows and labs. One child process reads them, and runs only while one
+ * is open. Nothing here reaches a lab's state, log or recording.
+ */
+import { randomBytes } from "node:crypto";
+import { createWriteStream } from "node:fs";
+import { utimes } from "node:fs/promises";
+import { basename, join } from "node:path";
+import type { Readable } from "node:stream";
+import { pipeline } from "node:stream/promises";
+import { CommandError } from "../../contract/backend.ts";
+import type { BackupCommands } from "../../contract/backup-commands.ts";
+import type { LabCatalog } from "../library/catalog.ts";
+import { spaceProblem } from "../library/free-space.ts";
+import { type Action, BackupSession } from "./backup-session.ts";
+import { ReaderProcess } from "./reader-process.ts";
+
+/** Each has the index of its keys in memory, and may have a copy on disk. */
+export const OPEN_BACKUPS_MAX = 8;
+const UPLOAD_GIB_MAX = 32;
+const WRITE_BUFFER_BYTES = 4 * 1024 * 1024;
+
+export interface Upload {
+  /** only for display */
+  readonly name: string;
+  readonly bytes: number;
+  /** of the user's file, in ms since 1970; `check` reports its age */
+  readonly modifiedAt: number;
+  /** fails if it ends before `bytes` */
+  readonly content: Readable;
+}
+
+type Args<K extends keyof BackupCommands> = BackupCommands[K]["args"];
+
+export class BackupService {
+  private readonly sessions = new Map<string, BackupSession>();
+  /** removals and reader exits in progress, which `close` waits for */
+  private readonly cleanups = new Set<Promise<void>>();
+  private reader: ReaderProcess | undefined;
+  private closed = false;
+
+  /** @param dist the built dist directory */
+  constructor(
+    private readonly catalogue: LabCatalog,
+    private readonly dist: string,
+  ) {}
+
+  /** Begins to open a file or a data directory. @returns its ID @throws CommandError */
+  openInPlace(path: string): string {
+    const session = this.add(basename(path));
+    this.open(session, path);
+    return session.id;
+  }
+
+  /** @throws CommandError if an upload of this size would be refused */
+  async checkUpload(bytes: number): Promise<void> {
+    this.checkCapacity();
+    const problem =
+      bytes > UPLOAD_GIB_MAX * 1024 ** 3
+        ? `the file is larger than the limit of ${UPLOAD_GIB_MAX} GiB`
+        : await spaceProblem(this.catalogue.folder, [bytes], "a temporary copy");
+    if (problem !== "") throw new CommandError("too-large", problem);
+  }
+
+  /** Writes a private temporary copy, and begins to open it. @returns its ID @throws CommandError, or a system error */
+  async upload({ name, bytes, modifiedAt, content }: Upload): Promise<string> {
+    await this.checkUpload(bytes);
+    const session = this.add(name);
+    const path = join(session.directory.path, "upload");
+    try {
+      await BackupSession.run([session], async ({ signal }) => {
+        const file = createWriteStream(path, { flags: "wx", mode: 0o600, highWaterMark: WRITE_BUFFER_BYTES });
+        await pipeline(content, file, { signal });
+        const modified = new Date(modifiedAt);
+        if (modified.getTime() > 0) await utimes(path, modified, modified);
+        signal.throwIfAborted();
+      });
+    } catch (error) {
+      await this.remove(session);
+      throw error;
+    }
+    this.open(session, path);
+    return session.id;
+  }
+
+  /** @throws CommandError */
+  async execute(name: keyof BackupCommands, args: unknown): Promise<unknown> {
+    const { id } = args as { id: string };
+    switch (name) {
+      case "backups.list":
+        return { backups: [...this.sessions.values()].flatMap(({ view }) => view ?? []) };
+      case "backups.close":
+        // Another window may have closed it already.
+        return this.sessions.has(id) ? this.remove(this.find(id)) : null;
+      case "backups.cancel":
+        return this.find(id).cancel();
+      case "backups.unlock":
+        return this.unlock(args as Args<typeof name>);
+      case "backups.diff":
+      case "backups.diffObject": {
+        const pair = args as Args<typeof name>;
+        return this.run([pair.old, pair.new], (task) => this.reader!.call(name, pair, task));
+      }
+      case "backups.createLab":
+        throw new CommandError("unknown-command", `${name} is not available`);
+      default:
+        return this.run([id], (task) => this.reader!.call(name, args as Args<typeof name>, task));
+    }
+  }
+
+  /** Resolves when the reader has exited and all temporary files are removed. */
+  async close(): Promise<void> {
+    this.closed = true;
+    for (const session of this.sessions.values()) void this.remove(session);
+    await Promise.all(this.cleanups);
+  }
+
+  private async unlock(args: Args<"backups.unlock">): Promise<null> {
+    const session = this.find(args.id);
+    await this.run([args.id], (task) => this.reader!.call("backups.unlock", args, task));
+    session.hasEncryptionConfig ||= args.encryptionConfig !== null;
+    session.hasToken ||= args.token !== null;
+    return null;
+  }
+
+  /** Runs an action once the backups are ready. The reader is running then. */
+  private run<T>(ids: readonly string[], action: Action<T>): Promise<T> {
+    const sessions = ids.map((id) => this.find(id));
+    return BackupSession.run(sessions, async (task) => {
+      // A cancellation must not wait for the other backup of a comparison to open.
+      const canceled = new Promise((resolve) => task.signal.addEventListener("abort", resolve));
+      await Promise.race([Promise.all(sessions.map((session) => session.whenReady())), canceled]);
+      task.signal.throwIfAborted();
+      return action(task);
+    });
+  }
+
+  private find(id: string): BackupSession {
+    const session = this.sessions.get(id);
+    if (session === undefined) throw new CommandError("unknown-backup", "this backup has been closed");
+    return session;
+  }
+
+  private checkCapacity(): void {
+    if (this.closed) throw new CommandError("failed", "the app is shutting down");
+    if (this.sessions.size >= OPEN_BACKUPS_MAX)
+      throw new CommandError("too-many", `${OPEN_BACKUPS_MAX} backups are already open: close one first`);
+  }
+
+  private add(name: string): BackupSession {
+    this.checkCapacity();
+    // Random, so that a URL from an earlier run does not show another file.
+    const session = new BackupSession(randomBytes(6).toString("hex"), name, this.catalogue.temporaryDirectory());
+    this.sessions.set(session.id, session);
+    return session;
+  }
+
+  private open(session: BackupSession, path: string): void {
+    const { id, name, directory } = session;
+    const reader = (this.reader ??= this.startReader());
+    void session
+      .open((task) => reader.call("backups.open", { id, path, name, temporaryDirectory: directory.path }, task))
+      .then(() => (session.state === "failed" && this.sessions.has(id) ? this.release(session) : undefined));
+  }
+
+  private startReader(): ReaderProcess {
+    const reader = new ReaderProcess(join(this.dist, "lib", "backup-reader.mjs"));
+    void reader.exited.then(({ message }) => {
+      if (this.reader !== reader) return;
+      this.reader = undefined;
+      for (const session of this.sessions.values()) {
+        if (session.state !== "ready") continue;
+        session.fail(message);
+        void this.release(session);
+      }
+    });
+    return reader;
+  }
+
+  private remove(session: BackupSession): Promise<void> {
+    this.sessions.delete(session.id);
+    return this.release(session);
+  }
+
+  /** Ends the work on a backup that has failed or was removed, and deletes its temporary files. */
+  private release(session: BackupSession): Promise<void> {
+    const { reader } = this;
+    const isNeeded = [...this.sessions.values()].some(({ state }) => state === "opening" || state === "ready");
+    if (!isNeeded) this.reader = undefined;
+    const cleanup = (async () => {
+      await Promise.all([session.cancel(), isNeeded ? undefined : reader?.kill()]);
+      // This fails only if the reader has exited, which also closes its files.
+      await reader?.call("backups.close", { id: session.id }).catch(() => undefined);
+      await session.removeFiles();
+    })().finally(() => this.cleanups.delete(cleanup));
+    this.cleanups.add(cleanup);
+    return cleanup;
+  }
+}
