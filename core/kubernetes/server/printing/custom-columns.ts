@@ -6,22 +6,32 @@ import { isPlainObject, type JsonMap } from "../objects/kube-object.ts";
 import { AGE, type Column } from "./columns.ts";
 import { jsonText } from "../../schema/json-text.ts";
 
+const STEP = /\.(?:\\.|[^.[\\])+|\[(?:-?\d+|\*|'[^']*'|"[^"]*"|\?\(.*?\))\]/g;
+const FILTER = /^\[\?\(\s*@(.*?)\s*(?:([=!]=)\s*(['"]?)(.*?)\3\s*)?\)\]$/;
+
 /**
- * `.spec.names[0].kind` and `.metadata.labels['a\.b/c']`: no filters, no wildcards. undefined where nothing stands
- * there
+ * The first value at a path such as `.spec.names[0].kind`, `.metadata.labels['a\.b/c']` or
+ * `.status.conditions[?(@.type=="Ready")].status`; undefined if there is none.
  */
 function find(object: unknown, path: string): unknown {
-  const steps = path.match(/\.(?:\\.|[^.[\\])+|\[(?:\d+|'[^']*'|"[^"]*")\]/g) ?? [];
-  let here = object;
-  for (const step of steps) {
-    const name = step.startsWith(".")
-      ? step.slice(1).replaceAll("\\", "")
-      : step.slice(1, -1).replace(/^['"]|['"]$/g, "");
-    if (Array.isArray(here)) here = (here as unknown[])[Number(name)];
-    else if (isPlainObject(here)) here = here[name];
-    else return undefined;
-  }
-  return here;
+  let found = [object];
+  for (const step of path.match(STEP) ?? []) found = found.flatMap((here) => follow(here, step));
+  return found[0];
+}
+
+function follow(here: unknown, step: string): unknown[] {
+  const name = step.startsWith(".")
+    ? step.slice(1).replaceAll("\\", "")
+    : step.slice(1, -1).replace(/^['"]|['"]$/g, "");
+  if (!Array.isArray(here)) return isPlainObject(here) && Object.hasOwn(here, name) ? [here[name]] : [];
+  const items = here as unknown[];
+  if (name === "*") return items;
+  const [, path, operator, , wanted] = FILTER.exec(step) ?? [];
+  if (path === undefined) return /^-?\d+$/.test(name) ? [items.at(Number(name))] : [];
+  return items.filter((item) => {
+    const value = find(item, path);
+    return value !== undefined && (operator === undefined || (String(value) === wanted) === (operator === "=="));
+  });
 }
 
 const TYPES = ["string", "integer", "date", "boolean", "number"] as const;
@@ -37,7 +47,7 @@ export function customColumns(columns: readonly JsonMap[]): readonly Column[] {
       ...(Number(column["priority"] ?? 0) > 0 ? { wide: true as const } : {}),
       cell(object, now) {
         const value = find(object, path);
-        if (value === undefined) return type === "date" ? "<unknown>" : "";
+        if (value === undefined || value === null) return "";
         if (type === "date") return age(String(value), now);
         return typeof value === "object" ? jsonText(value) : type === "string" ? String(value) : value;
       },

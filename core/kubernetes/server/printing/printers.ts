@@ -6,47 +6,23 @@ import type { KubeObject } from "../../schema/index.ts";
 import { age, humanDuration } from "../../schema/durations.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../objects/kube-object.ts";
 import { labelSelectorText, selectorOf } from "../objects/selectors.ts";
-import { AGE, type Column, NAME } from "./columns.ts";
+import {
+  AGE,
+  type Column,
+  column,
+  count,
+  maps,
+  NAME,
+  NONE,
+  pairs,
+  size,
+  text,
+  UNKNOWN,
+  wide,
+  wideText,
+} from "./columns.ts";
 import { requestState } from "../registry/signing-requests.ts";
 
-const NONE = "<none>";
-const UNKNOWN = "<unknown>";
-const column = (name: string, cell: Column["cell"]): Column => ({ name, cell });
-const wide = (name: string, cell: Column["cell"]): Column => ({ name, wide: true, cell });
-const text = (name: string, path: string, otherwise = NONE): Column =>
-  column(name, (object) => textAt(object, path) || otherwise);
-const wideText = (name: string, path: string, otherwise = NONE): Column =>
-  wide(name, (object) => textAt(object, path) || otherwise);
-/**
- * Some numbers stand in columns that are said to be text: what kubectl makes of them is the same, what a program sees
- * is not.
- */
-const count = (name: string, path: string, type: "integer" | "string" = "integer"): Column => ({
-  name,
-  type,
-  cell: (object) => numberAt(object, path, 0),
-});
-const size = (name: string, type: "integer" | "string", ...paths: readonly string[]): Column => ({
-  name,
-  type,
-  cell: (object) =>
-    paths
-      .map((path) => at(object, path))
-      .reduce<number>(
-        (sum, found) =>
-          sum + (isPlainObject(found) ? Object.keys(found).length : Array.isArray(found) ? found.length : 0),
-        0,
-      ),
-});
-
-const maps = (value: unknown, path: string): readonly JsonMap[] => listAt(value, path).filter(isPlainObject);
-const pairs = (value: unknown): string =>
-  isPlainObject(value) && Object.keys(value).length > 0
-    ? Object.entries(value)
-        .map(([key, one]) => `${key}=${String(one)}`)
-        .sort()
-        .join(",")
-    : NONE;
 const selector = (object: KubeObject, path: string): string => {
   const found = selectorOf(at(object, path));
   return found === undefined || found.length === 0
@@ -97,6 +73,13 @@ const storageClass = column(
   (object) =>
     object.metadata.annotations?.["volume.beta.kubernetes.io/storage-class"] ?? textAt(object, "spec.storageClassName"),
 );
+
+function storageClassName({ metadata: { name = "", annotations } }: KubeObject): string {
+  const isDefault = ["storageclass", "storageclass.beta"].some(
+    (prefix) => annotations?.[`${prefix}.kubernetes.io/is-default-class`] === "true",
+  );
+  return isDefault ? `${name} (default)` : name;
+}
 
 /** What a pod's containers say about it; the phase where they say nothing. */
 function podStatus(pod: KubeObject): string {
@@ -392,6 +375,17 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     images,
     wide("Selector", (one) => pairs(at(one, "spec.selector"))),
   ],
+  podtemplates: [
+    NAME,
+    ...["name", "image"].map((field) =>
+      column(field === "name" ? "Containers" : "Images", (template) =>
+        maps(template, "template.spec.containers")
+          .map((one) => textAt(one, field))
+          .join(","),
+      ),
+    ),
+    column("Pod Labels", (template) => pairs(at(template, "template.metadata.labels"))),
+  ],
   "statefulsets.apps": [NAME, ready("status.readyReplicas", "spec.replicas"), AGE, containers, images],
   "daemonsets.apps": [
     NAME,
@@ -580,7 +574,7 @@ export const PRINTERS: Readonly<Record<string, readonly Column[]>> = {
     ],
   ],
   "storageclasses.storage.k8s.io": [
-    NAME,
+    { ...NAME, cell: storageClassName },
     text("Provisioner", "provisioner", ""),
     text("ReclaimPolicy", "reclaimPolicy", ""),
     text("VolumeBindingMode", "volumeBindingMode", ""),

@@ -2,9 +2,10 @@
  * Objects as a Table (meta.k8s.io/v1): what `kubectl get` prints (kubernetes pkg/printers/internalversion/printers.go).
  */
 import type { KubeObject } from "../../schema/index.ts";
-import type { JsonMap } from "../objects/kube-object.ts";
+import { type JsonMap, numberAt } from "../objects/kube-object.ts";
 import { type Column, NAME } from "./columns.ts";
 import { customColumns } from "./custom-columns.ts";
+import { OTHER_PRINTERS } from "./other-printers.ts";
 import { PRINTERS } from "./printers.ts";
 import { isEvent, type ServedType, typeName } from "../served-type.ts";
 
@@ -13,10 +14,11 @@ export interface TableForm {
   readonly include: "None" | "Metadata" | "Object";
 }
 
-function columnsOf(type: ServedType): readonly Column[] {
+export function columnsOf(type: ServedType): readonly Column[] {
   if (type.custom) return [NAME, ...customColumns(type.columns ?? [])];
   return (
-    PRINTERS[isEvent(type) ? "events" : typeName(type)] ?? [
+    PRINTERS[isEvent(type) ? "events" : typeName(type)] ??
+    OTHER_PRINTERS[typeName(type)] ?? [
       NAME,
       { name: "Created At", type: "date", cell: ({ metadata }) => metadata.creationTimestamp ?? "" },
     ]
@@ -42,16 +44,21 @@ export function tableOf(
       description: "",
       priority: wide === true ? 1 : 0,
     })),
-    rows: objects.map((object) => ({
-      cells: columns.map((column) => column.cell(type.form?.toStored(object) ?? object, now)),
-      ...(form.include === "None"
-        ? { object: null }
-        : {
-            object:
-              form.include === "Object"
-                ? object
-                : { kind: "PartialObjectMetadata", apiVersion: form.apiVersion, metadata: object.metadata },
-          }),
-    })),
+    rows: objects.map((object) => {
+      const stored = type.form?.toStored(object) ?? object;
+      const cells = columns.map((column) => column.cell(stored, now));
+      return tableRow(cells, object, form);
+    }),
   };
+}
+
+export function tableRow(cells: readonly unknown[], object: KubeObject, { apiVersion, include }: TableForm): JsonMap {
+  if (include === "Metadata")
+    return { cells, object: { kind: "PartialObjectMetadata", apiVersion, metadata: object.metadata } };
+  return { cells, object: include === "Object" ? object : null };
+}
+
+/** Rows are in key order, except that FlowSchemas are listed in the order in which they are matched. */
+export function rowRank(object: KubeObject): number {
+  return object.kind === "FlowSchema" ? numberAt(object, "spec.matchingPrecedence") : 0;
 }
