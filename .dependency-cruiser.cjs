@@ -257,7 +257,19 @@ const may = {
     "base/proto",
   ],
   api: ["lab", "hosts", "cli", "base/platform"],
-  cli: ["backup", "kubernetes/schema", "drills", "lab", "hosts", "contract", "userland", "programs", "base/platform", "base/probe"],
+  cli: [
+    "backup",
+    "kubernetes/schema",
+    "drills",
+    "lab",
+    "hosts",
+    "contract",
+    "userland",
+    "programs",
+    "programs/kubectl",
+    "base/platform",
+    "base/probe",
+  ],
 };
 const tests = "\\.test\\.ts$|/testing/";
 

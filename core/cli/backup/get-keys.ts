@@ -1,0 +1,50 @@
+/** `quorum-lab backup get` with key prefixes. */
+import type { Backup } from "../../backup/backup.ts";
+import { formatBytes, plural } from "../../backup/format.ts";
+import { keyDocument, keysWithPrefix } from "../../backup/get/keys.ts";
+import type { ReadProblems } from "../../backup/get/read-problems.ts";
+import { checkpoint } from "../../backup/task.ts";
+import { UsageError } from "../arguments.ts";
+import { plainLine } from "../plain-line.ts";
+import type { BackupCall } from "./command.ts";
+import type { GetOptions, GetResult } from "./get-options.ts";
+import { DELETION_HEADER, ListOutput, TableOutput } from "./get-output.ts";
+
+const HEADER = ["KEY", "CREATE-REVISION", "MOD-REVISION", "VERSION", "SIZE"];
+
+export async function getKeys(
+  call: BackupCall,
+  backup: Backup,
+  prefixes: readonly string[],
+  { format, scope, labels, fields, headers }: GetOptions,
+  problems: ReadProblems,
+): Promise<GetResult> {
+  const isPlain = backup.summary.prefixes.length === 0;
+  if (labels !== "" || fields !== "" || call.text("namespace") !== undefined)
+    throw new UsageError(
+      `${isPlain ? "the backup has no Kubernetes objects, and " : ""}a key prefix takes no namespace or selector`,
+    );
+  const entries = await keysWithPrefix(backup, prefixes, scope, call.task);
+  const list = format === "json" || format === "yaml" ? new ListOutput(call, format) : undefined;
+  const table = new TableOutput(headers ? [...HEADER, ...(scope.deleted ? [DELETION_HEADER] : [])] : undefined);
+  for (const [index, entry] of entries.entries()) {
+    await checkpoint(call.task, "decoding", index, entries.length);
+    const { key, createRevision, revision, version, valueBytes } = entry.record;
+    const deletion = scope.deleted ? [entry.deletedAt] : [];
+    if (list !== undefined) await list.add(keyDocument(backup, entry, problems));
+    else if (format === "name") await call.print(`${plainLine(key)}\n`);
+    else table.add([key, createRevision, revision, version, formatBytes(valueBytes), ...deletion]);
+  }
+  if (list !== undefined) await list.end();
+  else if (format !== "name" && entries.length > 0) await table.print(call);
+  if (entries.length === 0) {
+    call.note(
+      `No ${scope.deleted ? "deleted " : ""}keys begin with ${prefixes.map((one) => `"${one}"`).join(" or ")}.`,
+    );
+    const deleted = await keysWithPrefix(backup, prefixes, { ...scope, deleted: true }, call.task);
+    if (deleted.length > 0)
+      call.note(`The backup has ${plural(deleted.length, "deleted key")} with that prefix: add --deleted.`);
+    else if (isPlain) call.note('The backup has no Kubernetes objects, so TYPE is a key prefix. "" lists all keys.');
+  }
+  return { found: entries.length, complete: true };
+}

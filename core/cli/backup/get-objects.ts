@@ -1,0 +1,160 @@
+/** `quorum-lab backup get` with Kubernetes types. */
+import { BackupError } from "../../backup/backup-error.ts";
+import type { Backup } from "../../backup/backup.ts";
+import { isEncrypted } from "../../backup/database/read-record.ts";
+import { RowPrinter } from "../../backup/get/cells.ts";
+import { entriesOf, hintsForEmpty, type Scope } from "../../backup/get/elsewhere.ts";
+import type { ReadProblems } from "../../backup/get/read-problems.ts";
+import { ObjectSelector, parseSelectors, type Selected } from "../../backup/get/select.ts";
+import { type BackupType, qualifiedName } from "../../backup/get/served-type.ts";
+import { resolveTargets, type Target, targetWords } from "../../backup/get/targets.ts";
+import type { ObjectEntry } from "../../backup/objects/object-store.ts";
+import { checkpoint } from "../../backup/task.ts";
+import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
+import { UsageError } from "../arguments.ts";
+import { plainLine } from "../plain-line.ts";
+import type { BackupCall } from "./command.ts";
+import type { GetOptions, GetResult } from "./get-options.ts";
+import { DELETION_HEADER, ListOutput, TableOutput } from "./get-output.ts";
+
+/** The objects of one type that were asked for. */
+interface Section {
+  readonly type: BackupType;
+  readonly selector: ObjectSelector;
+  readonly entries: ObjectEntry[];
+}
+
+export async function getObjects(
+  call: BackupCall,
+  { objects }: Backup,
+  args: readonly string[],
+  options: GetOptions,
+  problems: ReadProblems,
+): Promise<GetResult> {
+  const { format, scope, labels, fields } = options;
+  const words = targetWords(args);
+  if (typeof words === "string") throw new UsageError(words);
+  const byName = words[0]!.name !== undefined;
+  if (byName && labels + fields !== "") throw new UsageError("a NAME cannot be combined with a selector");
+  const targets = resolveTargets(objects, words);
+
+  const sections: Section[] = [];
+  const missing: string[] = [];
+  for (const target of targets) {
+    const { type } = target;
+    const entries = entriesOf(objects, target, scope);
+    const last = sections.at(-1);
+    if (byName && entries.length === 0)
+      missing.push([notFound(target, scope), ...hintsForEmpty(objects, [target], scope)].join(" "));
+    else if (last?.type.resource === type.resource && last.type.version === type.version) last.entries.push(...entries);
+    else {
+      const selector = new ObjectSelector(objects, type, parseSelectors(type, labels, fields), problems);
+      sections.push({ type, selector, entries });
+    }
+  }
+  if (targets.length === 1 && missing.length === 1) throw new BackupError("not-found", missing[0]!);
+
+  const isDocument = format === "json" || format === "yaml";
+  const isOne = byName && targets.length === 1 && (scope.namespace !== undefined || !targets[0]!.type.namespaced);
+  const severalTypes = new Set(targets.map(({ type }) => type.resource)).size > 1;
+  let found: number;
+  if (isDocument) found = await printDocuments(call, sections, format === "yaml" && isOne ? "object" : format);
+  else if (format === "name") found = await printNames(call, sections);
+  else found = await printTables(call, sections, options, severalTypes);
+
+  for (const sentence of missing) call.note(`quorum-lab: ${sentence}`);
+  if (found === 0 && !byName && problems.unreadable === 0) {
+    const inNamespace = scope.namespace !== undefined && targets.some(({ type }) => type.namespaced);
+    call.note(
+      `No ${scope.deleted ? "deleted " : ""}resources found${inNamespace ? ` in ${scope.namespace} namespace` : ""}.`,
+    );
+    for (const hint of hintsForEmpty(objects, targets, scope)) call.note(hint);
+  }
+  return { found, complete: missing.length === 0 && !(isDocument && problems.unreadable > 0) };
+}
+
+function notFound({ type, name }: Target, { namespace, revision, deleted }: Scope): string {
+  const where = type.namespaced && namespace !== undefined ? ` in ${namespace} namespace` : "";
+  const when = revision === undefined ? "" : ` at revision ${revision}`;
+  return `${type.resource.name} "${name}" not found${deleted ? " among the deleted objects" : ""}${where}${when}.`;
+}
+
+async function* selectedIn(call: BackupCall, { selector, entries }: Section): AsyncGenerator<Selected> {
+  for (const [index, entry] of entries.entries()) {
+    await checkpoint(call.task, "decoding", index, entries.length);
+    const selected = selector.select(entry);
+    if (selected !== undefined) yield selected;
+  }
+}
+
+/** @param format "object": YAML without a List @returns the number of objects printed, as do the next two */
+async function printDocuments(
+  call: BackupCall,
+  sections: readonly Section[],
+  format: "json" | "yaml" | "object",
+): Promise<number> {
+  const list = format === "object" ? undefined : new ListOutput(call, format);
+  let count = 0;
+  for (const section of sections) {
+    for await (const { object, unreadable } of selectedIn(call, section)) {
+      if (unreadable !== undefined) continue;
+      if (!call.flag("show-managed-fields")) delete object.metadata.managedFields;
+      await (list?.add(object) ?? call.print(yamlText(object)));
+      count++;
+    }
+  }
+  await list?.end();
+  return count;
+}
+
+async function printNames(call: BackupCall, sections: readonly Section[]): Promise<number> {
+  let count = 0;
+  for (const { type, selector, entries } of sections) {
+    for (const [index, entry] of entries.entries()) {
+      await checkpoint(call.task, "decoding", index, entries.length);
+      // The key has the name. A value is read only for a selector, or if its first bytes suggest a problem.
+      const needsValue = !selector.byKeyOnly || isEncrypted(entry.record) || entry.record.encoding === "other";
+      if (needsValue ? selector.select(entry) === undefined : !selector.matchesKey(entry)) continue;
+      await call.print(`${plainLine(qualifiedName(type, entry.name))}\n`);
+      count++;
+    }
+  }
+  return count;
+}
+
+/** @param withKind whether names are prefixed with their kind */
+async function printTables(
+  call: BackupCall,
+  sections: readonly Section[],
+  { format, scope, headers }: GetOptions,
+  withKind: boolean,
+): Promise<number> {
+  const now = Date.now();
+  let count = 0;
+  for (const section of sections) {
+    const { type } = section;
+    const printer = new RowPrinter(type, now, format === "wide");
+    const { nameAt } = printer;
+    const row = (namespace: string, cells: readonly unknown[], deletion: unknown, labels: () => string): unknown[] => [
+      ...(type.namespaced && scope.namespace === undefined ? [namespace] : []),
+      ...cells,
+      ...(scope.deleted ? [deletion] : []),
+      ...(call.flag("show-labels") ? [labels()] : []),
+    ];
+    const names = printer.columns.map(({ name }) => name.toUpperCase());
+    const table = new TableOutput(headers ? row("NAMESPACE", names, DELETION_HEADER, () => "LABELS") : undefined);
+    const before = count;
+    for await (const selected of selectedIn(call, section)) {
+      const { entry } = selected;
+      const cells = printer.cells(selected);
+      if (withKind && nameAt >= 0) cells[nameAt] = qualifiedName(type, String(cells[nameAt]));
+      const cellsOfRow = row(entry.namespace, cells, entry.deletedAt, () => printer.labels(selected));
+      table.add(cellsOfRow, printer.rank(selected));
+      count++;
+    }
+    if (count === before) continue;
+    if (before > 0 && headers) await call.print("\n");
+    await table.print(call);
+  }
+  return count;
+}

@@ -1,0 +1,44 @@
+/** The options and the result of `quorum-lab backup get`. */
+import type { Scope } from "../../backup/get/elsewhere.ts";
+import { UsageError } from "../arguments.ts";
+import type { BackupCall } from "./command.ts";
+
+const FORMATS = ["yaml", "json", "name", "wide"] as const;
+
+export interface GetOptions {
+  readonly format: (typeof FORMATS)[number] | "table";
+  readonly scope: Scope;
+  readonly labels: string;
+  readonly fields: string;
+  readonly headers: boolean;
+}
+
+export interface GetResult {
+  /** the number of objects or keys that were printed */
+  readonly found: number;
+  /** false: something that was asked for is missing from the output */
+  readonly complete: boolean;
+}
+
+/** As in kubectl, `-o=yaml` is `-o yaml`. Node's parser keeps the equals sign of a short option. */
+const shortOption = (call: BackupCall, name: string): string | undefined => call.text(name)?.replace(/^=/, "");
+
+/** @throws UsageError */
+export function getOptions(call: BackupCall): GetOptions {
+  const output = shortOption(call, "output") ?? (call.json ? "json" : undefined);
+  const format = output === undefined ? "table" : FORMATS.find((one) => one === output);
+  if (format === undefined)
+    throw new UsageError(`-o takes ${FORMATS.join(", ")}. For other formats, use kubectl with quorum-lab backup serve`);
+  if (call.json && format !== "json") throw new UsageError(`--json cannot be combined with -o ${format}`);
+  return {
+    format,
+    scope: {
+      namespace: call.flag("all-namespaces") ? undefined : shortOption(call, "namespace") || "default",
+      revision: call.count("revision"),
+      deleted: call.flag("deleted"),
+    },
+    labels: shortOption(call, "selector") ?? "",
+    fields: call.text("field-selector") ?? "",
+    headers: !call.flag("no-headers"),
+  };
+}

@@ -1,0 +1,82 @@
+/** Prints tables and Lists as kubectl does, without holding the objects in memory. */
+import { goJson } from "../../kubernetes/schema/go-text.ts";
+import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
+import { sorted } from "../../programs/kubectl/objects/json.ts";
+import { tableText } from "../../programs/kubectl/output/tabwriter.ts";
+import { plainLine } from "../plain-line.ts";
+import type { BackupCall } from "./command.ts";
+
+export const DELETION_HEADER = "DELETION-REVISION";
+
+/** kubectl's default --chunk-size */
+const PAGE_ROWS = 500;
+const INDENT = "    ";
+const EMPTY_LIST = { apiVersion: "v1", items: [], kind: "List", metadata: { resourceVersion: "" } };
+/** The text before and after the items of a List. */
+const FRAMES = {
+  yaml: yamlText(EMPTY_LIST).split(" []\n") as [string, string],
+  json: json(EMPTY_LIST).split("[]") as [string, string],
+};
+
+/** Column widths depend on every row, so the rows are kept until the end, as one string for each page. */
+export class TableOutput {
+  private readonly widths: number[] = [];
+  private readonly pages: string[] = [];
+  private page: { readonly cells: readonly string[]; readonly rank: number }[] = [];
+
+  constructor(header: readonly unknown[] | undefined) {
+    if (header !== undefined) this.add(header, -Infinity);
+  }
+
+  /** @param rank orders the rows of a page */
+  add(cells: readonly unknown[], rank = 0): void {
+    const text = (cell: unknown): string => plainLine(String(cell).replace(/[\f\n\r].*/s, "..."));
+    if (this.page.push({ cells: cells.map(text), rank }) >= PAGE_ROWS) this.endPage();
+  }
+
+  async print(call: BackupCall): Promise<void> {
+    this.endPage();
+    for (const page of this.pages) {
+      const rows = page.split("\n").map((row) => row.split("\t"));
+      await call.print(tableText(rows, this.widths));
+    }
+  }
+
+  private endPage(): void {
+    if (this.page.length === 0) return;
+    const rows = this.page.sort((a, b) => a.rank - b.rank).map(({ cells }) => cells);
+    // This widens the columns.
+    tableText(rows, this.widths);
+    this.pages.push(rows.map((cells) => cells.join("\t")).join("\n"));
+    this.page = [];
+  }
+}
+
+/** A `List` in JSON or YAML, printed an item at a time. */
+export class ListOutput {
+  private count = 0;
+
+  constructor(
+    private readonly call: BackupCall,
+    private readonly format: "json" | "yaml",
+  ) {}
+
+  add(item: object): Promise<void> {
+    const [start] = FRAMES[this.format];
+    const isFirst = this.count++ === 0;
+    if (this.format === "yaml") return this.call.print(`${isFirst ? `${start}\n` : ""}${yamlText([item])}`);
+    const text = `\n${json(item)}`.replaceAll("\n", `\n${INDENT}${INDENT}`);
+    return this.call.print(`${isFirst ? `${start}[` : ","}${text}`);
+  }
+
+  end(): Promise<void> {
+    const [start, end] = FRAMES[this.format];
+    if (this.format === "yaml") return this.call.print(this.count === 0 ? `${start} []\n${end}` : end);
+    return this.call.print(`${this.count === 0 ? `${start}[` : `\n${INDENT}`}]${end}\n`);
+  }
+}
+
+/** JSON allows the C1 control characters unescaped, but terminals act on them. */
+function json(value: object): string {
+  return goJson(sorted(value), INDENT).replace(/[\u007f-\u009f]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`);
+}
