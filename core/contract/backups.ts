@@ -132,6 +132,8 @@ export interface ExtractReport {
   readonly yaml: string;
   readonly objects: readonly (BackupObjectName & { readonly revision: number })[];
   readonly leftOut: readonly (BackupObjectName & { readonly reason: string })[];
+  /** how many of `leftOut` belong in `yaml`, but cannot be decrypted or decoded */
+  readonly unreadable: number;
   /** what the user should know before applying it, a sentence each */
   readonly notes: readonly string[];
 }
@@ -151,6 +153,8 @@ export interface DiffReport {
   readonly unchanged: number;
   /** sorted by resource, namespace and name */
   readonly changes: readonly BackupChange[];
+  /** stored differently, but it is not known whether they differ; they are in none of the counts, and a note says so */
+  readonly notCompared: readonly (BackupObjectName & { readonly reason: string })[];
   /** leases and events, which change all the time */
   readonly summarized: readonly {
     readonly resource: string;
