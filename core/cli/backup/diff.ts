@@ -1,9 +1,108 @@
 /** `quorum-lab backup diff`. */
-import type { BackupCommand } from "./command.ts";
+import { diffBackups, diffObject } from "../../backup/diff/index.ts";
+import { formatCount, nameOf, plural } from "../../backup/format.ts";
+import { checkpoint } from "../../backup/task.ts";
+import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
+import { UsageError } from "../arguments.ts";
+import { plainLine } from "../plain-line.ts";
+import type { BackupCall, BackupCommand } from "./command.ts";
+import { table } from "./table.ts";
 
 export const diff: BackupCommand = {
-  synopsis: "diff",
-  help: "",
-  options: {},
-  run: () => Promise.reject(new Error("not implemented yet")),
+  synopsis: "diff OLD NEW [-n NAMESPACE] [--summary]",
+  help: `Show what a restore of OLD would lose: the objects that were added, removed and changed between the two backups,
+with a YAML diff of the changed ones. Leases and events are only counted, and the values of Secrets are masked.
+Exits with 0 whether or not they differ.
+  -n, --namespace NAMESPACE   compare only this namespace
+  --summary                   list the objects without their diffs`,
+  options: { namespace: { type: "string", short: "n" }, summary: { type: "boolean" } },
+  async run(call) {
+    const [oldFile, newFile, ...rest] = call.positionals;
+    if (oldFile === undefined || newFile === undefined || rest.length > 0)
+      throw new UsageError("diff takes two files, OLD and NEW");
+    const namespace = call.text("namespace");
+    if (namespace === "") throw new UsageError("--namespace must not be empty");
+    const old = await call.open(oldFile);
+    const next = await call.open(newFile);
+    const report = await diffBackups(old, next, { ...call.task, namespace });
+    const diffOf = call.flag("summary") ? undefined : ({ key }: BackupChange): string => diffObject(old, next, key);
+    if (call.json) await printJson(call, report, diffOf);
+    else await printText(call, report, namespace, diffOf);
+    return 0;
+  },
 };
+
+type DiffOf = ((change: BackupChange) => string) | undefined;
+
+/** One change at a time, because all diffs together can be as large as the backups. */
+async function printJson(call: BackupCall, { changes, ...rest }: DiffReport, diffOf: DiffOf): Promise<void> {
+  await call.print(`${JSON.stringify(rest, null, 2).slice(0, -2)},\n  "changes": [`);
+  for (const [index, change] of changes.entries()) {
+    await checkpoint(call.task, "comparing", index, changes.length);
+    const text = JSON.stringify({ ...change, diff: diffOf?.(change) }, null, 2).replaceAll("\n", "\n    ");
+    await call.print(`${index > 0 ? "," : ""}\n    ${text}`);
+  }
+  await call.print(`${changes.length > 0 ? "\n  " : ""}]\n}\n`);
+}
+
+async function printText(
+  call: BackupCall,
+  report: DiffReport,
+  namespace: string | undefined,
+  diffOf: DiffOf,
+): Promise<void> {
+  const { changes, notCompared, summarized, notes } = report;
+  const row = (change: string, one: BackupObjectName): string[] => [change, one.namespace, nameOf(one)];
+  const rows = [
+    ...["added", "removed", "changed"].flatMap((type) =>
+      changes.filter(({ change }) => change === type).map((one) => row(type, one)),
+    ),
+    ...notCompared.map((one) => row("unknown", one)),
+  ];
+  const counted = summarized.map(({ resource, added, removed, changed }) => [
+    resource,
+    ...[added, removed, changed].map(formatCount),
+  ]);
+  const sections = [
+    [verdict(report, namespace), countsLine(report), ...notes.map((note) => `note: ${note}`)]
+      .map((line) => `${plainLine(line)}\n`)
+      .join(""),
+    rows.length === 0 ? "" : table([["CHANGE", "NAMESPACE", "NAME"], ...rows]),
+    counted.length === 0 ? "" : table([["ONLY COUNTED", "ADDED", "REMOVED", "CHANGED"], ...counted], [1, 2, 3]),
+  ];
+  await call.print(sections.filter((section) => section !== "").join("\n"));
+  if (diffOf === undefined) return;
+  for (const [index, change] of changes.entries()) {
+    await checkpoint(call.task, "comparing", index, changes.length);
+    if (change.change !== "changed") continue;
+    const subject = plainLine(change.namespace === "" ? nameOf(change) : `${nameOf(change)} in ${change.namespace}`);
+    const body = diffOf(change).replace(/[^\t\n]+/g, (text) => plainLine(text.replaceAll("\r", "\\r")));
+    await call.print(`\n--- ${subject} (old)\n+++ ${subject} (new)\n${body}`);
+  }
+}
+
+function verdict(report: DiffReport, namespace: string | undefined): string {
+  const { added, changed, removed, notCompared, summarized } = report;
+  const noun = report.old.prefixes.length + report.new.prefixes.length > 0 ? "object" : "key";
+  const effects = [
+    ...(added > 0 ? [`lose ${plural(added, `added ${noun}`)}`] : []),
+    ...(changed > 0 ? [`revert ${plural(changed, `changed ${noun}`)}`] : []),
+    ...(removed > 0 ? [`bring back ${plural(removed, `removed ${noun}`)}`] : []),
+  ];
+  const subject = `Restoring ${report.old.file.name}`;
+  const scope = namespace === undefined ? "" : ` in the namespace ${namespace}`;
+  const unknown = `${plural(notCompared.length, noun)} could not be compared`;
+  if (effects.length > 0) {
+    const list = effects.join(", ").replace(/, (?=[a-z ]+[\d,]+[a-z ]+$)/, " and ");
+    return `${subject} would ${list}${scope}${notCompared.length > 0 ? `; ${unknown}` : ""}.`;
+  }
+  if (notCompared.length > 0) return `${subject} may lose changes${scope}: ${unknown}, and the others are the same.`;
+  return `${subject} would lose nothing${scope}${summarized.length > 0 ? " except leases, events and the like" : ""}.`;
+}
+
+function countsLine({ old, new: next, unchanged }: DiffReport): string {
+  return (
+    `Compared revision ${old.revision} with revision ${next.revision} of ${next.file.name}; ` +
+    `${formatCount(unchanged)} unchanged.`
+  );
+}

@@ -1,9 +1,60 @@
 /** `quorum-lab backup extract`. */
+import { extractObjects } from "../../backup/extract/index.ts";
+import { formatCount, nameOf, plural } from "../../backup/format.ts";
+import type { BackupObjectName, ExtractReport } from "../../contract/backups.ts";
+import { UsageError } from "../arguments.ts";
 import type { BackupCommand } from "./command.ts";
 
+/** More objects than this are counted by resource instead of named. */
+const NAMED_MAX = 5;
+
 export const extract: BackupCommand = {
-  synopsis: "extract",
-  help: "",
-  options: {},
-  run: () => Promise.reject(new Error("not implemented yet")),
+  synopsis: "extract FILE -n NAMESPACE [TYPE [NAME]] [--revision N] [--no-secrets]",
+  help: `Print YAML for "kubectl apply -f": a namespace, its objects of one type, or one object, with the
+CustomResourceDefinitions and PersistentVolumes that they need. A deleted namespace or object is exported as it
+was before its deletion began. What was left out, and what to know before applying, goes to standard error.
+Exits with 1 if an object is missing because it cannot be decrypted or decoded.
+  -n, --namespace NAMESPACE   not needed for a cluster-scoped TYPE
+  --revision N                read the backup as it was at this revision
+  --no-secrets                leave out Secrets; by default their values are in the YAML`,
+  options: {
+    namespace: { type: "string", short: "n" },
+    revision: { type: "string" },
+    "no-secrets": { type: "boolean" },
+  },
+  async run(call) {
+    const [file, ...words] = call.positionals;
+    // As with kubectl, TYPE/NAME is the same as TYPE NAME.
+    const [resource, name, ...rest] = words.length === 1 ? words[0]!.split("/") : words;
+    const namespace = call.text("namespace") ?? "";
+    if (file === undefined || rest.length > 0)
+      throw new UsageError("extract takes a FILE, and at most a TYPE and a NAME");
+    if (namespace === "" && resource === undefined) throw new UsageError("extract needs -n NAMESPACE or a TYPE");
+    const options = { ...call.task, secrets: !call.flag("no-secrets"), revision: call.count("revision") };
+    const report = await extractObjects(await call.open(file), { namespace, resource, name }, options);
+    await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : report.yaml);
+    if (!call.json) for (const line of summaryLines(report)) call.note(line);
+    if (report.unreadable === 0) return 0;
+    call.note(`error: the export lacks ${plural(report.unreadable, "object")} that could not be decrypted or decoded`);
+    return 1;
+  },
 };
+
+function summaryLines({ objects, leftOut, notes }: ExtractReport): string[] {
+  const byReason = new Map<string, BackupObjectName[]>();
+  for (const object of leftOut)
+    if (byReason.get(object.reason)?.push(object) === undefined) byReason.set(object.reason, [object]);
+  return [
+    `Exported ${plural(objects.length, "object")}${objects.length > 0 ? `: ${listOf(objects)}` : ""}.`,
+    ...(leftOut.length > 0 ? [`Left out ${plural(leftOut.length, "object")} (--json names them all):`] : []),
+    ...[...byReason].map(([reason, list]) => `  ${listOf(list)}: ${reason}`),
+    ...notes.map((note) => `note: ${note}`),
+  ];
+}
+
+function listOf(objects: readonly BackupObjectName[]): string {
+  if (objects.length <= NAMED_MAX) return objects.map(nameOf).join(", ");
+  const counts = new Map<string, number>();
+  for (const { resource } of objects) counts.set(resource, (counts.get(resource) ?? 0) + 1);
+  return [...counts].map(([resource, count]) => `${resource.split(".")[0]} (${formatCount(count)})`).join(", ");
+}

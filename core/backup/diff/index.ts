@@ -1,0 +1,118 @@
+/** Compares the current keys of two backups, to show what a restore of the older one would lose. */
+import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
+import { BackupError } from "../backup-error.ts";
+import type { Backup } from "../backup.ts";
+import { plural } from "../format.ts";
+import { checkpoint, type Task } from "../task.ts";
+import { compareContent, type Comparison, sameBytes, type Side, sideOf } from "./compare.ts";
+
+export { diffObject } from "./object-diff.ts";
+
+const SUMMARIZED_RESOURCES = new Set(["events", "leases.coordination.k8s.io"]);
+/** The API server's own keys below its prefix: its leases, and its bitmaps of allocated addresses and ports. */
+const SUMMARIZED_KEYS = ["masterleases", "peerserverleases", "ranges"];
+
+export interface DiffOptions extends Task {
+  /** Compare only this Namespace and its objects. */
+  readonly namespace?: string | undefined;
+}
+
+type Counts = Record<BackupChange["change"], number>;
+
+/** @throws BackupError if neither has the namespace; the signal's reason */
+export async function diffBackups(old: Backup, next: Backup, options: DiffOptions = {}): Promise<DiffReport> {
+  const { namespace } = options;
+  const counts = { added: 0, removed: 0, changed: 0, unchanged: 0 };
+  const changes: BackupChange[] = [];
+  const notCompared: DiffReport["notCompared"][number][] = [];
+  const summarized = new Map<string, Counts>();
+  const total = old.summary.keys + next.summary.keys;
+  let [done, selected, diverged] = [0, 0, false];
+  for (const [before, after] of pairs(old, next)) {
+    await checkpoint(options, "comparing", (done += before && after ? 2 : 1), total);
+    const { backup, record } = (after ?? before)!;
+    const name = backup.objects.layout.locate(record.key);
+    if (namespace !== undefined && namespace !== (name.resource === "namespaces" ? name.name : name.namespace))
+      continue;
+    selected++;
+    const group = summaryGroup(backup, name);
+    let result: Comparison | BackupChange["change"];
+    if (before === undefined || after === undefined) result = before === undefined ? "added" : "removed";
+    else if (sameBytes(before, after)) result = "unchanged";
+    else {
+      diverged ||= before.record.revision === after.record.revision;
+      result = compareContent(before, after, name.resource !== "" && group === undefined);
+    }
+    if (group !== undefined) {
+      if (result === "unchanged") continue;
+      if (!summarized.has(group)) summarized.set(group, { added: 0, removed: 0, changed: 0 });
+      summarized.get(group)![typeof result === "string" ? result : "changed"]++;
+    } else if (typeof result !== "string") notCompared.push({ ...name, reason: result.unknown });
+    else {
+      counts[result]++;
+      if (result !== "unchanged") changes.push({ ...name, change: result });
+    }
+  }
+  if (namespace !== undefined && selected === 0)
+    throw new BackupError("not-found", `neither backup has the namespace "${namespace}"`);
+  return {
+    old: old.summary,
+    new: next.summary,
+    ...counts,
+    changes: changes.sort(byName),
+    notCompared: notCompared.sort(byName),
+    summarized: [...summarized.keys()].sort().map((resource) => ({ resource, ...summarized.get(resource)! })),
+    notes: [...relationNotes(old, next, diverged), ...notComparedNotes(notCompared)],
+  };
+}
+
+/** Each key that exists in either backup. The order of revisions is about that of the file, which suits a disk. */
+function* pairs(old: Backup, next: Backup): Generator<readonly [Side | undefined, Side | undefined]> {
+  for (const { record, live } of old.database.records.all())
+    if (live) yield [{ backup: old, record }, sideOf(next, record.key)];
+  for (const record of next.database.records.latest())
+    if (!record.deleted && sideOf(old, record.key) === undefined) yield [undefined, { backup: next, record }];
+}
+
+function summaryGroup({ summary }: Backup, { key, resource }: BackupObjectName): string | undefined {
+  if (resource !== "") return SUMMARIZED_RESOURCES.has(resource) ? resource : undefined;
+  if (key === "compact_rev_key") return key;
+  return SUMMARIZED_KEYS.find((group) => summary.prefixes.some((prefix) => key.startsWith(`${prefix}/${group}/`)));
+}
+
+function byName(a: BackupObjectName, b: BackupObjectName): number {
+  const field = (["resource", "namespace", "name"] as const).find((one) => a[one] !== b[one]);
+  return field === undefined ? 0 : a[field] < b[field] ? -1 : 1;
+}
+
+/** @param diverged a key has different values at the same revision */
+function relationNotes(old: Backup, next: Backup, diverged: boolean): string[] {
+  const [first, second] = [clusterId(old), clusterId(next)];
+  if (first !== undefined && second !== undefined && first !== second)
+    return ["These are backups of different clusters: their kube-system namespaces have different UIDs."];
+  const notes: string[] = [];
+  const [before, after] = [old.summary, next.summary];
+  if (before.revision > after.revision)
+    notes.push(
+      `${before.file.name} has a higher revision than ${after.file.name} (${before.revision} and ${after.revision}). ` +
+        "Either it is the newer backup and the two should be swapped, or the cluster was restored in between.",
+    );
+  if (diverged)
+    notes.push(
+      "The backups have different values at the same revision: they are of different clusters, " +
+        "or the cluster was restored in between, or one is damaged.",
+    );
+  return notes;
+}
+
+/** Kubernetes has no cluster ID, and this UID is commonly used as one. Unlike etcd's IDs, it survives a restore. */
+function clusterId({ objects }: Backup): string | undefined {
+  const [entry] = objects.list("namespaces", { name: "kube-system" });
+  return entry && objects.readStored(entry.record).object?.metadata.uid;
+}
+
+function notComparedNotes(notCompared: DiffReport["notCompared"]): string[] {
+  const counts = new Map<string, number>();
+  for (const { reason } of notCompared) counts.set(reason, (counts.get(reason) ?? 0) + 1);
+  return [...counts].map(([reason, count]) => `${plural(count, "object")} may or may not have changed: ${reason}.`);
+}

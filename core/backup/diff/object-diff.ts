@@ -1,0 +1,81 @@
+/** Shows how one key differs between two backups, without the values of Secrets. */
+import { isUtf8 } from "node:buffer";
+import { type KubeObject, yamlText } from "../../kubernetes/schema/index.ts";
+import { at, isPlainObject, sameJson } from "../../kubernetes/server/objects/kube-object.ts";
+import type { Backup } from "../backup.ts";
+import { isEncrypted } from "../database/read-record.ts";
+import { formatBytes } from "../format.ts";
+import { isSecret, MASK, maskSecret } from "../objects/secrets.ts";
+import { readBoth, sameBytes, type Side, sideOf } from "./compare.ts";
+import { unifiedDiff } from "./unified.ts";
+
+/** K3s' and RKE2's CA keys, and the Secrets of another cluster in the same database. */
+const CONFIDENTIAL_KEY = /^\/bootstrap\/|\/secrets\//;
+
+/**
+ * A unified diff of the key's YAML or text, without a file header. What cannot be shown is explained in a line that
+ * begins with "# ".
+ * @returns "" if there is no difference
+ */
+export function diffObject(old: Backup, next: Backup, key: string): string {
+  const [before, after] = [sideOf(old, key), sideOf(next, key)];
+  const side = after ?? before;
+  if (side === undefined || (before !== undefined && after !== undefined && sameBytes(before, after))) return "";
+  const { resource } = side.backup.objects.layout.locate(key);
+  return resource === "" ? plainDiff(key, before, after) : yamlDiff(resource, before, after);
+}
+
+function yamlDiff(resource: string, old: Side | undefined, next: Side | undefined): string {
+  const readings = readBoth(old, next);
+  const problems = readings.map((reading, index) =>
+    reading === undefined || reading.object !== undefined
+      ? ""
+      : `# The ${index === 0 ? "old" : "new"} value is ${reading.problem}.\n`,
+  );
+  if (problems.some((problem) => problem !== "")) return problems.join("");
+  const [before, after] = readings.map((reading) => reading?.object);
+  if (resource === "secrets" && [before, after].some((object) => object !== undefined && !isMaskable(object)))
+    return "# The value is not a valid Secret, and is not shown.\n";
+  const undecoded = [...new Set(readings.flatMap((one) => (one?.object === undefined ? [] : one.undecoded)))];
+  const caveat =
+    undecoded.length === 0 ? "" : `# Not compared, because they cannot be decoded: ${undecoded.join(", ")}\n`;
+  return caveat + unifiedDiff(maskedYaml(before, after, "before"), maskedYaml(after, before, "after"));
+}
+
+function isMaskable(object: KubeObject): boolean {
+  return isSecret(object) && [object["data"], object["stringData"]].every((map) => isPlainObject(map ?? {}));
+}
+
+/** As `kubectl diff` masks a Secret: a value that differs is "*** (before)" and "*** (after)". */
+function maskedYaml(object: KubeObject | undefined, other: KubeObject | undefined, label: string): string {
+  if (object === undefined) return "";
+  const mask = (path: string): string => {
+    const [, field = "", name = ""] = /^(metadata\.annotations|[^.]+)\.(.*)$/s.exec(path) ?? [];
+    const [own, others] = [at(object, field), at(other, field)].map((map) =>
+      isPlainObject(map) ? map[name] : undefined,
+    );
+    return others === undefined || sameJson(own, others) ? MASK : `${MASK} (${label})`;
+  };
+  return yamlText(maskSecret(object, mask));
+}
+
+function plainDiff(key: string, old: Side | undefined, next: Side | undefined): string {
+  const sides = [old, next];
+  const sizes = sides
+    .flatMap((side) => (side === undefined ? [] : formatBytes(side.record.valueBytes)))
+    .join(", then ");
+  if (CONFIDENTIAL_KEY.test(key) || sides.some((side) => side !== undefined && isEncrypted(side.record)))
+    return `# The value is confidential, and is not shown (${sizes}).\n`;
+  const [before, after] = sides.map((side) =>
+    side === undefined ? "" : textOf(side.backup.database.value(side.record)),
+  );
+  if (before === undefined || after === undefined) return `# The value is binary (${sizes}).\n`;
+  // Most values have no line break at their end, and the diff need not say so each time.
+  const end = (text: string, side: Side | undefined): string => (side === undefined ? "" : `${text}\n`);
+  return unifiedDiff(end(before, old), end(after, next));
+}
+
+function textOf(value: Buffer): string | undefined {
+  const text = isUtf8(value) ? value.toString() : undefined;
+  return text === undefined || /[^\P{Cc}\t\r\n]/u.test(text) ? undefined : text;
+}

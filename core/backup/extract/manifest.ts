@@ -1,0 +1,151 @@
+/** Collects the documents of an export, with the CustomResourceDefinitions and volumes that they need. */
+import type { BackupObjectName, ExtractReport } from "../../contract/backups.ts";
+import { type KubeObject, yamlText } from "../../kubernetes/schema/index.ts";
+import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
+import { BackupError } from "../backup-error.ts";
+import type { Backup } from "../backup.ts";
+import { formatBytes, nameOf } from "../format.ts";
+import type { ObjectEntry, Reading } from "../objects/object-store.ts";
+import { DEFINITIONS } from "../objects/resources.ts";
+import { clusterReferences, NEW_DEFINITIONS, noteCautions, noteReference, noteSize } from "./cautions.ts";
+import { clean } from "./clean.ts";
+import { type LastState, lastState } from "./deletion.ts";
+import type { Lookup } from "./lookup.ts";
+import { type Notes, someOf, type Topic } from "./notes.ts";
+import { byApplyOrder } from "./order.ts";
+import { NO_VOLUME, noteVolume, reserveVolume } from "./volumes.ts";
+
+/** The YAML is one string, and V8's longest has 512 MiB. */
+const YAML_BYTES_MAX = 400_000_000;
+
+const BEFORE_DELETION: Topic = (list) => `Exported in their last state before their deletion began: ${list}.`;
+const COMPACTED: Topic = (list) =>
+  `Exported in a state from during their deletion, because the earlier ones have been compacted: ${list}.`;
+const TERMINATING: Topic = (list) =>
+  `Still Terminating in the backup: ${list}. Apply the file only after they are gone from the cluster.`;
+const NO_DEFINITION: Topic = (list) =>
+  `The backup has no CustomResourceDefinition for ${list}. The cluster must already serve these resources.`;
+
+export class Manifest {
+  private readonly documents = new Map<string, { readonly entry: ObjectEntry; readonly yaml: string }>();
+  private readonly leftOut = new Map<string, ExtractReport["leftOut"][number]>();
+  private readonly references = new Set<string>();
+  private readonly defined = new Set<string>();
+  private unreadable = 0;
+  private bytes = 0;
+
+  /** @param revision the one at which dependencies are read */
+  constructor(
+    private readonly backup: Backup,
+    private readonly lookup: Lookup,
+    private readonly revision: number,
+    private readonly notes: Notes,
+  ) {}
+
+  has(key: string): boolean {
+    return this.documents.has(key);
+  }
+
+  /** Without a conversion, a custom object is valid only against the schema of the version in which it is stored. */
+  read({ resource, record }: ObjectEntry): Reading {
+    const { objects } = this.backup;
+    const type = objects.resource(resource);
+    const stored = type?.origin === "custom" ? objects.readStored(record).object?.apiVersion : undefined;
+    return objects.read(
+      record,
+      type?.apiVersions.find((served) => served === stored),
+    );
+  }
+
+  leaveOut({ key, resource, namespace, name }: BackupObjectName, reason: string): void {
+    this.leftOut.set(key, { key, resource, namespace, name, reason });
+  }
+
+  /** Adds the object and its dependencies, or lists it as unreadable. @throws BackupError if it all gets too large */
+  add(state: LastState, reading = this.read(state.entry)): void {
+    const { entry } = state;
+    if (this.has(entry.key)) return;
+    if (reading.object === undefined) {
+      if (!this.leftOut.has(entry.key)) this.unreadable++;
+      return this.leaveOut(entry, reading.problem);
+    }
+    const { object, undecoded } = reading;
+    const { notes } = this;
+    this.leftOut.delete(entry.key);
+    this.noteDeletion(state);
+    if (undecoded.length > 0)
+      notes.add(`${nameOf(entry)} lacks fields that could not be decoded: ${someOf(undecoded)}.`);
+    if (entry.resource === "persistentvolumes") noteVolume(state, object, notes);
+    noteCautions(entry, object, notes);
+    for (const reference of clusterReferences(object)) this.references.add(reference);
+    clean(entry.resource, object, notes);
+    noteSize(entry, object, notes);
+    const yaml = yamlText(object);
+    if ((this.bytes += yaml.length) > YAML_BYTES_MAX)
+      throw new BackupError(
+        "too-large",
+        `the YAML exceeds ${formatBytes(YAML_BYTES_MAX)}: export fewer objects at once`,
+      );
+    this.documents.set(entry.key, { entry, yaml });
+    this.addDefinition(entry.resource);
+    if (entry.resource === "persistentvolumeclaims") this.addVolume(object);
+  }
+
+  report(): ExtractReport {
+    const documents = [...this.documents.values()].sort((a, b) => byApplyOrder(a.entry, b.entry));
+    for (const { entry } of documents) this.references.delete(nameOf(entry));
+    for (const reference of [...this.references].sort()) noteReference(reference, this.notes);
+    return {
+      yaml: documents.map(({ yaml }) => yaml).join("---\n"),
+      objects: documents.map(({ entry: { key, resource, namespace, name, record } }) => ({
+        key,
+        resource,
+        namespace,
+        name,
+        revision: record.revision,
+      })),
+      leftOut: [...this.leftOut.values()],
+      unreadable: this.unreadable,
+      notes: this.notes.all(),
+    };
+  }
+
+  private noteDeletion({ entry, began, compacted }: LastState): void {
+    if (began === 0) return;
+    if (entry.deletedAt === 0) this.notes.about(TERMINATING, nameOf(entry));
+    if (entry.resource !== "namespaces")
+      return this.notes.about(compacted ? COMPACTED : BEFORE_DELETION, nameOf(entry));
+    this.notes.add(
+      compacted
+        ? `The deletion of the namespace ${entry.name} began before revision ${this.backup.summary.compactRevision}, ` +
+            "up to which the history has been compacted. Objects that were deleted by then are missing: use an older backup."
+        : `The deletion of the namespace ${entry.name} began at revision ${began}. This is its state just before that.`,
+    );
+  }
+
+  private addDefinition(resource: string): void {
+    if (this.defined.has(resource) || this.backup.objects.resource(resource)?.origin === "built-in") return;
+    this.defined.add(resource);
+    const definition = this.clusterScoped(DEFINITIONS, resource);
+    this.notes.about(definition === undefined ? NO_DEFINITION : NEW_DEFINITIONS, resource);
+    if (definition !== undefined) this.add(definition);
+  }
+
+  private addVolume(claim: KubeObject): void {
+    const name = textAt(claim, "spec.volumeName");
+    if (name === "") return;
+    const volume = this.clusterScoped("persistentvolumes", name);
+    if (volume !== undefined) {
+      const reading = this.read(volume.entry);
+      if (reading.object === undefined || reserveVolume(reading.object, claim)) return this.add(volume, reading);
+      if (!this.has(volume.entry.key)) this.leaveOut(volume.entry, "bound to another claim by now");
+    }
+    this.notes.about(NO_VOLUME, `${claim.metadata.name} (volume ${name})`);
+  }
+
+  /** In its newest state, so that applying it does not undo a later change, such as to the reclaim policy Retain. */
+  private clusterScoped(resource: string, name: string): LastState | undefined {
+    const entry = this.lookup.find(resource, "", name, this.revision);
+    return entry && lastState(this.backup, entry.key, this.revision);
+  }
+}

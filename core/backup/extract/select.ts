@@ -1,0 +1,146 @@
+/** Turns what the user asked for into the stored states to export. */
+import { BackupError } from "../backup-error.ts";
+import type { Backup } from "../backup.ts";
+import { nameOf } from "../format.ts";
+import type { ObjectEntry } from "../objects/object-store.ts";
+import type { BackupResource } from "../objects/resources.ts";
+import { checkpoint, type Task } from "../task.ts";
+import { beforeRecreation, type LastState, lastState, revisionBefore } from "./deletion.ts";
+import { type Notes, type Topic } from "./notes.ts";
+
+export type Selection =
+  /** `resource` as typed for kubectl. The namespace is "" for a cluster-scoped one. */
+  | { readonly namespace: string; readonly resource?: string | undefined; readonly name?: string | undefined }
+  | { readonly keys: readonly string[] };
+
+export interface Candidate extends LastState {
+  /** the revision at which to look up the objects that it refers to */
+  readonly revision: number;
+  /** asked for by name or key, so it is exported even if a controller would recreate it */
+  readonly named: boolean;
+}
+
+export interface Selected {
+  readonly candidates: readonly Candidate[];
+  /** objects that match the selection, but had been deleted */
+  readonly deleted: readonly Candidate[];
+}
+
+const RECREATED: Topic = (list) =>
+  `Deleted and created again, and exported in the newer state: ${list}. That option exports the earlier one.`;
+
+export class Selector {
+  private readonly namespaces = new Map<string, LastState | undefined>();
+
+  /** @param revision the backup is read as if it had been taken at this revision */
+  constructor(
+    private readonly backup: Backup,
+    private readonly revision: number,
+    private readonly notes: Notes,
+    private readonly task: Task,
+  ) {}
+
+  /** @throws BackupError if what it names is not in the backup */
+  async select(selection: Selection): Promise<Selected> {
+    if ("keys" in selection) return { candidates: await this.byKeys([...new Set(selection.keys)]), deleted: [] };
+    const { objects, summary } = this.backup;
+    if (summary.prefixes.length === 0)
+      throw new BackupError("not-found", `${summary.file.name} has no Kubernetes objects`);
+    if (selection.resource === undefined) return this.wholeNamespace(selection.namespace);
+    const resource = this.resourceOf(selection.resource, selection.namespace);
+    const namespace = resource.namespaced ? selection.namespace : "";
+    const { name } = selection;
+    const entries = objects.list(resource.storedAs, { namespace, name, revision: this.revision, show: "all" });
+    if (entries.length === 0) {
+      const subject = name === undefined ? resource.name : `${resource.name} "${name}"`;
+      throw this.notFound(namespace === "" ? subject : `${subject} in the namespace "${namespace}"`);
+    }
+    if (name === undefined) return this.among(entries, namespace);
+    return { candidates: await this.byKeys(entries.map(({ key }) => key)), deleted: [] };
+  }
+
+  /** The Namespace object; undefined if the backup does not have it. */
+  namespace(name: string): LastState | undefined {
+    if (!this.namespaces.has(name)) {
+      const [entry] = this.backup.objects.list("namespaces", { name, revision: this.revision, show: "all" });
+      this.namespaces.set(name, entry && lastState(this.backup, entry.key, this.revision));
+    }
+    return this.namespaces.get(name);
+  }
+
+  private resourceOf(text: string, namespace: string): BackupResource {
+    const resource = this.backup.objects.findResource(text);
+    if (resource === undefined) throw new BackupError("not-found", `the backup has no resource type "${text}"`);
+    if (resource.namespaced && namespace === "")
+      throw new BackupError("invalid", `${resource.name} are namespaced: name the namespace with -n`);
+    return resource;
+  }
+
+  private async wholeNamespace(namespace: string): Promise<Selected> {
+    const { objects } = this.backup;
+    const { storedResources } = objects;
+    const entries: ObjectEntry[][] = [];
+    for (const [index, resource] of storedResources.entries()) {
+      await checkpoint(this.task, "decoding", index, storedResources.length);
+      if (namespace !== "") entries.push(objects.list(resource, { namespace, revision: this.revision, show: "all" }));
+    }
+    const own = this.namespace(namespace);
+    const { candidates, deleted } = await this.among(entries.flat(), namespace);
+    if (own !== undefined)
+      return { candidates: [{ ...own, revision: this.revision, named: true }, ...candidates], deleted };
+    if (candidates.length === 0) throw this.notFound(`the namespace "${namespace}"`);
+    this.notes.add(
+      `The backup lacks the Namespace object of ${namespace}. Create the namespace before you apply this.`,
+    );
+    return { candidates, deleted };
+  }
+
+  private async among(entries: readonly ObjectEntry[], namespace: string): Promise<Selected> {
+    const revision = this.revisionOf(namespace);
+    const own = this.namespace(namespace);
+    const earlier = own && beforeRecreation(this.backup, own.entry);
+    if (earlier !== undefined)
+      this.notes.add(
+        `The namespace ${namespace} was deleted and created again, and this is the newer one. ` +
+          `--revision ${earlier} exports the earlier one.`,
+      );
+    const candidates: Candidate[] = [];
+    const deleted: Candidate[] = [];
+    for (const [index, { key }] of entries.entries()) {
+      await checkpoint(this.task, "decoding", index, entries.length);
+      const state = lastState(this.backup, key, revision);
+      if (state === undefined) continue;
+      if (state.entry.deletedAt === 0) candidates.push({ ...state, revision, named: false });
+      else deleted.push({ ...state, revision: revisionBefore(this.backup, state), named: false });
+    }
+    return { candidates, deleted };
+  }
+
+  private async byKeys(keys: readonly string[]): Promise<Candidate[]> {
+    const candidates: Candidate[] = [];
+    for (const [index, key] of keys.entries()) {
+      await checkpoint(this.task, "decoding", index, keys.length);
+      const revision = this.revisionOf(this.backup.objects.layout.locate(key).namespace);
+      const state = lastState(this.backup, key, revision) ?? lastState(this.backup, key, this.revision);
+      if (state === undefined) throw this.notFound(`the key ${key}`);
+      const earlier = beforeRecreation(this.backup, state.entry);
+      if (earlier !== undefined) this.notes.about(RECREATED, `${nameOf(state.entry)} (--revision ${earlier})`);
+      candidates.push({ ...state, revision, named: true });
+    }
+    return candidates;
+  }
+
+  /** The objects of a deleted namespace are read as they were before its deletion began. */
+  revisionOf(namespace: string): number {
+    const own = this.namespace(namespace);
+    return own === undefined || own.began === 0 ? this.revision : revisionBefore(this.backup, own);
+  }
+
+  private notFound(subject: string): BackupError {
+    const { revision, compactRevision } = this.backup.summary;
+    const when = this.revision === revision ? "in the backup or its history" : `at or before revision ${this.revision}`;
+    const hint =
+      compactRevision > 0 ? `; what was deleted up to revision ${compactRevision} needs an older backup` : "";
+    return new BackupError("not-found", `cannot find ${subject} ${when}${hint}`);
+  }
+}
