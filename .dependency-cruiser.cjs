@@ -227,6 +227,7 @@ const may = {
   ],
   backup: [
     "contract",
+    "kubernetes/client",
     "kubernetes/schema",
     "kubernetes/server",
     "kubernetes/upstream",

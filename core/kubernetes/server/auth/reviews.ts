@@ -14,7 +14,7 @@ export interface ReviewsOptions {
   readonly authorize: Authorize;
   /** undefined: the authorizer does not go by rules */
   readonly rules: ((user: User, namespace: string) => Promise<Rules>) | undefined;
-  readonly authentication: Authentication;
+  readonly authentication: Pick<Authentication, "judge">;
   readonly clock: Pick<Clock, "now">;
 }
 

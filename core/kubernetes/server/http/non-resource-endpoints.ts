@@ -17,8 +17,10 @@ import type { ServiceAccountTokens } from "../auth/service-account-tokens.ts";
 import { jsonText } from "../../schema/json-text.ts";
 
 export interface NonResourceOptions {
-  readonly api: Api;
-  readonly kinds: Kinds;
+  readonly api: Pick<Api, "types" | "definitions" | "revision"> & {
+    readonly apiServices: Pick<Api["apiServices"], "unavailable">;
+  };
+  readonly kinds: Pick<Kinds, "openapiV2" | "openapiV2Json" | "openapiV3" | "openapiV3Index">;
   readonly health: HealthChecks;
   readonly accounts: ServiceAccountTokens | undefined;
   /** "127.0.1.1:6443" */

@@ -23,7 +23,7 @@ export interface WatchForm {
   frame(type: string, object: KubeObject | Status): Buffer | string;
 }
 
-const JSON_FORM: Accepts = { form: "object", apiVersion: "", encoding: "json", content: "application/json" };
+export const JSON_FORM: Accepts = { form: "object", apiVersion: "", encoding: "json", content: "application/json" };
 const TYPES = "application/json, application/yaml, application/vnd.kubernetes.protobuf";
 
 export class Responder {
@@ -42,7 +42,7 @@ export class Responder {
   async list(call: Call, type: ServedType, items: readonly KubeObject[], metadata: JsonMap): Promise<void> {
     const form = this.form(call, type);
     let body: JsonMap;
-    if (form.form === "table") body = tableOf(type, items, metadata, this.table(call, form), this.clock.now());
+    if (form.form === "table") body = tableOf(type, items, metadata, tableForm(call, form), this.clock.now());
     else if (form.form === "partial")
       body = {
         kind: "PartialObjectMetadataList",
@@ -136,17 +136,10 @@ export class Responder {
         type,
         [object],
         { resourceVersion: object.metadata.resourceVersion ?? "" },
-        this.table(call, form),
+        tableForm(call, form),
         this.clock.now(),
       );
     return form.form === "partial" ? partial(object.metadata, form.apiVersion) : object;
-  }
-
-  private table({ query }: Call, { apiVersion }: Accepts): TableForm {
-    const include = query.get("includeObject") ?? "Metadata";
-    if (include !== "None" && include !== "Metadata" && include !== "Object")
-      throw badRequest(`unrecognized includeObject value: "${include}"`);
-    return { apiVersion: apiVersion as TableForm["apiVersion"], include };
   }
 
   private async write(
@@ -164,7 +157,15 @@ export class Responder {
   }
 }
 
-function partial(metadata: unknown, apiVersion: string): JsonMap {
+/** @throws ApiError 400 */
+export function tableForm({ query }: Call, { apiVersion }: Accepts): TableForm {
+  const include = query.get("includeObject") ?? "Metadata";
+  if (include !== "None" && include !== "Metadata" && include !== "Object")
+    throw badRequest(`unrecognized includeObject value: "${include}"`);
+  return { apiVersion: apiVersion as TableForm["apiVersion"], include };
+}
+
+export function partial(metadata: unknown, apiVersion: string): JsonMap {
   return { kind: "PartialObjectMetadata", apiVersion, metadata };
 }
 
@@ -172,7 +173,7 @@ function notAcceptable(): ApiError {
   return new ApiError(406, "NotAcceptable", `only the following media types are accepted: ${TYPES}`);
 }
 
-function warningHeaders(warnings: readonly string[]): Record<string, string[]> {
+export function warningHeaders(warnings: readonly string[]): Record<string, string[]> {
   return warnings.length === 0 ? {} : { Warning: warningValues(warnings) };
 }
 
