@@ -10,22 +10,29 @@ import type { Leaf } from "./tree-walk.ts";
 const ENCRYPTED_PREFIX_BYTES_MAX = 256;
 const ENCRYPTED_PREFIX = /^k8s:enc:[a-z]+:v\d+:[^:]*:/;
 
+interface RecordProblem {
+  /** as in `DatabaseDamage` */
+  readonly kind: "record" | "inconsistent";
+  readonly text: string;
+}
+
 /** @returns the record, or what is wrong with it */
-export function readRecord({ page, offset }: Leaf, index: number): StoredRecord | string {
+export function readRecord({ page, offset }: Leaf, index: number): StoredRecord | RecordProblem {
   const { data } = page;
   const start = page.keyStartAt(index);
   const end = start + page.keySizeAt(index);
-  if (!isRevision(data, start, end) || page.flagsAt(index) !== 0) return "a record's key is not a revision";
+  if (!isRevision(data, start, end) || page.flagsAt(index) !== 0)
+    return { kind: "record", text: "a record's key is not a revision" };
   const revision = mainOf(data, start);
   const deleted = isTombstone(data, start, end);
   let pair: KeyValue;
   try {
     pair = KeyValue.decode(page.valueAt(index));
   } catch {
-    return `the record of revision ${revision} cannot be decoded`;
+    return { kind: "record", text: `the record of revision ${revision} cannot be decoded` };
   }
   if (pair.key.length === 0 || (!deleted && pair.modRevision !== revision))
-    return `the record of revision ${revision} has no key, or another revision`;
+    return { kind: "inconsistent", text: `the record of revision ${revision} has no key, or another revision` };
   const { value } = pair;
   return {
     key: keyText(pair.key),

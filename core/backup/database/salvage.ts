@@ -34,7 +34,7 @@ export async function salvageRecords(
       const revision = page.keyAt(index);
       if (!isInGap(revision, gaps) || found.has(revision.toString("latin1"))) continue;
       const record = readRecord({ page, offset: id * file.pageSize }, index);
-      if (typeof record === "string") continue;
+      if ("kind" in record) continue;
       found.add(revision.toString("latin1"));
       records.add(record, subOf(revision));
     }

@@ -16,8 +16,11 @@ import { type Gap, type KeyRange, type TreeRoot, treeRootOf, TreeWalk } from "./
 const ROOT = "(root)";
 
 export interface DatabaseDamage {
-  /** record: etcd's own record is not valid, although its page is */
-  readonly kind: "truncated" | "length" | "meta" | "page" | "freelist" | "record";
+  /**
+   * record: etcd's own record cannot be decoded, although its page is valid. inconsistent: it decodes, so etcd starts on
+   * it, but its content is wrong.
+   */
+  readonly kind: "truncated" | "length" | "meta" | "page" | "freelist" | "record" | "inconsistent";
   /** in the unpacked database */
   readonly offset: number;
   /** what is wrong, and which revisions it affects */
@@ -56,7 +59,7 @@ export async function scanDatabase(file: PageFile, task: Task): Promise<Scan> {
     for (let index = 0; index < leaf.page.count; index++) {
       const record = readRecord(leaf, index);
       const start = leaf.page.keyStartAt(index);
-      if (typeof record === "string") damage.push({ kind: "record", offset: leaf.offset + start, text: record });
+      if ("kind" in record) damage.push({ ...record, offset: leaf.offset + start });
       else records.add(record, subOf(leaf.page.data, start));
     }
     const pause = checkpoint(task, "reading", walk.pagesInUse * pageSize, file.bytes);
