@@ -225,7 +225,10 @@ const may = {
     "base/probe",
     "base/proto",
   ],
+  // From hosts it needs the parser of systemd units, and from userland the quoting of shell words.
   backup: [
+    "hosts",
+    "userland",
     "contract",
     "kubernetes/client",
     "kubernetes/schema",
@@ -270,6 +273,7 @@ const may = {
     "programs/kubectl",
     "base/platform",
     "base/probe",
+    "base/schedule",
   ],
 };
 const tests = "\\.test\\.ts$|/testing/";

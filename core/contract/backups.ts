@@ -69,8 +69,13 @@ export interface CheckReport {
   /** what else must be kept, such as an encryption key or a token */
   readonly keep: readonly string[];
   readonly backup: BackupSummary;
-  /** one for each rule, the most severe first */
+  /** one for each rule that applies to this backup, the most severe first */
   readonly findings: readonly Finding[];
+}
+
+/** What `check` prints for input that it cannot open: a verdict, without findings. */
+export interface UnreadableReport extends Omit<CheckReport, "backup"> {
+  readonly error: { readonly code: string; readonly message: string };
 }
 
 /** Bytes are those of whole records (key, value and metadata), without the unused space in their pages. */

@@ -1,0 +1,136 @@
+/** Reads the files and directories of --config, and recognizes them by content. Files that they name are not opened. */
+import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { parseAllDocuments } from "yaml";
+import { decodeText } from "../../../base/platform/decode-text.ts";
+import { goError } from "../../../base/platform/errno-text.ts";
+import { expandWords, parseEnvironmentFile, parseUnit, UnitFileError } from "../../../hosts/units/unit-file.ts";
+import { BackupError } from "../../backup-error.ts";
+import { checkpoint, type Task } from "../../task.ts";
+import { commandSettings, documentSettings, environmentSettings, type Settings } from "./settings.ts";
+
+const FILE_BYTES_MAX = 1024 * 1024;
+const FILES_MAX = 5000;
+/**
+ * In a directory: private keys, copies that editors and package managers leave, and kubeadm's `tmp`, where it keeps the
+ * manifests from before an upgrade.
+ */
+const SKIPPED = /^\.|^tmp$|[.-]key(\.pem)?$|~$|\.(bak|old|orig|rpmsave|dpkg-\w+)$/;
+
+export interface ConfigFiles {
+  readonly settings: readonly Settings[];
+  /** PEM text that has a certificate */
+  readonly certificates: readonly { readonly source: string; readonly pem: string }[];
+  /** the files that something was taken from */
+  readonly used: readonly string[];
+  /** "PATH: reason" for each file or directory that could not be read or parsed */
+  readonly problems: readonly string[];
+}
+
+/** @throws BackupError if one of the paths themselves cannot be read */
+export async function readConfigFiles(paths: readonly string[], task: Task): Promise<ConfigFiles> {
+  const problems: string[] = [];
+  const texts = await readTexts(paths, problems, task);
+  const certificates = [...texts].flatMap(([source, text]) => pemsIn(text).map((pem) => ({ source, pem })));
+  const units = new Map([...texts].filter(([, text]) => /^\s*\[Service\]/m.test(text)));
+  const others = new Map([...texts].filter(([path]) => !units.has(path)));
+  const { settings, parts } = unitSettings(units, others, problems);
+  for (const [path, text] of others) {
+    await checkpoint(task, "reading", 0, 0);
+    if (parts.has(path)) continue;
+    if (/^\s*(export\s+)?ETCD_\w+=/m.test(text) && !/^(kind|apiVersion):/m.test(text))
+      settings.push(...environmentSettings(path, parseEnvironmentFile(text)));
+    else if (/^\s*(\{|"?[\w+-]+"?:)/m.test(text)) settings.push(...yamlSettings(path, text, problems));
+  }
+  const sources = [...settings, ...certificates].map(({ source }) => source);
+  return { settings, certificates, used: [...new Set([...sources, ...parts])], problems };
+}
+
+async function readTexts(paths: readonly string[], problems: string[], task: Task): Promise<Map<string, string>> {
+  const texts = new Map<string, string>();
+  const seen = new Set<string>();
+  const queue = paths.map((path) => ({ path, named: true }));
+  for (const { path, named } of queue) {
+    await checkpoint(task, "reading", seen.size, queue.length);
+    if (queue.length > FILES_MAX)
+      throw new BackupError("invalid", `--config has more than ${FILES_MAX} files; name smaller directories`);
+    try {
+      const stats = statSync(path);
+      // A pipe, as in --config <(ssh ...), has no real path.
+      const identity = stats.isFIFO() ? path : realpathSync(path);
+      if (seen.has(identity)) continue;
+      seen.add(identity);
+      if (stats.isDirectory()) {
+        const names = readdirSync(path).filter((name) => !SKIPPED.test(name));
+        for (const name of names.sort()) queue.push({ path: join(path, name), named: false });
+        continue;
+      }
+      const readable = stats.isFile() ? stats.size <= FILE_BYTES_MAX : named && stats.isFIFO();
+      const text = readable ? decodeText(readFileSync(path)) : undefined;
+      if (text !== undefined && !text.includes("\0")) texts.set(path, text.replace(/\r\n?/g, "\n"));
+      else if (named) problems.push(`${path}: not a text file of at most 1 MiB`);
+    } catch (error) {
+      if (named) throw new BackupError("not-found", `cannot read ${path}: ${goError(error)}`, { cause: error });
+      // A link whose target is gone is common in a copied directory.
+      if ((error as NodeJS.ErrnoException).code !== "ENOENT") problems.push(`${path}: ${goError(error)}`);
+    }
+  }
+  return texts;
+}
+
+/** A PEM file, or the certificates that a kubeconfig embeds. */
+function pemsIn(text: string): string[] {
+  if (/^-----BEGIN CERTIFICATE-----/m.test(text)) return [text];
+  const embedded = text.matchAll(/(?:client-certificate|certificate-authority)-data"?: *"?([A-Za-z0-9+/=]+)/g);
+  return [...embedded].map(([, base64]) => Buffer.from(base64!, "base64").toString());
+}
+
+/** @returns `parts`: the drop-ins and environment files that belong to one of the settings */
+function unitSettings(
+  units: ReadonlyMap<string, string>,
+  others: ReadonlyMap<string, string>,
+  problems: string[],
+): { readonly settings: Settings[]; readonly parts: ReadonlySet<string> } {
+  const settings: Settings[] = [];
+  const parts = new Set<string>();
+  const isDropInOf = (path: string, unit: string): boolean => basename(dirname(path)) === `${basename(unit)}.d`;
+  const paths = [...units.keys()].sort();
+  for (const path of paths.filter((one) => !paths.some((unit) => isDropInOf(one, unit)))) {
+    const dropIns = paths.filter((one) => isDropInOf(one, path));
+    try {
+      const unit = parseUnit(units.get(path)!, ...dropIns.map((one) => units.get(one)!));
+      // The files may have been copied from the host, so only their names are compared.
+      const files = unit.environmentFiles.flatMap((wanted) => {
+        const named = [...others.keys()].filter((one) => basename(one) === basename(wanted.path));
+        return named.find((one) => dirname(one) === dirname(path)) ?? named[0] ?? [];
+      });
+      const environment = { ...unit.environment };
+      for (const one of files) Object.assign(environment, parseEnvironmentFile(others.get(one)!));
+      // The parser leaves the first word alone, but Debian's unit starts `$DAEMON`.
+      const found = commandSettings(path, expandWords(["", ...unit.command], environment).slice(1), environment);
+      settings.push(...found);
+      if (found.length > 0) for (const part of [...dropIns, ...files]) parts.add(part);
+    } catch (error) {
+      if (!(error instanceof UnitFileError)) throw error;
+      problems.push(`${path}: not a valid unit at line ${error.line}`);
+    }
+  }
+  return { settings, parts };
+}
+
+function yamlSettings(path: string, text: string, problems: string[]): Settings[] {
+  // The parser's messages quote the file, which may have a token in it.
+  const invalid = (where: string): Settings[] => {
+    if (/\.(ya?ml|json)$/.test(path)) problems.push(`${path}: not valid YAML${where}`);
+    return [];
+  };
+  return parseAllDocuments(text, { uniqueKeys: false, logLevel: "silent" }).flatMap((document) => {
+    const [error] = document.errors;
+    if (error !== undefined) return invalid(` at line ${error.linePos?.[0].line ?? 1}`);
+    try {
+      return documentSettings(path, document.toJS());
+    } catch {
+      return invalid(": an alias cannot be resolved");
+    }
+  });
+}

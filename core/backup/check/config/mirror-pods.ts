@@ -1,0 +1,19 @@
+/** The control plane's flags and versions, from the pods that the kubelet creates to mirror its static pods. */
+import { type CheckContext, readEach } from "../context.ts";
+import { podSettings, type Settings } from "./settings.ts";
+
+const MIRROR = "kubernetes.io/config.mirror";
+const NAMESPACES = ["kube-system", "openshift-etcd", "openshift-kube-apiserver"];
+/** Not etcd-events, which is another cluster. */
+const NAME = /^(etcd-(?!events-)|kube-apiserver-)/;
+
+export async function mirrorPodSettings(context: Pick<CheckContext, "objects" | "task">): Promise<Settings[]> {
+  const pods = context.objects
+    .list("pods")
+    .filter(({ namespace, name }) => NAMESPACES.includes(namespace) && NAME.test(name));
+  const settings: Settings[] = [];
+  for await (const { entry, object } of readEach(context, pods))
+    if (object.metadata.annotations?.[MIRROR] !== undefined)
+      settings.push(...podSettings(`the mirror pod ${entry.namespace}/${entry.name}`, object));
+  return settings;
+}

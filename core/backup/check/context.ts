@@ -1,0 +1,42 @@
+/** The input of every rule of `check`. */
+import type { BackupObjectName } from "../../contract/backups.ts";
+import type { KubeObject } from "../../kubernetes/schema/index.ts";
+import type { Backup } from "../backup.ts";
+import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
+import { checkpoint, type Task } from "../task.ts";
+import type { Bootstrap } from "./bootstrap.ts";
+import type { ConfigFiles } from "./config/files.ts";
+import type { Settings } from "./config/settings.ts";
+import type { Inventory } from "./inventory.ts";
+
+export interface CheckContext {
+  readonly backup: Backup;
+  /** the backup's objects; without other keys, it decrypts with those that a K3s or RKE2 token has unlocked */
+  readonly objects: ObjectStore;
+  readonly inventory: Inventory;
+  readonly bootstrap: Bootstrap;
+  /** undefined without --config */
+  readonly config: ConfigFiles | undefined;
+  /** for each program from --config, or else from its mirror pods */
+  readonly settings: readonly Settings[];
+  readonly now: number;
+  readonly maxAgeMs: number | undefined;
+  readonly task: Task;
+}
+
+/**
+ * Decodes objects one at a time, and skips those that cannot be read: other rules report them.
+ * @param marker only values that contain this text are decoded, which is much faster than decoding all
+ */
+export async function* readEach(
+  { objects, task }: Pick<CheckContext, "objects" | "task">,
+  entries: readonly ObjectEntry[],
+  marker = "",
+): AsyncGenerator<{ readonly entry: BackupObjectName; readonly object: KubeObject }> {
+  for (const [done, entry] of entries.entries()) {
+    await checkpoint(task, "decoding", done, entries.length);
+    if (marker !== "" && !objects.plainValue(entry.record).includes(marker)) continue;
+    const { object } = objects.read(entry.record);
+    if (object !== undefined) yield { entry, object };
+  }
+}

@@ -1,0 +1,33 @@
+/** The rule on a backup's age. Copying a file resets its modification time, so the times in the data come first. */
+import { humanDuration } from "../../../kubernetes/schema/durations.ts";
+import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
+import type { CheckContext } from "../context.ts";
+import { DAY_MS, type Result } from "../result.ts";
+import { newestTime } from "../write-time.ts";
+
+const duration = (ms: number): string => humanDuration(Math.max(0, Math.floor(ms / 1000)));
+
+export function age(context: CheckContext): Result {
+  const { backup, inventory, now, maxAgeMs } = context;
+  const { modifiedAt } = backup.summary.file;
+  const written = newestTime(context, inventory.newest);
+  const takenMs = written?.ms ?? Date.parse(modifiedAt);
+  const old = `${duration(now - takenMs)} old`;
+  const basis = written === undefined ? "the file's modification time" : "the newest timestamp in its data";
+  const message = `The backup is ${old} (${timeText(takenMs)}), by ${basis}.`;
+  const evidence = [written?.source ?? "the data has no usable timestamp; a copied file can be older than it seems"];
+  if (maxAgeMs === undefined)
+    return now - takenMs <= DAY_MS
+      ? { status: "passed", message, evidence }
+      : { status: "info", message, evidence, fix: "To make an old backup an error, add for example: --max-age 36h" };
+  const threshold = `${duration(maxAgeMs)} (--max-age)`;
+  if (now - takenMs <= maxAgeMs) return { status: "passed", message, evidence, threshold };
+  return {
+    status: "error",
+    message,
+    evidence,
+    threshold,
+    fix: "Find out why the backup job has not written a newer one, and take one now: etcdctl snapshot save new.db",
+    caveat: `it is ${old}`,
+  };
+}

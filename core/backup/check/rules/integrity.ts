@@ -1,0 +1,150 @@
+/** Rules on the bytes of a backup: its container, digest, pages and records, and a data directory's WAL. */
+import { createHash } from "node:crypto";
+import { createReadStream, statSync } from "node:fs";
+import { DIGEST_BYTES } from "../../database/digest.ts";
+import { formatBytes, formatCount, plural } from "../../format.ts";
+import { checkpoint } from "../../task.ts";
+import type { CheckContext } from "../context.ts";
+import { argument, notChecked, type Result } from "../result.ts";
+import { etcdCanOpen } from "../verdict.ts";
+
+const KINDS = { snapshot: "snapshot", database: "database", "data-directory": "data directory" };
+const NEW_SNAPSHOT = "etcdctl snapshot save new.db";
+/** Fewer bytes of a digest could match by chance. */
+const DIGEST_BYTES_MIN = 4;
+
+export function file({ backup: { input, database } }: CheckContext): Result {
+  const { kind, containers, bytes } = input.file;
+  if (database.changedWhileRead)
+    return {
+      status: "error",
+      message: "The file was written to while it was read, so any damage reported here may be false.",
+      fix: `Wait until it is complete. If it belongs to a running member, check a snapshot instead: ${NEW_SNAPSHOT}`,
+      caveat: "it is still being written to",
+    };
+  if (input.problems.length > 0)
+    return {
+      status: "error",
+      message: `The archive is damaged${database.digest.status === "valid" ? ", but the snapshot in it is intact" : ""}.`,
+      evidence: input.problems,
+      fix: `Copy it again from its source, or take a new backup: ${NEW_SNAPSHOT}`,
+      caveat: "its archive is damaged",
+    };
+  const form = [KINDS[kind], ...containers.toReversed()].join(" in ");
+  const producer = input.producer === "" ? "" : `, as ${input.producer} writes it`;
+  return { status: "passed", message: `${formatBytes(bytes)}, ${form}${producer}.` };
+}
+
+export async function digest(context: CheckContext): Promise<Result> {
+  const { backup } = context;
+  const { digest: found, damage, bytes } = backup.database;
+  const { name, containers } = backup.input.file;
+  if (found.status === "valid") return { status: "passed", message: "The SHA-256 matches." };
+  const length = damage.find(({ kind }) => kind === "length");
+  if (found.status === "none" && length === undefined)
+    return damage.some(({ kind }) => kind === "truncated")
+      ? notChecked("Digest", "the end of the file")
+      : {
+          status: "info",
+          message: "There is no digest, as in a copy of member/snap/db, so an altered value cannot be detected.",
+          evidence:
+            backup.input.file.kind === "data-directory" ? [] : ["A copy lacks the writes that were only in the WAL."],
+          fix: `For backups, prefer: ${NEW_SNAPSHOT}`,
+        };
+  const trailing = await bytesAfterIntactDatabase(context);
+  const unpacked = containers.length > 0 ? "UNPACKED.db" : argument(name);
+  if (trailing > DIGEST_BYTES)
+    return {
+      status: "error",
+      message: `The snapshot is intact, but is followed by ${plural(trailing - DIGEST_BYTES, "byte")}, so etcdutl refuses it.`,
+      fix: `Remove what was appended: head -c ${bytes + DIGEST_BYTES} ${unpacked} > repaired.db`,
+    };
+  if (trailing > 0)
+    return {
+      status: "error",
+      message: `The digest is cut off after ${trailing} of its ${DIGEST_BYTES} bytes, which match: the database is intact.`,
+      fix: `Copy the file again, or restore it with: etcdutl snapshot restore ${unpacked} --skip-hash-check`,
+    };
+  const lastResort = etcdCanOpen(backup)
+    ? " As a last resort, --skip-hash-check restores it with whatever was altered."
+    : "";
+  return {
+    status: "error",
+    message:
+      length === undefined
+        ? "The SHA-256 does not match: the file was altered after it was saved."
+        : "The file does not end in a whole digest, so its content cannot be verified.",
+    evidence: length === undefined ? [`stored:   ${found.stored}`, `computed: ${found.computed}`] : [length.text],
+    fix: `Copy the file again from its source, or use another backup.${lastResort}`,
+  };
+}
+
+/** If the last page is followed by the database's digest, or by its beginning: the number of bytes after it; or 0. */
+async function bytesAfterIntactDatabase({ backup: { database, input }, task }: CheckContext): Promise<number> {
+  if (database.damage.some(({ kind }) => kind !== "length")) return 0;
+  const trailing = statSync(input.databasePath).size - database.bytes;
+  if (trailing < DIGEST_BYTES_MIN || trailing === DIGEST_BYTES) return 0;
+  const hash = createHash("sha256");
+  const stored: Buffer[] = [];
+  let offset = 0;
+  for await (const chunk of createReadStream(input.databasePath, { end: database.bytes + DIGEST_BYTES - 1 })) {
+    const data = chunk as Buffer;
+    const inDatabase = Math.max(0, database.bytes - offset);
+    hash.update(data.subarray(0, inDatabase));
+    if (inDatabase < data.length) stored.push(data.subarray(inDatabase));
+    await checkpoint(task, "reading", (offset += data.length), database.bytes);
+  }
+  return Buffer.concat(stored).equals(hash.digest().subarray(0, trailing)) ? trailing : 0;
+}
+
+export function pages({ backup, inventory }: CheckContext): Result {
+  const { records, salvaged, liveKeys, bytes, pageSize } = backup.database;
+  const damage = backup.database.damage.filter(({ kind }) => kind !== "length");
+  if (damage.length === 0)
+    return {
+      status: "passed",
+      message: `The structure of ${plural(Math.round(bytes / pageSize), "page")} and ${plural(records.count, "record")} is valid.`,
+    };
+  const truncated = damage.find(({ kind }) => kind === "truncated");
+  const what =
+    truncated === undefined
+      ? `The database is damaged in ${plural(damage.length, "place")}`
+      : `The last ${formatBytes(bytes - truncated.offset)} of ${formatBytes(bytes)} are missing`;
+  const readable = inventory.objects > 0 ? plural(inventory.objects, "Kubernetes object") : plural(liveKeys, "key");
+  const name = argument(backup.input.file.name);
+  const rescue =
+    inventory.objects > 0 ? ` To save what is readable: quorum-lab backup extract ${name} -n NAMESPACE` : "";
+  return {
+    status: "error",
+    message: `${what}; ${plural(records.count, "record")} with ${readable} can still be read.`,
+    evidence: [
+      ...(salvaged === 0
+        ? []
+        : [`${formatCount(salvaged)} of the records were found outside the tree, and may be outdated or deleted`]),
+      ...damage.map(({ kind, text, offset }) => {
+        if (kind === "meta" && etcdCanOpen(backup))
+          return `${text}; etcd uses the other, which may be one commit older`;
+        return kind === "truncated" || offset === 0 ? text : `at byte ${formatCount(offset)}: ${text}`;
+      }),
+    ],
+    fix: `Copy the file again from its source, or use another backup.${rescue}`,
+    caveat: "it is damaged",
+  };
+}
+
+export async function wal({ backup: { input, database } }: CheckContext): Promise<Result | undefined> {
+  const { appliedIndex } = database.metadata;
+  const found = await input.walAfter(appliedIndex);
+  if (found === undefined) return undefined;
+  const { writes, problem } = found;
+  if (writes === 0 && problem === "") return { status: "passed", message: "The database has every write in the WAL." };
+  return {
+    status: "warning",
+    message:
+      writes > 0
+        ? `The WAL has ${plural(writes, "newer write")}, which a restore of the database would lose.`
+        : "The WAL cannot be read to its end, so it may have writes that the database lacks.",
+    evidence: [`the database has applied Raft index ${appliedIndex}`, ...(problem === "" ? [] : [problem])],
+    fix: "To keep them, start etcd on a copy of the directory and save a snapshot of it: etcd --data-dir COPY --force-new-cluster",
+  };
+}
