@@ -86,10 +86,11 @@ async function mayStart(savedLab: string): Promise<boolean> {
 
 async function showFile(path: string, options: StartOptions): Promise<void> {
   const kind = await kindOfFile(path);
+  if (kind === undefined) throw new Error(`${path} is not an etcd backup, a saved lab or a recording`);
   if (kind === "recording") show(await openRecordingFile(path));
-  else if (kind === "snapshot") {
+  else if (kind === "backup") {
     const labs = await labManager(options);
-    show(labs, `?lab=${await labs.takeSnapshot(path)}&begin=snapshots`);
+    show(labs, `?backup=${labs.backups.openInPlace(path)}`);
   } else if (await mayStart(path)) {
     const labs = await labManager(options);
     show(labs, `?lab=${await labs.takeSavedLab(path)}`);
@@ -115,7 +116,7 @@ interface Launch {
   readonly cwd: string;
 }
 
-/** Files that macOS asked the app to open. It sends them as events, not on the command line. */
+/** Files from File > Open, and from macOS, which sends them as events and not on the command line. */
 const pendingFiles: string[] = [];
 
 async function handleLaunch({ argv, cwd }: Launch): Promise<void> {
@@ -154,7 +155,7 @@ if (app.requestSingleInstanceLock(first)) {
   // Chromium would download a dictionary from Google, even for windows without spell checking.
   app.on("session-created", (session) => session.setSpellCheckerLanguages([]));
   let turn = app.whenReady().then(() => {
-    setMenu();
+    setMenu(openFiles);
     // Replaces Electron's error dialog, which would block the event loop and with it the labs.
     surviveUncaughtErrors((stack) => {
       process.stderr.write(`${stack}\n`);
@@ -173,13 +174,16 @@ if (app.requestSingleInstanceLock(first)) {
         BrowserWindow.getAllWindows().length === 0 ? closeLab().finally(() => app.exit(exitCode)) : undefined,
       );
   };
+  function openFiles(paths: readonly string[]): void {
+    pendingFiles.push(...paths);
+    // Files that arrive before the first launch has been handled are opened by that launch.
+    inTurn(() => (pendingFiles.length > 0 ? handleLaunch({ ...first, argv: [] }) : undefined));
+  }
   inTurn(() => handleLaunch(first));
   app.on("second-instance", (_event, _argv, _cwd, launch) => inTurn(() => handleLaunch((launch ?? first) as Launch)));
   app.on("open-file", (event, path) => {
     event.preventDefault();
-    pendingFiles.push(path);
-    // Files that arrive before the first launch has been handled are opened by that launch.
-    inTurn(() => (pendingFiles.length > 0 ? handleLaunch({ ...first, argv: [] }) : undefined));
+    openFiles([path]);
   });
   app.on("window-all-closed", () => app.quit());
   app.on("before-quit", (event) => {

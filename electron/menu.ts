@@ -1,5 +1,5 @@
 /** The application menu. It does not register accelerators that a shell needs (Ctrl+C, Ctrl+R, Ctrl+W). */
-import { BrowserWindow, Menu } from "electron";
+import { BrowserWindow, dialog as systemDialog, Menu } from "electron";
 import type { MenuItemConstructorOptions } from "electron";
 import type { HelpDialog } from "../core/contract/glossary.ts";
 import { HELP } from "./channels.ts";
@@ -17,8 +17,20 @@ function helpItem(label: string, dialog: HelpDialog): MenuItemConstructorOptions
   };
 }
 
-export function setMenu(): void {
+/** @param onOpen receives the files or the directory that the user chose */
+export function setMenu(onOpen: (paths: readonly string[]) => void): void {
   const mac = process.platform === "darwin";
+  // Two items, because only the dialog of macOS can choose either a file or a directory.
+  const openItem = (id: "openFile" | "openDirectory", label: string, title: string): MenuItemConstructorOptions => ({
+    id,
+    label,
+    click: () => void systemDialog.showOpenDialog({ title, properties: [id] }).then(({ filePaths }) => onOpen(filePaths)),
+  });
+  const file: MenuItemConstructorOptions[] = [
+    { ...openItem("openFile", "&Open...", "Open a backup, a saved lab or a recording"), ...(mac && { accelerator: "Cmd+O" }) },
+    openItem("openDirectory", "Open &Data Directory...", "Open an etcd data directory"),
+    ...(mac ? [] : [{ type: "separator" as const }, { role: "quit" as const }]),
+  ];
   // Shells do not use the Command key of macOS. Elsewhere the menu only displays shortcuts that the page handles.
   const edit: MenuItemConstructorOptions[] = (["undo", "redo", "cut", "copy", "paste", "selectAll"] as const).map(
     (role) => ({
@@ -36,7 +48,8 @@ export function setMenu(): void {
   ];
   Menu.setApplicationMenu(
     Menu.buildFromTemplate([
-      ...(mac ? [{ role: "appMenu" as const }] : [{ label: "&Lab", submenu: [{ role: "quit" as const }] }]),
+      ...(mac ? [{ role: "appMenu" as const }] : []),
+      { label: "&File", submenu: file },
       { label: "&Edit", submenu: edit },
       { label: "&View", submenu: view },
       {

@@ -16,7 +16,7 @@ export interface AppOptions {
   readonly members: number;
   /** Ports of the user's computer that are forwarded into the lab (`--publish`). */
   readonly published: readonly PublishedPort[];
-  /** Snapshots, saved labs and recordings to open. */
+  /** Backups, saved labs and recordings to open. */
   readonly files: readonly string[];
 }
 

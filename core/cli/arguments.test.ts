@@ -22,13 +22,13 @@ describe("ports that other machines reach", () => {
 
 describe("opening a recording", () => {
   test("by a command of its own, and by an option of start", () => {
-    expect(readArguments(["open", "a.qrec", "--no-open"])).toEqual({
+    expect(readArguments(["open", "a.qrec", "--no-open"])).toMatchObject({
       command: "open",
       file: "a.qrec",
       port: 0,
       open: false,
     });
-    expect(readArguments(["start", "--open", "a.qrec", "--port=8080"])).toEqual({
+    expect(readArguments(["start", "--open", "a.qrec", "--port=8080"])).toMatchObject({
       command: "open",
       file: "a.qrec",
       port: 8080,

@@ -30,13 +30,10 @@ export interface ServeArguments {
   readonly published: readonly PublishedPort[];
 }
 
-/** Opens a recording in the UI, without a cluster. */
-export interface OpenArguments {
+/** Opens a recording in the UI without a cluster, or a backup next to a lab. */
+export interface OpenArguments extends Omit<ServeArguments, "command"> {
   readonly command: "open";
   readonly file: string;
-  readonly port: number;
-  /** Also open a browser. */
-  readonly open: boolean;
 }
 
 export type DrillVerb = (typeof DRILL_VERBS)[number];
@@ -89,7 +86,7 @@ export const USAGE = `quorum-lab: learn, practice and rehearse etcd operations o
       --publish [ADDRESS:]PORT:HOST:HOSTPORT makes a port of a lab host reachable from other computers,
       for example 12379:m1:2379. Can be repeated.
   quorum-lab open FILE [--port N] [--no-open]
-      Open a recording, without a cluster. Same as start --open FILE.
+      Open an etcd backup in the Backups view, or a recording. Same as start --open FILE.
   quorum-lab sh [--lab DIR|NAME] [--members N] [--host m1] (FILE | -c 'LINE')
       Run a script on a host of a temporary lab, or of the lab given by --lab. FILE can be - for standard input.
 ${LAB_USAGE}  quorum-lab drill list [--json]
@@ -185,30 +182,22 @@ export function readArguments(argv: readonly string[]): Arguments {
   }
   if (verb === "drill") return drillArguments(rest, values);
   const port = wholeNumber("port", values.port, 0, 0, 65535);
-  const recording =
+  const served = { lab, library, members, drills: values.drills, port, open: values["no-open"] !== true, published };
+  const files =
     verb === "open"
       ? rest
       : values.open !== undefined && verb === "start" && rest.length === 0
         ? [values.open]
         : undefined;
-  if (recording !== undefined) {
-    const [file] = recording;
-    if (file === undefined || recording.length > 1) throw new UsageError("open takes the FILE of a recording");
-    return { command: "open", file, port, open: values["no-open"] !== true };
+  if (files !== undefined) {
+    const [file] = files;
+    if (file === undefined || files.length > 1) throw new UsageError("open takes the FILE of a backup or a recording");
+    return { command: "open", file, ...served };
   }
   if (verb !== "start" || rest.length > 0) throw new UsageError(`unknown command ${[verb, ...rest].join(" ")}`);
   if (values.line !== undefined || values.host !== undefined)
     fail(`${values.host === undefined ? "-c" : "--host"} applies only to quorum-lab sh`);
-  return {
-    command: "serve",
-    lab,
-    library,
-    members,
-    drills: values.drills,
-    port,
-    open: values["no-open"] !== true,
-    published,
-  };
+  return { command: "serve", ...served };
 }
 
 function publishedPort(text: string): PublishedPort {

@@ -45,7 +45,7 @@ async function run(): Promise<number> {
     case "drill":
       return (await import("./run-drill.ts")).runDrill(args, version, stop.signal);
     case "open":
-      return (await import("./open-recording.ts")).openRecordingInWindow(args, stop.signal);
+      return (await import("./open-file.ts")).openFile(args, version, stop.signal);
     case "serve":
       return (await import("./serve-app.ts")).serveApp(args, version, stop.signal);
   }

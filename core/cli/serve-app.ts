@@ -7,8 +7,8 @@ import { builtInDrillsDirectory, etcdProgram, uiDirectory, windowSettings } from
 import { openBrowser } from "./open-browser.ts";
 import { openManager } from "./open-manager.ts";
 
-/** @returns 0, or 1 if an internal error occurred */
-export async function serveApp(args: ServeArguments, version: string, signal: AbortSignal): Promise<number> {
+/** @param backup the path of a backup that the UI shows first @returns 0, or 1 if an internal error occurred */
+export async function serveApp(args: Omit<ServeArguments, "command">, version: string, signal: AbortSignal, backup?: string): Promise<number> {
   const { desk } = await openManager(args, version, {
     etcdProgram: etcdProgram(),
     drillsFolder: builtInDrillsDirectory(),
@@ -32,10 +32,12 @@ export async function serveApp(args: ServeArguments, version: string, signal: Ab
       settings: windowSettings(),
     });
     try {
-      process.stdout.write(`Quorum Lab: ${served.url}\n`);
+      const url = new URL(served.url);
+      if (backup !== undefined) url.searchParams.set("backup", desk.backups.openInPlace(backup));
+      process.stdout.write(`Quorum Lab: ${url.href}\n`);
       for (const host of lab.hosts) process.stdout.write(`${host.name}\t${host.outsideUrl}\n`);
       for (const { at, leadsTo } of lab.published) process.stdout.write(`${leadsTo}\tpublished at ${at}\n`);
-      if (args.open) openBrowser(served.url);
+      if (args.open) openBrowser(url.href);
       lab.start();
       await new Promise<void>((resolve) => {
         if (signal.aborted) resolve();

@@ -42,7 +42,8 @@ export interface MultiLabBackend {
  *   is enabled, and the user is missing or lacks permission), "failed"
  * - library: "unknown-lab", "lab-running" (the lab is open, and the command needs it closed), "lab-shown" (a window
  *   shows it), "bad-archive", "no-library"
- * - backups: "unknown-backup", "canceled", "too-large", "too-many", and the other codes of BackupError
+ * - backups: "unknown-backup", "canceled", "too-large", "too-many", "changed" (the file, since it was opened),
+ *   and the other codes of BackupError
  * - drills: "no-drills" (this backend has none), "no-drill" (none is running), "drill-running", "unknown-drill"
  */
 export class CommandError extends Error {

@@ -127,7 +127,7 @@ export const LAB_USERS = { root: "quorum", app: "quorum" } as const;
 /** The prefix that the user app may read and write. */
 export const APP_PREFIX = "/app/";
 
-const LAB_NAME_CHARS_MAX = 60;
+export const LAB_NAME_CHARS_MAX = 60;
 
 /** Why the lab name is invalid; "" if it is valid. */
 export function nameProblem(name: string): string {

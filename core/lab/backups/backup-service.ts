@@ -10,9 +10,9 @@ import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { CommandError } from "../../contract/backend.ts";
 import type { BackupCommands } from "../../contract/backup-commands.ts";
-import type { LabCatalog } from "../library/catalog.ts";
 import { spaceProblem } from "../library/free-space.ts";
 import { type Action, BackupSession } from "./backup-session.ts";
+import { createLabFrom, type LabLibrary } from "./create-lab.ts";
 import { ReaderProcess } from "./reader-process.ts";
 
 /** Each has the index of its keys in memory, and may have a copy on disk. */
@@ -39,11 +39,7 @@ export class BackupService {
   private reader: ReaderProcess | undefined;
   private closed = false;
 
-  /** @param dist the built dist directory */
-  constructor(
-    private readonly catalogue: LabCatalog,
-    private readonly dist: string,
-  ) {}
+  constructor(private readonly library: LabLibrary) {}
 
   /** Begins to open a file or a data directory. @returns its ID @throws CommandError */
   openInPlace(path: string): string {
@@ -58,7 +54,7 @@ export class BackupService {
     const problem =
       bytes > UPLOAD_GIB_MAX * 1024 ** 3
         ? `the file is larger than the limit of ${UPLOAD_GIB_MAX} GiB`
-        : await spaceProblem(this.catalogue.folder, [bytes], "a temporary copy");
+        : await spaceProblem(this.library.catalogue.folder, [bytes], "a temporary copy");
     if (problem !== "") throw new CommandError("too-large", problem);
   }
 
@@ -102,7 +98,11 @@ export class BackupService {
         return this.run([pair.old, pair.new], (task) => this.reader!.call(name, pair, task));
       }
       case "backups.createLab":
-        throw new CommandError("unknown-command", `${name} is not available`);
+        return this.run([id], async (task) => {
+          const { name: fileName } = this.find(id);
+          const source = await this.reader!.call("backups.restoreSource", { id }, task);
+          return createLabFrom(this.library, fileName, source, task);
+        });
       default:
         return this.run([id], (task) => this.reader!.call(name, args as Args<typeof name>, task));
     }
@@ -150,7 +150,7 @@ export class BackupService {
   private add(name: string): BackupSession {
     this.checkCapacity();
     // Random, so that a URL from an earlier run does not show another file.
-    const session = new BackupSession(randomBytes(6).toString("hex"), name, this.catalogue.temporaryDirectory());
+    const session = new BackupSession(randomBytes(6).toString("hex"), name, this.library.catalogue.temporaryDirectory());
     this.sessions.set(session.id, session);
     return session;
   }
@@ -164,7 +164,7 @@ export class BackupService {
   }
 
   private startReader(): ReaderProcess {
-    const reader = new ReaderProcess(join(this.dist, "lib", "backup-reader.mjs"));
+    const reader = new ReaderProcess(join(this.library.dist, "lib", "backup-reader.mjs"));
     void reader.exited.then(({ message }) => {
       if (this.reader !== reader) return;
       this.reader = undefined;

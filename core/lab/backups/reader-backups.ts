@@ -1,4 +1,5 @@
 /** The open backups inside the reader process, and the commands on them. */
+import { statSync } from "node:fs";
 import { Backup } from "../../backup/backup.ts";
 import { describeObject } from "../../backup/browse/object-detail.ts";
 import { KeySearch } from "../../backup/browse/search.ts";
@@ -7,10 +8,12 @@ import type { Task } from "../../backup/task.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { SizeReport } from "../../contract/backups.ts";
 import type { ReaderCommand, ReaderCommands } from "./reader-protocol.ts";
+import { restoreSourceOf } from "./restore-source.ts";
 
 interface Opened {
   readonly backup: Backup;
   readonly search: KeySearch;
+  readonly stamp: string;
   token?: string;
   size?: SizeReport;
 }
@@ -28,7 +31,7 @@ export class ReaderBackups {
   private readonly handlers: Partial<Handlers> = {
     "backups.open": async ({ id, path, ...options }, task) => {
       const backup = await Backup.open(path, { ...options, ...task });
-      this.opened.set(id, { backup, search: new KeySearch(backup) });
+      this.opened.set(id, { backup, search: new KeySearch(backup), stamp: stampOf(backup) });
       return null;
     },
     "backups.close": ({ id }) => {
@@ -50,7 +53,8 @@ export class ReaderBackups {
       const rows = await this.find(id).search.find(search, task);
       return { rows: rows.slice(from, from + limit), total: rows.length };
     },
-    "backups.object": ({ id, key, ...options }) => ({ detail: describeObject(this.find(id).backup, key, options) }),
+    "backups.object": ({ id, key, ...options }) => ({ detail: describeObject(this.unchanged(id), key, options) }),
+    "backups.restoreSource": ({ id }) => restoreSourceOf(this.unchanged(id)),
   };
 
   execute(name: ReaderCommand, args: unknown, task: Task): unknown {
@@ -63,4 +67,17 @@ export class ReaderBackups {
     if (one === undefined) throw new CommandError("unknown-backup", "this backup has been closed");
     return one;
   }
+
+  /** For commands that read values. In a file that was overwritten, their offsets point to other data. */
+  private unchanged(id: string): Backup {
+    const { backup, stamp } = this.find(id);
+    if (stampOf(backup) === stamp) return backup;
+    const advice = "Open it again. If etcd is running on it, open a snapshot instead.";
+    throw new CommandError("changed", `${backup.input.file.name} has changed or moved since it was opened. ${advice}`);
+  }
+}
+
+function stampOf({ input }: Backup): string {
+  const stats = statSync(input.databasePath, { throwIfNoEntry: false });
+  return `${stats?.ino} ${stats?.size} ${stats?.mtimeMs}`;
 }

@@ -2,13 +2,20 @@
 import type { BackupCommands } from "../../contract/backup-commands.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
 
+/** The plain database file of a backup that can be restored. */
+export interface RestoreSource {
+  readonly path: string;
+  readonly bytes: number;
+  readonly hasDigest: boolean;
+  /** as in `BackupSummary` */
+  readonly etcdVersion: string;
+  /** what the user should know about the restored data, a sentence each */
+  readonly notes: readonly string[];
+}
+
 export interface ReaderCommands extends Omit<BackupCommands, "backups.list" | "backups.cancel" | "backups.createLab"> {
   "backups.open": { args: { id: string; path: string; name: string; temporaryDirectory: string }; reply: null };
-  /** The plain database file, for a restore. */
-  "backups.database": {
-    args: { id: string };
-    reply: { path: string; bytes: number; etcdVersion: string; hasDigest: boolean };
-  };
+  "backups.restoreSource": { args: { id: string }; reply: RestoreSource };
 }
 
 export type ReaderCommand = keyof ReaderCommands;

@@ -122,11 +122,6 @@ export class LabCatalog {
     return named[0];
   }
 
-  /** The ID of the lab with this name, which is created if it does not exist. @throws CommandError */
-  findOrCreate(name: string, shape: LabShape): string {
-    return this.ids().find((id) => nameOf(this.folderOf(id)) === name) ?? this.create(name, shape);
-  }
-
   /** @param isRunning whether this process runs the lab; other processes are detected by the lock */
   list(isRunning: (id: string) => boolean): Promise<LabEntry[]> {
     const outside = this.outside.flatMap((folder, at) => (isFolder(folder) ? [`~${at + 1}`] : []));
@@ -147,6 +142,26 @@ export class LabCatalog {
     const folder = this.draft();
     this.describe(folder, name, shape);
     return folder;
+  }
+
+  /**
+   * Creates a lab that is listed only once `prepare`, which may open and close it, has succeeded.
+   * @returns its name: the given one, with a number appended if that is in use
+   */
+  async createPrepared(wanted: string, shape: LabShape, prepare: (folder: string) => Promise<void>): Promise<string> {
+    const temporary = this.temporaryDirectory();
+    try {
+      const made = join(temporary.path, "lab");
+      mkdirSync(made, { mode: 0o700 });
+      this.describe(made, wanted, shape);
+      await prepare(made);
+      const name = this.freeName(wanted);
+      writeLabFile(made, { ...readFile(made, name), name });
+      this.move(made, name);
+      return name;
+    } finally {
+      await temporary.remove();
+    }
   }
 
   /** Creates a private directory for large temporary files. If the program is killed, `sweep` removes it. */

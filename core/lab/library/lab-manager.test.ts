@@ -9,6 +9,7 @@ import type { BackendFrame } from "../../contract/protocol.ts";
 import { LAB_TEMPLATES, type LabShape, type LabSummary } from "../../contract/labs.ts";
 import { createLab, type Lab } from "../lab.ts";
 import { type FakeMember, fakeMembers } from "../testing/fake-members.ts";
+import { DIST } from "../testing/test-library.ts";
 import { LabCatalog } from "./catalog.ts";
 import { LabManager } from "./lab-manager.ts";
 import { LabPki, PKI } from "../../hosts/member/lab-pki.ts";
@@ -44,7 +45,7 @@ beforeEach(async () => {
       programs: {},
     });
   desk = await LabManager.begin(
-    { catalogue, open, dist: join(import.meta.dirname, "../../../dist") },
+    { catalogue, open, dist: DIST },
     join(base, "lab"),
   );
   desk.first.start();
@@ -55,22 +56,6 @@ afterEach(async () => {
 });
 
 const shape: LabShape = { ...LAB_TEMPLATES[0]!.shape, voters: 2 };
-
-it("snapshots that are handed over gather in one lab, each once, and none replaces another", async () => {
-  const ids = new Set<string>();
-  for (const content of ["first", "another"]) {
-    writeFileSync(join(base, "a.db"), content);
-    for (let click = 0; click < 2; click++) ids.add(await desk.takeSnapshot(join(base, "a.db")));
-  }
-  expect([...ids]).toEqual(["opened-snapshots"]);
-  const copies = ["a.db", "a-2.db", "a-3.db"].map((name) =>
-    join(catalogue.folderOf("opened-snapshots"), "hosts/m1/root", name),
-  );
-  expect(copies.filter((path) => existsSync(path)).map((path) => readFileSync(path, "utf8"))).toEqual([
-    "first",
-    "another",
-  ]);
-});
 
 /** A window that keeps what it is told. */
 class TestWindow {

@@ -6,31 +6,23 @@ import { CommandError, type MultiLabBackend, type WindowBackend } from "../../co
 import { isBackupCommand } from "../../contract/backup-commands.ts";
 import { isTemporaryLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../../contract/labs.ts";
 import { BackupService } from "../backups/backup-service.ts";
+import type { LabLibrary } from "../backups/create-lab.ts";
 import type { Lab } from "../lab.ts";
 import type { DrillCommands } from "../../contract/drills.ts";
 import { DOCUMENT_EXTENSION } from "./archive.ts";
-import { copyToHome } from "./opened-file.ts";
 import { Imports } from "./imports.ts";
 import { LabDirectoryError } from "./lab-file.ts";
-import type { LabCatalog } from "./catalog.ts";
 import { type DrillBackend, isDrillLab, type DrillBackendFactory } from "./drill-backend.ts";
 import { type ManagerCommand, LabWindow } from "./lab-window.ts";
 import { TourLab } from "./tour-lab.ts";
-import { PLAIN_SHAPE } from "../../contract/labs.ts";
 
-export interface LabManagerOptions {
-  readonly catalogue: LabCatalog;
-  /** opens the lab in that directory without starting it @throws LabDirectoryError */
-  readonly open: (folder: string, id: string) => Promise<Lab>;
-  /** the built dist directory, with the programs that read and restore backups */
-  readonly dist: string;
+export interface LabManagerOptions extends LabLibrary {
   /** called on the first drill command; absent if drills are not available */
   readonly drills?: DrillBackendFactory;
 }
 
 /** Maximum running labs. Each can have nine member processes. */
 const RUNNING_MAX = 8;
-const SNAPSHOTS_LAB = "Opened snapshots";
 
 type Args<K extends keyof LabsCommands> = LabsCommands[K]["args"];
 type Reply<K extends keyof LabsCommands> = LabsCommands[K]["reply"];
@@ -53,7 +45,7 @@ export class LabManager implements MultiLabBackend {
     private home: string,
   ) {
     this.imports = new Imports(options.catalogue);
-    this.backups = new BackupService(options.catalogue, options.dist);
+    this.backups = new BackupService(options);
     this.tour = new TourLab({ ...options, vacate: (id) => this.vacate(id) });
   }
 
@@ -107,16 +99,6 @@ export class LabManager implements MultiLabBackend {
       return lab;
     };
     return { id, lab: await this.inTurn(id, async () => this.running.get(id) ?? create()) };
-  }
-
-  /**
-   * Copies a snapshot into a dedicated lab, where a restore cannot destroy the user's work. @returns that lab's ID
-   * @throws CommandError
-   */
-  async takeSnapshot(path: string): Promise<string> {
-    const id = this.options.catalogue.findOrCreate(SNAPSHOTS_LAB, { ...PLAIN_SHAPE, voters: 1 });
-    await this.inTurn(id, async () => copyToHome(path, (await this.start(id)).machine("m1").files));
-    return id;
   }
 
   async close(): Promise<void> {

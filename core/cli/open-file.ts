@@ -1,5 +1,8 @@
-/** quorum-lab open FILE: serves a recording in the UI, without a cluster, until interrupted. */
+/** quorum-lab open FILE: serves a backup or a recording in the UI, until interrupted. */
+import { once } from "node:events";
+import { resolve } from "node:path";
 import { RecordingError } from "../contract/recording-pack.ts";
+import { kindOfFile } from "../lab/index.ts";
 import { serveUi } from "../lab/ui-server/serve-ui.ts";
 import { openRecordingFile, type RecordingBackend } from "../lab/recording/recording-backend.ts";
 import type { OpenArguments } from "./arguments.ts";
@@ -7,8 +10,14 @@ import { uiDirectory, windowSettings } from "./directories.ts";
 import { openBrowser } from "./open-browser.ts";
 import { plainLine } from "./plain-line.ts";
 
-/** @returns 1 if the file is not a recording, or is truncated */
-export async function openRecordingInWindow(args: OpenArguments, signal: AbortSignal): Promise<number> {
+/** @returns the exit code @throws a system error if the file cannot be read */
+export async function openFile(args: OpenArguments, version: string, signal: AbortSignal): Promise<number> {
+  if ((await kindOfFile(args.file)) !== "backup") return serveRecording(args, signal);
+  return (await import("./serve-app.ts")).serveApp(args, version, signal, resolve(args.file));
+}
+
+/** It needs no cluster. @returns 1 if the file is not a recording, or is truncated */
+async function serveRecording(args: OpenArguments, signal: AbortSignal): Promise<number> {
   let host: RecordingBackend;
   try {
     host = await openRecordingFile(args.file);
@@ -28,10 +37,7 @@ export async function openRecordingInWindow(args: OpenArguments, signal: AbortSi
     );
     if (facts.note !== "") process.stdout.write(`${plainLine(facts.note)}\n`);
     if (args.open) openBrowser(served.url);
-    await new Promise<void>((resolve) => {
-      if (signal.aborted) resolve();
-      else signal.addEventListener("abort", () => resolve(), { once: true });
-    });
+    if (!signal.aborted) await once(signal, "abort");
   } finally {
     await served.close();
   }
