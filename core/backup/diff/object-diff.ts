@@ -1,16 +1,13 @@
 /** Shows how one key differs between two backups, without the values of Secrets. */
-import { isUtf8 } from "node:buffer";
 import { type KubeObject, yamlText } from "../../kubernetes/schema/index.ts";
 import { at, isPlainObject, sameJson } from "../../kubernetes/server/objects/kube-object.ts";
 import type { Backup } from "../backup.ts";
 import { isEncrypted } from "../database/read-record.ts";
 import { formatBytes } from "../format.ts";
-import { isSecret, MASK, maskSecret } from "../objects/secrets.ts";
+import { isConfidentialKey, isMaskable, MASK, maskSecret } from "../objects/secrets.ts";
+import { textOf } from "../objects/value-text.ts";
 import { readBoth, sameBytes, type Side, sideOf } from "./compare.ts";
 import { unifiedDiff } from "./unified.ts";
-
-/** K3s' and RKE2's CA keys, and the Secrets of another cluster in the same database. */
-const CONFIDENTIAL_KEY = /^\/bootstrap\/|\/secrets\//;
 
 /**
  * A unified diff of the key's YAML or text, without a file header. What cannot be shown is explained in a line that
@@ -42,10 +39,6 @@ function yamlDiff(resource: string, old: Side | undefined, next: Side | undefine
   return caveat + unifiedDiff(maskedYaml(before, after, "before"), maskedYaml(after, before, "after"));
 }
 
-function isMaskable(object: KubeObject): boolean {
-  return isSecret(object) && [object["data"], object["stringData"]].every((map) => isPlainObject(map ?? {}));
-}
-
 /** As `kubectl diff` masks a Secret: a value that differs is "*** (before)" and "*** (after)". */
 function maskedYaml(object: KubeObject | undefined, other: KubeObject | undefined, label: string): string {
   if (object === undefined) return "";
@@ -64,7 +57,7 @@ function plainDiff(key: string, old: Side | undefined, next: Side | undefined): 
   const sizes = sides
     .flatMap((side) => (side === undefined ? [] : formatBytes(side.record.valueBytes)))
     .join(", then ");
-  if (CONFIDENTIAL_KEY.test(key) || sides.some((side) => side !== undefined && isEncrypted(side.record)))
+  if (isConfidentialKey(key) || sides.some((side) => side !== undefined && isEncrypted(side.record)))
     return `# The value is confidential, and is not shown (${sizes}).\n`;
   const [before, after] = sides.map((side) =>
     side === undefined ? "" : textOf(side.backup.database.value(side.record)),
@@ -73,9 +66,4 @@ function plainDiff(key: string, old: Side | undefined, next: Side | undefined): 
   // Most values have no line break at their end, and the diff need not say so each time.
   const end = (text: string, side: Side | undefined): string => (side === undefined ? "" : `${text}\n`);
   return unifiedDiff(end(before, old), end(after, next));
-}
-
-function textOf(value: Buffer): string | undefined {
-  const text = isUtf8(value) ? value.toString() : undefined;
-  return text === undefined || /[^\P{Cc}\t\r\n]/u.test(text) ? undefined : text;
 }

@@ -15,6 +15,8 @@ export interface ExtractOptions extends Task {
   readonly secrets: boolean;
   /** Read the backup as if it had been taken at this revision. */
   readonly revision?: number | undefined;
+  /** a lower limit on the length of the YAML */
+  readonly bytesMax?: number;
 }
 
 /** @throws BackupError if the selection or the revision is not in the backup; the signal's reason */
@@ -43,7 +45,7 @@ class Extraction {
     this.lookup = new Lookup(backup.objects);
     this.rules = new LeftOutRules(backup.objects, this.lookup);
     this.selector = new Selector(backup, this.revision, this.notes, options);
-    this.manifest = new Manifest(backup, this.lookup, this.revision, this.notes);
+    this.manifest = new Manifest(backup, this.lookup, this.revision, this.notes, options.bytesMax);
   }
 
   async run(selection: Selection): Promise<ExtractReport> {

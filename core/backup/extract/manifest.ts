@@ -40,6 +40,7 @@ export class Manifest {
     private readonly lookup: Lookup,
     private readonly revision: number,
     private readonly notes: Notes,
+    private readonly bytesMax = YAML_BYTES_MAX,
   ) {}
 
   has(key: string): boolean {
@@ -81,10 +82,10 @@ export class Manifest {
     clean(entry.resource, object, notes);
     noteSize(entry, object, notes);
     const yaml = yamlText(object);
-    if ((this.bytes += yaml.length) > YAML_BYTES_MAX)
+    if ((this.bytes += yaml.length) > this.bytesMax)
       throw new BackupError(
         "too-large",
-        `the YAML exceeds ${formatBytes(YAML_BYTES_MAX)}: export fewer objects at once`,
+        `the YAML exceeds ${formatBytes(this.bytesMax)}: export fewer objects at once`,
       );
     this.documents.set(entry.key, { entry, yaml });
     this.addDefinition(entry.resource);

@@ -8,6 +8,16 @@ export function isSecret({ apiVersion, kind }: Pick<KubeObject, "apiVersion" | "
   return kind === "Secret" && apiVersion === "v1";
 }
 
+/** Whether it is a Secret of the right shape, so that `maskSecret` hides all its values. */
+export function isMaskable(object: KubeObject): boolean {
+  return isSecret(object) && [object["data"], object["stringData"]].every((map) => isPlainObject(map ?? {}));
+}
+
+/** For a key that is not an object: K3s' and RKE2's CA keys, and the Secrets of another cluster in the database. */
+export function isConfidentialKey(key: string): boolean {
+  return /^\/bootstrap\/|\/secrets\//.test(key);
+}
+
 /**
  * A copy of a Secret with its values masked; any other object as it is. Annotations are masked too: `kubectl apply` and
  * other tools keep a copy of the data in one, and OpenShift a token.
