@@ -93,7 +93,7 @@ export interface BackupCommands {
     args: { id: string; selection: BackupSelection; secrets: boolean };
     reply: { report: ExtractReport };
   };
-  /** The report's `changes` are one page of those of the given types. */
+  /** The report's `changes` are one page of those of the given types, and `notCompared` has at most 1,000. */
   "backups.diff": {
     args: { old: string; new: string; changes: readonly BackupChange["change"][] } & Page;
     reply: { report: DiffReport; total: number };
@@ -101,8 +101,8 @@ export interface BackupCommands {
   /** A unified diff of one key's YAML, with secret values masked. */
   "backups.diffObject": { args: { old: string; new: string; key: string }; reply: { diff: string } };
   /**
-   * Creates a one-member lab from the backup, of the etcd version closest to the backup's own, and returns its name.
-   * `note` says if that version is a different one.
+   * Creates a one-member lab from the backup, of the etcd version closest to the backup's own, and returns its ID.
+   * `note` says if that version is a different one, and what else to know about the restored data.
    */
   "backups.createLab": { args: { id: string }; reply: { lab: string; note: string } };
 }

@@ -1,5 +1,4 @@
 /** One key of a backup for the Backups view: its history, and its value at one revision as text. */
-import { isUtf8 } from "node:buffer";
 import type { BackupObjectDetail } from "../../contract/backup-commands.ts";
 import { hexDump } from "../../contract/hex-dump.ts";
 import { yamlText } from "../../kubernetes/schema/index.ts";
@@ -8,7 +7,8 @@ import type { Backup } from "../backup.ts";
 import { encodingOf, isEncrypted } from "../database/read-record.ts";
 import type { StoredRecord } from "../database/record-index.ts";
 import { formatBytes, formatCount } from "../format.ts";
-import { isSecret, MASK, maskSecret } from "../objects/secrets.ts";
+import { isConfidentialKey, isMaskable, isSecret, MASK, maskSecret } from "../objects/secrets.ts";
+import { textOf } from "../objects/value-text.ts";
 
 /** A lease that was never compacted has millions of revisions. */
 const HISTORY_MAX = 5000;
@@ -44,24 +44,21 @@ export function describeObject(
 function valueOf({ objects }: Backup, record: StoredRecord, resource: string, reveal: boolean): Value {
   const value = objects.plainValue(record);
   if (typeof value === "string") return { text: "", masked: false, problems: [`This value is ${value}.`] };
-  // Outside the cluster that is read, only the key shows what it is. K3s and RKE2 keep their CAs under /bootstrap/.
-  const confidential = resource === "" ? /\/secrets\/|^\/bootstrap\//.test(record.key) : resource === "secrets";
   // Other JSON belongs to some application, and is shown as it was written.
-  const mayBeObject = resource !== "" || confidential || encodingOf(value) === "protobuf";
-  const reading = mayBeObject ? objects.read(record) : undefined;
-  if (reading?.object !== undefined && (!confidential || isSecret(reading.object))) {
-    const masked = !reveal && isSecret(reading.object);
+  const reading = resource !== "" || encodingOf(value) === "protobuf" ? objects.read(record) : undefined;
+  const object = reading?.object;
+  const confidential =
+    (resource === "" ? isConfidentialKey(record.key) : resource === "secrets") ||
+    (object === undefined ? isEncrypted(record) : isSecret(object));
+  const masked = confidential && !reveal;
+  if (reading?.object !== undefined && (!masked || isMaskable(reading.object))) {
     const problems = reading.undecoded.map((field) => `Not decoded: ${field}`);
     return { text: yamlText(masked ? maskSecret(reading.object) : reading.object), masked, problems };
   }
-  const problems = resource !== "" && reading && "problem" in reading ? [`This object is ${reading.problem}.`] : [];
-  if (!reveal && (confidential || isEncrypted(record))) return { text: MASK, masked: true, problems };
-  if (isText(value)) return { text: value.toString("utf8"), masked: false, problems };
-  if (value.length > HEX_BYTES_MAX)
+  const problems = reading !== undefined && "problem" in reading ? [`This object is ${reading.problem}.`] : [];
+  if (masked) return { text: MASK, masked, problems };
+  const text = textOf(value);
+  if (text === undefined && value.length > HEX_BYTES_MAX)
     problems.push(`Only the first ${formatBytes(HEX_BYTES_MAX)} of ${formatBytes(value.length)} are shown.`);
-  return { text: hexDump(value.subarray(0, HEX_BYTES_MAX), 16), masked: false, problems };
-}
-
-function isText(value: Buffer): boolean {
-  return isUtf8(value) && value.every((byte) => byte >= 0x20 || byte === 0x09 || byte === 0x0a || byte === 0x0d);
+  return { text: text ?? hexDump(value.subarray(0, HEX_BYTES_MAX), 16), masked, problems };
 }

@@ -17,8 +17,7 @@ const snapshotOf = (version: string, digest = true): Promise<string> =>
   });
 
 /** Starts a lab, runs a script on its host and returns the output. */
-async function inLab(name: string, script: string): Promise<string> {
-  const id = library.catalog.find(name);
+async function inLab(id: string, script: string): Promise<string> {
   const lab = await library.open(library.catalog.folderOf(id), id);
   try {
     lab.start();
@@ -34,13 +33,13 @@ async function inLab(name: string, script: string): Promise<string> {
 it("restores a backup of 3.6 into a lab without Kubernetes, whose snapshots are still of 3.6", SLOW, async () => {
   const id = library.service.openInPlace(library.files.fixture("plain"));
   const original = (await library.call("backups.size", { id })).report.backup;
-  expect(await library.call("backups.createLab", { id })).toEqual({ lab: "plain.db", note: "" });
+  expect(await library.call("backups.createLab", { id })).toEqual({ lab: "plain-db", note: "" });
   await library.call("backups.close", { id });
   expect(library.entries).toEqual(["plain-db"]);
   expect(library.catalog.fileOf("plain-db").shape).toMatchObject({ voters: 1, tls: true, etcd: "3.6" });
 
   const script = "etcdctl snapshot save /root/saved.db > /dev/null; systemctl is-active kube-apiserver";
-  expect(await inLab("plain.db", script)).toBe("inactive\n");
+  expect(await inLab("plain-db", script)).toBe("inactive\n");
   const saved = await library.files.open(`${library.catalog.folderOf("plain-db")}/hosts/m1/root/saved.db`);
   expect(saved.database.metadata).toMatchObject({ storageVersion: "3.6.0", members: [{ name: "m1" }] });
   expect(saved.summary.etcdVersion).toBe("3.6");
@@ -61,7 +60,7 @@ it("runs a backup of 3.4 on 3.6 and says so, and numbers a second lab of the sam
   const first = await library.call("backups.createLab", { id });
   expect(first.note).toContain("The backup is of etcd 3.4. The lab runs 3.6");
   const { lab } = await library.call("backups.createLab", { id });
-  expect(lab).toBe("plain-etcd34.db (2)");
+  expect(library.catalog.fileOf(lab).name).toBe("plain-etcd34.db (2)");
   expect(await inLab(lab, "etcdctl get /registry/namespaces/default --keys-only")).toContain("/registry/namespaces/");
 });
 

@@ -40,7 +40,7 @@ export async function createLabFrom(
   if (problem !== "") throw new CommandError("too-large", problem);
   // With mTLS, other users of this computer cannot read the backup's Secrets through the member's port.
   const shape = { ...PLAIN_SHAPE, voters: 1, tls: true, etcd };
-  const name = await catalogue.createPrepared(labNameFor(fileName), shape, async (directory) => {
+  const id = await catalogue.createPrepared(labNameFor(fileName), shape, async (directory) => {
     // Opening the lab creates its host, whose address the restored member needs.
     const lab = await open(directory, "restore");
     try {
@@ -53,7 +53,7 @@ export async function createLabFrom(
     }
     task.signal.throwIfAborted();
   });
-  return { lab: name, note: [...versionNote(source.etcdVersion, etcd), ...source.notes].join(" ") };
+  return { lab: id, note: [...versionNote(source.etcdVersion, etcd), ...source.notes].join(" ") };
 }
 
 /** The oldest version that can run the data: a snapshot saved by a newer one would not start on the user's cluster. */

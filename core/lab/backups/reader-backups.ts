@@ -1,14 +1,22 @@
 /** The open backups inside the reader process, and the commands on them. */
 import { statSync } from "node:fs";
+import { BackupError } from "../../backup/backup-error.ts";
 import { Backup } from "../../backup/backup.ts";
 import { describeObject } from "../../backup/browse/object-detail.ts";
 import { KeySearch } from "../../backup/browse/search.ts";
+import { diffBackups, diffObject } from "../../backup/diff/index.ts";
+import { extractObjects } from "../../backup/extract/index.ts";
+import type { ObjectStore } from "../../backup/objects/object-store.ts";
 import { measureSize } from "../../backup/size/index.ts";
 import type { Task } from "../../backup/task.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { SizeReport } from "../../contract/backups.ts";
-import type { ReaderCommand, ReaderCommands } from "./reader-protocol.ts";
+import type { DiffReport, SizeReport } from "../../contract/backups.ts";
+import { type ReaderCommand, type ReaderCommands, REPLY_BYTES_MAX } from "./reader-protocol.ts";
 import { restoreSourceOf } from "./restore-source.ts";
+import { tooLarge } from "./too-large.ts";
+
+/** The report's notes count all of them. */
+const NOT_COMPARED_MAX = 1000;
 
 interface Opened {
   readonly backup: Backup;
@@ -27,6 +35,8 @@ type Handlers = {
 
 export class ReaderBackups {
   private readonly opened = new Map<string, Opened>();
+  /** the last one, of which the view asks for one page at a time */
+  private comparison: { readonly stores: readonly ObjectStore[]; readonly report: DiffReport } | undefined;
 
   private readonly handlers: Partial<Handlers> = {
     "backups.open": async ({ id, path, ...options }, task) => {
@@ -35,7 +45,9 @@ export class ReaderBackups {
       return null;
     },
     "backups.close": ({ id }) => {
-      this.opened.get(id)?.backup.close();
+      const backup = this.opened.get(id)?.backup;
+      if (this.comparison?.stores.some((store) => store === backup?.objects) === true) this.comparison = undefined;
+      backup?.close();
       this.opened.delete(id);
       return null;
     },
@@ -54,12 +66,43 @@ export class ReaderBackups {
       return { rows: rows.slice(from, from + limit), total: rows.length };
     },
     "backups.object": ({ id, key, ...options }) => ({ detail: describeObject(this.unchanged(id), key, options) }),
+    "backups.extract": async ({ id, selection, secrets }, task) => {
+      const selected =
+        "search" in selection
+          ? { keys: (await this.find(id).search.find(selection.search, task)).map(({ key }) => key) }
+          : selection;
+      const options = { ...task, secrets, bytesMax: REPLY_BYTES_MAX };
+      try {
+        return { report: await extractObjects(this.unchanged(id), selected, options) };
+      } catch (error) {
+        throw error instanceof BackupError && error.code === "too-large" ? tooLarge("backups.extract") : error;
+      }
+    },
+    "backups.diff": async ({ old, new: next, changes: types, from, limit }, task) => {
+      const report = await this.compare(old, next, task);
+      const changes = report.changes.filter(({ change }) => types.includes(change));
+      const notCompared = report.notCompared.slice(0, NOT_COMPARED_MAX);
+      return { report: { ...report, changes: changes.slice(from, from + limit), notCompared }, total: changes.length };
+    },
+    "backups.diffObject": ({ old, new: next, key }) => ({
+      diff: diffObject(this.unchanged(old), this.unchanged(next), key),
+    }),
     "backups.restoreSource": ({ id }) => restoreSourceOf(this.unchanged(id)),
   };
 
   execute(name: ReaderCommand, args: unknown, task: Task): unknown {
     if (!(name in this.handlers)) throw new CommandError("unknown-command", `${name} is not available`);
     return (this.handlers[name] as (args: unknown, task: Task) => unknown)(args, task);
+  }
+
+  private async compare(old: string, next: string, task: Task): Promise<DiffReport> {
+    const [before, after] = [this.find(old), this.find(next)];
+    // The object stores are replaced when keys are set, which changes what can be compared.
+    const stores = [before.backup.objects, after.backup.objects];
+    if (this.comparison?.stores.every((store, at) => store === stores[at]) === true) return this.comparison.report;
+    const report = await diffBackups(this.unchanged(old), this.unchanged(next), task);
+    this.comparison = { stores, report };
+    return report;
   }
 
   private find(id: string): Opened {

@@ -146,7 +146,8 @@ export class LabCatalog {
 
   /**
    * Creates a lab that is listed only once `prepare`, which may open and close it, has succeeded.
-   * @returns its name: the given one, with a number appended if that is in use
+   * @param wanted its name; a number is appended if that is in use
+   * @returns its ID
    */
   async createPrepared(wanted: string, shape: LabShape, prepare: (folder: string) => Promise<void>): Promise<string> {
     const temporary = this.temporaryDirectory();
@@ -157,8 +158,7 @@ export class LabCatalog {
       await prepare(made);
       const name = this.freeName(wanted);
       writeLabFile(made, { ...readFile(made, name), name });
-      this.move(made, name);
-      return name;
+      return this.move(made, name);
     } finally {
       await temporary.remove();
     }
