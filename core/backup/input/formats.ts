@@ -1,13 +1,17 @@
 /** Recognizes the format of a file by its first bytes. */
+import { open } from "node:fs/promises";
 import { constants, gunzipSync } from "node:zlib";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import type { BackupContainer } from "../../contract/backups.ts";
 import { META_MAGIC } from "../../etcd/bbolt/meta.ts";
 import { PAGE_HEADER_BYTES, pageFlags, readPageHeader } from "../../etcd/bbolt/page.ts";
+import type { RegularFile } from "./chunks.ts";
 
 /** Enough to find a page header behind damaged meta pages and a large value. */
 export const HEAD_BYTES = 256 * 1024;
-export const USUAL_PAGE_BYTES = 4096;
+const USUAL_PAGE_BYTES = 4096;
+/** The number of pages that are examined in a file whose beginning is not recognized. */
+const SAMPLES = 256;
 /** Signatures lie within this many bytes. */
 const SIGNATURE_BYTES = 1024;
 
@@ -56,8 +60,28 @@ export function formatOf(head: Buffer): Format {
   return binary ?? matching(TEXT, decodeText(head.subarray(0, SIGNATURE_BYTES))) ?? "unknown";
 }
 
+/** Also recognizes a database whose whole beginning was overwritten. */
+export async function formatOfFile({ path, bytes }: RegularFile): Promise<Format> {
+  const file = await open(path);
+  const read = async (offset: number, length: number): Promise<Buffer> => {
+    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(length), 0, length, offset);
+    return buffer.subarray(0, bytesRead);
+  };
+  try {
+    const format = formatOf(await read(0, HEAD_BYTES));
+    // The signature of zlib is only two bytes, which garbage may match.
+    if (format !== "unknown" && format !== "zlib") return format;
+    const step = Math.ceil(bytes / SAMPLES / USUAL_PAGE_BYTES) * USUAL_PAGE_BYTES;
+    for (let offset = HEAD_BYTES; offset < bytes; offset += step)
+      if (isDatabasePage(await read(offset, PAGE_HEADER_BYTES), offset)) return "database";
+    return format;
+  } finally {
+    await file.close();
+  }
+}
+
 /** Whether these bytes, found at `offset` of a file, begin the second meta page or a page of the tree. */
-export function isDatabasePage(bytes: Buffer, offset: number): boolean {
+function isDatabasePage(bytes: Buffer, offset: number): boolean {
   if (bytes.length < PAGE_HEADER_BYTES) return false;
   const { id, flags } = readPageHeader(bytes);
   if (id === 1) return hasMetaMagic(bytes);

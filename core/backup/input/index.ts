@@ -1,11 +1,20 @@
 /** Recognizes a backup by its content, and finds or unpacks its database. */
-import { statSync } from "node:fs";
-import { open, stat } from "node:fs/promises";
+import type { Stats } from "node:fs";
+import { stat } from "node:fs/promises";
+import { join, posix } from "node:path";
+import { goError } from "../../base/platform/errno-text.ts";
 import type { BackupFile } from "../../contract/backups.ts";
-import type { Task } from "../task.ts";
-import { formatOf, HEAD_BYTES } from "./formats.ts";
+import { BackupError } from "../backup-error.ts";
+import { type Contents, NAMES_MAX } from "./contents.ts";
+import { findBackup } from "./directory.ts";
+import { formatOfFile } from "./formats.ts";
+import { readPipe } from "./pipe.ts";
+import { producerOf } from "./producer.ts";
+import { Search, type SearchOptions } from "./search.ts";
+import { TemporaryFiles } from "./temporary-files.ts";
+import { type WalWrites, writesInDirectory, writesInSegments } from "./wal.ts";
 
-export interface InputOptions extends Task {
+export interface InputOptions extends SearchOptions {
   /** the name to show, if it is not the path */
   readonly name?: string;
   /** where a temporary copy is made; by default the system's temporary directory */
@@ -18,32 +27,36 @@ export interface BackupInput {
   readonly databasePath: string;
   /** the program that writes backups of this form, such as "kOps"; "" if the form does not show it */
   readonly producer: string;
-  /** the paths of the other files in the archive, such as `pki/ca.key`; at most 1,000 */
+  /** the paths of the other files in the archive or directory, such as `pki/ca.key`; at most 1,000 */
   readonly otherEntries: readonly string[];
   /** A container that is cut off or fails its checksum; the database is what could be unpacked. */
   readonly problems: readonly string[];
   /**
-   * For a data directory: the entries in its WAL after the database's applied index.
+   * For a data directory: the writes in its WAL after the database's applied index.
    * @returns undefined if the input has no WAL; `problem` is "" if the whole WAL could be read
    */
-  walAfter(appliedIndex: number): Promise<{ readonly writes: number; readonly problem: string } | undefined>;
+  walAfter(appliedIndex: number): Promise<WalWrites | undefined>;
   /** Removes any temporary copy. */
   close(): void;
 }
 
-/** @throws BackupError */
+/**
+ * @param path of a file, a directory or a pipe; "-" is standard input
+ * @throws BackupError, whose message begins with the name; or the signal's reason
+ */
 export async function openInput(path: string, options: InputOptions = {}): Promise<BackupInput> {
-  const { size, mtime } = statSync(path);
-  const kind = size % 512 === 32 ? "snapshot" : "database";
-  return {
-    file: { name: options.name ?? path, bytes: size, modifiedAt: mtime.toISOString(), kind, containers: [], entry: "" },
-    databasePath: path,
-    producer: "",
-    otherEntries: [],
-    problems: [],
-    walAfter: () => Promise.resolve(undefined),
-    close: () => {},
-  };
+  const name = options.name ?? path;
+  const temporary = new TemporaryFiles(options.temporaryDirectory);
+  try {
+    options.signal?.throwIfAborted();
+    return await find(path, name, temporary, options);
+  } catch (cause) {
+    temporary.close();
+    options.signal?.throwIfAborted();
+    if (cause instanceof BackupError) throw new BackupError(cause.code, `${name}: ${cause.message}`, { cause });
+    if ((cause as NodeJS.ErrnoException).syscall === undefined) throw cause;
+    throw new BackupError("not-found", `${name}: ${goError(cause)}`, { cause });
+  }
 }
 
 /**
@@ -52,11 +65,96 @@ export async function openInput(path: string, options: InputOptions = {}): Promi
  */
 export async function looksLikeBackup(path: string): Promise<boolean> {
   try {
-    if (!(await stat(path)).isFile()) return false;
-    const file = await open(path);
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(HEAD_BYTES)).finally(() => file.close());
-    return !["unknown", "recording", "saved-lab"].includes(formatOf(buffer.subarray(0, bytesRead)));
+    const stats = await stat(path);
+    if (!stats.isFile()) return false;
+    return !["unknown", "recording", "saved-lab"].includes(await formatOfFile({ path, bytes: stats.size }));
   } catch {
     return false;
   }
+}
+
+async function find(
+  path: string,
+  name: string,
+  temporary: TemporaryFiles,
+  options: InputOptions,
+): Promise<BackupInput> {
+  let stats = path === "-" ? undefined : await stat(path);
+  const found = stats?.isDirectory() === true ? await findBackup(path, temporary, options) : undefined;
+  const filePath = found === undefined ? path : join(path, found.entry);
+  if (found !== undefined) stats = await stat(filePath);
+  const search = new Search("open", temporary, options);
+  const bytes = await read(search, filePath, stats, found?.entry ?? "", options);
+  const { contents } = search;
+  const { entry, archived, containers, problems, file } = contents.database();
+  const otherEntries = [...contents.names.filter((other) => other !== entry), ...(found?.otherEntries ?? [])];
+  const walDirectory = found?.walDirectory;
+  const isDataDirectory = walDirectory !== undefined || (archived && /(^|\/)snap\/db$/.test(entry));
+  const countWrites = async (appliedIndex: number): Promise<WalWrites | undefined> => {
+    if (walDirectory !== undefined) return writesInDirectory(walDirectory, appliedIndex, options);
+    return isDataDirectory
+      ? writesInArchive(contents, posix.join(entry, "../../wal"), appliedIndex, options)
+      : undefined;
+  };
+  // The warnings and the check both ask.
+  const counted = new Map<number, WalWrites | undefined>();
+  return {
+    file: {
+      name,
+      bytes,
+      modifiedAt: (stats?.isFile() === true ? stats.mtime : new Date()).toISOString(),
+      // etcd's own rule: nothing but the size marks the digest.
+      kind: isDataDirectory ? "data-directory" : file.bytes % 512 === 32 ? "snapshot" : "database",
+      containers,
+      entry,
+    },
+    databasePath: file.path,
+    producer: producerOf(archived ? entry : "", otherEntries),
+    otherEntries: otherEntries.slice(0, NAMES_MAX),
+    problems: problems.flat(),
+    walAfter: async (appliedIndex) => {
+      if (!counted.has(appliedIndex)) counted.set(appliedIndex, await countWrites(appliedIndex));
+      return counted.get(appliedIndex);
+    },
+    close: () => temporary.close(),
+  };
+}
+
+/** @param stats undefined for standard input @returns the size of the input */
+async function read(
+  search: Search,
+  path: string,
+  stats: Stats | undefined,
+  entry: string,
+  options: InputOptions,
+): Promise<number> {
+  if (stats?.isFile() === true) {
+    await search.file({ path, bytes: stats.size }, entry);
+    return stats.size;
+  }
+  // /dev/stdin cannot be opened again if it is a socket, which is what ssh and Node connect to it.
+  const isStandardInput = stats === undefined || path === "/dev/stdin";
+  if (!isStandardInput && !stats.isFIFO()) throw new BackupError("invalid", "it is not a file, a directory or a pipe.");
+  return search.stream(readPipe(isStandardInput ? undefined : path, options));
+}
+
+async function writesInArchive(
+  contents: Contents,
+  directory: string,
+  appliedIndex: number,
+  options: InputOptions,
+): Promise<WalWrites | undefined> {
+  const isInWal = (entry: string): boolean => posix.dirname(posix.normalize(entry)) === directory;
+  const segments = [...contents.segments].filter(([entry]) => isInWal(entry));
+  const result = await writesInSegments(
+    new Map(segments.map(([entry, path]) => [posix.basename(entry), path])),
+    appliedIndex,
+    options,
+  );
+  const unread = contents.names.find(
+    (entry) => isInWal(entry) && entry.endsWith(".wal") && !contents.segments.has(entry),
+  );
+  return unread === undefined
+    ? result
+    : { writes: result?.writes ?? 0, problem: `${posix.basename(unread)} cannot be read` };
 }

@@ -1,0 +1,171 @@
+/** Looks through a file and the containers in it for databases. Names are recorded, but never used as paths. */
+import { posix } from "node:path";
+import { yieldIfDue } from "../../base/platform/time-slice.ts";
+import type { BackupContainer } from "../../contract/backups.ts";
+import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
+import { parseSegmentName } from "../../etcd/wal/segment-name.ts";
+import { BackupError } from "../backup-error.ts";
+import type { Task } from "../task.ts";
+import { type ArchiveEntry, type Chunks, PeekableChunks, readRange, type RegularFile } from "./chunks.ts";
+import { Contents, type Location } from "./contents.ts";
+import { type Format, formatOf, formatOfFile, HEAD_BYTES } from "./formats.ts";
+import { inflate } from "./inflate.ts";
+import { tarEntries } from "./tar.ts";
+import type { TemporaryFiles } from "./temporary-files.ts";
+import { zipEntries } from "./zip.ts";
+import { decompressZstd } from "./zstd.ts";
+
+const LIMIT_BYTES = 32 * 1024 ** 3;
+/** A zip of a tar.gz of gzipped snapshots has four. */
+const CONTAINERS_MAX = 5;
+const NAME_LENGTH_MAX = 1024;
+/** The attributes that macOS adds to archives. */
+const APPLE_DOUBLE = /(^|\/)(__MACOSX\/|\._[^/]*$)/;
+
+export interface SearchOptions extends Task {
+  /** for tests; by default 32 GiB */
+  readonly limitBytes?: number;
+}
+
+interface Source {
+  readonly chunks: Chunks;
+  /** 0 if it is not known */
+  readonly declaredBytes: number;
+  /** if it can be read in place */
+  readonly file?: RegularFile;
+}
+
+export class Search {
+  readonly contents = new Contents();
+  private readonly unpacked = { bytes: 0 };
+
+  /** @param purpose probe: copies no database, and stops at the first */
+  constructor(
+    private readonly purpose: "open" | "probe",
+    private readonly temporary: TemporaryFiles,
+    private readonly options: SearchOptions,
+  ) {}
+
+  /** @param entry its path in the directory that the user named; "" if the user named the file */
+  async file(file: RegularFile, entry: string): Promise<void> {
+    const source = { chunks: readRange(file, this.options), declaredBytes: file.bytes, file };
+    if (this.purpose === "open") this.checkSize(file.bytes);
+    await this.visit(source, { entry, containers: [], problems: [], archived: false });
+  }
+
+  /** @returns the number of bytes that were read */
+  async stream(chunks: Chunks): Promise<number> {
+    const total = { bytes: 0 };
+    const source = { chunks: this.counted(chunks, total), declaredBytes: 0 };
+    await this.visit(source, { entry: "", containers: [], problems: [], archived: false });
+    return total.bytes;
+  }
+
+  private async visit(source: Source, at: Location): Promise<void> {
+    const chunks = new PeekableChunks(source.chunks);
+    try {
+      const head = source.file === undefined ? await chunks.peek(HEAD_BYTES) : undefined;
+      const format = head === undefined ? await formatOfFile(source.file!) : formatOf(head);
+      const declaredBytes = source.declaredBytes || (head === undefined ? 0 : databaseBytes(head));
+      await this.read(format, { ...source, chunks, declaredBytes }, at);
+    } finally {
+      await chunks.close();
+    }
+  }
+
+  private async read(format: Format, source: Source, at: Location): Promise<void> {
+    const { contents } = this;
+    switch (format) {
+      case "gzip":
+      case "zlib":
+      case "zstd":
+      case "tar":
+      case "zip":
+        return at.containers.length < CONTAINERS_MAX
+          ? this.unpack(format, source, at)
+          : contents.addOther("nested", at);
+      case "database": {
+        const wanted = contents.addDatabase(at);
+        if (!wanted || this.purpose === "probe") return;
+        if (contents.copy !== undefined) this.temporary.discard(contents.copy);
+        contents.copy = await this.fileOf(source);
+        return;
+      }
+      case "wal":
+        contents.addOther(format, at);
+        if (this.purpose === "open" && at.archived && parseSegmentName(posix.basename(at.entry)) !== undefined)
+          contents.segments.set(at.entry, (await this.fileOf(source)).path);
+        return;
+      default:
+        return contents.addOther(format, at);
+    }
+  }
+
+  private async unpack(format: BackupContainer, source: Source, outer: Location): Promise<void> {
+    const [at, report] = withProblems({ ...outer, containers: [...outer.containers, format] });
+    if (format === "tar") await this.visitEntries(tarEntries(source.chunks, report), at);
+    else if (format === "zip") {
+      const file = await this.fileOf(source);
+      await this.visitEntries(zipEntries(file, this.options, report), at);
+      if (file !== source.file) this.temporary.discard(file);
+    } else {
+      const chunks = format === "zstd" ? decompressZstd(source.chunks, report) : inflate(format, source.chunks, report);
+      await this.visit({ chunks: this.counted(chunks), declaredBytes: 0 }, at);
+    }
+    this.contents.noteProblems(at);
+  }
+
+  private async visitEntries(entries: AsyncIterable<ArchiveEntry>, archive: Location): Promise<void> {
+    for await (const { name, bytes, content } of entries) {
+      this.options.signal?.throwIfAborted();
+      this.checkSize(bytes);
+      if (APPLE_DOUBLE.test(name)) continue;
+      const own = name.slice(0, NAME_LENGTH_MAX).replace(/^(\.\/)+/, "");
+      const entry = archive.entry === "" ? own : `${archive.entry}/${own.replace(/^\//, "")}`;
+      const [at, report] = withProblems({ ...archive, entry, archived: true });
+      this.contents.addName(entry);
+      if (typeof content === "string") this.contents.addOther(content, at);
+      else {
+        // The data of a tar archive has been counted already, as part of the stream around it.
+        const chunks = archive.containers.at(-1) === "zip" ? this.counted(content(report)) : content(report);
+        await this.visit({ chunks, declaredBytes: bytes }, at);
+        this.contents.noteProblems(at);
+      }
+      if (this.purpose === "probe" && this.contents.hasDatabase) return;
+    }
+  }
+
+  private async fileOf({ file, chunks, declaredBytes }: Source): Promise<RegularFile> {
+    if (file !== undefined) return file;
+    this.checkSize(declaredBytes);
+    return this.temporary.write(chunks, declaredBytes);
+  }
+
+  /** All decompressors share one total, so that nesting does not multiply the limit. */
+  private async *counted(chunks: Chunks, total = this.unpacked): Chunks {
+    for await (const chunk of chunks) {
+      await yieldIfDue();
+      this.options.signal?.throwIfAborted();
+      this.checkSize((total.bytes += chunk.length));
+      yield chunk;
+    }
+  }
+
+  private checkSize(bytes: number): void {
+    const { limitBytes = LIMIT_BYTES } = this.options;
+    if (bytes <= limitBytes) return;
+    throw new BackupError("too-large", `it is larger than the limit of ${limitBytes / 1024 ** 3} GiB, unpacked.`);
+  }
+}
+
+/** Each container has its own list, so that a broken file beside the database does not count against the backup. */
+function withProblems(at: Location): [Location, (problem: string) => void] {
+  const problems: string[] = [];
+  return [{ ...at, problems: [...at.problems, problems] }, (problem) => problems.push(problem)];
+}
+
+/** The size that a database declares in its first meta page; 0 for anything else. */
+function databaseBytes(head: Buffer): number {
+  const meta = decodeMetaPage(head);
+  return isBadMeta(meta) ? 0 : meta.hwm * meta.pageSize;
+}
