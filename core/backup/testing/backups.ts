@@ -1,6 +1,6 @@
 /** Backups for tests: those of a real cluster (test/backup/fixtures), and small ones that a test describes. */
 import { createHash } from "node:crypto";
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -72,7 +72,12 @@ export class TestBackups {
       keys.put(encodeRevision(modRevision, 0, content === null), KeyValue.encode(KeyValue.create(pair)));
     }
     await transaction.commit();
+    // The file is preallocated, but a snapshot has only the pages in use.
+    const reader = database.beginRead();
+    const { size } = reader;
+    reader.rollback();
     await database.close();
+    truncateSync(path, size);
     if (options.digest !== false) appendFileSync(path, createHash("sha256").update(readFileSync(path)).digest());
     return path;
   }
