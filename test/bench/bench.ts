@@ -6,6 +6,7 @@ import { writeFileSync } from "node:fs";
 import { availableParallelism, cpus, type } from "node:os";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { backups } from "./backups.ts";
 import { Figures, printMarkdown, printTable } from "./figures.ts";
 import { growth } from "./growth.ts";
 import { failovers, type Plan, singleMember, snapshots, starts, threeMembers } from "./measures.ts";
@@ -67,6 +68,7 @@ const measures: Readonly<Record<string, () => Promise<void>>> = {
   snapshots: () => snapshots(figures, plan),
   growth: () =>
     growth(figures, values.pods?.split(",").map(Number) ?? (values.quick ? [200_000] : [10_000, 200_000, 2_000_000])),
+  backups: () => backups(figures, plan.rounds),
   shell: () => shellFigures(figures, plan.watchRounds),
   window: async () => {
     for (let round = 0; hasChromium && round < windowRounds; round++) await windowFigures(figures);

@@ -8,6 +8,8 @@ it("the benchmark loads with all that it imports, and names its parts", { timeou
     ["tools/run-ts.mjs", "test/bench/bench.ts", "--only", "none"],
     { encoding: "utf8" },
   );
-  expect(stderr).toContain("--only takes some of single, three, starts, failovers, snapshots, growth, shell, window");
+  expect(stderr).toContain(
+    "--only takes some of single, three, starts, failovers, snapshots, growth, backups, shell, window",
+  );
   expect(status).toBe(1);
 });
