@@ -1,10 +1,10 @@
 /**
- * Converts protobuf to JSON using the type table, with the same result as Kubernetes' unmarshalers and JSON encoder.
+ * Converts protobuf to JSON using a type table, with the same result as Kubernetes' unmarshalers and JSON encoder.
  * Unknown field numbers are skipped, as in Go. Errors give their offset from the start of the buffer.
  */
 import { DecodeError } from "./object.ts";
 import { complete } from "./read.ts";
-import type { Field, FieldType, Message, Special } from "./table/define.ts";
+import { type Field, type FieldType, JSON_SCHEMA, type Message, type Special, type TypeTable } from "./table/define.ts";
 import { messageNamed } from "./table/registry.ts";
 import { printMicroTime, printTime } from "./times.ts";
 import { exactInteger, jsonValue } from "./json-text.ts";
@@ -14,11 +14,20 @@ type Json = Record<string, unknown>;
 /** deeper than any real object (JSON schemas nest); protects the stack */
 const DEEPEST = 200;
 
+export interface DecodeOptions {
+  readonly table: TypeTable;
+  /** receives the fields that are set but not in the table, as in `spec.behavior.scaleUp.#4` */
+  readonly unknown?: Set<string>;
+}
+
+const LAB_TYPES: DecodeOptions = { table: messageNamed };
+
 class Source {
   depth = 0;
   constructor(
     readonly buffer: Buffer,
     public position: number,
+    readonly options = LAB_TYPES,
   ) {}
 
   varint(end: number, path: string): bigint {
@@ -34,12 +43,17 @@ class Source {
     throw new DecodeError(start, "a varint of at most 10 bytes", "a longer one", path);
   }
 
-  /** Tags and lengths: nearly all are one byte, and a bigint for each would cost more than the rest of the reading. */
+  /** Nearly all varints are below 2^28, and a bigint for each would cost more than the rest of the reading. */
   mostlySmall(end: number, path: string): number | bigint {
-    const byte = this.position < end ? this.buffer[this.position] : undefined;
-    if (byte === undefined || byte >= 0x80) return this.varint(end, path);
-    this.position++;
-    return byte;
+    let value = 0;
+    for (let at = this.position, shift = 0; at < end && shift < 28; shift += 7) {
+      const byte = this.buffer[at++]!;
+      value |= (byte & 0x7f) << shift;
+      if (byte >= 0x80) continue;
+      this.position = at;
+      return value;
+    }
+    return this.varint(end, path);
   }
 
   /** end of the length-delimited value that starts here */
@@ -53,7 +67,7 @@ class Source {
 
   text(end: number, path: string): string {
     const stop = this.span(end, path);
-    const text = this.buffer.toString("utf8", this.position, stop);
+    const text = stop === this.position ? "" : this.buffer.toString("utf8", this.position, stop);
     this.position = stop;
     return text;
   }
@@ -71,7 +85,9 @@ class Source {
 
   integer(end: number, path: string): number {
     const start = this.position;
-    const value = BigInt.asIntN(64, this.varint(end, path));
+    const unsigned = this.mostlySmall(end, path);
+    if (typeof unsigned === "number") return unsigned;
+    const value = BigInt.asIntN(64, unsigned);
     if (value > BigInt(Number.MAX_SAFE_INTEGER) || value < BigInt(Number.MIN_SAFE_INTEGER)) {
       throw new DecodeError(start, "an integer below 2^53", value.toString(), path);
     }
@@ -124,7 +140,7 @@ function readValue(source: Source, type: FieldType, end: number, path: string): 
         return value;
       }
       case "bool":
-        return source.varint(end, path) !== 0n;
+        return Number(source.mostlySmall(end, path)) !== 0;
       case "double": {
         const at = source.position;
         source.skip(1, end, path);
@@ -132,15 +148,17 @@ function readValue(source: Source, type: FieldType, end: number, path: string): 
       }
       case "int32":
         return source.integer(end, path) | 0;
-      case "int64":
-        return exactInteger(BigInt.asIntN(64, source.varint(end, path)));
+      case "int64": {
+        const unsigned = source.mostlySmall(end, path);
+        return typeof unsigned === "number" ? unsigned : exactInteger(BigInt.asIntN(64, unsigned));
+      }
     }
   }
   const stop = source.span(end, path);
   if (type.kind === "special") return readSpecial(source, type.special, stop, path);
   if (type.kind === "message") {
     const value: Json = {};
-    readFields(source, messageNamed(type.name), stop, path, value);
+    readFields(source, source.options.table(type.name), stop, path, value);
     return value;
   }
   if (type.kind === "list") {
@@ -225,7 +243,7 @@ function readSpecial(source: Source, special: Special, end: number, path: string
   }
 }
 
-const SCHEMA: FieldType = { kind: "message", name: "apiextensions.JSONSchemaProps" };
+const SCHEMA: FieldType = { kind: "message", name: JSON_SCHEMA };
 
 function readSchemaOr(source: Source, special: Special, end: number, path: string): unknown {
   let schema: unknown;
@@ -256,13 +274,22 @@ function readMapEntry(source: Source, of: FieldType, end: number, path: string, 
     } else return false;
     return true;
   });
-  into[key] = value ?? (of.kind === "scalar" ? (of.scalar === "string" || of.scalar === "bytes" ? "" : 0) : {});
+  value ??= of.kind === "scalar" ? (of.scalar === "string" || of.scalar === "bytes" ? "" : 0) : {};
+  // Assigning to this key would replace the map's prototype.
+  if (key === "__proto__")
+    Object.defineProperty(into, key, { value, enumerable: true, writable: true, configurable: true });
+  else into[key] = value;
 }
 
 function collect(source: Source, field: Field, wire: number, end: number, path: string, into: Json): void {
   const { type } = field;
   if (type.kind === "list") {
     const list = (into[field.name] ??= []) as unknown[];
+    if (wire === 2 && wireOf(type.of) !== 2) {
+      const packedEnd = source.span(end, path);
+      while (source.position < packedEnd) list.push(readValue(source, type.of, packedEnd, path));
+      return;
+    }
     expectWire(source, wireOf(type.of), wire, path);
     list.push(readValue(source, type.of, end, `${path}[${list.length}]`));
   } else if (type.kind === "map") {
@@ -274,15 +301,24 @@ function collect(source: Source, field: Field, wire: number, end: number, path: 
   }
 }
 
+/** Go also writes the zero values of most fields, and nothing is lost with those. */
+function skipUnknown(source: Source, no: number, wire: number, end: number, path: string): void {
+  const start = source.position;
+  source.skip(wire, end, path);
+  const { unknown } = source.options;
+  if (unknown !== undefined && source.buffer.subarray(start, source.position).some((byte) => byte !== 0))
+    unknown.add(path === "" ? `#${no}` : `${path}.#${no}`);
+}
+
 function readFields(source: Source, message: Message, end: number, path: string, into: Json): void {
   if (++source.depth > DEEPEST)
     throw new DecodeError(source.position, `at most ${DEEPEST} messages within each other`, "more", path);
   eachField(source, end, path, (no, wire) => {
     const field = message.byNumber.get(no);
-    if (field === undefined) return false;
-    if (field.inline && field.type.kind === "message") {
+    if (field === undefined) skipUnknown(source, no, wire, end, path);
+    else if (field.inline && field.type.kind === "message") {
       expectWire(source, 2, wire, path);
-      readFields(source, messageNamed(field.type.name), source.span(end, path), path, into);
+      readFields(source, source.options.table(field.type.name), source.span(end, path), path, into);
     } else {
       collect(source, field, wire, end, path === "" ? field.name : `${path}.${field.name}`, into);
     }
@@ -323,8 +359,14 @@ export function wireFields(buffer: Buffer): WireField[] {
 }
 
 /** All of `buffer` from `start` to `end` as one message. @throws DecodeError */
-export function decodeMessage(message: Message, buffer: Buffer, start = 0, end = buffer.length): Json {
+export function decodeMessage(
+  message: Message,
+  buffer: Buffer,
+  start = 0,
+  end = buffer.length,
+  options = LAB_TYPES,
+): Json {
   const value: Json = {};
-  readFields(new Source(buffer, start), message, end, "", value);
-  return complete(message, value);
+  readFields(new Source(buffer, start, options), message, end, "", value);
+  return complete(message, value, options.table);
 }

@@ -6,7 +6,15 @@
 import { isPlainObject } from "../../base/proto/plain-object.ts";
 import { ShapeError } from "./object.ts";
 import { canonicalQuantity } from "./quantity.ts";
-import type { Field, FieldType, Message, Scalar, Special } from "./table/define.ts";
+import {
+  type Field,
+  type FieldType,
+  JSON_SCHEMA,
+  type Message,
+  type Scalar,
+  type Special,
+  type TypeTable,
+} from "./table/define.ts";
 import { messageNamed } from "./table/registry.ts";
 import { parseTime, printMicroTime, printTime } from "./times.ts";
 import { exactInteger, isNumeric, jsonText } from "./json-text.ts";
@@ -15,27 +23,27 @@ type Json = Record<string, unknown>;
 
 const ZERO: Readonly<Record<Scalar, unknown>> = { string: "", bool: false, int32: 0, int64: 0, double: 0, bytes: null };
 
-function completeValue(type: FieldType, value: unknown): unknown {
-  if (type.kind === "message") return isPlainObject(value) ? complete(messageNamed(type.name), value) : value;
+function completeValue(type: FieldType, value: unknown, table: TypeTable): unknown {
+  if (type.kind === "message") return isPlainObject(value) ? complete(table(type.name), value, table) : value;
   if (type.kind === "special" && type.special.startsWith("SchemaOr")) {
-    const schema = messageNamed("apiextensions.JSONSchemaProps");
-    if (isPlainObject(value)) return complete(schema, value);
+    const schema = table(JSON_SCHEMA);
+    if (isPlainObject(value)) return complete(schema, value, table);
     return Array.isArray(value)
-      ? value.map((one) => (isPlainObject(one) ? complete(schema, one) : (one as unknown)))
+      ? value.map((one) => (isPlainObject(one) ? complete(schema, one, table) : (one as unknown)))
       : value;
   }
-  if (type.kind === "list" && Array.isArray(value)) return value.map((one) => completeValue(type.of, one));
+  if (type.kind === "list" && Array.isArray(value)) return value.map((one) => completeValue(type.of, one, table));
   if (type.kind === "map" && isPlainObject(value) && type.of.kind !== "scalar") {
-    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, completeValue(type.of, one)]));
+    return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, completeValue(type.of, one, table)]));
   }
   return value;
 }
 
-function zeroOf(field: Field): unknown {
+function zeroOf(field: Field, table: TypeTable): unknown {
   const { type } = field;
   if (field.pointer || type.kind === "list" || type.kind === "map") return null;
   if (type.kind === "scalar") return ZERO[type.scalar];
-  if (type.kind === "message") return complete(messageNamed(type.name), {});
+  if (type.kind === "message") return complete(table(type.name), {}, table);
   if (type.special === "Quantity") return "0";
   return type.special === "IntOrString" ? 0 : null;
 }
@@ -49,15 +57,16 @@ function isEmpty(field: Field, value: unknown): boolean {
   return field.type.kind === "scalar" && (value === ZERO[field.type.scalar] || value === "");
 }
 
-function fill(message: Message, value: Json, into: Json): void {
+function fill(message: Message, value: Json, into: Json, table: TypeTable): void {
   for (const field of message.fields) {
     if (field.inline) {
-      if (field.type.kind === "message") fill(messageNamed(field.type.name), value, into);
+      if (field.type.kind === "message") fill(table(field.type.name), value, into, table);
       continue;
     }
     const present = value[field.name];
-    if (!isEmpty(field, present)) into[field.name] = completeValue(field.type, present);
-    else if (field.always) into[field.name] = present !== undefined && present !== null ? present : zeroOf(field);
+    if (!isEmpty(field, present)) into[field.name] = completeValue(field.type, present, table);
+    else if (field.always)
+      into[field.name] = present !== undefined && present !== null ? present : zeroOf(field, table);
   }
 }
 
@@ -65,22 +74,22 @@ function fill(message: Message, value: Json, into: Json): void {
  * The value as Go's JSON encoder would print it: what may be left out if empty is, what may not is there. Makes a new
  * object.
  */
-export function complete(message: Message, value: Json): Json {
+export function complete(message: Message, value: Json, table: TypeTable = messageNamed): Json {
   const into: Json = {};
-  fill(message, value, into);
+  fill(message, value, into, table);
   return into;
 }
 
 /** Fields of a message by JSON name, those of inline messages included. */
 const byName = new WeakMap<Message, Map<string, Field>>();
-export function fieldsOf(message: Message): ReadonlyMap<string, Field> {
+export function fieldsOf(message: Message, table: TypeTable = messageNamed): ReadonlyMap<string, Field> {
   let map = byName.get(message);
   if (map === undefined) {
     map = new Map();
     for (const field of message.fields) {
       if (!field.inline) map.set(field.name, field);
       else if (field.type.kind === "message")
-        for (const [name, inner] of fieldsOf(messageNamed(field.type.name))) map.set(name, inner);
+        for (const [name, inner] of fieldsOf(table(field.type.name), table)) map.set(name, inner);
     }
     byName.set(message, map);
   }
@@ -219,7 +228,7 @@ class Reading {
       case "SchemaOrArray":
       case "SchemaOrBool":
       case "SchemaOrStrings": {
-        const schema = messageNamed("apiextensions.JSONSchemaProps");
+        const schema = messageNamed(JSON_SCHEMA);
         if (isPlainObject(value)) return this.message(schema, value, path);
         if (!Array.isArray(value)) return value;
         return value.map((one, index) =>

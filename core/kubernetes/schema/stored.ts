@@ -90,8 +90,13 @@ function varintAt(value: Buffer, at: number): { number: number; next: number } {
   throw new DecodeError(at, "a length", "a varint of more than 8 bytes");
 }
 
-function openEnvelope(value: Buffer): Envelope {
+/** @throws DecodeError */
+export function openEnvelope(value: Buffer): Envelope {
   if (unknown === undefined || typeMeta === undefined) throw new RangeError("the envelope is not defined");
+  if (!value.subarray(0, MAGIC.length).equals(MAGIC)) {
+    const found = value.toString("hex", 0, MAGIC.length).replace(/(..)(?=.)/g, "$1 ");
+    throw new DecodeError(0, "6b 38 73 00", found || "nothing");
+  }
   let at = MAGIC.length;
   let meta: { apiVersion: string; kind: string } | undefined;
   let raw: { start: number; end: number } | undefined;
@@ -122,16 +127,6 @@ function openEnvelope(value: Buffer): Envelope {
 
 /** An object or a list. @throws DecodeError for damage and for kinds that are not built in */
 export function decodeProtobuf(body: Buffer): KubeObject {
-  if (!body.subarray(0, MAGIC.length).equals(MAGIC)) {
-    throw new DecodeError(
-      0,
-      "6b 38 73 00",
-      body
-        .subarray(0, MAGIC.length)
-        .toString("hex")
-        .replace(/(..)(?=.)/g, "$1 ") || "nothing",
-    );
-  }
   const envelope = openEnvelope(body);
   const message = messageOf(envelope.apiVersion, envelope.kind);
   if (message === undefined)
@@ -189,6 +184,11 @@ export function decodeStored(value: Buffer): KubeObject {
   } catch (error) {
     throw new DecodeError(0, "JSON", error instanceof Error ? error.message : String(error));
   }
+  return asObject(parsed);
+}
+
+/** @throws DecodeError */
+export function asObject(parsed: unknown): KubeObject {
   if (!isPlainObject(parsed) || typeof parsed["kind"] !== "string" || typeof parsed["apiVersion"] !== "string") {
     throw new DecodeError(0, "an object with apiVersion and kind", "other JSON");
   }

@@ -66,10 +66,16 @@ export interface Message {
   readonly name: string;
   readonly doc: string;
   readonly atomic: boolean;
-  /** in ascending order of number, which is the order on the wire */
+  /** in the order of the notation; to be encoded, that must be ascending order of number */
   readonly fields: readonly Field[];
   readonly byNumber: ReadonlyMap<number, Field>;
 }
+
+/** Finds a message by its full name. @throws RangeError if there is none, which is a mistake in the table */
+export type TypeTable = (name: string) => Message;
+
+/** The name of the message within the `SchemaOr` types. */
+export const JSON_SCHEMA = "apiextensions.JSONSchemaProps";
 
 const SCALARS: readonly string[] = ["string", "bool", "int32", "int64", "double", "bytes"];
 const SPECIALS: readonly string[] = [

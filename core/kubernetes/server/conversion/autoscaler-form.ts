@@ -7,7 +7,7 @@ import type { KubeObject } from "../../schema/index.ts";
 import type { StoredForm } from "./event-form.ts";
 import { at, isPlainObject, type JsonMap, listAt } from "../objects/kube-object.ts";
 
-const PREFIX = "autoscaling.alpha.kubernetes.io/";
+export const ANNOTATION_PREFIX = "autoscaling.alpha.kubernetes.io/";
 
 /**
  * Fields of each source of metrics: as version 1 has them, and where version 2 does. "@" is the target of a spec and
@@ -48,7 +48,8 @@ function put(into: JsonMap, path: string, value: unknown): void {
   into[first] = rest === undefined ? value : { ...(into[first] as JsonMap | undefined), [rest]: value };
 }
 
-function renamed(metric: JsonMap, which: Which, older: boolean): JsonMap {
+/** A metric of version 2 as version 1 has it (`older`), or the reverse. */
+export function renamedMetric(metric: JsonMap, which: Which, older: boolean): JsonMap {
   const made: JsonMap = { type: metric["type"] };
   for (const [source, names] of Object.entries(SOURCES)) {
     const given = metric[source];
@@ -74,9 +75,10 @@ function renamed(metric: JsonMap, which: Which, older: boolean): JsonMap {
 }
 
 const isCpu = (metric: unknown): boolean => at(metric, "type") === "Resource" && at(metric, "resource.name") === "cpu";
-const use = (metric: unknown, which: Which): unknown =>
+/** undefined for a metric other than CPU utilization */
+export const cpuUtilization = (metric: unknown, which: Which): unknown =>
   isCpu(metric) ? at(metric, `resource.${which}.averageUtilization`) : undefined;
-const cpu = (which: Which, averageUtilization: unknown): JsonMap => ({
+export const cpuMetric = (which: Which, averageUtilization: unknown): JsonMap => ({
   type: "Resource",
   resource: { name: "cpu", [which]: { ...(which === "target" ? { type: "Utilization" } : {}), averageUtilization } },
 });
@@ -86,22 +88,25 @@ function fromStored(object: KubeObject): KubeObject {
   const { currentMetrics: __, conditions, ...status } = (object["status"] ?? {}) as JsonMap;
   const metrics = listAt(object, "spec.metrics").filter(isPlainObject);
   const current = listAt(object, "status.currentMetrics").filter(isPlainObject);
-  const busy = metrics.find((metric) => use(metric, "target") !== undefined);
+  const busy = metrics.find((metric) => cpuUtilization(metric, "target") !== undefined);
   const kept: Record<string, unknown> = {
-    metrics: metrics.filter((metric) => metric !== busy).map((metric) => renamed(metric, "target", true)),
-    "current-metrics": current.map((metric) => renamed(metric, "current", true)),
+    metrics: metrics.filter((metric) => metric !== busy).map((metric) => renamedMetric(metric, "target", true)),
+    "current-metrics": current.map((metric) => renamedMetric(metric, "current", true)),
     conditions: conditions ?? [],
     behavior: behavior ?? [],
   };
   const annotations = { ...object.metadata.annotations };
   for (const [name, value] of Object.entries(kept))
-    if (!Array.isArray(value) || value.length > 0) annotations[`${PREFIX}${name}`] = JSON.stringify(value);
-  const now = current.map((metric) => use(metric, "current")).find((value) => value !== undefined);
+    if (!Array.isArray(value) || value.length > 0) annotations[`${ANNOTATION_PREFIX}${name}`] = JSON.stringify(value);
+  const now = current.map((metric) => cpuUtilization(metric, "current")).find((value) => value !== undefined);
   return {
     ...object,
     apiVersion: "autoscaling/v1",
     metadata: Object.keys(annotations).length === 0 ? object.metadata : { ...object.metadata, annotations },
-    spec: { ...spec, ...(busy === undefined ? {} : { targetCPUUtilizationPercentage: use(busy, "target") }) },
+    spec: {
+      ...spec,
+      ...(busy === undefined ? {} : { targetCPUUtilizationPercentage: cpuUtilization(busy, "target") }),
+    },
     status: { currentReplicas: 0, ...status, ...(now === undefined ? {} : { currentCPUUtilizationPercentage: now }) },
   };
 }
@@ -110,10 +115,10 @@ function toStored(object: KubeObject): KubeObject {
   const { targetCPUUtilizationPercentage: target, ...spec } = (object["spec"] ?? {}) as JsonMap;
   const { currentCPUUtilizationPercentage: now, ...status } = (object["status"] ?? {}) as JsonMap;
   const { annotations = {}, ...metadata } = object.metadata;
-  const own = Object.fromEntries(Object.entries(annotations).filter(([name]) => !name.startsWith(PREFIX)));
+  const own = Object.fromEntries(Object.entries(annotations).filter(([name]) => !name.startsWith(ANNOTATION_PREFIX)));
   const kept = (name: string): unknown => {
     try {
-      return JSON.parse(annotations[`${PREFIX}${name}`] ?? "null");
+      return JSON.parse(annotations[`${ANNOTATION_PREFIX}${name}`] ?? "null");
     } catch {
       // whoever spoilt it wrote it by hand; what it said is gone, as with Kubernetes
       return null;
@@ -123,7 +128,7 @@ function toStored(object: KubeObject): KubeObject {
     [kept(name)]
       .flat()
       .filter(isPlainObject)
-      .map((metric) => renamed(metric, which, false));
+      .map((metric) => renamedMetric(metric, which, false));
   const current = metrics("current-metrics", "current");
   const conditions = kept("conditions");
   const behavior = kept("behavior");
@@ -133,12 +138,12 @@ function toStored(object: KubeObject): KubeObject {
     metadata: Object.keys(own).length === 0 ? metadata : { ...metadata, annotations: own },
     spec: {
       ...spec,
-      metrics: [...(target === undefined ? [] : [cpu("target", target)]), ...metrics("metrics", "target")],
+      metrics: [...(target === undefined ? [] : [cpuMetric("target", target)]), ...metrics("metrics", "target")],
       ...(isPlainObject(behavior) ? { behavior } : {}),
     },
     status: {
       ...status,
-      currentMetrics: current.length > 0 ? current : now === undefined ? null : [cpu("current", now)],
+      currentMetrics: current.length > 0 ? current : now === undefined ? null : [cpuMetric("current", now)],
       ...(Array.isArray(conditions) ? { conditions } : {}),
     },
   };

@@ -2,6 +2,7 @@
  * Discovery: which groups, versions and resources there are (/api, /apis and below), plain and aggregated
  * (apidiscovery.k8s.io/v2).
  */
+import { byPriority } from "../../schema/version-order.ts";
 import type { JsonMap } from "../objects/kube-object.ts";
 import { groupVersion, type ServedType } from "../served-type.ts";
 import {
@@ -35,16 +36,6 @@ function groups(types: readonly GroupVersion[]): Map<string, GroupVersion[]> {
     found.set(type.group, list);
   }
   return found;
-}
-
-/** GA before beta before alpha, then the higher numbers; names of another form come last (apimachinery pkg/version). */
-function byPriority(a: string, b: string): number {
-  const rank = (version: string): number[] => {
-    const [, major, level = "", minor = 0] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? [];
-    return major === undefined ? [-1, 0, 0] : [["alpha", "beta", ""].indexOf(level), Number(major), Number(minor)];
-  };
-  const [left, right] = [rank(a), rank(b)];
-  return right.map((one, index) => one - left[index]!).find((difference) => difference !== 0) ?? (a < b ? -1 : 1);
 }
 
 /** The preferred one first. */
