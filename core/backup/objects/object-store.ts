@@ -3,7 +3,13 @@ import type { BackupObjectName } from "../../contract/backups.ts";
 import { applyDefaults, DecodeError, type KubeObject, schemaOfCrd } from "../../kubernetes/schema/index.ts";
 import { at, isPlainObject, listAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { typeName } from "../../kubernetes/server/served-type.ts";
-import { asServed, decodeUpstream, upstreamResources } from "../../kubernetes/upstream/index.ts";
+import {
+  asServed,
+  type ClusterApis,
+  clusterApis,
+  decodeUpstream,
+  upstreamResources,
+} from "../../kubernetes/upstream/index.ts";
 import { BackupError } from "../backup-error.ts";
 import type { BackupDatabase } from "../database/index.ts";
 import { isEncrypted } from "../database/read-record.ts";
@@ -47,6 +53,7 @@ export type Reading =
 
 export class ObjectStore {
   private grouped: Map<string, string[]> | undefined;
+  private found: { readonly cluster: ClusterApis | undefined } | undefined;
   private readonly described = new Map<string, BackupResource | undefined>();
 
   constructor(
@@ -133,7 +140,7 @@ export class ObjectStore {
     const value = this.plainValue(record);
     if (typeof value === "string") return { object: undefined, reason: "encrypted", problem: value };
     try {
-      return decodeUpstream(value);
+      return decodeUpstream(value, this.cluster);
     } catch (error) {
       if (!(error instanceof DecodeError)) throw error;
       // What was found is left out, because it may be part of a Secret.
@@ -153,10 +160,15 @@ export class ObjectStore {
     const wanted = apiVersion ?? resource?.apiVersions[0] ?? reading.object.apiVersion;
     const object =
       resource?.definition === undefined
-        ? (asServed(reading.object, wanted) ?? reading.object)
+        ? (asServed(reading.object, wanted, this.cluster) ?? reading.object)
         : servedCustomObject(reading.object, resource.definition, wanted);
     object.metadata.resourceVersion = String(record.revision);
     return { object, undecoded: reading.undecoded };
+  }
+
+  private get cluster(): ClusterApis | undefined {
+    this.found ??= { cluster: clusterApis(this.list("apiservices.apiregistration.k8s.io").map(({ name }) => name)) };
+    return this.found.cluster;
   }
 
   private keysByResource(): Map<string, string[]> {
@@ -174,7 +186,7 @@ export class ObjectStore {
     const builtIn = all.find((one) => typeName(one) === name);
     if (builtIn !== undefined) {
       const storedAs = typeName(all.find(({ storagePrefix }) => storagePrefix === builtIn.storagePrefix)!);
-      return builtInResource(builtIn, storedAs, this.sample(storedAs));
+      return builtInResource(builtIn, storedAs, this.sample(storedAs), this.cluster);
     }
     const [defined] = this.list(DEFINITIONS, { name, show: "all" });
     const definition = defined && this.read(defined.record).object;

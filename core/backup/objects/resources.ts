@@ -1,8 +1,9 @@
 /** The resources of a backup: the built-in ones, those of its CustomResourceDefinitions, and any others that it has keys of. */
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
+import { byPriority } from "../../kubernetes/schema/version-order.ts";
 import { at, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { typeName } from "../../kubernetes/server/served-type.ts";
-import { servedVersions, type UpstreamResource } from "../../kubernetes/upstream/index.ts";
+import { type ClusterApis, servedVersions, type UpstreamResource } from "../../kubernetes/upstream/index.ts";
 
 export const DEFINITIONS = "customresourcedefinitions.apiextensions.k8s.io";
 
@@ -22,8 +23,10 @@ export function builtInResource(
   resource: UpstreamResource,
   storedAs: string,
   sample: KubeObject | undefined,
+  cluster?: ClusterApis,
 ): BackupResource {
-  const apiVersions = sample === undefined ? resource.apiVersions : servedVersions(resource, sample.apiVersion);
+  const apiVersions =
+    sample === undefined ? resource.apiVersions : servedVersions(resource, sample.apiVersion, cluster);
   return { ...resource, apiVersions, name: typeName(resource), storedAs, origin: "built-in" };
 }
 
@@ -39,6 +42,7 @@ export function customResource(name: string, definition: KubeObject): BackupReso
     name,
     storedAs: name,
     origin: "custom",
+    stable: true,
     definition,
     group,
     kind,
@@ -58,6 +62,7 @@ export function unknownResource(name: string, namespaced: boolean, sample: KubeO
     name,
     storedAs: name,
     origin: "unknown",
+    stable: false,
     group: sample === undefined ? group.join(".") : sample.apiVersion.replace(/\/?[^/]*$/, ""),
     kind: sample?.kind ?? "",
     plural,
@@ -67,18 +72,6 @@ export function unknownResource(name: string, namespaced: boolean, sample: KubeO
     namespaced,
     apiVersions: sample === undefined ? [] : [sample.apiVersion],
   };
-}
-
-/** Kubernetes' order of versions: v2, v1, v1beta2, v1beta1, v1alpha1, then any others alphabetically. */
-export function byPriority(a: string, b: string): number {
-  const rank = (version: string): readonly number[] => {
-    const [, major, stage, minor] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? [];
-    return major === undefined
-      ? [0, 0, 0]
-      : [stage === undefined ? 3 : stage === "beta" ? 2 : 1, +major, +(minor ?? 0)];
-  };
-  const [first, second] = [rank(a), rank(b)];
-  return second.map((part, index) => part - first[index]!).find((order) => order !== 0) ?? (a < b ? -1 : 1);
 }
 
 /**
