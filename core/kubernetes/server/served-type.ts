@@ -123,6 +123,11 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
   nodes: ["spec.unschedulable"],
   namespaces: ["status.phase"],
   secrets: ["type"],
+  replicationcontrollers: ["status.replicas"],
+  "replicasets.apps": ["status.replicas"],
+  "jobs.batch": ["status.successful"],
+  "certificatesigningrequests.certificates.k8s.io": ["spec.signerName"],
+  "resourceslices.resource.k8s.io": ["spec.nodeName", "spec.driver"],
   services: ["spec.clusterIP", "spec.type"],
   events: [
     ...["kind", "namespace", "name", "uid", "apiVersion", "resourceVersion", "fieldPath"].map(

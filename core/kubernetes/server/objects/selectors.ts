@@ -109,9 +109,17 @@ export function parseFieldSelector(text: string, known: readonly string[]): read
     });
 }
 
+/** The selectable fields that have another path, or that are not "" when they are absent. */
+const FIELD_VALUES: Readonly<Record<string, (object: KubeObject) => unknown>> = {
+  "Pod spec.hostNetwork": (pod) => at(pod, "spec.hostNetwork") ?? false,
+  "Node spec.unschedulable": (node) => at(node, "spec.unschedulable") ?? false,
+  "Event source": (event) => at(event, "source.component") ?? at(event, "reportingComponent"),
+  "Job status.successful": (job) => at(job, "status.succeeded") ?? 0,
+};
+
 export function matchesFields(requirements: readonly FieldRequirement[], object: KubeObject): boolean {
   return requirements.every(({ path, equal, value }) => {
-    const found = at(object, path);
+    const found = FIELD_VALUES[`${object.kind} ${path}`]?.(object) ?? at(object, path);
     return ((found === undefined || found === null ? "" : String(found)) === value) === equal;
   });
 }

@@ -111,17 +111,23 @@ function podStatus(pod: KubeObject): string {
       ? "Running"
       : "NotReady";
   if (pod.metadata.deletionTimestamp === undefined) return reason;
-  return textAt(pod, "status.reason") === "NodeLost" ? "Unknown" : "Terminating";
+  if (textAt(pod, "status.reason") === "NodeLost") return "Unknown";
+  return ["Succeeded", "Failed"].includes(textAt(pod, "status.phase")) ? reason : "Terminating";
 }
 
+const sidecars = (pod: KubeObject): readonly JsonMap[] =>
+  maps(pod, "spec.initContainers").filter((one) => one["restartPolicy"] === "Always");
+
 /** Sidecars count among a pod's containers. */
+function containerStatuses(pod: KubeObject): readonly JsonMap[] {
+  const names = sidecars(pod).map(({ name }) => name);
+  const beside = maps(pod, "status.initContainerStatuses").filter(({ name }) => names.includes(name));
+  return [...maps(pod, "status.containerStatuses"), ...beside];
+}
+
 function readyContainers(pod: KubeObject): string {
-  const sidecars = maps(pod, "spec.initContainers").filter((one) => one["restartPolicy"] === "Always");
-  const beside = maps(pod, "status.initContainerStatuses").filter((status) =>
-    sidecars.some(({ name }) => name === status["name"]),
-  );
-  const ready = [...maps(pod, "status.containerStatuses"), ...beside].filter((one) => one["ready"] === true);
-  return `${ready.length}/${maps(pod, "spec.containers").length + sidecars.length}`;
+  const ready = containerStatuses(pod).filter((one) => one["ready"] === true);
+  return `${ready.length}/${maps(pod, "spec.containers").length + sidecars(pod).length}`;
 }
 
 function readinessGates(pod: KubeObject): string {
@@ -133,10 +139,9 @@ function readinessGates(pod: KubeObject): string {
 }
 
 function restarts(pod: KubeObject, now: number): string {
-  const statuses = maps(
-    pod,
-    podStatus(pod).startsWith("Init:") ? "status.initContainerStatuses" : "status.containerStatuses",
-  );
+  const statuses = podStatus(pod).startsWith("Init:")
+    ? maps(pod, "status.initContainerStatuses")
+    : containerStatuses(pod);
   const times = statuses.reduce((sum, one) => sum + numberAt(one, "restartCount", 0), 0);
   const last =
     statuses
@@ -219,7 +224,7 @@ function endpoints(object: KubeObject): string {
     const addresses = maps(subset, "addresses").map((one) => textAt(one, "ip"));
     return ports.length === 0
       ? addresses
-      : ports.flatMap((port) => addresses.map((address) => `${address}:${textAt(port, "port")}`));
+      : ports.flatMap((port) => addresses.map((ip) => `${ip.includes(":") ? `[${ip}]` : ip}:${textAt(port, "port")}`));
   });
   return firstOf(all) || NONE;
 }
