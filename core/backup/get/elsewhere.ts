@@ -1,4 +1,5 @@
 /** When nothing was found: where else the backup has such objects, and which options show them. */
+import type { Backup } from "../backup.ts";
 import { plural } from "../format.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import { firstOf } from "./read-problems.ts";
@@ -26,28 +27,37 @@ export function entriesOf(objects: ObjectStore, { type, name }: Target, scope: S
 }
 
 /** @returns sentences; none if the scope has objects, which a selector then excluded */
-export function hintsForEmpty(objects: ObjectStore, targets: readonly Target[], scope: Scope): string[] {
+export function hintsForEmpty(backup: Backup, targets: readonly Target[], scope: Scope): string[] {
   const find = (change: Partial<Scope>): ObjectEntry[] =>
-    targets.flatMap((target) => entriesOf(objects, target, { ...scope, ...change }));
+    targets.flatMap((target) => entriesOf(backup.objects, target, { ...scope, ...change }));
   if (find({}).length > 0) return [];
   const hints: string[] = [];
+  const byName = targets[0]?.name !== undefined;
   const otherState = scope.deleted ? "existing" : "deleted";
   const toggle = scope.deleted ? "omit --deleted" : "add --deleted";
   const counted = (entries: readonly ObjectEntry[], state: string): string =>
-    `The backup has ${plural(entries.length, `${state} object`.trim())} of that ${targets[0]?.name === undefined ? "type" : "name"}`;
+    `The backup has ${plural(entries.length, `${state} object`.trim())} of that ${byName ? "name" : "type"}`;
 
   const toggled = find({ deleted: !scope.deleted });
   if (toggled.length > 0) hints.push(`${counted(toggled, otherState)}: ${toggle}.`);
   if (scope.namespace !== undefined) {
     const others = find({ namespace: undefined });
     if (others.length > 0) hints.push(`${counted(others, scope.deleted ? "deleted" : "")} ${inNamespaces(others)}.`);
-    const both = hints.length > 0 ? [] : find({ namespace: undefined, deleted: !scope.deleted });
+    const isAnswered = toggled.length > 0 || (others.length > 0 && !byName);
+    const both = isAnswered ? [] : find({ namespace: undefined, deleted: !scope.deleted });
     if (both.length > 0) hints.push(`${counted(both, otherState)} ${inNamespaces(both)}, and ${toggle}.`);
   }
   const newest = scope.revision === undefined ? [] : find({ revision: undefined });
   if (newest.length > 0)
     hints.push(`${counted(newest, scope.deleted ? "deleted" : "")} at its newest revision: omit --revision.`);
-  return hints;
+  return [...hints, ...compactionHint(backup, scope)];
+}
+
+/** Why a deleted object may be missing. */
+export function compactionHint({ summary: { compactRevision } }: Backup, { deleted }: Scope): string[] {
+  return deleted && compactRevision > 0
+    ? [`What was deleted up to revision ${compactRevision} has been compacted: try an older backup.`]
+    : [];
 }
 
 function inNamespaces(entries: readonly ObjectEntry[]): string {

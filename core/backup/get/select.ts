@@ -63,7 +63,7 @@ export class ObjectSelector {
         reason === "encrypted" &&
         objects.keyring.config === undefined &&
         encryptionOf(entry.record.encoding).provider !== "kms";
-      const state = this.byKeyOnly ? problem : `not compared with the selector, being ${problem}`;
+      const state = this.byKeyOnly ? problem : `left out because the selector cannot be applied: ${problem}`;
       problems.addUnreadable(resource, name, needsKeys ? `${state} (--encryption-config FILE)` : state);
       return this.byKeyOnly ? { entry, object: this.placeholder(entry), unreadable: reason } : undefined;
     }

@@ -1,13 +1,14 @@
 /** `quorum-lab backup get` with key prefixes. */
 import type { Backup } from "../../backup/backup.ts";
 import { formatBytes, plural } from "../../backup/format.ts";
+import { compactionHint } from "../../backup/get/elsewhere.ts";
 import { keyDocument, keysWithPrefix } from "../../backup/get/keys.ts";
 import type { ReadProblems } from "../../backup/get/read-problems.ts";
 import { checkpoint } from "../../backup/task.ts";
 import { UsageError } from "../arguments.ts";
 import { plainLine } from "../plain-line.ts";
 import type { BackupCall } from "./command.ts";
-import type { GetOptions, GetResult } from "./get-options.ts";
+import type { GetOptions } from "./get-options.ts";
 import { DELETION_HEADER, ListOutput, TableOutput } from "./get-output.ts";
 
 const HEADER = ["KEY", "CREATE-REVISION", "MOD-REVISION", "VERSION", "SIZE"];
@@ -18,7 +19,7 @@ export async function getKeys(
   prefixes: readonly string[],
   { format, scope, labels, fields, headers }: GetOptions,
   problems: ReadProblems,
-): Promise<GetResult> {
+): Promise<void> {
   const isPlain = backup.summary.prefixes.length === 0;
   if (labels !== "" || fields !== "" || call.text("namespace") !== undefined)
     throw new UsageError(
@@ -45,6 +46,6 @@ export async function getKeys(
     if (deleted.length > 0)
       call.note(`The backup has ${plural(deleted.length, "deleted key")} with that prefix: add --deleted.`);
     else if (isPlain) call.note('The backup has no Kubernetes objects, so TYPE is a key prefix. "" lists all keys.');
+    for (const hint of compactionHint(backup, scope)) call.note(hint);
   }
-  return { found: entries.length, complete: true };
 }

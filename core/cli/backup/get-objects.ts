@@ -14,7 +14,7 @@ import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
 import { UsageError } from "../arguments.ts";
 import { plainLine } from "../plain-line.ts";
 import type { BackupCall } from "./command.ts";
-import type { GetOptions, GetResult } from "./get-options.ts";
+import type { GetOptions } from "./get-options.ts";
 import { DELETION_HEADER, ListOutput, TableOutput } from "./get-output.ts";
 
 /** The objects of one type that were asked for. */
@@ -24,13 +24,15 @@ interface Section {
   readonly entries: ObjectEntry[];
 }
 
+/** @returns false if something that was asked for is missing from the output */
 export async function getObjects(
   call: BackupCall,
-  { objects }: Backup,
+  backup: Backup,
   args: readonly string[],
   options: GetOptions,
   problems: ReadProblems,
-): Promise<GetResult> {
+): Promise<boolean> {
+  const { objects } = backup;
   const { format, scope, labels, fields } = options;
   const words = targetWords(args);
   if (typeof words === "string") throw new UsageError(words);
@@ -45,7 +47,7 @@ export async function getObjects(
     const entries = entriesOf(objects, target, scope);
     const last = sections.at(-1);
     if (byName && entries.length === 0)
-      missing.push([notFound(target, scope), ...hintsForEmpty(objects, [target], scope)].join(" "));
+      missing.push([notFound(target, scope), ...hintsForEmpty(backup, [target], scope)].join(" "));
     else if (last?.type.resource === type.resource && last.type.version === type.version) last.entries.push(...entries);
     else {
       const selector = new ObjectSelector(objects, type, parseSelectors(type, labels, fields), problems);
@@ -68,9 +70,9 @@ export async function getObjects(
     call.note(
       `No ${scope.deleted ? "deleted " : ""}resources found${inNamespace ? ` in ${scope.namespace} namespace` : ""}.`,
     );
-    for (const hint of hintsForEmpty(objects, targets, scope)) call.note(hint);
+    for (const hint of hintsForEmpty(backup, targets, scope)) call.note(hint);
   }
-  return { found, complete: missing.length === 0 && !(isDocument && problems.unreadable > 0) };
+  return missing.length === 0 && !(isDocument && problems.unreadable > 0);
 }
 
 function notFound({ type, name }: Target, { namespace, revision, deleted }: Scope): string {

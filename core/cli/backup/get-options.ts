@@ -1,4 +1,4 @@
-/** The options and the result of `quorum-lab backup get`. */
+/** The options of `quorum-lab backup get`. */
 import type { Scope } from "../../backup/get/elsewhere.ts";
 import { UsageError } from "../arguments.ts";
 import type { BackupCall } from "./command.ts";
@@ -11,13 +11,6 @@ export interface GetOptions {
   readonly labels: string;
   readonly fields: string;
   readonly headers: boolean;
-}
-
-export interface GetResult {
-  /** the number of objects or keys that were printed */
-  readonly found: number;
-  /** false: something that was asked for is missing from the output */
-  readonly complete: boolean;
 }
 
 /** As in kubectl, `-o=yaml` is `-o yaml`. Node's parser keeps the equals sign of a short option. */

@@ -38,11 +38,10 @@ Exits with 1 if a NAME is not found, or if an object cannot be printed as YAML o
     if (options.scope.revision !== undefined) backup.objects.checkRevision(options.scope.revision);
     const problems = new ReadProblems();
     const byKey = args[0].startsWith("/") || backup.summary.prefixes.length === 0;
-    const { found, complete } = await (byKey ? getKeys : getObjects)(call, backup, args, options, problems);
+    let complete = true;
+    if (byKey) await getKeys(call, backup, args, options, problems);
+    else complete = await getObjects(call, backup, args, options, problems);
     for (const sentence of problems.sentences()) call.note(`warning: ${sentence}`);
-    const { compactRevision } = backup.summary;
-    if (found === 0 && options.scope.deleted && compactRevision > 0)
-      call.note(`What was deleted up to revision ${compactRevision} has been compacted. Try an older backup.`);
     return complete ? 0 : 1;
   },
 };
