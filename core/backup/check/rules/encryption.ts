@@ -48,7 +48,7 @@ interface KeyUse {
   readonly samples: StoredRecord[];
 }
 
-export function encryptionKeys({ inventory, objects, bootstrap, backup }: CheckContext): Result | undefined {
+export function encryptionKeys({ inventory, objects, bootstrap }: CheckContext): Result | undefined {
   // Only current values count: an API server never reads the history from before a restore.
   const uses = new Map<string, KeyUse>();
   for (const [resource, { samples }] of inventory.resources)
@@ -77,7 +77,7 @@ export function encryptionKeys({ inventory, objects, bootstrap, backup }: CheckC
     const line = `${name}, used by ${plural(count, "object")} (${resources.join(", ")})${tried ? `, ${outcome}` : ""}`;
     return { name, isKms, tried, failed, line };
   });
-  const unlocked = objects !== backup.objects;
+  const unlocked = bootstrap.encryptionConfig !== undefined && objects.keyring.config === bootstrap.encryptionConfig;
   const common = {
     evidence: keys.toSorted((a, b) => b.failed - a.failed).map(({ line }) => line),
     keep: keys
