@@ -24,10 +24,14 @@ export function setMenu(onOpen: (paths: readonly string[]) => void): void {
   const openItem = (id: "openFile" | "openDirectory", label: string, title: string): MenuItemConstructorOptions => ({
     id,
     label,
-    click: () => void systemDialog.showOpenDialog({ title, properties: [id] }).then(({ filePaths }) => onOpen(filePaths)),
+    click: () =>
+      void systemDialog.showOpenDialog({ title, properties: [id] }).then(({ filePaths }) => onOpen(filePaths)),
   });
   const file: MenuItemConstructorOptions[] = [
-    { ...openItem("openFile", "&Open...", "Open a backup, a saved lab or a recording"), ...(mac && { accelerator: "Cmd+O" }) },
+    {
+      ...openItem("openFile", "&Open...", "Open a backup, a saved lab or a recording"),
+      ...(mac && { accelerator: "Cmd+O" }),
+    },
     openItem("openDirectory", "Open &Data Directory...", "Open an etcd data directory"),
     ...(mac ? [] : [{ type: "separator" as const }, { role: "quit" as const }]),
   ];

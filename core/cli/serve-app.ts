@@ -8,7 +8,12 @@ import { openBrowser } from "./open-browser.ts";
 import { openManager } from "./open-manager.ts";
 
 /** @param backup the path of a backup that the UI shows first @returns 0, or 1 if an internal error occurred */
-export async function serveApp(args: Omit<ServeArguments, "command">, version: string, signal: AbortSignal, backup?: string): Promise<number> {
+export async function serveApp(
+  args: Omit<ServeArguments, "command">,
+  version: string,
+  signal: AbortSignal,
+  backup?: string,
+): Promise<number> {
   const { desk } = await openManager(args, version, {
     etcdProgram: etcdProgram(),
     drillsFolder: builtInDrillsDirectory(),

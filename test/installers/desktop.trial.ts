@@ -158,7 +158,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     });
 
     const snapshot = await windowOf("my snapshot.db");
-    await snapshot.getByTestId("snapshots").getByText("my snapshot.db").first().waitFor();
+    await snapshot.getByTestId("backup-verdict").waitFor();
 
     await doubleClick("practice.quorum-lab.tar.gz");
     await expect.poll(() => told.jsonValue()).toEqual(["Add practice.quorum-lab.tar.gz to your labs and start it?"]);
@@ -195,6 +195,6 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     installed.remove();
     removed = true;
     await expect.poll(() => files.filter((path) => existsSync(path))).toEqual([]);
-    expect(labs.map(({ folder }) => existsSync(join(folder, "lab.json")))).toEqual([true, true, true]);
+    expect(labs.map(({ folder }) => existsSync(join(folder, "lab.json")))).toEqual([true, true]);
   });
 });

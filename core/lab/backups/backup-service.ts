@@ -150,7 +150,11 @@ export class BackupService {
   private add(name: string): BackupSession {
     this.checkCapacity();
     // Random, so that a URL from an earlier run does not show another file.
-    const session = new BackupSession(randomBytes(6).toString("hex"), name, this.library.catalogue.temporaryDirectory());
+    const session = new BackupSession(
+      randomBytes(6).toString("hex"),
+      name,
+      this.library.catalogue.temporaryDirectory(),
+    );
     this.sessions.set(session.id, session);
     return session;
   }

@@ -72,9 +72,10 @@ export class BackupSession {
     }
   }
 
-  /** Resolves when its running actions have ended. */
+  /** Resolves when its running actions have ended. If the backup has failed, they fail with its error. */
   async cancel(): Promise<void> {
-    for (const { abort } of this.running.keys()) abort.abort(new CommandError("canceled", "canceled"));
+    const reason = new CommandError(this.state === "failed" ? "failed" : "canceled", this.error || "canceled");
+    for (const { abort } of this.running.keys()) abort.abort(reason);
     await Promise.allSettled(this.running.values());
   }
 

@@ -45,7 +45,9 @@ it("restores a backup of 3.6 into a lab without Kubernetes, whose snapshots are 
   expect(saved.summary.etcdVersion).toBe("3.6");
   // Leases may expire meanwhile, so only the original revision is compared.
   const { records } = saved.database;
-  expect(records.keys.filter((key) => records.at(key, original.revision)?.deleted === false)).toHaveLength(original.keys);
+  expect(records.keys.filter((key) => records.at(key, original.revision)?.deleted === false)).toHaveLength(
+    original.keys,
+  );
 });
 
 it("restores a database of 3.7 without a digest into 3.7", SLOW, async () => {
@@ -88,12 +90,17 @@ it.for(["fails", "is canceled"])("leaves nothing behind if the restore %s", SLOW
   const other = new TestLibrary({ "bin/etcdutl": etcdutl });
   try {
     const id = other.service.openInPlace(await snapshotOf("3.6.0"));
-    const [before, result] = [other.entries, other.call("backups.createLab", { id }).catch((error: Error) => error.message)];
+    const [before, result] = [
+      other.entries,
+      other.call("backups.createLab", { id }).catch((error: Error) => error.message),
+    ];
     if (outcome === "is canceled") {
       await expect.poll(() => readdirSync(library.files.directory), SLOW).toContain("started");
       await other.call("backups.cancel", { id });
     }
-    expect(await result).toBe(outcome === "fails" ? "etcdutl snapshot restore failed: no space left on device" : "canceled");
+    expect(await result).toBe(
+      outcome === "fails" ? "etcdutl snapshot restore failed: no space left on device" : "canceled",
+    );
     expect(other.entries).toEqual(before);
   } finally {
     await other.close();

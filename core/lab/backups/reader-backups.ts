@@ -4,6 +4,8 @@ import { BackupError } from "../../backup/backup-error.ts";
 import { Backup } from "../../backup/backup.ts";
 import { describeObject } from "../../backup/browse/object-detail.ts";
 import { KeySearch } from "../../backup/browse/search.ts";
+import { openBootstrap } from "../../backup/check/bootstrap.ts";
+import { checkBackup } from "../../backup/check/index.ts";
 import { diffBackups, diffObject } from "../../backup/diff/index.ts";
 import { extractObjects } from "../../backup/extract/index.ts";
 import type { ObjectStore } from "../../backup/objects/object-store.ts";
@@ -38,7 +40,7 @@ export class ReaderBackups {
   /** the last one, of which the view asks for one page at a time */
   private comparison: { readonly stores: readonly ObjectStore[]; readonly report: DiffReport } | undefined;
 
-  private readonly handlers: Partial<Handlers> = {
+  private readonly handlers: Handlers = {
     "backups.open": async ({ id, path, ...options }, task) => {
       const backup = await Backup.open(path, { ...options, ...task });
       this.opened.set(id, { backup, search: new KeySearch(backup), stamp: stampOf(backup) });
@@ -54,9 +56,14 @@ export class ReaderBackups {
     "backups.unlock": ({ id, encryptionConfig, token }) => {
       const one = this.find(id);
       if (encryptionConfig !== null) one.backup.setEncryptionConfig(encryptionConfig);
-      if (token !== null) one.token = token;
+      if (token === null) return null;
+      one.token = token;
+      if (one.backup.objects.keyring.config === undefined) useBootstrapKeys(this.unchanged(id), token);
       return null;
     },
+    "backups.check": async ({ id }, task) => ({
+      report: await checkBackup(this.unchanged(id), { ...task, token: this.find(id).token }),
+    }),
     "backups.size": async ({ id }, task) => {
       const one = this.find(id);
       return { report: (one.size ??= await measureSize(one.backup, task)) };
@@ -91,7 +98,6 @@ export class ReaderBackups {
   };
 
   execute(name: ReaderCommand, args: unknown, task: Task): unknown {
-    if (!(name in this.handlers)) throw new CommandError("unknown-command", `${name} is not available`);
     return (this.handlers[name] as (args: unknown, task: Task) => unknown)(args, task);
   }
 
@@ -118,6 +124,12 @@ export class ReaderBackups {
     const advice = "Open it again. If etcd is running on it, open a snapshot instead.";
     throw new CommandError("changed", `${backup.input.file.name} has changed or moved since it was opened. ${advice}`);
   }
+}
+
+/** K3s and RKE2 keep their encryption configuration in the backup, so their token also decrypts its Secrets. */
+function useBootstrapKeys(backup: Backup, token: string): void {
+  const { encryptionConfig } = openBootstrap(backup.database, token);
+  if (encryptionConfig !== undefined) backup.setEncryptionConfig(encryptionConfig);
 }
 
 function stampOf({ input }: Backup): string {

@@ -44,10 +44,7 @@ beforeEach(async () => {
       etcdProgram: "/nowhere/etcd",
       programs: {},
     });
-  desk = await LabManager.begin(
-    { catalogue, open, dist: DIST },
-    join(base, "lab"),
-  );
+  desk = await LabManager.begin({ catalogue, open, dist: DIST }, join(base, "lab"));
   desk.first.start();
 });
 afterEach(async () => {
