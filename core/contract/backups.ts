@@ -137,7 +137,7 @@ export interface ExtractReport {
   readonly yaml: string;
   readonly objects: readonly (BackupObjectName & { readonly revision: number })[];
   readonly leftOut: readonly (BackupObjectName & { readonly reason: string })[];
-  /** how many of `leftOut` belong in `yaml`, but cannot be decrypted or decoded */
+  /** how many objects belong in `yaml`, but cannot be decrypted or decoded; they come first in `leftOut` */
   readonly unreadable: number;
   /** what the user should know before applying it, a sentence each */
   readonly notes: readonly string[];

@@ -1,6 +1,6 @@
 /** Decides whether two stored values of a key are the same, with as little decoding as possible. */
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
-import { sameJson } from "../../kubernetes/server/objects/kube-object.ts";
+import { isPlainObject, sameJson } from "../../kubernetes/server/objects/kube-object.ts";
 import type { Backup } from "../backup.ts";
 import type { StoredRecord } from "../database/record-index.ts";
 import type { Reading } from "../objects/object-store.ts";
@@ -54,4 +54,9 @@ export function readBoth(old: Side | undefined, next: Side | undefined): [Readin
 function removeBookkeeping({ metadata }: KubeObject): void {
   delete metadata.managedFields;
   delete metadata.resourceVersion;
+  const { annotations } = metadata;
+  if (!isPlainObject(annotations)) return;
+  // It only repeats the object, and `kubectl replace`, the documented way to re-encrypt Secrets, rewrites it.
+  delete annotations["kubectl.kubernetes.io/last-applied-configuration"];
+  if (Object.keys(annotations).length === 0) delete metadata.annotations;
 }

@@ -6,17 +6,20 @@ import { nameOf } from "../format.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import { checkpoint, type Task } from "../task.ts";
 import { controllerOf, hasFinished } from "./left-out.ts";
-import { commandArguments, type Notes, type Topic } from "./notes.ts";
+import { type Notes, type Topic } from "./notes.ts";
 
 /** The API server's limit for all annotations of an object. */
 const ANNOTATION_BYTES_MAX = 256 * 1024;
 const POD_SPECS = ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"];
 const WEBHOOKS = ["mutating", "validating"].map((type) => `${type}webhookconfigurations.admissionregistration.k8s.io`);
 
-export const NEW_DEFINITIONS: Topic = (list, names) =>
+/** No order of documents avoids this: `kubectl apply` resolves all kinds before it sends the first object. */
+export const NEW_DEFINITIONS: Topic = (list) =>
   `If the cluster lacks a CustomResourceDefinition (${list}), kubectl creates it but reports "no matches for kind" ` +
-  `for its objects. Then run "kubectl wait --for condition=established crd ${commandArguments(names)}" and apply the ` +
-  `file again. If the cluster has a newer definition, remove this one from the file first.`;
+  `for its objects. Then run "kubectl wait --for condition=established crd --all" and apply the file again. ` +
+  `If the cluster has a newer definition, remove this one from the file first.`;
+const DEFAULT_ACCOUNT: Topic = () =>
+  `The cluster creates the default ServiceAccount too. If kubectl reports that it already exists, apply the file again.`;
 const TOO_LARGE: Topic = (list) =>
   `Use "kubectl apply --server-side", because these are too large for the annotation that plain apply adds: ${list}.`;
 const SECRETS: Topic = () => "The YAML contains the values of Secrets. Keep it private.";
@@ -37,6 +40,7 @@ export function noteCautions(entry: ObjectEntry, object: KubeObject, notes: Note
   const { resource, name } = entry;
   if (resource === "secrets") notes.about(SECRETS, name);
   if (resource === "secrets" && controllerOf(object) !== undefined) notes.about(OWNED_SECRETS, name);
+  if (resource === "serviceaccounts" && name === "default") notes.about(DEFAULT_ACCOUNT, name);
   if (hasFinished(resource, object)) notes.about(RUNS_AGAIN, nameOf(entry));
   else if (resource === "jobs.batch") notes.about(STARTS_OVER, name);
   if (resource === "services" && textAt(object, "spec.type") === "LoadBalancer") notes.about(NEW_ADDRESS, name);

@@ -1,4 +1,4 @@
-/** Decides which objects of a namespace are not exported, because the cluster recreates them or they have had their run. */
+/** Decides which objects of a namespace are not exported, because the cluster recreates them or they have finished. */
 import type { BackupObjectName } from "../../contract/backups.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { at, isPlainObject, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
@@ -74,6 +74,8 @@ export class LeftOutRules {
         const isToken = object["type"] === "kubernetes.io/service-account-token";
         return isToken && isGeneratedToken(entry.name, account) ? "a generated service account token" : undefined;
       }
+      // Even with a bare Pod: its admission waits for the controller to create this account, while an exported one
+      // races with the controller and often fails with AlreadyExists.
       case "serviceaccounts":
         return entry.name === "default" && !isCustomized(object) ? BY_CLUSTER : undefined;
       case "endpoints": {

@@ -9,11 +9,11 @@ import type { ObjectEntry, Reading } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 import { clusterReferences, NEW_DEFINITIONS, noteCautions, noteReference, noteSize } from "./cautions.ts";
 import { clean } from "./clean.ts";
-import { type LastState, lastState } from "./deletion.ts";
+import { type LastState, lastState, revisionBefore } from "./deletion.ts";
 import type { Lookup } from "./lookup.ts";
 import { type Notes, someOf, type Topic } from "./notes.ts";
 import { byApplyOrder } from "./order.ts";
-import { NO_VOLUME, noteVolume, reserveVolume } from "./volumes.ts";
+import { NO_VOLUME, prepareVolume, reserveVolume } from "./volumes.ts";
 
 /** The YAML is one string, and V8's longest has 512 MiB. */
 const YAML_BYTES_MAX = 400_000_000;
@@ -31,7 +31,7 @@ export class Manifest {
   private readonly leftOut = new Map<string, ExtractReport["leftOut"][number]>();
   private readonly references = new Set<string>();
   private readonly defined = new Set<string>();
-  private unreadable = 0;
+  private readonly unreadable = new Set<string>();
   private bytes = 0;
 
   /** @param revision the one at which dependencies are read */
@@ -43,19 +43,21 @@ export class Manifest {
     private readonly bytesMax = YAML_BYTES_MAX,
   ) {}
 
-  has(key: string): boolean {
-    return this.documents.has(key);
-  }
-
   /** Without a conversion, a custom object is valid only against the schema of the version in which it is stored. */
   read({ resource, record }: ObjectEntry): Reading {
     const { objects } = this.backup;
     const type = objects.resource(resource);
     const stored = type?.origin === "custom" ? objects.readStored(record).object?.apiVersion : undefined;
-    return objects.read(
+    const reading = objects.read(
       record,
       type?.apiVersions.find((served) => served === stored),
     );
+    if (reading.object === undefined || reading.undecoded.length === 0) return reading;
+    // Applying only its metadata would replace the object with an empty one.
+    const hasContent = Object.keys(reading.object).some((field) => !["apiVersion", "kind", "metadata"].includes(field));
+    return hasContent
+      ? reading
+      : { object: undefined, reason: "undecodable", problem: "not decodable beyond its metadata" };
   }
 
   leaveOut({ key, resource, namespace, name }: BackupObjectName, reason: string): void {
@@ -65,18 +67,19 @@ export class Manifest {
   /** Adds the object and its dependencies, or lists it as unreadable. @throws BackupError if it all gets too large */
   add(state: LastState, reading = this.read(state.entry)): void {
     const { entry } = state;
-    if (this.has(entry.key)) return;
+    if (this.documents.has(entry.key)) return;
     if (reading.object === undefined) {
-      if (!this.leftOut.has(entry.key)) this.unreadable++;
+      this.unreadable.add(entry.key);
       return this.leaveOut(entry, reading.problem);
     }
-    const { object, undecoded } = reading;
+    const { object } = reading;
+    const undecoded = reading.undecoded.filter((field) => !/^status\b/.test(field));
     const { notes } = this;
     this.leftOut.delete(entry.key);
     this.noteDeletion(state);
     if (undecoded.length > 0)
       notes.add(`${nameOf(entry)} lacks fields that could not be decoded: ${someOf(undecoded)}.`);
-    if (entry.resource === "persistentvolumes") noteVolume(state, object, notes);
+    if (entry.resource === "persistentvolumes") prepareVolume(state, object, notes);
     noteCautions(entry, object, notes);
     for (const reference of clusterReferences(object)) this.references.add(reference);
     clean(entry.resource, object, notes);
@@ -88,7 +91,7 @@ export class Manifest {
         `the YAML exceeds ${formatBytes(this.bytesMax)}: export fewer objects at once`,
       );
     this.documents.set(entry.key, { entry, yaml });
-    this.addDefinition(entry.resource);
+    if (this.backup.objects.resource(entry.resource)?.origin !== "built-in") this.addDefinition(entry.resource);
     if (entry.resource === "persistentvolumeclaims") this.addVolume(object);
   }
 
@@ -105,27 +108,28 @@ export class Manifest {
         name,
         revision: record.revision,
       })),
-      leftOut: [...this.leftOut.values()],
-      unreadable: this.unreadable,
+      leftOut: [...this.leftOut.values()].sort((a, b) => +this.unreadable.has(b.key) - +this.unreadable.has(a.key)),
+      unreadable: this.unreadable.size,
       notes: this.notes.all(),
     };
   }
 
-  private noteDeletion({ entry, began, compacted }: LastState): void {
+  private noteDeletion(state: LastState): void {
+    const { entry, began, compacted } = state;
     if (began === 0) return;
     if (entry.deletedAt === 0) this.notes.about(TERMINATING, nameOf(entry));
     if (entry.resource !== "namespaces")
       return this.notes.about(compacted ? COMPACTED : BEFORE_DELETION, nameOf(entry));
     this.notes.add(
       compacted
-        ? `The deletion of the namespace ${entry.name} began before revision ${this.backup.summary.compactRevision}, ` +
-            "up to which the history has been compacted. Objects that were deleted by then are missing: use an older backup."
+        ? `The history begins after the deletion of the namespace ${entry.name} began. Objects that were deleted by ` +
+            `revision ${revisionBefore(this.backup, state)} are missing: use an older backup for them.`
         : `The deletion of the namespace ${entry.name} began at revision ${began}. This is its state just before that.`,
     );
   }
 
   private addDefinition(resource: string): void {
-    if (this.defined.has(resource) || this.backup.objects.resource(resource)?.origin === "built-in") return;
+    if (this.defined.has(resource)) return;
     this.defined.add(resource);
     const definition = this.clusterScoped(DEFINITIONS, resource);
     this.notes.about(definition === undefined ? NO_DEFINITION : NEW_DEFINITIONS, resource);
@@ -139,7 +143,7 @@ export class Manifest {
     if (volume !== undefined) {
       const reading = this.read(volume.entry);
       if (reading.object === undefined || reserveVolume(reading.object, claim)) return this.add(volume, reading);
-      if (!this.has(volume.entry.key)) this.leaveOut(volume.entry, "bound to another claim by now");
+      if (!this.documents.has(volume.entry.key)) this.leaveOut(volume.entry, "bound to another claim by now");
     }
     this.notes.about(NO_VOLUME, `${claim.metadata.name} (volume ${name})`);
   }

@@ -29,10 +29,3 @@ export function someOf(names: readonly string[]): string {
   const more = names.length - NAMED_MAX;
   return names.slice(0, NAMED_MAX).join(", ") + (more > 0 ? ` and ${formatCount(more)} more` : "");
 }
-
-/** The names for a command that the user may paste. A name that the API server would not accept is not repeated. */
-export function commandArguments(names: readonly string[]): string {
-  return names.length <= NAMED_MAX && names.every((name) => /^[a-z\d][a-z\d.-]*$/.test(name))
-    ? names.join(" ")
-    : "NAME";
-}

@@ -26,8 +26,7 @@ export interface Selected {
   readonly deleted: readonly Candidate[];
 }
 
-const RECREATED: Topic = (list) =>
-  `Deleted and created again, and exported in the newer state: ${list}. That option exports the earlier one.`;
+const RECREATED: Topic = (list) => `Deleted and created again, and exported as the newer object: ${list}.`;
 
 export class Selector {
   private readonly namespaces = new Map<string, LastState | undefined>();
@@ -55,6 +54,8 @@ export class Selector {
       const subject = name === undefined ? resource.name : `${resource.name} "${name}"`;
       throw this.notFound(namespace === "" ? subject : `${subject} in the namespace "${namespace}"`);
     }
+    if (resource.name === "namespaces")
+      this.notes.add("This has only Namespace objects. To export a namespace with its objects, name it with -n.");
     if (name === undefined) return this.among(entries, namespace);
     return { candidates: await this.byKeys(entries.map(({ key }) => key)), deleted: [] };
   }
@@ -124,7 +125,8 @@ export class Selector {
       const state = lastState(this.backup, key, revision) ?? lastState(this.backup, key, this.revision);
       if (state === undefined) throw this.notFound(`the key ${key}`);
       const earlier = beforeRecreation(this.backup, state.entry);
-      if (earlier !== undefined) this.notes.about(RECREATED, `${nameOf(state.entry)} (--revision ${earlier})`);
+      if (earlier !== undefined)
+        this.notes.about(RECREATED, `${nameOf(state.entry)} (--revision ${earlier} exports the earlier one)`);
       candidates.push({ ...state, revision, named: true });
     }
     return candidates;

@@ -1,8 +1,8 @@
-/** Decides whether a claim's PersistentVolume can be exported with it, and says what became of its data. */
+/** Prepares a PersistentVolume for its restored claim, and says what became of its data. */
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { isPlainObject, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { LastState } from "./deletion.ts";
-import { commandArguments, type Notes, type Topic } from "./notes.ts";
+import type { Notes, Topic } from "./notes.ts";
 
 const EMPTY_VOLUME =
   "For a new, empty volume, remove the PersistentVolume from the file and volumeName from its claim.";
@@ -13,9 +13,12 @@ const DATA_DELETED: Topic = (list) =>
 const DATA_AT_RISK: Topic = (list) =>
   `These volumes have the reclaim policy Delete, so their data is probably lost if their claims were deleted after ` +
   `the backup: ${list}. ${EMPTY_VOLUME}`;
+const NO_POLICY: Topic = (list) =>
+  `The reclaim policy Delete is not exported, so that applying cannot delete data: ${list}. An existing volume ` +
+  `keeps its policy, and a new one gets Retain.`;
 const RELEASED: Topic = (list, names) =>
   `A volume that still exists in the cluster as Released keeps its new claim Pending (${list}). ` +
-  `After applying, run this for Released volumes only: kubectl patch pv ${commandArguments(names)} ` +
+  `After applying, run this for each Released volume, and for no other: kubectl patch pv ${commandArgument(names)} ` +
   `-p '{"spec":{"claimRef":{"uid":null,"resourceVersion":null}}}'`;
 export const NO_VOLUME: Topic = (list) =>
   `These claims are exported without their volume, and stay Pending unless you remove their volumeName: ${list}.`;
@@ -32,9 +35,19 @@ export function reserveVolume(volume: KubeObject, claim: KubeObject): boolean {
   return textAt(spec, "claimRef.namespace") === namespace && textAt(spec, "claimRef.name") === name;
 }
 
-export function noteVolume({ entry, began }: LastState, volume: KubeObject, notes: Notes): void {
-  if (textAt(volume, "spec.claimRef.name") === "") return;
-  if (textAt(volume, "spec.persistentVolumeReclaimPolicy") === "Delete")
-    notes.about(began > 0 || textAt(volume, "status.phase") === "Released" ? DATA_DELETED : DATA_AT_RISK, entry.name);
-  else if (entry.deletedAt === 0) notes.about(RELEASED, entry.name);
+/** Changes the volume. Call it before the volume is cleaned. */
+export function prepareVolume({ entry, began }: LastState, volume: KubeObject, notes: Notes): void {
+  const { spec } = volume;
+  if (!isPlainObject(spec) || textAt(spec, "claimRef.name") === "") return;
+  if (entry.deletedAt === 0) notes.about(RELEASED, entry.name);
+  if (spec["persistentVolumeReclaimPolicy"] !== "Delete") return;
+  notes.about(began > 0 || textAt(volume, "status.phase") === "Released" ? DATA_DELETED : DATA_AT_RISK, entry.name);
+  // If the volume was saved by setting Retain after the backup, applying Delete would destroy its data at once.
+  delete spec["persistentVolumeReclaimPolicy"];
+  notes.about(NO_POLICY, entry.name);
+}
+
+/** The user may paste the command, so it repeats no name that the API server would not accept. */
+function commandArgument(names: readonly string[]): string {
+  return names.length === 1 && /^[a-z\d][a-z\d.-]*$/.test(names[0]!) ? names[0]! : "NAME";
 }

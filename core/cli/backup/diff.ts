@@ -93,7 +93,7 @@ function verdict(report: DiffReport, namespace: string | undefined): string {
   const scope = namespace === undefined ? "" : ` in the namespace ${namespace}`;
   const unknown = `${plural(notCompared.length, noun)} could not be compared`;
   if (effects.length > 0) {
-    const list = effects.join(", ").replace(/, (?=[a-z ]+[\d,]+[a-z ]+$)/, " and ");
+    const list = [effects.slice(0, -1).join(", "), effects.at(-1)].filter((part) => part !== "").join(" and ");
     return `${subject} would ${list}${scope}${notCompared.length > 0 ? `; ${unknown}` : ""}.`;
   }
   if (notCompared.length > 0) return `${subject} may lose changes${scope}: ${unknown}, and the others are the same.`;

@@ -40,13 +40,16 @@ Exits with 1 if an object is missing because it cannot be decrypted or decoded.
   },
 };
 
-function summaryLines({ objects, leftOut, notes }: ExtractReport): string[] {
+function summaryLines({ objects, leftOut, unreadable, notes }: ExtractReport): string[] {
   const byReason = new Map<string, BackupObjectName[]>();
-  for (const object of leftOut)
+  for (const object of leftOut.slice(unreadable))
     if (byReason.get(object.reason)?.push(object) === undefined) byReason.set(object.reason, [object]);
   return [
     `Exported ${plural(objects.length, "object")}${objects.length > 0 ? `: ${listOf(objects)}` : ""}.`,
-    ...(leftOut.length > 0 ? [`Left out ${plural(leftOut.length, "object")} (--json names them all):`] : []),
+    ...(leftOut.length > 0
+      ? [`Left out ${plural(leftOut.length, "object")} (--json names them all; TYPE NAME exports one anyway):`]
+      : []),
+    ...leftOut.slice(0, unreadable).map((object) => `  ${nameOf(object)}: ${object.reason}`),
     ...[...byReason].map(([reason, list]) => `  ${listOf(list)}: ${reason}`),
     ...notes.map((note) => `note: ${note}`),
   ];
