@@ -98,6 +98,11 @@ describe("containers", async () => {
     expect(database.equals(snapshot)).toBe(true);
   });
 
+  test("a snapshot that stands in for an unreadable member/snap/db is reported", async () => {
+    const { problems } = await inputs.read(await tar({ "snap/1.snap.db": snapshot, "snap/db": "" }));
+    expect(problems).toEqual(["snap/db cannot be read, so snap/1.snap.db was used instead"]);
+  });
+
   test("several databases are listed", async () => {
     expect(await inputs.refusal(await tar({ "a.db": snapshot, "b.gz": gzipped }))).toBe(
       "invalid: NAME: it contains several databases: a.db, b.gz. Unpack it, and name one of them.",
@@ -131,14 +136,16 @@ describe("damaged containers", async () => {
   });
 
   const zipped = zip({ a: snapshot });
+  const zip64 = zip({ a: snapshot }, { zip64: true });
   test.each<[string, Buffer]>([
     ["the gzip data does not match its checksum", flipped(gzipped, -6)],
     ["the gzip data is corrupt (incorrect header check)", Buffer.concat([gzipped, Buffer.from("\r\n")])],
     ["the zip data does not match its checksum", flipped(zipped, zipped.lastIndexOf("PK\x01\x02") + 16)],
+    [noDirectory, flipped(zip64, zip64.lastIndexOf("PK\x06\x07") + 15)],
     ["the zstd data is corrupt", Buffer.concat([zstd(snapshot), Buffer.from("not a frame")])],
     ["the tar archive has a corrupt header", flipped(archive, secondHeader)],
     ["the tar archive is truncated", archive.subarray(0, secondHeader + 50)],
-  ])("the whole database is kept when %s after it", async (problem, bytes) => {
+  ])("the whole database is kept, though %s", async (problem, bytes) => {
     const { database, problems } = await inputs.read(bytes);
     expect(problems).toEqual([problem]);
     expect(database.equals(snapshot)).toBe(true);

@@ -5,6 +5,7 @@ import { BackupError } from "../backup-error.ts";
 import type { RegularFile } from "./chunks.ts";
 import { type Obstacle, explain, explainCollection, listNames } from "./explanations.ts";
 
+/** Bounds the memory for an archive of very many files. */
 export const NAMES_MAX = 1000;
 /** Beside `db` in member/snap: snapshots that the leader sent, and the unfinished files of etcd. */
 const LEFTOVER = /^(.*\.snap\.db|db\.tmp.*|tmp\d*)$/;
@@ -65,8 +66,10 @@ export class Contents {
       const names = listNames(this.databases.map(({ entry }) => entry));
       throw new BackupError("invalid", `it contains several databases: ${names}. Unpack it, and name one of them.`);
     }
-    if (first !== undefined && this.copy !== undefined) return { ...first, file: this.copy };
-    throw this.whyNoDatabase();
+    if (first === undefined || this.copy === undefined) throw this.whyNoDatabase();
+    const unread = this.names.filter((entry) => supersedes({ entry }, first));
+    const problems = unread.map((entry) => `${entry} cannot be read, so ${first.entry} was used instead`);
+    return { ...first, problems: [...first.problems, problems], file: this.copy };
   }
 
   private whyNoDatabase(): BackupError {
@@ -85,7 +88,7 @@ export class Contents {
   }
 }
 
-function supersedes(one: Location, other: Location): boolean {
+function supersedes(one: Pick<Location, "entry">, other: Location): boolean {
   const [own, beside] = [posix.parse(one.entry), posix.parse(other.entry)];
   return own.base === "db" && own.dir === beside.dir && LEFTOVER.test(beside.base);
 }

@@ -15,8 +15,7 @@ import { WalError } from "../../etcd/wal/wal-error.ts";
 import type { Task } from "../task.ts";
 
 /** The requests that change keys, leases, users or roles. A member's own bookkeeping is not counted. */
-const WRITE =
-  /^(put|deleteRange|lease(Grant|Revoke)|auth(Enable|Disable|(User|Role)(Add|Delete|ChangePassword|Grant\w+|Revoke\w+)))$/;
+const WRITE = /^(put|deleteRange|lease(Grant|Revoke)|auth(Enable|Disable|(User|Role)(Add|Delete|Change|Grant|Revoke)))/;
 
 export interface WalWrites {
   readonly writes: number;

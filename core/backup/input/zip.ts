@@ -2,6 +2,7 @@
  * The regular files of a zip archive. yauzl reads the central directory. That is at the end of the file, so the entries
  * of a truncated archive are found by their local headers instead.
  */
+import { open } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import type { Task } from "../task.ts";
 import {
@@ -22,6 +23,8 @@ const NAME_BYTES_MAX = 0xffff;
 /** Stands for a size that is in the zip64 field. */
 const ZIP64 = 0xffffffff;
 
+type ReadCallback = (error: Error | null, bytesRead?: number) => void;
+
 interface Placement {
   readonly name: string;
   readonly flags: number;
@@ -36,7 +39,7 @@ interface Placement {
 export async function* zipEntries(file: RegularFile, task: Task, report: ReportProblem): AsyncIterable<ArchiveEntry> {
   let next = 0;
   try {
-    for await (const placement of listedEntries(file.path)) {
+    for await (const placement of listedEntries(file)) {
       next = Math.max(next, placement.end);
       yield entryOf(file, task, placement);
     }
@@ -47,11 +50,21 @@ export async function* zipEntries(file: RegularFile, task: Task, report: ReportP
   }
 }
 
-async function* listedEntries(path: string): AsyncIterable<Placement> {
-  const { openPromise, getFileNameLowLevel } = await import("yauzl");
-  // yauzl rejects absolute names when it decodes them. RKE1 writes such names, and no file is created by name here.
-  const zip = await openPromise(path, { decodeStrings: false, validateEntrySizes: false, autoClose: false });
+async function* listedEntries(file: RegularFile): AsyncIterable<Placement> {
+  const { fromRandomAccessReaderPromise, getFileNameLowLevel, RandomAccessReader } = await import("yauzl");
+  const handle = await open(file.path);
+  /** yauzl's own reader throws an uncaught exception for a corrupt zip64 offset. */
+  class Reader extends RandomAccessReader {
+    override read(target: Buffer, at: number, bytes: number, position: number, done: ReadCallback): void {
+      handle
+        .read(target, at, bytes, Math.min(position, file.bytes))
+        .then(({ bytesRead }) => done(null, bytesRead), done);
+    }
+  }
   try {
+    // yauzl rejects absolute names when it decodes them. RKE1 writes such names, and no file is created by name here.
+    const options = { decodeStrings: false, validateEntrySizes: false, autoClose: false };
+    const zip = await fromRandomAccessReaderPromise(new Reader(), file.bytes, options);
     for await (const entry of zip.eachEntry()) {
       const { generalPurposeBitFlag: flags, compressionMethod: method, uncompressedSize: bytes, crc32: crc } = entry;
       const name = getFileNameLowLevel(flags, entry.fileNameRaw, entry.extraFields, false);
@@ -62,7 +75,7 @@ async function* listedEntries(path: string): AsyncIterable<Placement> {
       yield { name, flags, method, start, end: start + entry.compressedSize, bytes, crc };
     }
   } finally {
-    zip.close();
+    await handle.close();
   }
 }
 
