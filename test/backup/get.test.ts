@@ -47,6 +47,22 @@ describe("quorum-lab backup get", { timeout: 120_000 }, () => {
     );
   });
 
+  it("has the columns of kinds that the lab does not serve", () => {
+    const kinds = "flowschemas,ip,servicecidrs,validatingadmissionpolicies,vac,resourceclaims,resourceslices";
+    const text = get(plain, `${kinds} -n shop`).stdout.replace(/ +/g, " ");
+    // by precedence, not by name
+    expect(text).toMatch(/MISSINGPL\n\S+\/exempt exempt 1 <none> \w+ False\n\S+\/probes exempt 2 /);
+    for (const row of [
+      "/10.100.234.96 services/payments/web\n",
+      "/more 10.200.0.0/24 ",
+      "/few-replicas 1 <unset> ",
+      "/gold csi.example.com ",
+      "/gpu allocated,reserved ",
+      "/worker-1-gpu worker-1 gpu.example.com worker-1 ",
+    ])
+      expect(text).toContain(row);
+  });
+
   it("prints the objects that the real API server returned, without managedFields unless asked", () => {
     const truth = items({ stdout: gunzipSync(readFileSync(join(FIXTURES, "truth-plain.json.gz"))).toString() });
     const expected = truth.filter(({ kind }) => kind === "Secret" || kind === "Database");

@@ -4,8 +4,6 @@ import { backupType, type BackupType } from "../get/served-type.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import { type BackupResource, DEFINITIONS } from "../objects/resources.ts";
 
-const isStable = (apiVersion: string): boolean => /(^|\/)v\d+$/.test(apiVersion);
-
 export class Catalog {
   readonly types: readonly BackupType[];
   /** the CustomResourceDefinitions of the custom types */
@@ -40,9 +38,9 @@ export class Catalog {
     return entries;
   }
 
-  private versionsOf({ name, origin, storedAs, apiVersions }: BackupResource): readonly string[] {
-    // A cluster serves an alpha or beta version only if it was enabled, and only objects show that it was.
-    if (origin === "built-in" && apiVersions.some(isStable)) return apiVersions.filter(isStable);
+  private versionsOf({ name, origin, storedAs, apiVersions, stable }: BackupResource): readonly string[] {
+    // A cluster serves an alpha, beta or since removed resource only in some setups, and only objects show that it did.
+    if (origin === "built-in" && stable) return apiVersions;
     const isDefined = origin === "custom" && this.entries(DEFINITIONS).some((entry) => entry.name === name);
     return isDefined || this.entries(storedAs).length > 0 ? apiVersions : [];
   }

@@ -86,6 +86,21 @@ describe("a served backup", () => {
       expect((await ask(path)).code).toBe(404);
   });
 
+  it("lists a removed resource only if the backup has objects of it", async () => {
+    const policy = { apiVersion: "policy/v1beta1", kind: "PodSecurityPolicy", metadata: { name: "old" } };
+    const namespace = { apiVersion: "v1", kind: "Namespace", metadata: { name: "default" } };
+    const server = await start(
+      backups.snapshot([
+        ["/registry/namespaces/default", namespace],
+        ["/registry/podsecuritypolicy/old", JSON.stringify(policy)],
+      ]),
+    );
+    expect((await ask("/apis/policy/v1beta1")).code).toBe(404);
+    expect(names(await ask("/apis/policy/v1beta1", { server }), "resources")).toEqual(["podsecuritypolicies"]);
+    expect(names(await ask("/apis/policy/v1beta1/podsecuritypolicies", { server }))).toEqual(["old"]);
+    expect((await ask("/version", { server })).body).toMatchObject({ gitVersion: "v0.0.0-unknown" });
+  });
+
   it("lists in pages, with selectors", async () => {
     for (const selector of ["", "labelSelector=app%3Dweb&fieldSelector=metadata.namespace!%3Dshop"]) {
       const paged: string[] = [];
