@@ -34,7 +34,10 @@ export function mergeReleases(releases) {
     return [name, mergeFields(`${apiVersion} ${name}`, history)];
   });
   const kinds = new Map();
-  for (const { minor, found } of releases)
+  for (const { minor, found } of releases) {
+    // A kind can leave its package earlier than planned.
+    for (const [name, kind] of kinds) if (!found.kinds.has(name)) kind.removed = Math.min(kind.removed ?? minor, minor);
     for (const [name, kind] of found.kinds) kinds.set(name, { ...kind, since: kinds.get(name)?.since ?? minor });
+  }
   return { apiVersion, messages: new Map(messages), kinds };
 }

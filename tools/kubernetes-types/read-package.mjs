@@ -74,10 +74,18 @@ function storedKinds(source) {
 export function readPackage(name, proto, go) {
   const declared = protoMessages(proto);
   const structs = goStructs(go);
+  /** A message that is not a struct in Go: `type ExtraValue []string`, `type MatchCondition v1.MatchCondition`. */
+  const definedType = (type) => {
+    const [, slice, alias, other] = new RegExp(`^type ${type} (?:(\\[\\])|(\\w+)\\.(\\w+))`, "m").exec(go) ?? [];
+    // A slice is a message of one repeated field.
+    if (slice !== undefined) return `[]${typeOf(declared.get(type)[0].type)}`;
+    const imported = new RegExp(`\\b${alias} "k8s.io/api/(.+)"`).exec(go)?.[1];
+    if (imported === undefined) throw new Error(`cannot find the Go type of ${name}.${type}`);
+    return `${imported}.${other}`;
+  };
   const typeOf = (type) => {
     if (SCALARS.has(type)) return type;
-    // A Go slice type, such as ExtraValue, is a message of one repeated field.
-    if (declared.has(type) && !structs.has(type)) return `[]${typeOf(declared.get(type)[0].type)}`;
+    if (declared.has(type) && !structs.has(type)) return definedType(type);
     const full = type.includes(".") ? type.replace(/^.*\.(\w+)\.(\w+\.\w+)$/, "$1/$2") : `${name}.${type}`;
     return SPECIALS[full] ?? full;
   };

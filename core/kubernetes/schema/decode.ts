@@ -274,7 +274,8 @@ function readMapEntry(source: Source, of: FieldType, end: number, path: string, 
     } else return false;
     return true;
   });
-  value ??= of.kind === "scalar" ? (of.scalar === "string" || of.scalar === "bytes" ? "" : 0) : {};
+  if (value === undefined)
+    value = of.kind === "scalar" ? (of.scalar === "string" || of.scalar === "bytes" ? "" : 0) : {};
   // Assigning to this key would replace the map's prototype.
   if (key === "__proto__")
     Object.defineProperty(into, key, { value, enumerable: true, writable: true, configurable: true });

@@ -18,11 +18,14 @@ import { annotate, type Conversions, objectsAt, take, takeAnnotation } from "./s
 /** What v1 means by no metric at all. */
 const DEFAULT_CPU_UTILIZATION = 80;
 
+/** The first minor release of Kubernetes whose scaling rules have a tolerance. */
+const HAS_TOLERANCE = 33;
+
 const inV1 = (message: string, value: JsonMap): JsonMap =>
   complete(upstreamTypes(`autoscaling/v1.${message}`), value, upstreamTypes);
 
 /** The annotation has the field names of Kubernetes' internal type, and null for what is not set. */
-function annotatedRules(rules: unknown): JsonMap | null {
+function annotatedRules(rules: unknown, release: number): JsonMap | null {
   if (!isPlainObject(rules)) return null;
   const policies = objectsAt(rules, "policies[]");
   return {
@@ -33,7 +36,7 @@ function annotatedRules(rules: unknown): JsonMap | null {
       Value: value,
       PeriodSeconds: periodSeconds,
     })),
-    Tolerance: rules["tolerance"] ?? null,
+    Tolerance: rules["tolerance"] ?? (release < HAS_TOLERANCE ? undefined : null),
   };
 }
 
@@ -44,7 +47,7 @@ function withLowercaseNames(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([name, one]) => [lowercase(name), withLowercaseNames(one)]));
 }
 
-function down(object: KubeObject): void {
+function down(object: KubeObject, release: number): void {
   const [spec = {}] = objectsAt(object, "spec");
   const [status = {}] = objectsAt(object, "status");
   const keep = (name: string, value: JsonMap | JsonMap[]): void => {
@@ -71,8 +74,8 @@ function down(object: KubeObject): void {
   const behavior = take(spec, "behavior");
   if (isPlainObject(behavior))
     keep("behavior", {
-      ScaleUp: annotatedRules(behavior["scaleUp"]),
-      ScaleDown: annotatedRules(behavior["scaleDown"]),
+      ScaleUp: annotatedRules(behavior["scaleUp"], release),
+      ScaleDown: annotatedRules(behavior["scaleDown"], release),
     });
   const isSet = (value: unknown): boolean => value !== undefined;
   spec["targetCPUUtilizationPercentage"] = metrics.map((one) => cpuUtilization(one, "target")).find(isSet);

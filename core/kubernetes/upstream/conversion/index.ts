@@ -14,7 +14,7 @@ import { AUTOSCALERS } from "./autoscalers.ts";
 import { DEVICES } from "./devices.ts";
 import { fits } from "./fits.ts";
 import { OLD_VERSIONS } from "./old-versions.ts";
-import type { Conversion, Conversions } from "./step.ts";
+import { type Conversion, type Conversions, objectsAt } from "./step.ts";
 
 const EVENT: Conversion = { up: (event) => EVENT_FORM.toStored(event), down: (event) => EVENT_FORM.fromStored(event) };
 
@@ -29,14 +29,25 @@ const CONVERSIONS: Conversions = {
 /** Versions, as "apiVersion kind", whose design differs from the preferred one's. They are served only as stored. */
 const UNCONVERTED = [
   /^autoscaling\/v2beta1 /,
-  /^(node|rbac\.authorization)\.k8s\.io\/v1alpha1 /,
-  /^resource\.k8s\.io\/v1alpha\d Resource(Claim|ClaimTemplate|Slice)$/,
+  /^(node|rbac\.authorization|storagemigration)\.k8s\.io\/v1alpha1 /,
+  /^resource\.k8s\.io\/v1alpha[12] Resource(Claim|ClaimTemplate|Slice)$/,
 ];
 
-/** What the API server adds on every read, by "apiVersion kind". */
+const defaultPhase =
+  (phase: string) =>
+  (object: KubeObject): void => {
+    for (const status of objectsAt(object, "status")) status["phase"] ??= phase;
+  };
+
+/**
+ * What the API server of every release adds when it reads an object, by "apiVersion kind". Its other defaults are
+ * stored with each write.
+ */
 const FILLED_IN: Readonly<Record<string, (object: KubeObject) => void>> = {
   "apps/v1 StatefulSet": nameClaims,
   "batch/v1 Job": labelJob,
+  "v1 PersistentVolume": defaultPhase("Pending"),
+  "v1 PersistentVolumeClaim": defaultPhase("Pending"),
 };
 
 /** Always stored as JSON, and in a version that is never served, so they must convert even with unknown fields. */
@@ -77,7 +88,7 @@ function converted(stored: KubeObject, apiVersion: string, cluster: ClusterApis 
   // If the result does not fit, the caller falls back on the stored object.
   let object = structuredClone(stored);
   object = from?.up(object) ?? object;
-  object = to?.down?.(object) ?? object;
+  object = to?.down?.(object, cluster?.release ?? Infinity) ?? object;
   const message = upstreamMessage(apiVersion, kind)!;
   if (!fits(message, object)) return undefined;
   return { kind, apiVersion, metadata: {}, ...complete(message, object, typesOf(cluster?.release)) };

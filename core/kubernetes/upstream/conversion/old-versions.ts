@@ -2,7 +2,7 @@
 import type { KubeObject } from "../../schema/object.ts";
 import { DEFINITION_FORM } from "../../server/conversion/definition-form.ts";
 import { at, isPlainObject, sameJson, textAt } from "../../server/objects/kube-object.ts";
-import { annotate, type Conversion, type Conversions, objectsAt, take, takeAnnotation } from "./step.ts";
+import { annotate, type Conversions, inVersions, objectsAt, take, takeAnnotation } from "./step.ts";
 
 function definition(object: KubeObject): KubeObject {
   // Definitions from before this field existed keep unknown fields.
@@ -60,17 +60,14 @@ function daemonSet(object: KubeObject): void {
   for (const spec of objectsAt(object, "spec")) delete spec["templateGeneration"];
 }
 
-const inVersions = (kind: string, apiVersions: readonly string[], up: Conversion["up"]): Conversions =>
-  Object.fromEntries(apiVersions.map((apiVersion) => [`${apiVersion} ${kind}`, { up }]));
-
 const FLOW_CONTROL = ["v1alpha1", "v1beta1", "v1beta2", "v1beta3"].map((one) => `flowcontrol.apiserver.k8s.io/${one}`);
 
 export const OLD_VERSIONS: Conversions = {
-  ...inVersions("CustomResourceDefinition", ["apiextensions.k8s.io/v1beta1"], definition),
-  ...inVersions("Ingress", ["extensions/v1beta1", "networking.k8s.io/v1beta1"], ingress),
-  ...inVersions("PodDisruptionBudget", ["policy/v1beta1"], disruptionBudget),
-  ...inVersions("EndpointSlice", ["discovery.k8s.io/v1alpha1", "discovery.k8s.io/v1beta1"], endpointSlice),
-  ...inVersions("PriorityLevelConfiguration", FLOW_CONTROL, priorityLevel),
-  ...inVersions("Deployment", ["extensions/v1beta1", "apps/v1beta1"], deployment),
-  ...inVersions("DaemonSet", ["extensions/v1beta1"], daemonSet),
+  ...inVersions("CustomResourceDefinition", ["apiextensions.k8s.io/v1beta1"], { up: definition }),
+  ...inVersions("Ingress", ["extensions/v1beta1", "networking.k8s.io/v1beta1"], { up: ingress }),
+  ...inVersions("PodDisruptionBudget", ["policy/v1beta1"], { up: disruptionBudget }),
+  ...inVersions("EndpointSlice", ["discovery.k8s.io/v1alpha1", "discovery.k8s.io/v1beta1"], { up: endpointSlice }),
+  ...inVersions("PriorityLevelConfiguration", FLOW_CONTROL, { up: priorityLevel }),
+  ...inVersions("Deployment", ["extensions/v1beta1", "apps/v1beta1"], { up: deployment }),
+  ...inVersions("DaemonSet", ["extensions/v1beta1"], { up: daemonSet }),
 };

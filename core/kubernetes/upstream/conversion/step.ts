@@ -8,12 +8,16 @@ import { at, isPlainObject, type JsonMap, listAt } from "../../server/objects/ku
  */
 export interface Conversion {
   up(object: KubeObject): KubeObject | void;
-  /** only for a version that is served together with a later stored one */
-  down?(object: KubeObject): KubeObject | void;
+  /** only for a version that is served together with a later stored one; `release` is Kubernetes' minor release */
+  down?(object: KubeObject, release: number): KubeObject | void;
 }
 
 /** By "apiVersion kind". */
 export type Conversions = Readonly<Record<string, Conversion>>;
+
+export function inVersions(kind: string, apiVersions: readonly string[], conversion: Conversion): Conversions {
+  return Object.fromEntries(apiVersions.map((apiVersion) => [`${apiVersion} ${kind}`, conversion]));
+}
 
 /** The objects at a path, in which `[]` follows the name of a list: "spec.rules[].http". */
 export function objectsAt(value: unknown, path: string): JsonMap[] {

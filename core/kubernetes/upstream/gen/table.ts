@@ -57,7 +57,7 @@ certificates.k8s.io/v1 CertificateSigningRequest Cluster 20
 certificates.k8s.io/v1 ClusterTrustBundle Cluster 37
 certificates.k8s.io/v1 PodCertificateRequest Namespaced 37
 certificates.k8s.io/v1alpha1 ClusterTrustBundle Cluster 27 37
-certificates.k8s.io/v1alpha1 PodCertificateRequest Namespaced 34 40
+certificates.k8s.io/v1alpha1 PodCertificateRequest Namespaced 34 35
 certificates.k8s.io/v1beta1 CertificateSigningRequest Cluster 17 22
 certificates.k8s.io/v1beta1 ClusterTrustBundle Cluster 33 40
 certificates.k8s.io/v1beta1 PodCertificateRequest Namespaced 35 40
@@ -110,7 +110,7 @@ networking.k8s.io/v1 Ingress Namespaced 20
 networking.k8s.io/v1 IngressClass Cluster 20
 networking.k8s.io/v1 NetworkPolicy Namespaced 17
 networking.k8s.io/v1 ServiceCIDR Cluster 33
-networking.k8s.io/v1alpha1 ClusterCIDR Cluster 25 31
+networking.k8s.io/v1alpha1 ClusterCIDR Cluster 25 29
 networking.k8s.io/v1alpha1 IPAddress Cluster 27 33
 networking.k8s.io/v1alpha1 ServiceCIDR Cluster 29 33
 networking.k8s.io/v1beta1 IPAddress Cluster 31 37
@@ -151,13 +151,13 @@ resource.k8s.io/v1alpha2 ResourceClaimTemplate Namespaced 27
 resource.k8s.io/v1alpha2 ResourceClass Cluster 27
 resource.k8s.io/v1alpha2 ResourceClassParameters Namespaced 30
 resource.k8s.io/v1alpha2 ResourceSlice Cluster 30
-resource.k8s.io/v1alpha3 DeviceClass Cluster 31 37
+resource.k8s.io/v1alpha3 DeviceClass Cluster 31 34
 resource.k8s.io/v1alpha3 DeviceTaintRule Cluster 33
-resource.k8s.io/v1alpha3 PodSchedulingContext Namespaced 31
-resource.k8s.io/v1alpha3 ResourceClaim Namespaced 31 37
-resource.k8s.io/v1alpha3 ResourceClaimTemplate Namespaced 31 37
+resource.k8s.io/v1alpha3 PodSchedulingContext Namespaced 31 32
+resource.k8s.io/v1alpha3 ResourceClaim Namespaced 31 34
+resource.k8s.io/v1alpha3 ResourceClaimTemplate Namespaced 31 34
 resource.k8s.io/v1alpha3 ResourcePoolStatusRequest Cluster 36
-resource.k8s.io/v1alpha3 ResourceSlice Cluster 31 37
+resource.k8s.io/v1alpha3 ResourceSlice Cluster 31 34
 resource.k8s.io/v1beta1 DeviceClass Cluster 32 38
 resource.k8s.io/v1beta1 ResourceClaim Namespaced 32 38
 resource.k8s.io/v1beta1 ResourceClaimTemplate Namespaced 32 38
@@ -473,7 +473,7 @@ message MutatingAdmissionPolicySpec
 3 variables [].Variable
 4 mutations [].Mutation
 5 failurePolicy string *
-6 matchConditions [][]string
+6 matchConditions []admissionregistration.k8s.io/v1.MatchCondition
 7 reinvocationPolicy string
 
 message Mutation
@@ -519,7 +519,7 @@ message ValidatingAdmissionPolicySpec
 3 validations [].Validation
 4 failurePolicy string *
 5 auditAnnotations [].AuditAnnotation
-6 matchConditions [][]string
+6 matchConditions []admissionregistration.k8s.io/v1.MatchCondition
 7 variables [].Variable
 
 message ValidatingAdmissionPolicyStatus
