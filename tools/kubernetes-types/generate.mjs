@@ -71,7 +71,8 @@ const packageEntries = [...packages].map(([name, { apiVersion, messages }]) => {
   const blocks = [...messages].map(([message, fields]) =>
     [`message ${message}`, ...fields.map((field) => fieldLine(name, field))].join("\n"),
   );
-  return `  "${apiVersion}": \`\n${blocks.join("\n\n")}\n\`,`;
+  // Quoted as the formatter would.
+  return `  ${apiVersion.includes("/") ? `"${apiVersion}"` : apiVersion}: \`\n${blocks.join("\n\n")}\n\`,`;
 });
 const sources = MODULES.flatMap(({ module, versions }) =>
   `${module} ${versions.join(" ")}`.match(/\S.{0,110}(?= |$)/g).map((line) => `//   ${line}`),
