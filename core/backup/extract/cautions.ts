@@ -19,7 +19,7 @@ export const NEW_DEFINITIONS: Topic = (list) =>
   `for its objects. Then run "kubectl wait --for condition=established crd --all" and apply the file again. ` +
   `If the cluster has a newer definition, remove this one from the file first.`;
 const DEFAULT_ACCOUNT: Topic = () =>
-  `The cluster creates the default ServiceAccount too. If kubectl reports that it already exists, apply the file again.`;
+  "The cluster creates the default ServiceAccount too. If kubectl reports that it already exists, apply again.";
 const TOO_LARGE: Topic = (list) =>
   `Use "kubectl apply --server-side", because these are too large for the annotation that plain apply adds: ${list}.`;
 const SECRETS: Topic = () => "The YAML contains the values of Secrets. Keep it private.";

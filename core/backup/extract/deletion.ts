@@ -1,4 +1,4 @@
-/** Finds the state of an object before its deletion began, which is long before its key is deleted if it has finalizers. */
+/** Finds an object's state before its deletion began. With finalizers, that is long before its key is deleted. */
 import type { Backup } from "../backup.ts";
 import type { StoredRecord } from "../database/record-index.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";

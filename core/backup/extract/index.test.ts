@@ -63,6 +63,13 @@ describe("deletions", () => {
     expect(text).toContain("Still Terminating in the backup: namespaces/app");
   });
 
+  it("exports a Terminating object of an existing namespace as it was before", async () => {
+    const writes = [put("ConfigMap", "app/a", { data: { k: "before" } }), put("ConfigMap", "app/a", TERMINATING)];
+    const { object, text } = await extract(writes);
+    expect(object("a")["data"]).toEqual({ k: "before" });
+    expect(text).toContain("Still Terminating in the backup: configmaps/a");
+  });
+
   it("finds a deleted object by name, with its Namespace only if that was deleted too", async () => {
     const early = { ...APP, resource: "cm", name: "early" };
     expect((await extract(deletedNamespace, early)).names).toEqual(["namespaces/app", "configmaps/early"]);

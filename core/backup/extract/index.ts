@@ -4,6 +4,7 @@ import type { Backup } from "../backup.ts";
 import { nameOf, plural } from "../format.ts";
 import { checkpoint, type Task } from "../task.ts";
 import { noteReferrers } from "./cautions.ts";
+import { type LastState, lastState, revisionBefore } from "./deletion.ts";
 import { leftOutByName, LeftOutRules } from "./left-out.ts";
 import { Lookup } from "./lookup.ts";
 import { Manifest } from "./manifest.ts";
@@ -69,31 +70,40 @@ class Extraction {
     if (entry.resource === "secrets" && !this.options.secrets) return manifest.leaveOut(entry, "Secrets are excluded");
     const byName = named ? undefined : leftOutByName(entry);
     if (byName !== undefined) return manifest.leaveOut(entry, byName);
-    const reading = manifest.read(entry);
+    let state: LastState = { entry, began: 0, compacted: false };
+    let reading = manifest.read(entry);
+    // Decoding takes most of the time, so the history is read only for an object that needs it.
+    if (entry.deletedAt > 0 || reading.object?.metadata.deletionTimestamp !== undefined) {
+      state = lastState(this.backup, entry.key, candidate.revision)!;
+      reading = manifest.read(state.entry);
+    }
     const { object } = reading;
     const reason = named || object === undefined ? undefined : this.rules.reason(candidate, object);
     if (reason !== undefined) return manifest.leaveOut(entry, reason);
     // A Namespace that still exists is exported only on request, because applying it would reset its labels.
     const namespace = this.selector.namespace(entry.namespace);
     if (namespace !== undefined && namespace.began > 0) manifest.add(namespace);
-    manifest.add(candidate, reading);
+    manifest.add(state, reading);
   }
 
   /** Names the deleted objects that would have been exported, the latest deletion first. */
   private async noteDeleted(deleted: readonly Candidate[]): Promise<void> {
-    const missed: Candidate[] = [];
+    const missed: LastState[] = [];
     for (const [index, candidate] of deleted.entries()) {
       await checkpoint(this.options, "decoding", index, deleted.length);
       if (leftOutByName(candidate.entry) !== undefined) continue;
-      const { object } = this.backup.objects.readStored(candidate.entry.record);
-      if (object === undefined || this.rules.reason(candidate, object) === undefined) missed.push(candidate);
+      const state = lastState(this.backup, candidate.entry.key, candidate.revision)!;
+      const { object } = this.backup.objects.readStored(state.entry.record);
+      const then = { ...candidate, revision: revisionBefore(this.backup, state) };
+      if (object === undefined || this.rules.reason(then, object) === undefined) missed.push(state);
     }
     if (missed.length === 0) return;
     missed.sort((a, b) => b.began - a.began);
+    const first = revisionBefore(this.backup, missed.at(-1)!);
     this.notes.add(
       `Not exported: ${plural(missed.length, "object")} that had been deleted earlier ` +
         `(${someOf(missed.map(({ entry }) => nameOf(entry)))}). Export one by its type and name, ` +
-        `or use --revision ${missed.at(-1)!.revision} for the state before the first of these deletions.`,
+        `or use --revision ${first} for the state before the first of these deletions.`,
     );
   }
 }

@@ -13,8 +13,10 @@ export type Selection =
   | { readonly namespace: string; readonly resource?: string | undefined; readonly name?: string | undefined }
   | { readonly keys: readonly string[] };
 
-export interface Candidate extends LastState {
-  /** the revision at which to look up the objects that it refers to */
+export interface Candidate {
+  /** its last value, which may be from during its deletion */
+  readonly entry: ObjectEntry;
+  /** the revision at which it and the objects that it refers to are read */
   readonly revision: number;
   /** asked for by name or key, so it is exported even if a controller would recreate it */
   readonly named: boolean;
@@ -88,7 +90,13 @@ export class Selector {
     const own = this.namespace(namespace);
     const { candidates, deleted } = await this.among(entries.flat(), namespace);
     if (own !== undefined)
-      return { candidates: [{ ...own, revision: this.revision, named: true }, ...candidates], deleted };
+      return {
+        candidates: [
+          { entry: objects.entry(own.entry.key, this.revision)!, revision: this.revision, named: true },
+          ...candidates,
+        ],
+        deleted,
+      };
     if (candidates.length === 0) throw this.notFound(`the namespace "${namespace}"`);
     this.notes.add(
       `The backup lacks the Namespace object of ${namespace}. Create the namespace before you apply this.`,
@@ -109,10 +117,8 @@ export class Selector {
     const deleted: Candidate[] = [];
     for (const [index, { key }] of entries.entries()) {
       await checkpoint(this.task, "decoding", index, entries.length);
-      const state = lastState(this.backup, key, revision);
-      if (state === undefined) continue;
-      if (state.entry.deletedAt === 0) candidates.push({ ...state, revision, named: false });
-      else deleted.push({ ...state, revision: revisionBefore(this.backup, state), named: false });
+      const entry = this.backup.objects.entry(key, revision);
+      if (entry !== undefined) (entry.deletedAt === 0 ? candidates : deleted).push({ entry, revision, named: false });
     }
     return { candidates, deleted };
   }
@@ -121,13 +127,15 @@ export class Selector {
     const candidates: Candidate[] = [];
     for (const [index, key] of keys.entries()) {
       await checkpoint(this.task, "decoding", index, keys.length);
-      const revision = this.revisionOf(this.backup.objects.layout.locate(key).namespace);
-      const state = lastState(this.backup, key, revision) ?? lastState(this.backup, key, this.revision);
-      if (state === undefined) throw this.notFound(`the key ${key}`);
-      const earlier = beforeRecreation(this.backup, state.entry);
+      const { objects } = this.backup;
+      const before = this.revisionOf(objects.layout.locate(key).namespace);
+      const revision = objects.entry(key, before) === undefined ? this.revision : before;
+      const entry = objects.entry(key, revision);
+      if (entry === undefined) throw this.notFound(`the key ${key}`);
+      const earlier = beforeRecreation(this.backup, entry);
       if (earlier !== undefined)
-        this.notes.about(RECREATED, `${nameOf(state.entry)} (--revision ${earlier} exports the earlier one)`);
-      candidates.push({ ...state, revision, named: true });
+        this.notes.about(RECREATED, `${nameOf(entry)} (--revision ${earlier} exports the earlier one)`);
+      candidates.push({ entry, revision, named: true });
     }
     return candidates;
   }

@@ -10,8 +10,8 @@ import { table } from "./table.ts";
 
 export const diff: BackupCommand = {
   synopsis: "diff OLD NEW [-n NAMESPACE] [--summary]",
-  help: `Show what a restore of OLD would lose: the objects that were added, removed and changed between the two backups,
-with a YAML diff of the changed ones. Leases and events are only counted, and the values of Secrets are masked.
+  help: `Show what a restore of OLD would lose: the objects that were added, removed and changed, with a YAML diff
+of the changed ones. Leases and events are only counted, and the values of Secrets are masked.
 Exits with 0 whether or not they differ.
   -n, --namespace NAMESPACE   compare only this namespace
   --summary                   list the objects without their diffs`,

@@ -11,8 +11,8 @@ const NAMED_MAX = 5;
 export const extract: BackupCommand = {
   synopsis: "extract FILE -n NAMESPACE [TYPE [NAME]] [--revision N] [--no-secrets]",
   help: `Print YAML for "kubectl apply -f": a namespace, its objects of one type, or one object, with the
-CustomResourceDefinitions and PersistentVolumes that they need. A deleted namespace or object is exported as it
-was before its deletion began. What was left out, and what to know before applying, goes to standard error.
+CustomResourceDefinitions and PersistentVolumes that they need. A deleted namespace or object is exported as
+it was before its deletion began. What was left out, and what to know first, goes to standard error.
 Exits with 1 if an object is missing because it cannot be decrypted or decoded.
   -n, --namespace NAMESPACE   not needed for a cluster-scoped TYPE
   --revision N                read the backup as it was at this revision
