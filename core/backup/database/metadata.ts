@@ -1,8 +1,11 @@
 /** What etcd stores about itself in the buckets other than `key` (etcd server/storage/schema). */
 import { AlarmMember, AlarmType } from "../../base/proto/gen/etcdserverpb.ts";
+import { Lease } from "../../base/proto/gen/leasepb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import { isPlainObject } from "../../base/proto/plain-object.ts";
 import { isRevision, mainOf } from "../../etcd/mvcc/revision.ts";
+
+const MEMBER_ID = /^[0-9a-f]{1,16}$/i;
 
 /** A bucket's entries. Keys are Latin-1, which keeps every byte. */
 export type BucketEntries = ReadonlyMap<string, Buffer>;
@@ -31,10 +34,10 @@ export interface EtcdMetadata {
   readonly authEnabled: boolean;
 }
 
-/** @param onProblem is called for each entry that cannot be decoded */
+/** @param onProblem is called for each entry that cannot be decoded; `kind` is as in `DatabaseDamage` */
 export function readMetadata(
   buckets: ReadonlyMap<string, BucketEntries>,
-  onProblem: (problem: string) => void,
+  onProblem: (kind: "record" | "inconsistent", problem: string) => void,
 ): EtcdMetadata {
   const get = (bucket: string, key: string): Buffer | undefined => buckets.get(bucket)?.get(key);
   const revision = (key: string): number => {
@@ -46,13 +49,17 @@ export function readMetadata(
       try {
         return [decode(key, value)];
       } catch {
-        onProblem(`an entry of the bucket "${bucket}" cannot be decoded`);
+        // A restore replaces the members, and reads only their IDs.
+        const kind = bucket === "members" && MEMBER_ID.test(key) ? "inconsistent" : "record";
+        onProblem(kind, `an entry of the bucket "${bucket}" cannot be decoded`);
         return [];
       }
     });
   const index = get("meta", "consistent_index");
+  const clusterVersion = get("cluster", "clusterVersion")?.toString() ?? "";
+  if (!/^(\d+\.\d+\.\d+.*)?$/.test(clusterVersion)) onProblem("record", "the cluster version is not valid");
   return {
-    clusterVersion: get("cluster", "clusterVersion")?.toString() ?? "",
+    clusterVersion,
     storageVersion: get("meta", "storageVersion")?.toString() ?? "",
     appliedIndex: index?.length === 8 ? Number(index.readBigUInt64BE(0)) : 0,
     compactRevision: Math.max(revision("finishedCompactRev"), revision("scheduledCompactRev")),
@@ -61,14 +68,14 @@ export function readMetadata(
       const { alarm, memberID } = AlarmMember.decode(Buffer.from(key, "latin1"));
       return { alarm: alarm === AlarmType.CORRUPT ? "CORRUPT" : "NOSPACE", member: idHex(memberID) };
     }),
-    leases: buckets.get("lease")?.size ?? 0,
+    leases: decodeAll("lease", (_, value) => Lease.decode(value)).length,
     authEnabled: get("auth", "authEnabled")?.[0] === 1,
   };
 }
 
 function memberOf(id: string, value: Buffer): StoredMember {
   const member: unknown = JSON.parse(value.toString());
-  if (!isPlainObject(member)) throw new SyntaxError("not an object");
+  if (!MEMBER_ID.test(id) || !isPlainObject(member)) throw new SyntaxError("not a member");
   const { name, peerURLs, isLearner } = member;
   return {
     id,

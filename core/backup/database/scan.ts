@@ -51,7 +51,7 @@ export async function scanDatabase(file: PageFile, task: Task): Promise<Scan> {
 
   const buckets = new Map<string, BucketEntries>();
   for (const [name, root] of roots) if (name !== "key") buckets.set(name, bucketEntries(walk, name, root));
-  const metadata = readMetadata(buckets, (text) => damage.push({ kind: "record", offset: 0, text }));
+  const metadata = readMetadata(buckets, (kind, text) => damage.push({ kind, offset: 0, text }));
 
   const records = new RecordIndex();
   const otherPages = walk.pagesInUse;
