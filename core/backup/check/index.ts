@@ -1,15 +1,8 @@
 /** Checks a backup: whether it restores, what else must be kept to use it, and what is wrong with the cluster in it. */
 import type { CheckReport, FindingStatus } from "../../contract/backups.ts";
-import { BackupError } from "../backup-error.ts";
 import type { Backup } from "../backup.ts";
-import { Keyring } from "../objects/keyring.ts";
-import { ObjectStore } from "../objects/object-store.ts";
-import type { Task } from "../task.ts";
-import { type Bootstrap, openBootstrap } from "./bootstrap.ts";
-import { readConfigFiles } from "./config/files.ts";
-import { mirrorPodSettings } from "./config/mirror-pods.ts";
 import type { CheckContext } from "./context.ts";
-import { takeInventory } from "./inventory.ts";
+import { type CheckOptions, prepareContext } from "./prepare.ts";
 import { findingOf, type Result } from "./result.ts";
 import { age } from "./rules/age.ts";
 import { alarms, authentication, members } from "./rules/cluster.ts";
@@ -26,17 +19,6 @@ import { webhooks } from "./rules/webhooks.ts";
 import { obstacleOf, verdictOf } from "./verdict.ts";
 
 export { unreadableReport } from "./verdict.ts";
-
-export interface CheckOptions extends Task {
-  /** the content of the K3s or RKE2 token file */
-  readonly token?: string | undefined;
-  /** files and directories: manifests, units, environment files, configuration files and certificates */
-  readonly configPaths?: readonly string[] | undefined;
-  /** an older backup is an error */
-  readonly maxAgeMs?: number | undefined;
-  /** in ms; by default the current time */
-  readonly now?: number | undefined;
-}
 
 /** @returns undefined if it does not apply to this backup */
 type Rule = (context: CheckContext) => Result | undefined | Promise<Result | undefined>;
@@ -74,7 +56,7 @@ const SEVERITY: readonly FindingStatus[] = ["error", "warning", "info", "not-che
 
 /** @throws BackupError if one of `configPaths` cannot be read; the signal's reason */
 export async function checkBackup(backup: Backup, options: CheckOptions = {}): Promise<CheckReport> {
-  const context = await contextOf(backup, options);
+  const context = await prepareContext(backup, options);
   const results = new Map<string, Result>();
   for (const [id, rule] of Object.entries(RULES)) {
     options.signal?.throwIfAborted();
@@ -91,27 +73,4 @@ export async function checkBackup(backup: Backup, options: CheckOptions = {}): P
       .map(([id, result]) => findingOf(id, result))
       .sort((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status)),
   };
-}
-
-async function contextOf(backup: Backup, task: CheckOptions): Promise<CheckContext> {
-  const { configPaths = [], maxAgeMs, now = Date.now() } = task;
-  const config = configPaths.length === 0 ? undefined : await readConfigFiles(configPaths, task);
-  const bootstrap = openBootstrap(backup.database, task.token);
-  const objects = unlockedObjects(backup, bootstrap);
-  const inventory = await takeInventory(backup, task);
-  const given = config?.settings ?? [];
-  const mirrored = await mirrorPodSettings({ objects, task });
-  const settings = [...given, ...mirrored.filter(({ program }) => !given.some((one) => one.program === program))];
-  return { backup, objects, inventory, bootstrap, config, settings, now, maxAgeMs, task };
-}
-
-function unlockedObjects({ database, objects }: Backup, { encryptionConfig }: Bootstrap): ObjectStore {
-  if (encryptionConfig === undefined || objects.keyring.config !== undefined) return objects;
-  try {
-    return new ObjectStore(database, objects.layout, new Keyring(encryptionConfig));
-  } catch (error) {
-    // The keys are then reported as not checked.
-    if (error instanceof BackupError) return objects;
-    throw error;
-  }
 }

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { certificatesIn } from "../../../base/tls/chain-problem.ts";
 import { at, isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import { isEncrypted } from "../../database/read-record.ts";
 import { formatCount, plural } from "../../format.ts";
 import type { ObjectEntry } from "../../objects/object-store.ts";
 import { DEFINITIONS } from "../../objects/resources.ts";
@@ -16,6 +17,8 @@ const CONFIG_WARNING_DAYS = 30;
 const SHORT_LIVED_MS = 31 * DAY_MS;
 /** of each resource */
 const OBJECTS_MAX = 2000;
+/** of the ConfigMaps with one name, which are usually the same in every namespace */
+const COPIES_MAX = 100;
 const TLS_SECRET_BYTES_MAX = 64 * 1024;
 const CA_CONFIG_MAP = /(^|[-.])ca([-.]|$)|^extension-apiserver-authentication$/;
 
@@ -47,7 +50,8 @@ class Expiries {
   /** A chain depends on its leaf. A bundle of CAs keeps old ones during a rotation, and works until its last expires. */
   private parse(firstUse: string, pem: string): Expiry | undefined {
     const all = certificatesIn(pem);
-    const [decisive] = all[0]?.ca === true ? all.sort((a, b) => Date.parse(b.validTo) - Date.parse(a.validTo)) : all;
+    const isChain = all[0]?.ca === false && all[0].issuer !== all[0].subject;
+    const [decisive] = isChain ? all : all.sort((a, b) => Date.parse(b.validTo) - Date.parse(a.validTo));
     const notAfter = Date.parse(decisive?.validTo ?? "");
     if (decisive === undefined || Number.isNaN(notAfter)) return undefined;
     // Node has no subject for a certificate with only alternative names.
@@ -106,16 +110,19 @@ export async function certificates(context: CheckContext): Promise<Result | unde
   const secrets = objects
     .list("secrets")
     .filter(({ name, record }) => record.valueBytes <= TLS_SECRET_BYTES_MAX && !name.startsWith("sh.helm.release."));
-  if (secrets.some(({ record }) => record.encoding.startsWith("k8s:enc:") && !objects.keyring.has(record.encoding)))
+  if (secrets.some(({ record }) => isEncrypted(record) && !objects.keyring.has(record.encoding)))
     gaps.push("encrypted Secrets");
   await collect(secrets, "tls.crt", (secret) => {
     const data = at(secret, "data");
     return isPlainObject(data) && typeof data["tls.crt"] === "string" ? [fromBase64(data["tls.crt"])] : [];
   });
-  // One copy of a ConfigMap that is in every namespace stands for all, and leaves room for the others.
-  const configMaps = objects.list("configmaps").filter(({ name }) => CA_CONFIG_MAP.test(name));
-  const distinct = new Map(configMaps.toReversed().map((one) => [`${one.name} ${one.record.valueBytes}`, one]));
-  await collect([...distinct.values()].reverse(), "BEGIN CERTIFICATE", (configMap) => {
+  const copies = new Map<string, number>();
+  const configMaps = objects
+    .list("configmaps")
+    .filter(
+      ({ name }) => CA_CONFIG_MAP.test(name) && copies.set(name, (copies.get(name) ?? 0) + 1).get(name)! <= COPIES_MAX,
+    );
+  await collect(configMaps, "BEGIN CERTIFICATE", (configMap) => {
     const data = at(configMap, "data");
     return Object.values(isPlainObject(data) ? data : {}).filter((value) => typeof value === "string");
   });

@@ -27,7 +27,7 @@ export function alarms({ backup: { database } }: CheckContext): Result {
     status: "error",
     message: "A NOSPACE alarm is stored: the cluster had reached its quota, and the restored one will refuse writes.",
     evidence,
-    fix: `In the live cluster, and after a restore: etcdctl compact ${database.revision} && etcdctl defrag --cluster && etcdctl alarm disarm`,
+    fix: `In the live cluster, and after a restore: etcdctl compact ${database.revision}; etcdctl defrag --cluster; etcdctl alarm disarm`,
     caveat: "etcd will refuse writes (NOSPACE alarm)",
   };
 }

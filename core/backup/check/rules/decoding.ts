@@ -45,8 +45,7 @@ export async function decoding(context: CheckContext): Promise<Result | undefine
       evidence: notes,
     };
   if (decoded === 0) return notChecked("Decoding", "the encryption keys");
-  if (!all)
-    return { status: "passed", message: `A sample of ${plural(decoded, "object")}, from every resource, decodes.` };
+  if (!all) return { status: "passed", message: `A sample of ${plural(decoded, "object")} decodes.` };
   const rest = encrypted > 0 ? `; ${formatCount(encrypted)} more are encrypted` : "";
   return { status: "passed", message: `All ${plural(decoded, "readable object")} decode${rest}.` };
 }

@@ -26,7 +26,7 @@ export function plaintextSecrets({ inventory, objects }: CheckContext): Result |
   const rewrite = "kubectl get secrets -A -o json | kubectl replace -f -";
   const remedy =
     live.length === 0
-      ? `To keep them out of later backups: etcdctl compact ${inventory.newest.at(-1)!.revision} && etcdctl defrag --cluster`
+      ? `To keep them out of later backups: etcdctl compact ${inventory.newest.at(-1)!.revision}; etcdctl defrag --cluster`
       : live.length < all
         ? `Encrypt those that were written before encryption was enabled: ${rewrite}`
         : `To encrypt Secrets, give the API server an --encryption-provider-config, then run: ${rewrite}`;
@@ -34,7 +34,7 @@ export function plaintextSecrets({ inventory, objects }: CheckContext): Result |
     status: "warning",
     message:
       live.length > 0
-        ? `Anyone who has this file can read ${formatCount(live.length)} of its ${plural(all, "Secret")}.`
+        ? `Anyone who has this file can read ${live.length < all ? `${formatCount(live.length)} of ` : ""}its ${plural(all, "Secret")}.`
         : `Anyone who has this file can read earlier values of ${plural(past.length, "Secret")} in its history.`,
     evidence: [...examples("in plain text", live), ...examples("only in the history", past)],
     threshold: "none in plain text (CIS Kubernetes Benchmark 1.2.27)",

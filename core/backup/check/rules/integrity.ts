@@ -118,6 +118,7 @@ export function pages({ backup, inventory }: CheckContext): Result {
     status: "error",
     message: `${what}; ${plural(records.count, "record")} with ${readable} can still be read.`,
     evidence: [
+      ...(etcdCanOpen(backup) ? [] : ["the other rules checked only this readable part"]),
       ...(salvaged === 0
         ? []
         : [`${formatCount(salvaged)} of the records were found outside the tree, and may be outdated or deleted`]),

@@ -7,6 +7,10 @@ import { obstacleOf } from "../verdict.ts";
 
 /** The CAs' keys in the archives of k0s and RKE1. */
 const PKI_ENTRY = /(^|\/)pki\/ca\.key$|\.rkestate$/;
+const BUMP_SINCE = new Map([
+  ["3.4", "3.4.27"],
+  ["3.5", "3.5.10"],
+]);
 
 export function contents(context: CheckContext): Result {
   const { summary, objects } = context.backup;
@@ -52,17 +56,20 @@ export function restore({ backup, bootstrap }: CheckContext): Result | undefined
     return how("To restore, follow OpenShift's procedure.", "/usr/local/bin/cluster-restore.sh BACKUP_DIRECTORY");
   const packed = file.containers.length > 0;
   const path = packed ? "UNPACKED.db" : argument(file.entry === "" ? file.name : join(file.name, file.entry));
-  const steps = [
-    packed ? "unpack it" : "",
-    prefixes.length > 0 ? "stop all API servers and members" : "stop all members",
+  // Without a higher revision, Kubernetes' watch caches keep serving what the restore has lost.
+  const bump = prefixes.length > 0;
+  const steps = `${packed ? "unpack it, " : ""}stop all ${bump ? "API servers and " : ""}members`;
+  const command = [
+    `${/^3\.[0-4]$/.test(etcdVersion) ? "etcdctl" : "etcdutl"} snapshot restore ${path} --data-dir NEW_DIRECTORY`,
+    ...(digest === "none" ? ["--skip-hash-check"] : []),
+    ...(bump ? ["--bump-revision 1000000000 --mark-compacted"] : []),
   ];
-  return how(
-    `To restore, ${steps.filter((step) => step !== "").join(", ")}, then run this on each member with its --name and --initial-* flags.`,
-    [
-      `${/^3\.[0-4]$/.test(etcdVersion) ? "etcdctl" : "etcdutl"} snapshot restore ${path} --data-dir NEW_DIRECTORY`,
-      ...(digest === "none" ? ["--skip-hash-check"] : []),
-      // Without these, Kubernetes' watch caches keep serving what was lost.
-      ...(prefixes.length > 0 ? ["--bump-revision 1000000000 --mark-compacted"] : []),
-    ].join(" "),
-  );
+  const since = BUMP_SINCE.get(etcdVersion);
+  return {
+    ...how(
+      `To restore, ${steps}, then run this on each member with its --name and --initial-* flags.`,
+      command.join(" "),
+    ),
+    evidence: bump && since !== undefined ? [`--bump-revision and --mark-compacted need ${since} or later`] : [],
+  };
 }

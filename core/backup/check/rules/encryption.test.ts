@@ -1,0 +1,134 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { type Cipher, transformerOf } from "../../../kubernetes/server/storage/encryption.ts";
+import { FIXTURES, type Write } from "../../testing/backups.ts";
+import { bootstrapRecord, stored, TestChecks } from "../testing/checks.ts";
+
+const checks = new TestChecks();
+afterAll(() => checks.close());
+
+const secret = (name: string): Write => stored(`secrets/default/${name}`, "Secret", { data: { password: "czNjcmV0" } });
+const keyOf = (fill: number): Buffer => Buffer.alloc(32, fill);
+
+function encrypted([key, value]: Write, cipher: Cipher = "aescbc", fill = 1): Write {
+  const transformer = transformerOf([{ cipher, keys: [{ name: "k", secret: keyOf(fill) }] }]);
+  return [key, transformer.seal(Buffer.from(value as string), key as string)];
+}
+
+function configOf(cipher: Cipher, fill: number, name = "k"): string {
+  const providers = [{ [cipher]: { keys: [{ name, secret: keyOf(fill).toString("base64") }] } }];
+  const resources = [{ resources: ["secrets"], providers }];
+  return JSON.stringify({ apiVersion: "apiserver.config.k8s.io/v1", kind: "EncryptionConfiguration", resources });
+}
+
+describe("plaintext-secrets", () => {
+  it("names Secrets in plain text, but not their values", async () => {
+    const report = await checks.checkCluster([
+      secret("a"),
+      encrypted(secret("b")),
+      secret("gone"),
+      [secret("gone")[0], null],
+    ]);
+    expect(report.rules["plaintext-secrets"]).toMatchObject({
+      status: "warning",
+      message: "Anyone who has this file can read 1 of its 2 Secrets.",
+      evidence: ["in plain text: default/a", "only in the history: default/gone"],
+    });
+    expect(JSON.stringify(report)).not.toMatch(/czNjcmV0|s3cret/);
+  });
+
+  it("finds one that was encrypted later", async () => {
+    const { rules } = await checks.checkCluster([secret("a"), encrypted(secret("a"))]);
+    expect(rules["plaintext-secrets"]).toMatchObject({
+      status: "warning",
+      evidence: ["only in the history: default/a"],
+    });
+  });
+});
+
+describe("encryption-keys", () => {
+  it("asks for the key of a real cluster, and decrypts with it", async () => {
+    const path = checks.fixture("encrypted");
+    const without = await checks.check(path);
+    expect(without.rules["plaintext-secrets"]?.status).toBe("passed");
+    expect(without.rules["encryption-keys"]?.message).toBe("Encryption keys: not checked: needs --encryption-config.");
+    expect(without.keep).toContain('the aescbc key "key1"');
+    const given = await checks.check(path, {
+      encryptionConfig: readFileSync(join(FIXTURES, "encryption.yaml"), "utf8"),
+    });
+    expect([given.rules["encryption-keys"]?.status, given.keep]).toEqual(["passed", without.keep]);
+  });
+
+  it.each(["aescbc", "aesgcm", "secretbox"] as const)(
+    "distinguishes the right %s key from a wrong one",
+    async (cipher) => {
+      const path = await checks.cluster([encrypted(secret("a"), cipher)]);
+      const finding = async (encryptionConfig: string) =>
+        (await checks.check(path, { encryptionConfig })).rules["encryption-keys"];
+      expect((await finding(configOf(cipher, 1)))?.status).toBe("passed");
+      const wrong = await finding(configOf(cipher, 2));
+      expect([wrong?.status, wrong?.evidence[0]]).toEqual(["error", expect.stringContaining("decrypts 0 of 1")]);
+      expect(JSON.stringify(wrong)).not.toContain(keyOf(2).toString("base64"));
+      const missing = await finding(configOf(cipher, 1, "other"));
+      expect([missing?.status, missing?.evidence[0]]).toEqual(["error", expect.stringContaining("is not in the")]);
+    },
+  );
+
+  it("names a value that the key of the others does not decrypt", async () => {
+    const writes = [encrypted(secret("a"), "aesgcm"), encrypted(secret("b"), "aesgcm", 2)];
+    const { rules } = await checks.checkCluster(writes, { encryptionConfig: configOf("aesgcm", 1) });
+    expect(rules["decoding"]?.evidence).toEqual([expect.stringContaining("secrets default/b does not decrypt")]);
+  });
+
+  it("does not need a key that only the history uses", async () => {
+    const { keep } = await checks.checkCluster([encrypted(secret("a"), "aesgcm"), encrypted(secret("a"))]);
+    expect(keep.slice(1)).toEqual(['the aescbc key "k"']);
+  });
+
+  it("cannot check a KMS provider, and asks to keep it", async () => {
+    const writes: Write[] = [[secret("a")[0], "k8s:enc:kms:v2:vault:envelope"]];
+    const { verdict, rules } = await checks.checkCluster(writes, { encryptionConfig: configOf("aescbc", 1) });
+    expect(rules["encryption-keys"]?.status).toBe("not-checked");
+    expect(verdict).toContain('the KMS provider "vault" and its key');
+  });
+});
+
+describe("token", () => {
+  const files = { EncryptionConfig: { Content: Buffer.from(configOf("aescbc", 1)).toString("base64") } };
+  const k3s = [bootstrapRecord("pass:word", files), encrypted(secret("a"))];
+
+  it("is asked for in place of the PKI", async () => {
+    const { keep, rules } = await checks.checkCluster(k3s);
+    expect(rules["token"]?.status).toBe("not-checked");
+    expect(keep).toEqual(["the K3s/RKE2 server token", 'the aescbc key "k"']);
+    expect(rules["restore"]?.fix).toContain("--cluster-reset-restore-path=");
+  });
+
+  it.each(["pass:word", `K10${"ab".repeat(32)}::server:pass:word\r\n`])(
+    "%j fits, and unlocks the keys",
+    async (token) => {
+      const { keep, rules } = await checks.checkCluster(k3s, { token });
+      expect([rules["token"]?.status, rules["encryption-keys"]?.status]).toEqual(["passed", "passed"]);
+      expect(keep).toEqual(["the K3s/RKE2 server token"]);
+    },
+  );
+
+  it("fits the data of a server in FIPS mode", async () => {
+    const { rules } = await checks.checkCluster([bootstrapRecord("a", {}, "sha256")], { token: "a" });
+    expect(rules["token"]?.status).toBe("passed");
+  });
+
+  it("is an error if it is wrong, and is not printed", async () => {
+    const report = await checks.checkCluster(k3s, { token: "other-token" });
+    expect(report.rules["token"]?.status).toBe("error");
+    expect(report.verdict).toContain("but the given token does not fit");
+    expect(JSON.stringify(report)).not.toContain("other-token");
+  });
+
+  it("is an error if the bootstrap data is corrupt or missing", async () => {
+    const corrupt = await checks.checkCluster([[bootstrapRecord("a")[0], bootstrapRecord("b")[1]]], { token: "a" });
+    expect(corrupt.verdict).toContain("its bootstrap data does not decrypt");
+    expect((await checks.checkCluster([], { token: "a" })).rules["token"]?.status).toBe("error");
+  });
+});
