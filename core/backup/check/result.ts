@@ -42,6 +42,8 @@ export function objectText({ resource, namespace, name }: BackupObjectName): str
 
 /** One argument of a command in a fix. Names come from the backup, and must not run as code when they are pasted. */
 export function argument(text: string): string {
+  // A backup on standard input has no path to name.
+  if (text === "-") return "FILE";
   return quote(text.startsWith("-") ? `./${text}` : text);
 }
 

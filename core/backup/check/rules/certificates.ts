@@ -47,7 +47,7 @@ class Expiries {
     if (expiry !== undefined) expiry.uses++;
   }
 
-  /** A chain depends on its leaf. A bundle of CAs keeps old ones during a rotation, and works until its last expires. */
+  /** A chain depends on its leaf. A bundle of CAs keeps old ones during a rotation, so its last one counts. */
   private parse(firstUse: string, pem: string): Expiry | undefined {
     const all = certificatesIn(pem);
     const isChain = all[0]?.ca === false && all[0].issuer !== all[0].subject;
@@ -151,7 +151,7 @@ export async function certificates(context: CheckContext): Promise<Result | unde
     fix:
       due.length === 0
         ? ""
-        : "Renew them, or delete the objects if unused, and take a new backup. With cert-manager: cmctl renew -n NAMESPACE NAME",
+        : "Renew them, or delete the objects if they are unused. With cert-manager: cmctl renew -n NAMESPACE NAME",
   };
 }
 

@@ -20,14 +20,18 @@ export function alarms({ backup: { database } }: CheckContext): Result {
       status: "error",
       message: "A CORRUPT alarm is stored: the members' data differed, and the restored cluster will refuse requests.",
       evidence,
-      fix: "Prefer a backup from before the alarm, or from a member that it does not name. After a restore: etcdctl alarm disarm",
+      fix:
+        "Prefer a backup from before the alarm, or from a member that it does not name. " +
+        "After a restore: etcdctl alarm disarm",
       caveat: "etcd will refuse requests (CORRUPT alarm)",
     };
   return {
     status: "error",
     message: "A NOSPACE alarm is stored: the cluster had reached its quota, and the restored one will refuse writes.",
     evidence,
-    fix: `In the live cluster, and after a restore: etcdctl compact ${database.revision}; etcdctl defrag --cluster; etcdctl alarm disarm`,
+    fix:
+      "In the live cluster, and after a restore: " +
+      `etcdctl compact ${database.revision}; etcdctl defrag --cluster; etcdctl alarm disarm`,
     caveat: "etcd will refuse writes (NOSPACE alarm)",
   };
 }
@@ -66,7 +70,7 @@ export function members({ backup: { database, summary } }: CheckContext): Result
       voters > MEMBERS_MAX
         ? `The cluster had ${count}, which slows every write.`
         : `The cluster had ${count}, which tolerates no more failures than one member fewer.`,
-    fix: `${voters > MEMBERS_MAX ? "Remove members" : "Add or remove a member"}, starting from: etcdctl member list -w table`,
+    fix: `${voters > MEMBERS_MAX ? "Remove members" : "Add or remove one"}; see: etcdctl member list -w table`,
   };
 }
 

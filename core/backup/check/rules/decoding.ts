@@ -35,7 +35,9 @@ export async function decoding(context: CheckContext): Promise<Result | undefine
       status: "error",
       message: `${formatCount(failed.length)} of ${plural(inventory.objects, "object")} cannot be decoded.`,
       evidence: [...failed.map(({ text }) => text), ...notes],
-      fix: `Use another backup, or after the restore delete each one and create it again: etcdctl del ${argument(failed[0]!.key)}`,
+      fix:
+        "Use another backup, or after the restore delete each one and create it again: " +
+        `etcdctl del ${argument(failed[0]!.key)}`,
       caveat: `${plural(failed.length, "object")} cannot be decoded`,
     };
   if (notes.length > 0)

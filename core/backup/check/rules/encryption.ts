@@ -9,7 +9,7 @@ import { notChecked, objectText, type Result } from "../result.ts";
 const TOKEN_PATH = "/var/lib/rancher/{k3s,rke2}/server/token";
 const EXAMPLES = 3;
 
-export function plaintextSecrets({ inventory, objects }: CheckContext): Result | undefined {
+export function plaintextSecrets({ inventory, objects, backup }: CheckContext): Result | undefined {
   const { plainSecrets: live, plainSecretsInHistory: past, resources } = inventory;
   if (inventory.objects === 0) return undefined;
   const all = resources.get("secrets")?.count ?? 0;
@@ -23,10 +23,11 @@ export function plaintextSecrets({ inventory, objects }: CheckContext): Result |
     const more = keys.length > EXAMPLES ? ` and ${formatCount(keys.length - EXAMPLES)} more` : "";
     return keys.length === 0 ? [] : [`${label}: ${names.join(", ")}${more}`];
   };
+  const part = live.length < all ? `${formatCount(live.length)} of ` : "";
   const rewrite = "kubectl get secrets -A -o json | kubectl replace -f -";
   const remedy =
     live.length === 0
-      ? `To keep them out of later backups: etcdctl compact ${inventory.newest.at(-1)!.revision}; etcdctl defrag --cluster`
+      ? `To keep them out of later backups: etcdctl compact ${backup.summary.revision}; etcdctl defrag --cluster`
       : live.length < all
         ? `Encrypt those that were written before encryption was enabled: ${rewrite}`
         : `To encrypt Secrets, give the API server an --encryption-provider-config, then run: ${rewrite}`;
@@ -34,7 +35,7 @@ export function plaintextSecrets({ inventory, objects }: CheckContext): Result |
     status: "warning",
     message:
       live.length > 0
-        ? `Anyone who has this file can read ${live.length < all ? `${formatCount(live.length)} of ` : ""}its ${plural(all, "Secret")}.`
+        ? `Anyone who has this file can read ${part}its ${plural(all, "Secret")}.`
         : `Anyone who has this file can read earlier values of ${plural(past.length, "Secret")} in its history.`,
     evidence: [...examples("in plain text", live), ...examples("only in the history", past)],
     threshold: "none in plain text (CIS Kubernetes Benchmark 1.2.27)",
@@ -91,7 +92,9 @@ export function encryptionKeys({ inventory, objects, bootstrap }: CheckContext):
       ...common,
       status: "error",
       message: "The encryption configuration does not decrypt this backup, so the API server could not read it either.",
-      fix: `Find the file that the API server's --encryption-provider-config named when the backup was taken; it has ${names(wrong)}.`,
+      fix:
+        "Find the file that the API server's --encryption-provider-config named when the backup was taken; " +
+        `it has ${names(wrong)}.`,
       caveat: "the given encryption keys do not decrypt it",
     };
   const untried = keys.filter(({ tried }) => !tried);
@@ -99,7 +102,8 @@ export function encryptionKeys({ inventory, objects, bootstrap }: CheckContext):
     const from = unlocked ? ", which the token unlocks" : "";
     return { ...common, status: "passed", message: `Sampled values decrypt with ${names(keys)}${from}.` };
   }
-  const option = `${bootstrap.keys.length > 0 && bootstrap.token !== "fits" ? "--token-file or " : ""}--encryption-config`;
+  const mayUnlock = bootstrap.keys.length > 0 && bootstrap.token !== "fits";
+  const option = `${mayUnlock ? "--token-file or " : ""}--encryption-config`;
   const needs = [
     ...(untried.some(({ isKms }) => !isKms) ? [option] : []),
     ...(untried.some(({ isKms }) => isKms) ? ["the KMS service, which is never contacted"] : []),

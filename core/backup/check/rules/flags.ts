@@ -103,7 +103,7 @@ function dataFlags({ flags: set }: Settings): Unsafe[] {
   return unsafe;
 }
 
-/** A missing flag counts only beside the URLs that it protects; otherwise it may be set in a file that was not given. */
+/** A missing flag counts only beside the URLs that it protects; otherwise another file may set it. */
 function tlsFlags({ flags: set }: Settings, prefix: "" | "peer-", hasPasswords: boolean): Unsafe[] {
   const side = prefix === "" ? "client" : "peer";
   const reference = "CIS Kubernetes Benchmark 2.1 to 2.6";

@@ -25,7 +25,7 @@ export function file({ backup: { input, database } }: CheckContext): Result {
   if (input.problems.length > 0)
     return {
       status: "error",
-      message: `The archive is damaged${database.digest.status === "valid" ? ", but the snapshot in it is intact" : ""}.`,
+      message: `The archive is damaged${database.digest.status === "valid" ? ", but its snapshot is intact" : ""}.`,
       evidence: input.problems,
       fix: `Copy it again from its source, or take a new backup: ${NEW_SNAPSHOT}`,
       caveat: "its archive is damaged",
@@ -56,13 +56,13 @@ export async function digest(context: CheckContext): Promise<Result> {
   if (trailing > DIGEST_BYTES)
     return {
       status: "error",
-      message: `The snapshot is intact, but is followed by ${plural(trailing - DIGEST_BYTES, "byte")}, so etcdutl refuses it.`,
+      message: `The snapshot is intact, but etcdutl refuses the ${plural(trailing - DIGEST_BYTES, "byte")} after it.`,
       fix: `Remove what was appended: head -c ${bytes + DIGEST_BYTES} ${unpacked} > repaired.db`,
     };
   if (trailing > 0)
     return {
       status: "error",
-      message: `The digest is cut off after ${trailing} of its ${DIGEST_BYTES} bytes, which match: the database is intact.`,
+      message: `Only ${trailing} of the digest's ${DIGEST_BYTES} bytes remain, and match: the database is intact.`,
       fix: `Copy the file again, or restore it with: etcdutl snapshot restore ${unpacked} --skip-hash-check`,
     };
   const lastResort = etcdCanOpen(backup)
@@ -103,7 +103,7 @@ export function pages({ backup, inventory }: CheckContext): Result {
   if (damage.length === 0)
     return {
       status: "passed",
-      message: `The structure of ${plural(Math.round(bytes / pageSize), "page")} and ${plural(records.count, "record")} is valid.`,
+      message: `The structure of ${plural(bytes / pageSize, "page")} and ${plural(records.count, "record")} is valid.`,
     };
   const truncated = damage.find(({ kind }) => kind === "truncated");
   const what =
@@ -146,6 +146,8 @@ export async function wal({ backup: { input, database } }: CheckContext): Promis
         ? `The WAL has ${plural(writes, "newer write")}, which a restore of the database would lose.`
         : "The WAL cannot be read to its end, so it may have writes that the database lacks.",
     evidence: [`the database has applied Raft index ${appliedIndex}`, ...(problem === "" ? [] : [problem])],
-    fix: "To keep them, start etcd on a copy of the directory and save a snapshot of it: etcd --data-dir COPY --force-new-cluster",
+    fix:
+      "To keep them, start etcd on a copy of the directory and save a snapshot of it: " +
+      "etcd --data-dir COPY --force-new-cluster",
   };
 }

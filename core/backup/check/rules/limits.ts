@@ -37,12 +37,13 @@ export function valueSize({ inventory: { largest }, objects, settings }: CheckCo
   );
   if (large.length === 0)
     return { status: "passed", message: `${message}: ${nameOf(first.key)}.`, evidence, threshold };
+  const larger = Math.ceil((2 * first.valueBytes) / MIB) * MIB;
   return {
     status: "warning",
     message: `${message}; etcd refuses to write one above the request limit.`,
     evidence,
     threshold,
-    fix: `Split or shrink these values, or start etcd with --max-request-bytes=${Math.ceil((2 * first.valueBytes) / MIB) * MIB}`,
+    fix: `Split or shrink these values, or start etcd with --max-request-bytes=${larger}`,
   };
 }
 
@@ -74,6 +75,6 @@ export function objectCounts({ inventory: { resources }, backup }: CheckContext)
     message: "The cluster has more objects than Kubernetes is tested with.",
     evidence,
     threshold,
-    fix: `Delete what is no longer used. To see where it is: quorum-lab backup size ${argument(backup.summary.file.name)}`,
+    fix: `Delete what is no longer used; see: quorum-lab backup size ${argument(backup.summary.file.name)}`,
   };
 }

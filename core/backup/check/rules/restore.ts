@@ -47,9 +47,10 @@ export function restore({ backup, bootstrap }: CheckContext): Result | undefined
   const how = (message: string, fix: string): Result => ({ status: "info", message, fix });
   if (bootstrap.keys.length > 0 && digest === "valid") {
     const isOwnForm = file.containers.every((container) => container === "zip");
+    const path = isOwnForm ? argument(file.name) : "UNPACKED.db";
     return how(
       "To restore, stop all servers, then reset one from the snapshot (for RKE2, with rke2 in place of k3s).",
-      `k3s server --cluster-reset --cluster-reset-restore-path=${isOwnForm ? argument(file.name) : "UNPACKED.db"} --token=TOKEN`,
+      `k3s server --cluster-reset --cluster-reset-restore-path=${path} --token=TOKEN`,
     );
   }
   if (prefixes.includes("/openshift.io"))

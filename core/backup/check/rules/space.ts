@@ -34,7 +34,9 @@ export function quota({ backup, settings }: CheckContext): Result {
     evidence: known
       ? []
       : ["The backup does not record the quota. If the cluster has a larger one, pass its --config."],
-    fix: `Start etcd with --${QUOTA_FLAG}=${larger}, or see what to delete: quorum-lab backup size ${argument(backup.summary.file.name)}`,
+    fix:
+      `Start etcd with --${QUOTA_FLAG}=${larger}, or see what to delete: ` +
+      `quorum-lab backup size ${argument(backup.summary.file.name)}`,
   };
   if (!known || bytes <= limit * QUOTA_ERROR) return { ...result, status: "warning" };
   return { ...result, status: "error", caveat: `it fills ${percent(bytes, limit)} of the quota` };
@@ -71,7 +73,7 @@ export function history(context: CheckContext): Result {
     prefixes.length > 0 ? "the API server's --etcd-compaction-interval=5m" : "--auto-compaction-retention=1h";
   return {
     status: "warning",
-    message: `Uncompacted history takes ${formatBytes(historyBytes)}, more than the ${formatBytes(liveBytes)} of live data.`,
+    message: `Uncompacted history takes ${formatBytes(historyBytes)}, and live data ${formatBytes(liveBytes)}.`,
     evidence: [
       compactRevision === 0 ? "never compacted" : `last compacted at revision ${compactRevision} of ${revision}`,
       ...(Number.isNaN(spanMs) ? [] : [`the history covers ${humanDuration(Math.floor(spanMs / 1000))}`]),

@@ -51,6 +51,7 @@ export function version({ settings, backup }: CheckContext): Result {
     return UNSUPPORTED.test(minor)
       ? { status: "info", message: ended, evidence: [subject], fix: upgrade }
       : { status: "passed", message: `No known data bug in ${subject}.`, threshold: THRESHOLD };
+  const fixed = Math.max(...bugs.map(({ fixedIn }) => fixedIn[minor]!));
   const data = bugs.filter((bug) => bug.data).length;
   return {
     status: data > 0 ? "warning" : "info",
@@ -60,6 +61,6 @@ export function version({ settings, backup }: CheckContext): Result {
         : `${subject} has ${plural(bugs.length, "known bug")}, but none that affects stored data.`,
     evidence: bugs.map(({ text, fixedIn }) => `${text}; fixed in ${minor}.${fixedIn[minor]!}`),
     threshold: THRESHOLD,
-    fix: `Upgrade to ${minor}.${Math.max(...bugs.map(({ fixedIn }) => fixedIn[minor]!))} or later, one member at a time.`,
+    fix: `Upgrade to ${minor}.${fixed} or later, one member at a time.`,
   };
 }

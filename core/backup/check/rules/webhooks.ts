@@ -2,7 +2,7 @@
  * The rule on webhooks that can block a restored cluster. If its pods must be created again, a webhook that runs in
  * one of them and fails closed can reject the very pods that it needs.
  */
-import { at, isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
+import { at, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { type LabelSelector, matchesLabels, selectorOf } from "../../../kubernetes/server/objects/selectors.ts";
 import { plural } from "../../format.ts";
 import { DEFINITIONS } from "../../objects/resources.ts";
@@ -50,7 +50,7 @@ export async function webhooks(context: CheckContext): Promise<Result | undefine
   if (deadlocks.length === 0)
     return {
       status: "info",
-      message: `After a restore, some requests fail until ${plural(evidence.length, "webhook in the cluster is", "webhooks in the cluster are")} running.`,
+      message: `After a restore, some requests depend on ${plural(evidence.length, "webhook")} inside the cluster.`,
       evidence,
     };
   return {
@@ -58,7 +58,9 @@ export async function webhooks(context: CheckContext): Promise<Result | undefine
     message: `${plural(deadlocks.length, "webhook")} could keep a restored cluster from starting its pods.`,
     evidence,
     threshold,
-    fix: `Exempt those namespaces with a namespaceSelector. If a restore is stuck, save the configuration and run: kubectl delete ${deadlocks[0]!.target}`,
+    fix:
+      "Exempt those namespaces with a namespaceSelector. If a restore is stuck, save the configuration and run: " +
+      `kubectl delete ${deadlocks[0]!.target}`,
   };
 }
 
@@ -93,14 +95,20 @@ function blockerOf(context: CheckContext, webhook: unknown, target: string): Blo
   const where = covered.length > 0 ? `, even in ${covered.join(" and ")},` : "";
   return {
     deadlocks: covered.length > 0 && !narrowed,
-    line: `${target}: ${textAt(webhook, "name")} rejects ${narrowed ? "some " : ""}${what}${where} until ${serviceText(service)} runs`,
+    line:
+      `${target}: ${textAt(webhook, "name")} rejects ${narrowed ? "some " : ""}${what}${where} ` +
+      `until ${serviceText(service)} runs`,
     target,
   };
 }
 
 function selectorAt(webhook: unknown, field: string): LabelSelector {
-  const matchExpressions = listAt(webhook, `${field}.matchExpressions`).filter(isPlainObject);
-  return selectorOf({ matchLabels: at(webhook, `${field}.matchLabels`), matchExpressions }) ?? [];
+  try {
+    return selectorOf(at(webhook, field)) ?? [];
+  } catch {
+    // No API server would have accepted a selector of this shape.
+    return [];
+  }
 }
 
 function labelsOf({ objects }: CheckContext, name: string): Record<string, string> {
