@@ -1,10 +1,11 @@
 <!--
-  The layout: navigation rail, status bar, time strip, view, inspector and terminals. It is the same for every view.
+  The layout: navigation rail, status bar, time strip, view, inspector and terminals.
 -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
   import Banner from "./frame/Banner.svelte";
   import Dock from "./frame/Dock.svelte";
+  import DropFile from "./frame/DropFile.svelte";
   import Inspector from "./frame/Inspector.svelte";
   import { arrange, DRILL_MIN } from "./frame/arrangement.ts";
   import Notices from "./frame/Notices.svelte";
@@ -18,7 +19,6 @@
   import Lazy from "./parts/Lazy.svelte";
   import Splitter from "./parts/Splitter.svelte";
   import MenuLayer from "./parts/MenuLayer.svelte";
-  import DropRecording from "./rewind/DropRecording.svelte";
   import NotRecorded from "./rewind/NotRecorded.svelte";
   import { drills, lab, preferences, rewind, screen, terminals, watching, welcome } from "./state/app.ts";
   import { text } from "./text/index.ts";
@@ -33,6 +33,8 @@
   const notRecorded = $derived(
     past && ((view === "keys" && rewind.facts !== null && rewind.facts.keys === undefined) || view === "kubernetes"),
   );
+  /** The Backups view is about the user's file, so the lab's panes appear only on request. */
+  const aboutLab = $derived(view !== "backups");
   let width = $state(1280);
   let height = $state(800);
   const { alone } = preferences;
@@ -53,27 +55,28 @@
   const taskPane = $derived(showsWelcome ? "left" : drillPane);
   /** With the task pane open, a narrow window has space for the selection, but not for events and faults. */
   const narrow = $derived(taskPane !== "hidden" && width < (showsWelcome ? 1500 : 1200));
-  const selectionOnly = $derived(singleView || narrow || preferences.get("inspector") === "hidden");
+  const selectionOnly = $derived(singleView || narrow || !aboutLab || preferences.get("inspector") === "hidden");
   const inspector = $derived.by(() => {
     const preferred = preferences.get("inspector");
     if (!selectionOnly) return preferred;
     if (screen.selection === null) return "hidden";
     return preferred === "left" ? "left" : "right";
   });
+  const timeStrip = $derived(past || (!singleView && aboutLab));
   const panes = $derived(
     arrange(
       {
         inspector,
         drill: taskPane,
         drillWidth: preferences.get("drillWidth"),
-        dock: alone !== null ? "none" : preferences.get("dockSide"),
-        dockOpen: preferences.get("dockOpen"),
+        dock: alone !== null || (!aboutLab && !terminals.open) ? "none" : preferences.get("dockSide"),
+        dockOpen: terminals.open,
         sideWidth: preferences.get("sideWidth"),
         dockHeight: preferences.get("dockHeight"),
         dockWidth: preferences.get("dockWidth"),
       },
       width - (singleView ? 0 : 72),
-      height - (singleView ? 44 : 80),
+      height - (timeStrip ? 80 : 44),
     ),
   );
 
@@ -154,10 +157,10 @@
 
 <svelte:window onkeydown={handleShortcut} bind:innerWidth={width} bind:innerHeight={height} />
 
-<div class="frame" class:single-view={singleView} class:past>
+<div class="frame" class:single-view={singleView} class:time-strip={timeStrip} class:past>
   {#if !singleView}<Rail />{/if}
   <TopBar />
-  {#if !singleView || past}<TimeStrip />{/if}
+  {#if timeStrip}<TimeStrip />{/if}
   <div
     class="work"
     style:grid-template-columns={panes.columns}
@@ -209,7 +212,7 @@
 {#if screen.menu !== null}<section aria-label={screen.menu.label}><MenuLayer menu={screen.menu} /></section>{/if}
 {#if screen.dialog !== null}<Lazy load={dialogPart} />{/if}
 <Tooltip />
-<DropRecording />
+<DropFile />
 {#if screen.paletteOpen}<Palette />{/if}
 {#if screen.presenting}<PresenterLayer />{/if}
 
@@ -217,7 +220,7 @@
   .frame {
     height: 100%;
     display: grid;
-    grid-template: 44px 36px minmax(0, 1fr) / 72px minmax(0, 1fr);
+    grid-template: 44px minmax(0, 1fr) / 72px minmax(0, 1fr);
     overflow: hidden;
   }
   .work {
@@ -226,10 +229,10 @@
     min-width: 0;
   }
   .frame.single-view {
-    grid-template: 44px minmax(0, 1fr) / minmax(0, 1fr);
+    grid-template-columns: minmax(0, 1fr);
   }
-  .frame.single-view.past {
-    grid-template: 44px 36px minmax(0, 1fr) / minmax(0, 1fr);
+  .frame.time-strip {
+    grid-template-rows: 44px 36px minmax(0, 1fr);
   }
   /* A border around the whole window shows, even from a distance, that it is not live. */
   .frame.past::after {

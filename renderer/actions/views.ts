@@ -57,6 +57,15 @@ export function viewActions(): Action[] {
       run: () => (preferences.set("view", "snapshots"), inView("[data-testid=compare] select", (side) => side.focus())),
     },
     {
+      id: "open-backup",
+      label: t.openBackup,
+      icon: "backups",
+      run: () => {
+        preferences.set("view", "backups");
+        inView("[data-testid=backup-choose], [data-testid=backup-open]", (button) => (button.focus(), button.click()));
+      },
+    },
+    {
       id: "explain",
       label: text.happened.lastLeader,
       icon: "leader",

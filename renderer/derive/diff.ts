@@ -17,9 +17,12 @@ const EDITS_MAX = 1200;
 /** Unchanged lines around a change. */
 const CONTEXT = 3;
 const SHOWN_MAX = 400;
+/** A unified diff has a pane to itself, and may be of a whole object. */
+const UNIFIED_MAX = 5000;
 const LINE_CHARS = 2000;
 
 const linesIn = (text: string): string[] => (text === "" ? [] : text.split("\n"));
+const shortened = (line: string): string => (line.length > LINE_CHARS ? `${line.slice(0, LINE_CHARS)}…` : line);
 const of =
   (kind: DiffLine["kind"]) =>
   (text: string): DiffLine => ({ kind, text });
@@ -48,8 +51,30 @@ export function visibleDiffLines(lines: readonly DiffLine[]): (DiffLine | DiffGa
       at = end;
     } else {
       const { kind, text } = lines[at]!;
-      shown.push({ kind, text: text.length > LINE_CHARS ? `${text.slice(0, LINE_CHARS)}…` : text });
+      shown.push({ kind, text: shortened(text) });
       at += 1;
+    }
+  }
+  return shown;
+}
+
+/** The lines of a unified diff of one file, with a gap before each hunk. */
+export function unifiedDiffLines(diff: string): (DiffLine | DiffGap)[] {
+  const shown: (DiffLine | DiffGap)[] = [];
+  const lines = diff.replace(/\n$/, "").split("\n");
+  /** The old file's next line; 0 in the header. */
+  let next = 0;
+  for (const [at, line] of lines.entries()) {
+    if (shown.length >= UNIFIED_MAX) return [...shown, { kind: "more", lines: lines.length - at }];
+    const hunk = /^@@ -(\d+)/.exec(line);
+    if (hunk !== null) {
+      const skipped = Number(hunk[1]) - Math.max(1, next);
+      if (skipped > 0) shown.push({ kind: "unchanged", lines: skipped });
+      next = Math.max(1, Number(hunk[1]));
+    } else if (next > 0 && !line.startsWith("\\")) {
+      const kind = line.startsWith("+") ? "new" : line.startsWith("-") ? "gone" : "same";
+      shown.push({ kind, text: shortened(line.slice(1)) });
+      if (kind !== "new") next += 1;
     }
   }
   return shown;

@@ -19,7 +19,7 @@
     readonly at: "bottom" | "right" | "main";
   }
   const { stale, size, max, at: where }: Props = $props();
-  const open = $derived(where === "main" || preferences.get("dockOpen"));
+  const open = $derived(where === "main" || terminals.open);
   const front = $derived(terminals.front);
   const t = text.terminal;
   let tabs = $state<HTMLDivElement>();

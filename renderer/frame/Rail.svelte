@@ -39,10 +39,11 @@
       />
     </svg>
   </div>
-  {#each views as view, at (view)}
+  {#each views as view (view)}
+    {@const { keys } = goAction(view)}
     <button
       aria-current={current === view ? "page" : undefined}
-      title="{text.views[view]} ({at + 1}). {text.windows.hint}"
+      title="{text.views[view]}{keys === undefined ? '' : ` (${keys})`}. {text.windows.hint}"
       data-testid="view-{view}"
       onclick={() => preferences.set("view", view)}
       oncontextmenu={(event) => openMenu(event, view)}
@@ -74,6 +75,7 @@
     gap: 2px;
   }
   .mark {
+    flex: none;
     height: 44px;
     display: grid;
     place-items: center;
@@ -85,7 +87,8 @@
     justify-items: center;
     align-content: center;
     gap: var(--s1);
-    height: 52px;
+    flex: 0 1 52px;
+    min-height: 0;
     border-radius: var(--radius);
     color: var(--ink-2);
     font-size: var(--t-micro);

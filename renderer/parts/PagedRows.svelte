@@ -1,6 +1,6 @@
 <!-- A virtual list whose rows are fetched from the backend as they become visible. -->
 <script lang="ts" generics="T">
-  import type { Snippet } from "svelte";
+  import { type Snippet, untrack } from "svelte";
   import type { Paged } from "../state/paged.svelte.ts";
   import { text } from "../text/index.ts";
   import VirtualList from "./VirtualList.svelte";
@@ -15,10 +15,18 @@
   }
   const { paged, label, selected = null, testid = "", onchoose, row: shown }: Props = $props();
 
+  /** A row that was chosen before it was loaded, as the End key does. */
+  let awaited = $state<number | null>(null);
+
   function choose(at: number): void {
     const found = paged.row(at);
+    awaited = found === undefined ? at : null;
     if (found !== undefined) onchoose(found, at);
   }
+
+  $effect(() => {
+    if (awaited !== null && paged.row(awaited) !== undefined) untrack(() => choose(awaited!));
+  });
 </script>
 
 <VirtualList

@@ -2,6 +2,7 @@
  * The UI's copy of the lab's state: a snapshot, with changes applied at most once per animation frame. Events
  * (messages, key changes, terminal output) go to listeners immediately.
  */
+import { isBackupCommand } from "../../core/contract/backup-commands.ts";
 import type {
   Change,
   CommandName,
@@ -189,7 +190,8 @@ export class LabStore {
     // A live response must not be mistaken for one from the past.
     if (this.past !== null && RECORDED_COMMANDS.has(name))
       return this.past.keys({ name, args } as unknown as KeyQuery) as Promise<Commands[K]["reply"]>;
-    if (this.past !== null && !LIVE_COMMANDS.has(name) && !name.startsWith("labs.") && !name.startsWith("drill"))
+    const aboutThisLab = !name.startsWith("labs.") && !name.startsWith("drill") && !isBackupCommand(name);
+    if (this.past !== null && aboutThisLab && !LIVE_COMMANDS.has(name))
       return Promise.reject(new Error(text.rewind.notThen));
     return this.#commands.call(name, args);
   }

@@ -132,8 +132,7 @@ export class Preferences {
 
   constructor() {
     // A window that was opened for a file starts with the view that shows the file.
-    this.#kept.view =
-      views.find((view) => view === new URLSearchParams(location.search).get("begin")) ?? this.#kept.view;
+    if (new URLSearchParams(location.search).has("backup")) this.#kept.view = "backups";
     if (this.alone !== null && this.alone !== "terminal") this.#kept.view = this.alone;
     this.#show();
     for (const query of ["(prefers-contrast: more)", "(forced-colors: active)"])

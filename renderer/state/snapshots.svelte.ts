@@ -6,8 +6,6 @@ import type {
   SnapshotSide,
   SnapshotView,
 } from "../../core/contract/snapshots.ts";
-import { PART_BYTES } from "../../core/contract/snapshots.ts";
-import { base64Of } from "../derive/bytes.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { Paged } from "./paged.svelte.ts";
 
@@ -24,8 +22,6 @@ export class SnapshotsStore {
   readonly all = $derived(this.#known ?? []);
   readonly searched = $derived(this.#known !== null);
   failure = $state("");
-  /** The progress of an upload, from 0 to 1; null if there is none. */
-  received = $state<number | null>(null);
   /** Also list the members' own databases and .snap files. */
   own = $state(false);
   from = $state.raw<SnapshotSide | null>(null);
@@ -61,22 +57,6 @@ export class SnapshotsStore {
       this.failure = "";
     } catch (error) {
       this.failure = error instanceof Error ? error.message : String(error);
-    }
-  }
-
-  /** Uploads a file from the user's computer to a host, and verifies it there. */
-  async receive(file: Blob, to: SnapshotSide): Promise<SnapshotView> {
-    try {
-      for (let offset = 0, last = false; !last; offset += PART_BYTES) {
-        const end = offset + PART_BYTES;
-        last = end >= file.size;
-        const data = base64Of(new Uint8Array(await file.slice(offset, end).arrayBuffer()));
-        await this.#lab.call("snapshots.receive", { ...to, offset, data, last });
-        this.received = last ? 1 : end / file.size;
-      }
-      return (await this.#lab.call("snapshots.inspect", to)).snapshot;
-    } finally {
-      this.received = null;
     }
   }
 

@@ -26,6 +26,8 @@ export class Terminals {
   ready = $state(false);
   /** The number of consecutive failures to load that code. */
   failures = $state(0);
+  /** The user opened the dock while the Backups view was shown. */
+  #besideBackups = $state(false);
   readonly #lab: LabStore;
   readonly #preferences: Preferences;
   readonly #links: LinkResolver;
@@ -43,6 +45,16 @@ export class Terminals {
     lab.on("terminal.closed", (change) => {
       for (const session of this.#sessions.values()) session.closed(change.id, change.code);
     });
+  }
+
+  /** Whether the dock is open. The Backups view starts without it, because a host cannot read the user's files. */
+  get open(): boolean {
+    return this.#preferences.get("view") === "backups" ? this.#besideBackups : this.#preferences.get("dockOpen");
+  }
+
+  #setOpen(open: boolean): void {
+    if (this.#preferences.get("view") === "backups") this.#besideBackups = open;
+    else this.#preferences.set("dockOpen", open);
   }
 
   /** The host of the active terminal: the selected one, or the first. */
@@ -84,7 +96,7 @@ export class Terminals {
 
   show(host: string): void {
     this.active = host;
-    this.#preferences.set("dockOpen", true);
+    this.#setOpen(true);
     this.focusSoon();
   }
 
@@ -95,13 +107,13 @@ export class Terminals {
   }
 
   toggle(): void {
-    const open = !this.#preferences.get("dockOpen");
-    this.#preferences.set("dockOpen", open);
+    const open = !this.open;
+    this.#setOpen(open);
     if (open) this.focusSoon();
   }
 
   openSearch(): void {
-    this.#preferences.set("dockOpen", true);
+    this.#setOpen(true);
     this.searching = true;
   }
 

@@ -7,7 +7,8 @@ import type { LabStore } from "./lab.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";
 import { writeTabStorage, readTabStorage } from "./tab-storage.ts";
 
-export type TourName = "leader" | "keys" | "kubernetes" | "snapshot";
+const TOUR_NAMES = ["leader", "keys", "kubernetes"] as const;
+export type TourName = (typeof TOUR_NAMES)[number];
 
 export interface Progress {
   readonly tour: TourName;
@@ -25,12 +26,18 @@ export interface Progress {
  */
 const PROGRESS = `quorum-lab.tour${location.hash}`;
 
+/** Another release may have stored the progress of a tour that this one does not have. */
+function storedProgress(): Progress | null {
+  const progress = JSON.parse(readTabStorage(PROGRESS) || "null") as Progress | null;
+  return progress !== null && TOUR_NAMES.includes(progress.tour) ? progress : null;
+}
+
 export class WelcomeStore {
   /**
    * How often the user has opened the page since it was last closed. The page takes the focus only if this is above 0.
    */
   asked = $state(0);
-  #progress = $state.raw(JSON.parse(readTabStorage(PROGRESS) || "null") as Progress | null);
+  #progress = $state.raw(storedProgress());
   readonly #lab: LabStore;
   readonly #preferences: Preferences;
 
@@ -52,7 +59,8 @@ export class WelcomeStore {
   get shown(): "page" | "tour" | "nothing" {
     if (this.asked > 0) return "page";
     if (this.progress !== null) return "tour";
-    // Do not open the welcome page in a recording or a drill.
+    // Do not open the welcome page beside the user's backup, or in a recording or a drill.
+    if (this.#preferences.get("view") === "backups") return "nothing";
     const id = this.#lab.present?.lab.id;
     return this.#preferences.get("welcome") && id !== undefined && !isTemporaryLab(id) ? "page" : "nothing";
   }

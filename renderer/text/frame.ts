@@ -19,6 +19,11 @@ export const frameText = {
   windowNames: { ...viewNames, terminal: "the terminals" },
   labs: labsText,
   rail: { label: "Views", welcome: "Welcome", settings: "Settings" },
+  drop: {
+    any: { title: "Drop a recording or an etcd backup", hint: "It opens in this window; no cluster is needed." },
+    backup: { title: "Drop the backup to open it", hint: "It is never changed, and stays on this computer." },
+    dialogOpen: "To open a backup, close the dialog first.",
+  },
   sentence: {
     connecting: "Connecting to the lab...",
     connectingRest: "Members appear as soon as the lab reports its state.",
@@ -130,8 +135,6 @@ export const frameText = {
     terminal: (host: string) => `Recorded terminal of ${host} (read-only)`,
     noTerminal: (host: string) => `No terminal was open on ${host} at this time.`,
     terminalsLeftOut: "Terminal output was excluded from this recording.",
-    drop: "Drop a recording to open it",
-    dropHint: "It opens in this window; no cluster is needed.",
     saveTitle: "Save a recording",
     span: "Range",
     whole: "Everything",
@@ -251,6 +254,7 @@ export const frameText = {
     pageOf: (host: string, what: string) => `${host}: ${what.toLowerCase()}`,
     openPage: "Details",
     saveSnapshot: "Save a snapshot...",
+    openBackup: "Inspect your own backup...",
     user: "Read keys as a user...",
     go: (view: string) => `Go to ${view}`,
     copyUrl: (host: string) => `Copy the client URL of ${host}`,

@@ -1,14 +1,11 @@
 /** Strings of the welcome page and its tours. They load with the page. */
-import type { SnapshotReport } from "../../core/contract/snapshots.ts";
-import { count } from "../derive/format.ts";
-import { plural } from "./wording.ts";
 
 export const welcomeText = {
   title: "Welcome to Quorum Lab",
   intro: "Learn etcd by running and breaking a cluster on your own computer. Where would you like to start?",
   close: "Close the welcome page",
   comesBack:
-    "Each option creates a new lab; yours is not changed. To reopen this page, click Welcome at the lower left.",
+    "Each tour or drill creates a new lab; yours is not changed. To reopen this page, click Welcome at the lower left.",
   offers: {
     leader: {
       title: "Watch a leader election",
@@ -30,17 +27,17 @@ export const welcomeText = {
       about: "Trace kubectl down to the etcd keys it writes.",
       takes: "2 minutes; the lab is kept",
     },
-    snapshot: {
-      title: "Inspect your own snapshot",
-      about: "Verify a backup, and browse its keys and objects.",
+    backups: {
+      title: "Inspect your own backup",
+      about: "Check it, see what fills it, and get deleted objects back.",
       takes: "The file stays on this computer",
     },
   },
   blocked: {
-    away: "The lab is not responding. These options are available when it is back.",
+    away: "The lab is not responding. Tours and drills are available when it is back.",
     alone:
-      "This window shows a recording or a standalone lab and cannot start another. To use these options, start Quorum Lab without a file.",
-    drill: "A drill is open. Close this page to return to it. These options are available after you leave the drill.",
+      "This window shows a recording or a standalone lab and cannot start another. For tours and drills, start Quorum Lab without a file.",
+    drill: "A drill is open. Close this page to return to it. Tours are available after you leave the drill.",
   },
   preparing: "Creating the lab...",
   starting: "Waiting for the members to start...",
@@ -136,30 +133,5 @@ export const kubernetesTourText = {
   yours: {
     title: "The lab is yours",
     says: "Use this menu to switch between your labs. For a three-host control plane, choose New lab and the kubeadm template.",
-  },
-} as const;
-
-export const snapshotText = {
-  choose: (share: number | null) => ({
-    title: "Choose the file",
-    says: "Choose a file from etcdctl snapshot save, or a copy of member/snap/db. Your file is not modified: the tour uses a copy, which is deleted with the lab.",
-    waiting: share === null ? "" : share < 1 ? `Copying: ${Math.floor(share * 100)}%.` : "Verifying...",
-  }),
-  chooseIt: "Choose a file...",
-  damaged: (name: string) => `${name} is corrupt or is not a snapshot. See the inspector for details.`,
-  sound: (report: SnapshotReport | null) => ({
-    title: "Verify its integrity",
-    says:
-      report === null
-        ? "Reading the snapshot..."
-        : `The snapshot is valid and contains ${plural(report.keys, "key")} at revision ${count(report.revision)}. The inspector shows its hash and the members of the original cluster.`,
-  }),
-  restore: {
-    title: "Restore it",
-    says: "The command in the terminal restores it to a new data directory and starts m1 from there, as a new cluster.",
-  },
-  look: {
-    title: "Explore the data",
-    says: "Select a key to see its value and history, or use etcdctl. The Kubernetes view shows objects under /registry as YAML. Leases count down again, so their keys will expire. If the cluster had users, sign in as one.",
   },
 } as const;

@@ -1,4 +1,5 @@
 // Made by tools/catalogues.mjs from the files in this directory. Do not edit.
+export { view as backups } from "./backups/view.ts";
 export { view as cluster } from "./cluster/view.ts";
 export { view as drills } from "./drills/view.ts";
 export { view as keys } from "./keys/view.ts";

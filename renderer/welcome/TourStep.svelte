@@ -19,8 +19,6 @@
   const { step, number, onward, onnext }: Props = $props();
   /** Ctrl-E and Ctrl-U, which clear a partly typed line. */
   const CLEAR_LINE = "\x05\x15";
-  /** A longer command is typed into the terminal for the user. */
-  const BY_HAND_MAX = 60;
   const attempt = new Attempt();
   let reached = $state(false);
   let button: HTMLElement;
@@ -40,9 +38,7 @@
     screen.selection = null;
     if (step.view !== undefined) preferences.set("view", step.view);
     void attempt.run(() => step.begin?.());
-    if (step.type !== undefined && step.type.line.length > BY_HAND_MAX)
-      terminals.propose(step.type.host, CLEAR_LINE + step.type.line);
-    else if (step.type !== undefined) terminals.show(step.type.host);
+    if (step.type !== undefined) terminals.show(step.type.host);
     // The previous step's button was removed. Do not take the focus from any other element.
     else if (document.activeElement === document.body) button.focus();
     button.scrollIntoView({ block: "nearest" });

@@ -1,4 +1,4 @@
-<!-- The welcome page, which offers tours and a first drill. -->
+<!-- The welcome page, which offers tours, a first drill and the Backups view. -->
 <script lang="ts">
   import { focusView } from "../frame/pane-focus.ts";
   import Icon from "../parts/Icon.svelte";
@@ -9,6 +9,7 @@
 
   const attempt = new Attempt();
   const blocked = $derived(whyNoOffer());
+  const isBlocked = (offer: Offer): boolean => blocked !== "" && offer !== "backups";
   let taken = $state<Offer>();
   let list: HTMLElement;
 
@@ -18,7 +19,7 @@
   });
 
   function take(offer: Offer): void {
-    if (blocked !== "" || attempt.busy) return;
+    if (isBlocked(offer) || attempt.busy) return;
     taken = offer;
     void attempt.run(() => takeOffer(offer));
   }
@@ -45,7 +46,7 @@
           <button
             class="offer"
             class:first={at === 0 && blocked === ""}
-            aria-disabled={blocked !== ""}
+            aria-disabled={isBlocked(offer)}
             data-testid="offer-{offer}"
             onclick={() => take(offer)}
           >

@@ -1,24 +1,24 @@
 /**
- * The welcome page's options, and starting and leaving a tour. Each option gets a new lab, so the user's is untouched.
+ * The welcome page's options, and starting and leaving a tour. A tour or drill gets a new lab, not the user's.
  */
 import { LAB_TEMPLATES } from "../../core/contract/labs.ts";
-import { focusView } from "../frame/pane-focus.ts";
+import { focusView, inView } from "../frame/pane-focus.ts";
 import { drills, lab, labs, preferences, rewind, welcome } from "../state/app.ts";
 import type { Progress, TourName } from "../state/welcome.svelte.ts";
 import { welcomeText as t } from "../text/welcome.ts";
 import { tours } from "./tours/index.ts";
 
-export type Offer = TourName | "restore";
+export type Offer = TourName | "restore" | "backups";
 
 export const offers: readonly (readonly [offer: Offer, icon: string])[] = [
   ["leader", "leader"],
   ["keys", "terminal"],
   ["restore", "drills"],
   ["kubernetes", "kubernetes"],
-  ["snapshot", "snapshots"],
+  ["backups", "backups"],
 ];
 
-/** Why the options are unavailable; "" if they are available. */
+/** Why the options that create a lab are unavailable; "" if they are available. */
 export function whyNoOffer(): string {
   if (!lab.online) return t.blocked.away;
   if (lab.present?.lab.id === undefined) return t.blocked.alone;
@@ -26,8 +26,15 @@ export function whyNoOffer(): string {
 }
 
 export async function takeOffer(offer: Offer): Promise<void> {
+  if (offer === "backups") return showBackups();
   if (lab.past !== null) rewind.goLive();
   await (offer === "restore" ? beginDrill() : beginTour(offer));
+}
+
+function showBackups(): void {
+  welcome.asked = 0;
+  preferences.set("view", "backups");
+  inView("[data-testid=backup-choose], [data-testid=backup-open]", (button) => button.focus());
 }
 
 async function beginDrill(): Promise<void> {

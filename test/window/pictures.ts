@@ -1,17 +1,18 @@
 /**
- * `npm run pictures`: creates resources/window.png from a real run. It shows five members under load, just after the
- * leader was killed, with latency on one link, because a failover shows more than an idle cluster.
+ * `npm run pictures [-- window|backups]`: creates the README's pictures in resources from a real run.
+ * - window.png shows five members under load, just after the leader was killed, with latency on one link, because a
+ *   failover shows more than an idle cluster.
+ * - backups.png shows what fills the snapshot of a real cluster.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, statSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
 import { chromiumPath, launchChromium } from "./browser.ts";
 import { addressOf } from "./program-address.ts";
 
-const PICTURE = resolve("resources/window.png");
 const SIZE = { width: 1280, height: 800 };
 
 if (chromiumPath === undefined)
@@ -23,23 +24,9 @@ async function type(page: Page, line: string, host = "m1"): Promise<void> {
   await page.keyboard.type(`${line}\n`);
 }
 
-const folder = mkdtempSync(join(tmpdir(), "quorum-lab-picture-"));
-const lab = spawn(
-  process.execPath,
-  [resolve("dist/bin/quorum-lab"), "--no-open", "--members", "5", "--lab", join(folder, "lab")],
-  {
-    stdio: ["ignore", "pipe", "inherit"],
-    env: { ...process.env, XDG_DATA_HOME: join(folder, "data") },
-  },
-);
-const browser = await launchChromium();
-try {
-  const page = await browser.newPage({ viewport: SIZE, colorScheme: "dark" });
-  page.setDefaultTimeout(60_000);
-  await page.goto(await addressOf(lab));
-  await page.getByTestId("welcome-close").click();
+async function failover(page: Page): Promise<void> {
+  await page.getByTestId("view-cluster").click();
   const sentence = page.getByTestId("sentence");
-  await sentence.getByText("5 of 5 members serving.").waitFor();
   await type(page, "for i in 1 2 3 4 5 6; do etcdctl put /shop/carts/$i full; done; clear");
   await page.getByTestId("faults").waitFor();
   await type(page, "fault delay m2 m4 40");
@@ -69,8 +56,48 @@ try {
     .first()
     .waitFor({ state: "attached" });
   await page.waitForTimeout(120);
-  await page.screenshot({ path: PICTURE });
-  process.stdout.write(`${PICTURE}: ${statSync(PICTURE).size} bytes\n`);
+}
+
+async function backupSize(page: Page): Promise<void> {
+  await page.getByTestId("view-backups").click();
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByTestId("backup-choose").click()]);
+  const buffer = readFileSync("test/backup/fixtures/plain.db.gz");
+  await chooser.setFiles({ name: "etcd-nightly.db.gz", mimeType: "application/gzip", buffer });
+  await page.getByTestId("backup-verdict").waitFor();
+  await page.getByRole("radio", { name: "Size" }).click();
+  await page.getByRole("button", { name: "Namespaces of pods" }).click();
+  await page
+    .getByTestId("backup-treemap")
+    .getByRole("button", { name: /^events, staging/ })
+    .hover();
+}
+
+// The Backups view comes first, while the status bar shows a healthy cluster.
+const PICTURES = { backups: backupSize, window: failover };
+const wanted = process.argv.slice(2);
+const folder = mkdtempSync(join(tmpdir(), "quorum-lab-picture-"));
+const lab = spawn(
+  process.execPath,
+  [resolve("dist/bin/quorum-lab"), "--no-open", "--members", "5", "--lab", join(folder, "lab")],
+  {
+    stdio: ["ignore", "pipe", "inherit"],
+    env: { ...process.env, XDG_DATA_HOME: join(folder, "data") },
+  },
+);
+const browser = await launchChromium();
+try {
+  const page = await browser.newPage({ viewport: SIZE, colorScheme: "dark" });
+  page.setDefaultTimeout(60_000);
+  await page.goto(await addressOf(lab));
+  await page.getByTestId("welcome-close").click();
+  await page.getByTestId("sentence").getByText("5 of 5 members serving.").waitFor();
+  for (const [name, arrange] of Object.entries(PICTURES)) {
+    if (wanted.length > 0 && !wanted.includes(name)) continue;
+    const path = resolve(`resources/${name}.png`);
+    await arrange(page);
+    await page.screenshot({ path });
+    process.stdout.write(`${path}: ${statSync(path).size} bytes\n`);
+  }
 } finally {
   await browser.close();
   if (lab.exitCode === null) {

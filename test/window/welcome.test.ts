@@ -96,16 +96,13 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
           "Write your first keys",
           "Practice a restore",
           "Start a Kubernetes control plane",
-          "Inspect your own snapshot",
+          "Inspect your own backup",
         ]);
       expect(await page.evaluate("document.activeElement.tagName")).toBe("BODY");
       await look("page");
       await click("terminal-tab-m1");
-      // the snapshot must be larger than one upload chunk
-      await type(
-        "etcdctl put hello world && etcdctl member list && printf %0900000d 0 | etcdctl put large && etcdctl snapshot save my.db",
-      );
-      await shows("terminal", "Snapshot saved at my.db");
+      await type("etcdctl put hello world && etcdctl member list");
+      await shows("terminal", "started, m1");
     });
 
     test("the leader election tour, by keyboard", async () => {
@@ -169,32 +166,28 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       },
     );
 
-    test("the snapshot tour rejects other files, verifies and restores a snapshot, and leaves no copy", async () => {
-      const choose = async (name: string, buffer: Buffer): Promise<void> => {
-        const [chooser] = await Promise.all([page.waitForEvent("filechooser"), click("tour-go")]);
-        await chooser.setFiles({ name, mimeType: "application/octet-stream", buffer });
-      };
-      await click("offer-snapshot");
-      await choose("notes.txt", Buffer.from("no snapshot"));
-      await shows("tour", "notes.txt is corrupt or is not a snapshot.");
-      if (everyLook) await look("no-snapshot");
-      await choose("my.db", readFileSync(join(window.base, "first/hosts/m1/root/my.db")));
-      await step("Verify its integrity");
-      await shows("tour", "contains 2 keys at revision 3");
-      await click("tour-go");
-      await step("Restore it");
-      await enter("terminal-input-m1");
-      await step("Explore the data");
-      await page.getByTestId("key-list").getByText("hello").click();
-      await shows("key-value", "world");
-      await click("tour-go");
-      await backHome();
+    test("the last option opens the Backups view, and the welcome page returns with the lab's views", async () => {
+      await click("offer-backups");
+      await focused("backup-choose");
+      await page.getByTestId("welcome").waitFor({ state: "detached" });
+      await click("view-cluster");
+      await page.getByTestId("welcome").waitFor();
+      expect(library()).toEqual([]);
+    });
+
+    test("the stored progress of a tour that no longer exists is ignored", async () => {
+      const progress = { tour: "snapshot", step: 1, host: "", back: { lab: "", view: "cluster", dockOpen: true } };
+      const lab = await page.evaluate<string>(`sessionStorage.getItem("quorum-lab.lab").split(" ").at(-1)`);
+      const stored = JSON.stringify(JSON.stringify({ ...progress, lab }));
+      await page.evaluate(`sessionStorage.setItem("quorum-lab.tour" + location.hash, ${stored})`);
+      await page.reload();
+      await page.getByTestId("welcome").waitFor();
     });
 
     test("the user's own lab is unchanged", async () => {
       await click("terminal-tab-m1");
       await type("clear; etcdctl get hello -w fields | grep -e Value -e '\"Revision'");
-      await shows("terminal", '"Revision" : 3');
+      await shows("terminal", '"Revision" : 2');
       await shows("terminal", '"Value" : "world"');
     });
 

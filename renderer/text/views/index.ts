@@ -1,4 +1,4 @@
-/** Strings of the views, one file per view. Kubernetes and Drills are not here: their strings load with them. */
+/** Strings of the views, one file per view. Those of Kubernetes, Drills and Backups load with their views. */
 import { clusterText } from "./cluster.ts";
 import { keysViewText } from "./keys.ts";
 import { logText } from "./log.ts";

@@ -5,7 +5,7 @@
   import Empty from "../../parts/Empty.svelte";
   import Loading from "../../parts/Loading.svelte";
   import Icon from "../../parts/Icon.svelte";
-  import { lab, snapshots } from "../../state/app.ts";
+  import { lab, preferences, snapshots } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import Compare from "./Compare.svelte";
   import SnapshotTable from "./SnapshotTable.svelte";
@@ -28,6 +28,14 @@
         <Term id="snapshot" label={t.count(snapshots.shown.length)} />
       </span>{/if}
     <span class="grow"></span>
+    <button
+      class="btn quiet"
+      title={t.backupsHint}
+      data-testid="snapshots-backups"
+      onclick={() => preferences.set("view", "backups")}
+    >
+      <Icon name="backups" size={14} />{t.backups}
+    </button>
     <button
       class="btn"
       aria-pressed={snapshots.own}

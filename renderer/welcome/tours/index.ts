@@ -4,11 +4,9 @@ import type { Tour } from "../tour.ts";
 import { keysTour } from "./keys.ts";
 import { kubernetesTour } from "./kubernetes.ts";
 import { leaderTour } from "./leader.ts";
-import { snapshotTour } from "./snapshot.ts";
 
 export const tours: Readonly<Record<TourName, Tour>> = {
   leader: leaderTour,
   keys: keysTour,
   kubernetes: kubernetesTour,
-  snapshot: snapshotTour,
 };

@@ -1,0 +1,74 @@
+<!-- Opens a backup or a recording that is dropped onto the window. The browser never navigates to a dropped file. -->
+<script lang="ts">
+  import { preferences, rewind, screen } from "../state/app.ts";
+  import { text } from "../text/index.ts";
+
+  /** Outside the Backups view, only the name shows that a file is meant as a backup. */
+  const BACKUP_NAME = /\.(db|etcd|zip|tar|tgz|zst)(\.gz)?$|snapshot|backup/i;
+  const inBackups = $derived(preferences.get("view") === "backups");
+  const t = $derived(inBackups ? text.drop.backup : text.drop.any);
+  let over = $state(0);
+
+  const hasFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes("Files") === true;
+
+  async function openBackup(file: File): Promise<void> {
+    const { backups } = await import("../views/backups/store.svelte.ts");
+    const second = inBackups && backups.comparing;
+    preferences.set("view", "backups");
+    await backups.open(file, second);
+  }
+
+  function ondrop(event: DragEvent): void {
+    if (!hasFiles(event)) return;
+    event.preventDefault();
+    over = 0;
+    const file = event.dataTransfer?.files[0];
+    if (file === undefined) return;
+    const named = preferences.alone === null && BACKUP_NAME.test(file.name);
+    if (file.name.endsWith(".qrec") || !(inBackups || named)) void rewind.open(file);
+    else if (document.querySelector("dialog[open]") !== null) screen.notice(text.drop.dialogOpen, "plain");
+    else openBackup(file).catch(() => screen.notice(text.later.missing));
+  }
+</script>
+
+<svelte:window
+  ondragenter={(event) => hasFiles(event) && (event.preventDefault(), (over += 1))}
+  ondragleave={(event) => hasFiles(event) && (over = Math.max(0, over - 1))}
+  ondragover={(event) => hasFiles(event) && event.preventDefault()}
+  {ondrop}
+/>
+
+{#if over > 0}
+  <div class="drop" role="status" data-testid="drop">
+    <div>
+      <p class="strong">{t.title}</p>
+      <p class="muted small">{t.hint}</p>
+    </div>
+  </div>
+{/if}
+
+<style>
+  .drop {
+    position: fixed;
+    inset: 0;
+    z-index: 40;
+    display: grid;
+    place-items: center;
+    background: var(--shade);
+    pointer-events: none;
+  }
+  .drop div {
+    padding: var(--s6) var(--s8);
+    background: var(--raised);
+    border: 2px dashed var(--accent);
+    border-radius: 10px;
+    text-align: center;
+    box-shadow: var(--shadow);
+  }
+  p {
+    font-size: var(--t-title);
+  }
+  p.small {
+    font-size: var(--t-small);
+  }
+</style>

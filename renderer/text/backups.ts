@@ -1,0 +1,297 @@
+/** Strings of the Backups view. They load with the view. */
+import type { BackupFile, BackupProgress, DiffReport, FindingStatus, Usage } from "../../core/contract/backups.ts";
+import { count, size } from "../derive/format.ts";
+import { capitalized, list, plural } from "./wording.ts";
+
+const dateTime = new Intl.DateTimeFormat("en-US", { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
+const FORMS = { snapshot: "snapshot", database: "database copy", "data-directory": "data directory" } as const;
+
+const check = {
+  running: "Checking the backup",
+  keep: "Keep with the backup",
+  testKeys: "Test my keys...",
+  noProblems: "No errors or warnings.",
+  statuses: {
+    error: "error",
+    warning: "warning",
+    info: "note",
+    passed: "passed",
+    "not-checked": "not checked",
+  } satisfies Record<FindingStatus, string>,
+  folded: {
+    passed: (n: number) => `${plural(n, "check")} passed`,
+    "not-checked": (n: number) => `${plural(n, "check needs", "checks need")} more input`,
+  },
+  moreInputs: "To check the cluster's manifests, units and certificates too, run",
+  moreInputsCommand: "quorum-lab backup check FILE --config PATH",
+  evidence: "Evidence",
+  threshold: "Threshold",
+  fix: "Fix",
+  file: "File",
+  facts: {
+    form: "format",
+    entry: "entry",
+    size: "size",
+    modified: "modified",
+    digest: "SHA-256",
+    etcd: "etcd version",
+    revision: "revision",
+    compacted: "compacted",
+    keys: "keys",
+    prefixes: "Kubernetes",
+  },
+  form: ({ kind, containers }: BackupFile) => [FORMS[kind], ...containers.toReversed()].join(" in "),
+  time: (at: string) => (Number.isNaN(Date.parse(at)) ? at : dateTime.format(new Date(at))),
+  digests: { valid: "matches", invalid: "does not match", none: "none" },
+  unknown: "unknown",
+  compacted: (revision: number) => (revision === 0 ? "never" : `at revision ${count(revision)}`),
+  noKubernetes: "no objects",
+  findDeleted: "Find deleted objects",
+} as const;
+
+const sizeText = {
+  running: "Measuring the backup",
+  database: (bytes: number) => `Database: ${size(bytes)}`,
+  after: "After",
+  about: "about",
+  defragmentation: "defragmentation",
+  compaction: "compaction",
+  andDefragmentation: "and defragmentation",
+  parts: { live: "Live", history: "History", overhead: "Overhead", free: "Free" },
+  meanings: {
+    live: "Current values",
+    history: "Older values, kept until a compaction",
+    overhead: "Partly filled pages and metadata",
+    free: "Free pages, kept until a defragmentation",
+  },
+  share: (part: number, whole: number) =>
+    part > 0 && part < whole / 100 ? "<1%" : `${Math.round((100 * part) / Math.max(1, whole))}%`,
+  treemap: "Treemap of the database by kind and namespace",
+  treemapHint: "Area shows bytes, by kind and then by namespace. Select a cell to list its objects.",
+  namespace: (name: string) => name || "(no namespace)",
+  others: { kinds: (n: number) => `${count(n)} other kinds`, namespaces: (n: number) => `${count(n)} others` },
+  usage: (name: string, { keys, liveBytes, historyBytes }: Usage) =>
+    `${name}: ${plural(keys, "key")}, ${size(liveBytes)} live, ${size(historyBytes)} history`,
+  table: "Sizes",
+  groupBy: "Group by",
+  groupings: { kinds: "Kinds", namespaces: "Namespaces", largest: "Largest keys", written: "Most written" },
+  columns: {
+    kinds: ["kind", "keys"],
+    namespaces: ["namespace", "keys"],
+    largest: ["key", "older"],
+    written: ["key", "writes"],
+    live: "live",
+    history: "history",
+  },
+  namespacesOf: (kind: string) => `Namespaces of ${kind}`,
+  noRows: "None in this backup.",
+  showMore: (left: number) => `Show more (${count(left)} left)`,
+} as const;
+
+const objects = {
+  search: "Search by name, namespace or kind",
+  kind: "Kind",
+  allKinds: "All kinds",
+  namespace: "Namespace",
+  allNamespaces: "All namespaces",
+  show: "Show",
+  shows: { all: "All", existing: "Existing", deleted: "Deleted" },
+  searching: "Searching",
+  list: "Objects. Press Space to select one for export.",
+  columns: { name: "name", namespace: "namespace", resource: "kind", size: "size" },
+  deleted: "deleted",
+  count: (n: number) => plural(n, "object"),
+  noMatches: "No objects match",
+  noMatchesHint: "A deleted object is in a backup only if etcd had not yet compacted it. Try an older backup.",
+  showAll: "Show all objects",
+  howToSelect: "Check a box or press Space to select for export",
+  selected: (n: number) => `${count(n)} selected`,
+  isSelected: "Selected for export:",
+  clear: "Clear",
+  choose: "Select an object",
+  chooseHint: "Its YAML and its history appear here. The values of a Secret are masked until you show them.",
+} as const;
+
+const object = {
+  label: "Object",
+  modesLabel: "Show",
+  modes: { text: "YAML", changes: "Changes" },
+  value: "Value",
+  showValues: "Show values",
+  hideValues: "Hide values",
+  managedFields: "Managed fields",
+  copy: "Copy",
+  copied: "Copied to the clipboard.",
+  notCopied: "Could not copy to the clipboard. Select the text and copy it instead.",
+  deletedAt: (revision: number) => `Deleted at revision ${count(revision)}, and still in the backup's history.`,
+  oldest: "The backup has no earlier revision to compare this one with.",
+  noChange: "No visible changes from the previous revision.",
+  noVisibleChange: "No visible changes. Show the values to compare them too.",
+  history: "History",
+  revisions: (n: number) => plural(n, "revision"),
+  revision: "revision",
+} as const;
+
+const exportText = {
+  open: "Export...",
+  title: "Export as YAML",
+  scope: "What to export",
+  selected: (n: number) => `Selected (${count(n)})`,
+  matches: (n: number) => `All matches (${count(n)})`,
+  namespace: "Whole namespace",
+  chooseNamespace: "Select a namespace",
+  deletedNamespace: (name: string) => `${name} (deleted)`,
+  namespaceHint: "Select a namespace. A deleted one is exported as it was before its deletion.",
+  secrets: "Include Secrets",
+  secretsLeftOut: (n: number) =>
+    `${plural(n, "Secret is", "Secrets are")} left out. A Pod does not start without the Secrets that it uses.`,
+  secretsWarning: "The file will contain the values of Secrets, unencrypted. Do not commit or share it.",
+  hint: "The file is for kubectl apply -f: in dependency order, without the fields that the cluster sets, and with the notes as comments.",
+  running: "Preparing the export",
+  preview: "Preview",
+  unreadable: (n: number) => `The export is incomplete: ${plural(n, "object")} cannot be decrypted or decoded.`,
+  notes: "Notes",
+  included: (n: number) => (n === 0 ? "Nothing to export" : `${plural(n, "object")} in the file`),
+  leftOut: (n: number) => (n === 0 ? "Nothing left out" : `${count(n)} left out`),
+  reason: (reason: string, n: number) => `${capitalized(reason)} (${count(n)})`,
+  andMore: (n: number) => `and ${count(n)} more`,
+  save: "Save YAML",
+  saved: (name: string) => `Exported as ${name}. Review it, then run kubectl apply -f ${name}`,
+} as const;
+
+const compare = {
+  empty: "What would a restore lose?",
+  emptyHint:
+    "Drop a second backup here, such as one taken just now, to see the objects that were added, changed and removed.",
+  choose: "Choose a second file...",
+  with: (name: string) => `Compare with ${name}`,
+  running: "Comparing the backups",
+  sides: { old: "From", new: "To" },
+  revision: "revision",
+  swap: "Swap",
+  another: "Change file",
+  loss(name: string, { added, changed, removed, notCompared }: DiffReport): string {
+    const effects = [
+      ...(added > 0 ? [`lose ${plural(added, "added object")}`] : []),
+      ...(changed > 0 ? [`revert ${plural(changed, "changed object")}`] : []),
+      ...(removed > 0 ? [`bring back ${plural(removed, "removed object")}`] : []),
+    ];
+    const unknown = notCompared.length === 0 ? "" : ` ${plural(notCompared.length, "object")} could not be compared.`;
+    if (effects.length > 0) return `Restoring ${name} would ${list(effects)}.${unknown}`;
+    return unknown === "" ? `Restoring ${name} would lose no objects.` : `No differences were found.${unknown}`;
+  },
+  summarized: (resources: DiffReport["summarized"]) =>
+    `Not listed, because they change all the time: ${list(
+      resources.map(({ resource, added, changed, removed }) => `${resource} (${count(added + changed + removed)})`),
+    )}.`,
+  show: "Types of change to list",
+  types: { added: "added", changed: "changed", removed: "removed" },
+  unchanged: (n: number) => `${count(n)} unchanged`,
+  change: "change",
+  list: "Changed objects",
+  same: "No differences to list",
+  noneOfType: "No changes of the selected types",
+  select: "Select a change",
+  selectHint: "Its YAML diff appears here, with the values of Secrets masked.",
+  effects: {
+    added: "A restore would lose this object.",
+    changed: "A restore would replace the + lines with the − lines.",
+    removed: "A restore would bring this object back.",
+  },
+  diff: "Diff",
+  noVisibleChange: "The stored bytes differ, but not in a way that can be shown.",
+} as const;
+
+export const backupsText = {
+  command: "quorum-lab backup check FILE",
+  empty: {
+    title: "Drop an etcd backup here",
+    forms: (desktop: boolean) =>
+      `This view reads snapshots of etcd 3.4 to 3.7, copies of member/snap/db and ${desktop ? "" : "archived "}data directories, including gzip, zip, tar and zstd files from K3s, RKE2, RKE1, kOps, k0s and OpenShift.`,
+    privacy: (desktop: boolean) =>
+      `Your file is never changed and stays on this computer. ${desktop ? "It is read in place." : "Quorum Lab reads a private temporary copy, and deletes it when you close the backup."}`,
+    uses: [
+      ["check", "Check it", "Learn if it will restore, and which keys it needs."],
+      ["storage", "See what fills it", "Bytes by kind and namespace: live, history and free."],
+      ["search", "Get objects back", "Find deleted objects, and export them as YAML."],
+      ["reorder", "Compare two", "See what a restore would lose before you run it."],
+    ],
+    terminal: "For nightly jobs:",
+  },
+  onlyRecording: "This window shows only a recording",
+  onlyRecordingHint: "To inspect a backup, start Quorum Lab without a file, or use your own terminal:",
+  loading: "Loading...",
+  listFailed: "Could not list the open backups",
+  files: "Open backups",
+  choose: "Choose a file...",
+  chooseAnother: "Choose another file...",
+  openAnother: "Open...",
+  close: "Close",
+  closeFile: (name: string) => `Close ${name}`,
+  opening: (name: string) => `Opening ${name}`,
+  notOpened: (name: string) => `Could not open ${name}`,
+  whyNotOpened: (name: string, error: string) =>
+    error.startsWith(`${name} `) ? error : capitalized(error.replace(`${name}: `, "")),
+  stillCopying: (name: string) => `${name} is still being copied. Wait for it, or cancel it.`,
+  phases: {
+    copying: "Making a private temporary copy",
+    unpacking: "Unpacking",
+    reading: "Reading the database",
+    decoding: "Reading the objects",
+    comparing: "Comparing the objects",
+  },
+  waiting: "Working",
+  cancel: "Cancel",
+  canceled: "Canceled",
+  failed: "Could not read the backup",
+  retry: "Try again",
+  tabsLabel: "Report",
+  tabs: { check: "Check", size: "Size", objects: "Objects", compare: "Compare" },
+  restores: (restores: boolean) => (restores ? "will restore" : "will not restore"),
+  damaged:
+    "This file is damaged. Only what can still be read is shown: objects may be missing or outdated, and lost pages count as free.",
+  errors: (n: number) => plural(n, "error"),
+  warnings: (n: number) => plural(n, "warning"),
+  check,
+  size: sizeText,
+  objects,
+  object,
+  export: exportText,
+  compare,
+  keys: {
+    open: "Encryption keys...",
+    title: "Encryption keys",
+    encryptionConfig: {
+      title: "Encryption configuration",
+      about:
+        "The file that the API server's --encryption-provider-config names. It decrypts aescbc, aesgcm and secretbox values.",
+      choose: "Choose a file with the encryption configuration",
+    },
+    token: {
+      title: "K3s or RKE2 token",
+      about:
+        "The file /var/lib/rancher/k3s/server/token, or the same under rke2. A restore needs the token that the cluster had when the backup was taken.",
+      choose: "Choose a file with the token",
+    },
+    loaded: "loaded",
+    notNeeded: "This backup does not need it.",
+    tooLarge: (name: string) => `${name} is too large to be an encryption configuration or a token.`,
+    hint: "They are kept in memory only, until you close the backup.",
+    done: "Done",
+  },
+  restore: {
+    open: "Restore in a new lab...",
+    title: "Restore in a new lab",
+    about: (name: string) =>
+      `This restores ${name} on a one-member cluster in a new lab, and switches to it. You can then read and change the data with etcdctl. Your file and your current lab are not changed.`,
+    copy: "The new lab holds a copy of the data, including any Secrets, until you delete the lab.",
+    noLibrary: "This window shows a standalone lab and cannot start another.",
+    go: "Restore",
+    running: (progress: BackupProgress | null) =>
+      progress === null || progress.total <= 0
+        ? "Restoring..."
+        : `Restoring: ${Math.floor((100 * progress.done) / progress.total)}%`,
+    created: (note: string) => `The lab is ready. ${note}`,
+    switch: "Switch to it",
+  },
+} as const;

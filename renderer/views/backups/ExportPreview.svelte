@@ -1,0 +1,87 @@
+<!-- What an export contains, what it leaves out and why, and its notes. It names objects but shows no values. -->
+<script lang="ts">
+  import type { BackupObjectName, ExtractReport } from "../../../core/contract/backups.ts";
+  import { backupsText } from "../../text/backups.ts";
+
+  const { report }: { report: ExtractReport } = $props();
+  const t = backupsText.export;
+  const LISTED_MAX = 200;
+  /** The rarest reason first, so that a Secret is not listed after a thousand events. */
+  const reasons = $derived.by(() => {
+    const groups = new Map<string, BackupObjectName[]>();
+    for (const one of report.leftOut) {
+      if (!groups.has(one.reason)) groups.set(one.reason, []);
+      groups.get(one.reason)!.push(one);
+    }
+    return [...groups].sort(([, a], [, b]) => a.length - b.length);
+  });
+  const OPEN_MAX = 3;
+</script>
+
+{#snippet objects(list: readonly BackupObjectName[])}
+  <ul class="small">
+    {#each list.slice(0, LISTED_MAX) as { resource, name }, at (at)}
+      <li>
+        {#if resource !== ""}<span class="muted">{resource}/</span><wbr />{/if}{name}
+      </li>
+    {/each}
+    {#if list.length > LISTED_MAX}<li class="faint">{t.andMore(list.length - LISTED_MAX)}</li>{/if}
+  </ul>
+{/snippet}
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="report scroll" tabindex="0" role="region" aria-label={t.preview}>
+  {#if report.unreadable > 0}<p class="unreadable small" role="alert">{t.unreadable(report.unreadable)}</p>{/if}
+  {#if report.notes.length > 0}
+    <ul class="notes small" aria-label={t.notes}>
+      {#each report.notes as note, at (at)}<li>{note}</li>{/each}
+    </ul>
+  {/if}
+  <div data-testid="backup-included">
+    <h3>{t.included(report.objects.length)}</h3>
+    {@render objects(report.objects)}
+  </div>
+  <div data-testid="backup-left-out">
+    <h3>{t.leftOut(report.leftOut.length)}</h3>
+    {#each reasons.slice(0, LISTED_MAX) as [reason, list] (reason)}
+      <details open={list.length <= OPEN_MAX}>
+        <summary class="small">{t.reason(reason, list.length)}</summary>
+        {@render objects(list)}
+      </details>
+    {/each}
+    {#if reasons.length > LISTED_MAX}<p class="small faint">{t.andMore(reasons.length - LISTED_MAX)}</p>{/if}
+  </div>
+</div>
+
+<style>
+  .report {
+    flex: 1;
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    grid-auto-rows: max-content;
+    gap: var(--s3) var(--s6);
+    padding: var(--s3);
+    overflow-wrap: anywhere;
+  }
+  .unreadable {
+    grid-column: 1 / -1;
+    padding: var(--s2) var(--s3);
+    border-radius: var(--radius-s);
+    background: var(--bad-soft);
+    color: var(--bad);
+  }
+  .notes {
+    grid-column: 1 / -1;
+    padding: var(--s1) var(--s3) var(--s2) var(--s6);
+    border-radius: var(--radius-s);
+    background: var(--accent-soft);
+    list-style: disc;
+  }
+  details ul {
+    padding-left: var(--s3);
+  }
+  details,
+  li {
+    margin-top: var(--s1);
+  }
+</style>

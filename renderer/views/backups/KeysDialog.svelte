@@ -1,0 +1,83 @@
+<!-- Supplies the encryption configuration and the K3s or RKE2 token of a backup. -->
+<script lang="ts">
+  import type { OpenBackup } from "../../../core/contract/backup-commands.ts";
+  import { chooseFile } from "../../parts/choose-file.ts";
+  import Dialog from "../../parts/Dialog.svelte";
+  import { Attempt } from "../../state/attempt.svelte.ts";
+  import { backupsText } from "../../text/backups.ts";
+  import { capitalized } from "../../text/wording.ts";
+  import type { Inspection } from "./inspection.svelte.ts";
+  import { backups } from "./store.svelte.ts";
+
+  const { backup, inspection, onclose }: { backup: OpenBackup; inspection: Inspection; onclose: () => void } = $props();
+  const t = backupsText.keys;
+  const BYTES_MAX = 64 * 1024;
+  const TONES = { error: "bad", warning: "warn", info: "plain", passed: "good", "not-checked": "warn" } as const;
+  const inputs = [
+    { which: "encryptionConfig", has: "hasEncryptionConfig", rule: "encryption-keys", attempt: new Attempt() },
+    { which: "token", has: "hasToken", rule: "token", attempt: new Attempt() },
+  ] as const;
+
+  /** Windows PowerShell writes UTF-16. The decoder removes the byte order mark. */
+  async function readText(file: File): Promise<string> {
+    if (file.size > BYTES_MAX) throw new Error(t.tooLarge(file.name));
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    return new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+  }
+
+  async function choose({ which, attempt }: (typeof inputs)[number]): Promise<void> {
+    const file = await chooseFile("");
+    if (file === undefined) return;
+    await attempt.run(async () => {
+      await inspection.unlock(which, await readText(file));
+      backups.comparison = null;
+      await backups.refresh();
+    });
+  }
+</script>
+
+<Dialog title={t.title} wide {onclose}>
+  {#each inputs as input (input.which)}
+    {@const { title, about, choose: label } = t[input.which]}
+    {@const report = backup[input.has] ? inspection.check.value : null}
+    {@const finding = report?.findings.find(({ rule }) => rule === input.rule)}
+    <div class="input">
+      <h3>
+        {title}
+        <span role="status">
+          {#if backup[input.has]}<span class="badge accent">{t.loaded}</span>{/if}
+        </span>
+      </h3>
+      <button class="btn" aria-label={label} data-testid="backup-{input.which}" onclick={() => void choose(input)}>
+        {backupsText.choose}
+      </button>
+      <p class="small muted">{about}</p>
+      {#if input.attempt.failure !== ""}<p class="small bad" role="alert">{capitalized(input.attempt.failure)}</p>
+      {:else if report !== null}
+        <p class="small {TONES[finding?.status ?? 'info']}" role="status">{finding?.message ?? t.notNeeded}</p>
+      {/if}
+    </div>
+  {/each}
+  <p class="small muted">{t.hint}</p>
+  <footer><button class="btn main" onclick={onclose}>{t.done}</button></footer>
+</Dialog>
+
+<style>
+  .input {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--s1) var(--s3);
+    padding: var(--s3);
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    overflow-wrap: anywhere;
+  }
+  .input p {
+    grid-column: 1 / -1;
+  }
+  footer {
+    display: flex;
+    justify-content: flex-end;
+  }
+</style>

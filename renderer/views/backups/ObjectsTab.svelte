@@ -1,0 +1,155 @@
+<!-- All objects of a backup, including deleted ones: search, select and export them, or read one. -->
+<script lang="ts">
+  import { untrack } from "svelte";
+  import type { OpenBackup } from "../../../core/contract/backup-commands.ts";
+  import { size } from "../../derive/format.ts";
+  import Empty from "../../parts/Empty.svelte";
+  import Icon from "../../parts/Icon.svelte";
+  import PagedRows from "../../parts/PagedRows.svelte";
+  import { lab } from "../../state/app.ts";
+  import { backupsText } from "../../text/backups.ts";
+  import ExportDialog from "./ExportDialog.svelte";
+  import { EVERYTHING, type Inspection } from "./inspection.svelte.ts";
+  import ListAndDetail from "./ListAndDetail.svelte";
+  import ListHead from "./ListHead.svelte";
+  import NameColumns from "./NameColumns.svelte";
+  import ObjectDetail from "./ObjectDetail.svelte";
+  import Pending from "./Pending.svelte";
+  import SearchBar from "./SearchBar.svelte";
+
+  const { backup, inspection, onkeys }: { backup: OpenBackup; inspection: Inspection; onkeys: () => void } = $props();
+  const t = backupsText.objects;
+  const { matches, opened, selected, search } = $derived(inspection);
+  const rows = $derived(matches.value);
+  let exporting = $state(false);
+
+  $effect(() => {
+    if (lab.online) untrack(() => matches.value === null && !matches.busy && void inspection.find());
+  });
+
+  function onkeydown(event: KeyboardEvent): void {
+    if (event.key !== " " || opened === null) return;
+    event.preventDefault();
+    inspection.toggle(opened.row.key);
+  }
+</script>
+
+<div class="bar">
+  <SearchBar {inspection} />
+  <button
+    class="btn main"
+    aria-haspopup="dialog"
+    data-testid="backup-export"
+    disabled={!lab.online}
+    onclick={() => (exporting = true)}
+  >
+    <Icon name="save" size={14} />{backupsText.export.open}
+  </button>
+</div>
+<ListAndDetail>
+  {#snippet list()}
+    {#if rows === null}
+      <Pending query={matches} title={t.searching} ids={[inspection.id]} onretry={() => inspection.find()} />
+    {:else if rows.total === 0}
+      <Empty title={t.noMatches} hint={search.show === "existing" ? "" : t.noMatchesHint}>
+        <button class="btn" onclick={() => void inspection.find(EVERYTHING)}>{t.showAll}</button>
+      </Empty>
+    {:else}
+      <ListHead><span class="check"></span><NameColumns /><span class="bytes">{t.columns.size}</span></ListHead>
+      <!-- svelte-ignore a11y_no_static_element_interactions -->
+      <div class="rows" {onkeydown}>
+        {#key rows}
+          <PagedRows
+            paged={rows}
+            label={t.list}
+            selected={opened?.at ?? null}
+            testid="backup-rows"
+            onchoose={(row, at) => (inspection.opened = { row, at })}
+          >
+            {#snippet row(object)}
+              <!-- An option cannot contain a control. With the keyboard, Space selects. -->
+              <!-- svelte-ignore a11y_click_events_have_key_events -->
+              <span class="check" data-testid="backup-select" onclick={() => inspection.toggle(object.key)}>
+                <i class:on={selected.has(object.key)}>
+                  {#if selected.has(object.key)}<Icon name="heal" size={12} /><span class="unseen">
+                      {t.isSelected}
+                    </span>{/if}
+                </i>
+              </span>
+              <NameColumns {object}>
+                {#if object.deletedAt > 0}<span class="badge warn">{t.deleted}</span>{/if}
+              </NameColumns>
+              <span class="bytes small muted">{size(object.bytes)}</span>
+            {/snippet}
+          </PagedRows>
+        {/key}
+      </div>
+    {/if}
+    <div class="foot small muted">
+      <span class="grow" role="status" data-testid="backup-matches">{rows === null ? "" : t.count(rows.total)}</span>
+      {#if rows?.status === "failed"}<span class="bad cut" role="alert">{rows.failure}</span>
+        <button class="btn" onclick={() => void inspection.find()}>{backupsText.retry}</button>{/if}
+      <span role="status">{selected.size > 0 ? t.selected(selected.size) : t.howToSelect}</span>
+      {#if selected.size > 0}<button class="btn" onclick={() => selected.clear()}>{t.clear}</button>{/if}
+    </div>
+  {/snippet}
+  {#snippet detail()}
+    {#if opened === null}
+      <Empty title={t.choose} hint={t.chooseHint} />
+    {:else}
+      {#key opened.row.key}<ObjectDetail {inspection} row={opened.row} {onkeys} />{/key}
+    {/if}
+  {/snippet}
+</ListAndDetail>
+{#if exporting}<ExportDialog {backup} {inspection} onclose={() => (exporting = false)} />{/if}
+
+<style>
+  .bar,
+  .foot {
+    flex: none;
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+  }
+  .bar {
+    flex-wrap: wrap;
+    padding: var(--s2) var(--s4);
+    background: var(--surface);
+  }
+  .foot {
+    height: 32px;
+    padding: 0 var(--s3) 0 var(--s4);
+    border-top: 1px solid var(--line);
+    white-space: nowrap;
+  }
+  .foot .btn {
+    height: 24px;
+  }
+  .rows {
+    display: contents;
+  }
+  .check {
+    flex: 0 0 38px;
+    align-self: stretch;
+    display: flex;
+    align-items: center;
+    padding-left: 14px;
+  }
+  i {
+    width: 14px;
+    height: 14px;
+    border: 1px solid var(--ink-3);
+    border-radius: 3px;
+  }
+  i.on {
+    border-color: var(--accent-fill);
+    background: var(--accent-fill);
+    color: var(--accent-ink);
+  }
+  .bytes {
+    flex: 0 0 60px;
+    padding-right: var(--s3);
+    text-align: right;
+    white-space: nowrap;
+  }
+</style>

@@ -1,0 +1,17 @@
+<!-- A backup that is not ready: the progress of opening it, or why that failed. -->
+<script lang="ts">
+  import type { OpenBackup } from "../../../core/contract/backup-commands.ts";
+  import { backupsText as t } from "../../text/backups.ts";
+  import NotOpened from "./NotOpened.svelte";
+  import Progress from "./Progress.svelte";
+  import { backups } from "./store.svelte.ts";
+
+  const { backup }: { backup: OpenBackup } = $props();
+  const close = (): void => backups.close(backup.id);
+</script>
+
+{#if backup.state === "failed"}
+  <NotOpened name={backup.name} error={backup.error} onclose={close} />
+{:else}
+  <Progress title={t.opening(backup.name)} progress={backup.progress} oncancel={close} />
+{/if}

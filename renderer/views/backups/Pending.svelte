@@ -1,0 +1,36 @@
+<!-- Takes the place of a report that has not arrived: its progress, or why it failed. -->
+<script lang="ts">
+  import Empty from "../../parts/Empty.svelte";
+  import { lab } from "../../state/app.ts";
+  import { backupsText as t } from "../../text/backups.ts";
+  import Progress from "./Progress.svelte";
+  import type { Query } from "./query.svelte.ts";
+  import { backups } from "./store.svelte.ts";
+
+  interface Props {
+    readonly query: Query<unknown>;
+    readonly title: string;
+    /** The backups that the report is about. */
+    readonly ids: readonly string[];
+    readonly onretry: () => unknown;
+  }
+  const { query, title, ids, onretry }: Props = $props();
+  const progress = $derived(backups.all?.find((one) => ids.includes(one.id) && one.progress !== null)?.progress);
+</script>
+
+{#if query.failure === ""}
+  <Progress {title} progress={progress ?? null} oncancel={() => backups.cancel(...ids)} />
+{:else}
+  <div class="failed" role="alert">
+    <Empty title={query.canceled ? t.canceled : t.failed} hint={query.canceled ? "" : query.failure}>
+      <button type="button" class="btn" disabled={!lab.online} onclick={() => void onretry()}>{t.retry}</button>
+    </Empty>
+  </div>
+{/if}
+
+<style>
+  .failed {
+    margin: auto;
+    overflow-wrap: anywhere;
+  }
+</style>

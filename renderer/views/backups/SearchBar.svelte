@@ -1,0 +1,60 @@
+<!-- The search over a backup's objects: words, kind, namespace, and whether they were deleted. -->
+<script lang="ts">
+  import type { BackupSearch } from "../../../core/contract/backup-commands.ts";
+  import type { NamedUsage } from "../../../core/contract/backups.ts";
+  import Segments from "../../parts/Segments.svelte";
+  import { backupsText } from "../../text/backups.ts";
+  import type { Inspection } from "./inspection.svelte.ts";
+
+  const { inspection }: { inspection: Inspection } = $props();
+  const t = backupsText.objects;
+  const shows = Object.entries(t.shows) as [BackupSearch["show"], string][];
+  const { search } = $derived(inspection);
+  const report = $derived(inspection.size.value);
+  const sorted = (list: readonly NamedUsage[] = []): string[] => list.map(({ name }) => name).sort();
+  const namespacesOf = (kind: string): string[] =>
+    sorted(kind === "" ? report?.namespaces : report?.kinds.find(({ name }) => name === kind)?.namespaces);
+  const kinds = $derived(sorted(report?.kinds));
+  const kind = $derived(search.kind);
+  const namespaces = $derived(namespacesOf(kind));
+
+  function setKind(kind: string): void {
+    const keeps = search.namespace !== null && namespacesOf(kind).includes(search.namespace);
+    void inspection.find({ kind, namespace: keeps ? search.namespace : null });
+  }
+</script>
+
+<input
+  class="field"
+  type="search"
+  aria-label={t.search}
+  placeholder={t.search}
+  maxlength={256}
+  autocomplete="off"
+  spellcheck="false"
+  data-testid="backup-search"
+  bind:value={() => search.text, (text) => void inspection.find({ text })}
+/>
+<select class="field" aria-label={t.kind} bind:value={() => search.kind, setKind}>
+  <option value="">{t.allKinds}</option>
+  {#each kinds as name (name)}<option value={name}>{name}</option>{/each}
+</select>
+<select
+  class="field"
+  aria-label={t.namespace}
+  bind:value={() => search.namespace, (namespace) => void inspection.find({ namespace })}
+>
+  <option value={null}>{t.allNamespaces}</option>
+  {#each namespaces as name (name)}<option value={name}>{backupsText.size.namespace(name)}</option>{/each}
+</select>
+<Segments label={t.show} choices={shows} value={search.show} onchange={(show) => void inspection.find({ show })} />
+
+<style>
+  input {
+    flex: 1 1 220px;
+  }
+  select {
+    width: 180px;
+    text-overflow: ellipsis;
+  }
+</style>

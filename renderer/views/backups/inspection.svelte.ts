@@ -1,0 +1,64 @@
+/** What the view knows about one open backup: its reports, the search, and the objects selected for export. */
+import { SvelteSet } from "svelte/reactivity";
+import type { BackupRow, BackupSearch } from "../../../core/contract/backup-commands.ts";
+import type { CheckReport, SizeReport } from "../../../core/contract/backups.ts";
+import { lab } from "../../state/app.ts";
+import { Paged } from "../../state/paged.svelte.ts";
+import { Query } from "./query.svelte.ts";
+
+export const EVERYTHING: BackupSearch = { text: "", kind: "", namespace: null, show: "all" };
+
+export class Inspection {
+  readonly id: string;
+  readonly check = new Query<CheckReport>();
+  readonly size = new Query<SizeReport>();
+  readonly matches = new Query<Paged<BackupRow>>();
+  search = $state.raw(EVERYTHING);
+  /** The object whose YAML is shown, and its position among the matches. */
+  opened = $state.raw<{ readonly row: BackupRow; readonly at: number } | null>(null);
+  /** The keys of the objects that are selected for export. */
+  readonly selected = new SvelteSet<string>();
+  /** Incremented when a key or a token is supplied, which changes what can be read. */
+  unlocks = $state(0);
+
+  constructor(id: string) {
+    this.id = id;
+  }
+
+  /** Requests the reports that are missing, except those that the user canceled. */
+  load(): void {
+    const missing = (query: Query<unknown>): boolean => query.value === null && !query.busy && !query.canceled;
+    if (missing(this.size)) void this.measure();
+    if (missing(this.check)) void this.verify();
+  }
+
+  verify(): Promise<void> {
+    return this.check.run(async () => (await lab.call("backups.check", { id: this.id })).report);
+  }
+
+  measure(): Promise<void> {
+    return this.size.run(async () => (await lab.call("backups.size", { id: this.id })).report);
+  }
+
+  find(change: Partial<BackupSearch> = {}): Promise<void> {
+    const search = (this.search = { ...this.search, ...change });
+    this.opened = null;
+    return this.matches.run(async () => {
+      const rows = new Paged((from, limit) => lab.call("backups.search", { id: this.id, search, from, limit }));
+      await rows.reload();
+      if (rows.status === "failed") throw new Error(rows.failure);
+      return rows;
+    });
+  }
+
+  toggle(key: string): void {
+    if (!this.selected.delete(key)) this.selected.add(key);
+  }
+
+  async unlock(which: "encryptionConfig" | "token", content: string): Promise<void> {
+    await lab.call("backups.unlock", { id: this.id, encryptionConfig: null, token: null, [which]: content });
+    this.unlocks += 1;
+    this.check.clear();
+    void this.verify();
+  }
+}

@@ -1,0 +1,34 @@
+/** Prepares the text of the backend's reports, which is also written for a terminal, for the view. */
+import type { CheckReport, ExtractReport } from "../../../core/contract/backups.ts";
+
+/** The verdict without its last sentence if that only repeats `keep`, which the view shows as a list. */
+export function headlineOf({ verdict, keep }: Pick<CheckReport, "verdict" | "keep">): string {
+  const list = verdict.lastIndexOf(`: ${keep.join("; ")}.`);
+  const end = keep.length === 0 || list < 0 ? -1 : verdict.lastIndexOf(". ", list);
+  return end < 0 ? verdict : verdict.slice(0, end + 1);
+}
+
+/** Splits a fix into its prose and the command with which it ends. Either may be "". */
+export function splitCommand(fix: string): readonly [prose: string, command: string] {
+  const at = fix.search(/(?<=^|: )(etcdctl |etcdutl |etcd --|kubectl |quorum-lab |head -)/);
+  return at < 0 ? [fix, ""] : [fix.slice(0, at), fix.slice(at)];
+}
+
+/** An object's YAML as kubectl shows it without --show-managed-fields. */
+export function withoutManagedFields(yaml: string): string {
+  const lines = yaml.split("\n");
+  const endOf = (start: number, inside: RegExp): number => {
+    const end = lines.findIndex((line, at) => at > start && !inside.test(line));
+    return end < 0 ? lines.length : end;
+  };
+  const metadata = lines.indexOf("metadata:");
+  const start = lines.indexOf("  managedFields:", metadata);
+  if (metadata < 0 || start < 0 || start > endOf(metadata, /^( |$)/)) return yaml;
+  return lines.toSpliced(start, endOf(start, /^ {2}[- ]/) - start).join("\n");
+}
+
+/** The exported file. It begins with the notes, because they are needed when it is applied. */
+export function exportedText({ notes, yaml }: Pick<ExtractReport, "notes" | "yaml">): string {
+  // A note names objects, and a line break in a name would end the comment.
+  return notes.map((note) => `# ${note.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, " ")}\n`).join("") + yaml;
+}

@@ -1,0 +1,278 @@
+/** The Backups view with the built program and the snapshots of a real cluster. The tests share one window. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { parseAllDocuments } from "yaml";
+import { FIXTURES, fixtureBytes, TestBackups } from "../../core/backup/testing/backups.ts";
+import { violationsInThemes } from "./axe.ts";
+import { chromiumPath } from "./browser.ts";
+import { ProgramWindow, programIsBuilt } from "./program-window.ts";
+
+const PATIENCE = { timeout: 60_000 };
+const base64 = (text: string): string => Buffer.from(text).toString("base64");
+
+interface Exported {
+  readonly kind: string;
+  readonly metadata: { readonly name: string; readonly namespace?: string };
+}
+
+describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
+  "the Backups view in Chromium (apt-get install chromium; npm run build)",
+  { timeout: 240_000 },
+  () => {
+    let files: TestBackups;
+    let window: ProgramWindow;
+    let page: Page;
+
+    beforeAll(async () => {
+      files = new TestBackups();
+      window = await ProgramWindow.open(PATIENCE.timeout);
+      ({ page } = window);
+    }, 120_000);
+    afterAll(async () => {
+      files.close();
+      await window?.close();
+    }, 60_000);
+    beforeEach((context) => window.pictureOnFailure(context));
+
+    const part = (id: string): Locator => page.getByTestId(id);
+    const shows = (id: string, words: string | RegExp): Promise<void> =>
+      part(id).getByText(words).filter({ visible: true }).first().waitFor();
+    const choose = (name: string | RegExp): Promise<void> => page.getByRole("radio", { name, exact: true }).click();
+    const rows = (): Locator => part("backup-rows").getByRole("option");
+    const focused = (id: string): Promise<void> => part(id).and(page.locator(":focus")).waitFor();
+    const accessible = async (): Promise<void> => expect(await violationsInThemes(page)).toEqual([]);
+    const openFiles = (): Locator => page.getByRole("list", { name: "Open backups" }).getByRole("listitem");
+
+    async function pick(id: string, path: string): Promise<void> {
+      const [chooser] = await Promise.all([page.waitForEvent("filechooser"), part(id).click()]);
+      await chooser.setFiles(path);
+    }
+
+    async function open(path: string): Promise<void> {
+      const before = await openFiles().count();
+      await window.drop(path);
+      await openFiles().nth(before).and(page.locator(".current")).waitFor();
+    }
+
+    async function close(name: string): Promise<void> {
+      const button = page.getByRole("button", { name: `Close ${name}`, exact: true });
+      await button.click();
+      await button.waitFor({ state: "detached" });
+    }
+
+    /** Searches for one object, and opens it. */
+    async function find(words: string, name: string): Promise<void> {
+      await choose("Objects");
+      await part("backup-search").fill(words);
+      await shows("backup-matches", /^1 object$/);
+      await rows().filter({ hasText: name }).click();
+    }
+
+    async function save(): Promise<{ text: string; names: string[] }> {
+      const text = await window.saved(() => part("backup-save").click());
+      const objects = parseAllDocuments(text).map((document) => document.toJS() as Exported);
+      return { text, names: objects.map(({ kind, metadata }) => `${kind}/${metadata.name}`) };
+    }
+
+    test("the palette opens the view, which invites a drop and shows the lab's terminal only on request", async () => {
+      await part("terminal").waitFor();
+      await page.keyboard.press("F1");
+      await page.keyboard.type("go to backups\n");
+      await shows("backups", "Drop an etcd backup here");
+      await shows("backups", "never changed and stays on this computer");
+      expect(await page.locator("[data-pane]:not([data-pane=views])").count()).toBe(0);
+      await accessible();
+      await page.keyboard.press("Control+`");
+      await focused("terminal-input-m1");
+      await page.keyboard.press("Control+`");
+      await part("terminal").waitFor({ state: "detached" });
+      await page.keyboard.press("7");
+      await part("terminal").waitFor();
+      await part("snapshots-backups").waitFor();
+    });
+
+    test("a gzipped snapshot that is dropped on another view is opened and checked", async () => {
+      await open(join(FIXTURES, "plain.db.gz"));
+      await shows("backup-badges", "will restore");
+      await shows("backups", "snapshot in gzip");
+      expect(await part("finding-digest").isVisible()).toBe(false);
+      await part("backup-passed").locator("summary").click();
+      await shows("finding-digest", "passed");
+      await accessible();
+    });
+
+    test("the deleted namespace is found and exported, with its Secret only on request", async () => {
+      await part("backup-deleted").click();
+      await find("namespaces legacy", "legacy");
+      await shows("backup-object", /^Deleted at revision/);
+      await part("backup-export").click();
+      await shows("backup-left-out", "db-password");
+      await shows("backup-export-dialog", "1 Secret is left out.");
+      await accessible();
+      const without = await save();
+      expect(without.names).toEqual(expect.arrayContaining(["Namespace/legacy", "Deployment/web", "Database/orders"]));
+      expect(without.names.indexOf("Namespace/legacy")).toBeLessThan(without.names.indexOf("Deployment/web"));
+      expect(without.text).toContain("bytes: 9007199254740993");
+      expect(without.text).not.toMatch(/^kind: (Pod|Secret)$|^ +(deletionTimestamp|resourceVersion):/m);
+
+      await part("backup-export").click();
+      await page.getByLabel("Include Secrets").check();
+      await shows("backup-included", "db-password");
+      expect((await save()).text).toContain(`password: ${base64("made-up-legacy")}`);
+    });
+
+    test("the values of a Secret are masked until they are shown, and are masked again afterward", async () => {
+      const value = base64("made-up-shop");
+      await choose("All");
+      await find("shop db-password", "db-password");
+      await shows("backup-yaml", "kind: Secret");
+      expect(await page.content()).not.toMatch(new RegExp(`${value}|made-up-shop`));
+      await accessible();
+      await part("backup-reveal").click();
+      await shows("backup-yaml", `password: ${value}`);
+      await choose("Size");
+      await choose("Objects");
+      await shows("backup-yaml", "kind: Secret");
+      expect(await page.content()).not.toContain(value);
+    });
+
+    test("by keyboard: from a cell of the treemap to its last object, and to an export of a selection", async () => {
+      await choose("Size");
+      const cells = part("backup-treemap").getByRole("button");
+      await cells.first().focus();
+      await accessible();
+      await page.keyboard.press("ArrowRight");
+      await shows("backup-cell", /^events, staging: 1,8\d\d keys/);
+      const keys = /([\d,]+) keys/.exec(await part("backup-cell").innerText())![1];
+      await page.getByRole("button", { name: "Namespaces of events" }).press("Enter");
+      expect(
+        await part("backup-sizes")
+          .getByRole("row", { name: /^staging/ })
+          .innerText(),
+      ).toContain(keys);
+      await cells.nth(1).press("Enter");
+      await shows("backup-matches", `${keys} objects`);
+      await focused("backup-rows");
+      await page.keyboard.press("End");
+      await shows("backup-yaml", "kind: Event");
+      expect(await rows().last().getAttribute("aria-selected")).toBe("true");
+      expect(await rows().count()).toBeLessThan(60);
+
+      await page.getByRole("combobox", { name: "Kind" }).selectOption("configmaps");
+      await shows("backup-matches", /^3 objects$/);
+      await part("backup-rows").focus();
+      for (const key of ["ArrowDown", "Space", "End", "Space"]) await page.keyboard.press(key);
+      await shows("backups", "2 selected");
+      await part("backup-export").press("Enter");
+      await shows("backup-included", "settings");
+      const configMaps = (await save()).names.filter((name) => name.startsWith("ConfigMap/"));
+      expect(configMaps).toEqual(["ConfigMap/feature-flags", "ConfigMap/settings"]);
+    });
+
+    test("a second file shows what a restore would lose, also after a reload", async () => {
+      await choose("Compare");
+      await window.drop(join(FIXTURES, "later.db.gz"));
+      await shows("backup-loss", /^Restoring plain\.db\.gz would lose \d+ added objects?, revert/);
+      await part("backup-changes").getByText("settings").click();
+      await shows("backup-diff", /^\+ +mode: "off"$/);
+      await shows("backup-diff", /^− +mode: "on"$/);
+      await accessible();
+      await part("backup-changes").getByText("api-key").click();
+      await shows("backup-diff", "kind: Secret");
+      expect(await page.content()).not.toContain(base64("made-up"));
+
+      await page.reload();
+      await shows("backup-loss", "Restoring plain.db.gz");
+      await page.getByRole("button", { name: "Swap" }).click();
+      await shows("backup-loss", "Restoring later.db.gz");
+      await part("view-cluster").click();
+      await part("view-backups").click();
+      await shows("backup-loss", "Restoring later.db.gz");
+      const stored = await page.evaluate<string>("JSON.stringify([{ ...localStorage }, { ...sessionStorage }])");
+      expect(stored + readFileSync(join(window.base, "data/quorum-lab/window.json"), "utf8")).not.toMatch(
+        /\.db|staging|registry/,
+      );
+    });
+
+    test("an object's history has its earlier values, and what each revision changed", async () => {
+      await page.getByRole("button", { name: "later.db.gz", exact: true }).click();
+      await find("payments settings", "settings");
+      await shows("backup-yaml", 'mode: "off"');
+      expect(await part("backup-yaml").innerText()).not.toContain("managedFields:");
+      await page.getByRole("button", { name: "Managed fields" }).click();
+      await shows("backup-yaml", "managedFields:");
+      await choose("Changes");
+      await shows("backup-yaml", /^− +mode: "on"$/);
+      await part("backup-history").press("ArrowDown");
+      await shows("backup-yaml", "no earlier revision");
+      await choose("YAML");
+      await shows("backup-yaml", 'mode: "on"');
+    });
+
+    test("an address with a backup's ID shows that backup", async () => {
+      const stored = await page.evaluate<string>(`sessionStorage.getItem("quorum-lab.backups" + location.hash)`);
+      await page.getByRole("button", { name: "plain.db.gz", exact: true }).click();
+      await part("view-cluster").click();
+      const address = new URL(page.url());
+      address.searchParams.set("backup", (JSON.parse(stored) as { id: string }).id);
+      await page.goto(address.href);
+      await page.locator("[aria-current=true]", { hasText: "later.db.gz" }).waitFor();
+      await page.reload();
+      await page.locator("[aria-current=true]", { hasText: "later.db.gz" }).waitFor();
+      await close("later.db.gz");
+      await close("plain.db.gz");
+      await shows("backups", "Drop an etcd backup here");
+    });
+
+    test("an encrypted Secret is read once the configuration is supplied, also as UTF-16", async () => {
+      await pick("backup-choose", join(FIXTURES, "encrypted.db.gz"));
+      await shows("backup-verdict", "key1");
+      await find("shop db-password", "db-password");
+      await shows("backup-yaml", "encrypted");
+      await part("backup-yaml").getByRole("button", { name: "Encryption keys..." }).click();
+      await pick("backup-encryptionConfig", files.file("kind: Pod"));
+      await page.getByRole("dialog").getByRole("alert").waitFor();
+      await accessible();
+      const config = readFileSync(join(FIXTURES, "encryption.yaml"), "utf8");
+      await pick("backup-encryptionConfig", files.file(Buffer.from(`\uFEFF${config}`, "utf16le")));
+      await page.getByRole("dialog").locator("[role=status].good").waitFor();
+      await page.keyboard.press("Escape");
+      await part("backup-reveal").click();
+      await shows("backup-yaml", `password: ${base64("made-up-shop")}`);
+      await close("encrypted.db.gz");
+    });
+
+    test("an unsupported file is explained, and a truncated one will not restore", async () => {
+      await open(files.file("age-encryption.org/v1\n-> X25519 abc\n", "nightly.age"));
+      await shows("backup-not-opened", "Could not open nightly.age");
+      await shows("backup-not-opened", /encrypted with age/);
+      await accessible();
+      await close("nightly.age");
+      await open(files.file(fixtureBytes("plain").subarray(0, 2_500_000), "cut.db"));
+      await shows("backup-badges", "will not restore");
+      await accessible();
+      await choose("Objects");
+      await shows("backups", "This file is damaged.");
+      await close("cut.db");
+    });
+
+    test("markup in a backup stays text, and a backup is restored in a new lab", async () => {
+      const markup = "<img src=x onerror=alert(1)>";
+      await open(await files.snapshot([[`/app/${markup}`, `<b id=injected>${markup}</b>`]]));
+      await choose("Size");
+      await shows("backup-treemap", "Overhead");
+      await find("app", markup);
+      await shows("backup-yaml", `<b id=injected>${markup}</b>`);
+      expect(await page.locator("#injected, main img").count()).toBe(0);
+
+      await part("backup-restore").click();
+      await accessible();
+      await part("backup-restore-go").click();
+      await shows("key-list", markup);
+      await part("view-backups").click();
+      await expect.poll(() => openFiles().count(), PATIENCE).toBe(1);
+    });
+  },
+);
