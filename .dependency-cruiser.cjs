@@ -152,6 +152,7 @@ const may = {
   "userland/tools/grep": ["base/platform", "base/expressions", "userland/tools/text", "programs"],
   "userland/tools/sed": ["base/platform", "base/expressions", "userland/tools/text", "programs"],
   "programs/auger": [
+    "kubernetes/upstream",
     "kubernetes/schema",
     "kubernetes/server",
     "etcd/bbolt",

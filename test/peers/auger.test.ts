@@ -5,7 +5,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
+import { TestBackups } from "../../core/backup/testing/backups.ts";
 import { Database } from "../../core/etcd/bbolt/database.ts";
 import { encodeRevision } from "../../core/etcd/mvcc/revision.ts";
 import { nodeDisk } from "../../core/base/platform/node/disk.ts";
@@ -113,4 +114,35 @@ it("keeps 64-bit integers exact, and quotes what YAML 1.1 reads as a boolean", a
   expect(yaml).toContain('  bytes: 9007199254740993\n  "on": "yes"\n');
   expect(await said("decode -o json", json)).toBe(json);
   expect(await said("encode", yaml)).toContain('"spec":{"bytes":9007199254740993,"on":"yes"}');
+});
+
+it("decodes every value of a real cluster", async () => {
+  const backups = new TestBackups();
+  onTestFinished(() => backups.close());
+  const real = backups.fixture("plain");
+  const { stdout } = await runProgram(auger, ["extract", "-f", real, "--fields", "key,value"]);
+  const lines = stdout.trimEnd().split("\n");
+  expect(lines).toHaveLength(2434);
+  expect(lines.filter((line) => !/^\S+ \{.*"kind":"\w+"/.test(line))).toEqual([]);
+  expect(await runProgram(auger, ["extract", "-f", real, "-k", "/registry/flowschemas/catch-all"])).toMatchObject({
+    stdout: expect.stringContaining("\n  matchingPrecedence: 10000\n") as string,
+    stderr: "",
+  });
+  expect((await runProgram(auger, ["analyze", "-f", real])).stdout).toContain(
+    "\t12\tflowcontrol.apiserver.k8s.io/v1/FlowSchema\n",
+  );
+});
+
+it("keeps the order of JSON fields, and a template's empty timestamp", async () => {
+  const backups = new TestBackups();
+  onTestFinished(() => backups.close());
+  const key = "/registry/deployments/shop/web";
+  const { stdout } = await runProgram(auger, ["extract", "-f", backups.fixture("plain"), "-k", key, "-o", "json"]);
+  expect(stdout).toContain('"template":{"metadata":{"creationTimestamp":null,');
+  expect(stdout).toMatch(/"conditions":\[\{"type":"\w+","status":"\w+","reason":/);
+});
+
+it("names the fields that it cannot encode", async () => {
+  const { stderr } = await runProgram(auger, ["encode"], "apiVersion: v1\nkind: Pod\nspec:\n  later: 1\n");
+  expect(stderr).toBe('warning: not encoded: unknown field "spec.later"\n');
 });

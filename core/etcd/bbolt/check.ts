@@ -10,22 +10,36 @@ import { BUCKET_FLAG, DEEPEST_TREE, type Page } from "./page.ts";
 import { PageSet } from "./page-set.ts";
 import type { Transaction } from "./transaction.ts";
 
-/**
- * Yields one message per problem, and nothing for a consistent database. Reads the whole database.
- * @param transaction a read transaction on the last commit of `database`
- */
-function* check(database: Database, transaction: Transaction): IterableIterator<string> {
+/** One message per problem, with undefined before each page that is read. */
+type Findings<T = void> = Generator<string | undefined, T>;
+
+/** @param transaction a read transaction on the last commit of `database` */
+function* check(database: Database, transaction: Transaction): Findings {
   const walk = new CheckWalk(database, transaction);
   yield* walk.freelist();
   yield* walk.bucket(transaction.root.rootPgid);
   yield* walk.accounts();
 }
 
+/**
+ * Reads the whole database, and yields between pages.
+ * @param transaction a read transaction on the last commit of `database`
+ * @returns one message per problem
+ */
+export function* problemsInSteps(database: Database, transaction: Transaction): Generator<undefined, string[]> {
+  const problems: string[] = [];
+  for (const finding of check(database, transaction)) {
+    if (finding === undefined) yield;
+    else problems.push(finding);
+  }
+  return problems;
+}
+
 /** All problems at once. */
 export function problemsOf(database: Database): string[] {
   const transaction = database.beginRead();
   try {
-    return [...check(database, transaction)];
+    return [...check(database, transaction)].filter((finding) => finding !== undefined);
   } finally {
     transaction.rollback();
   }
@@ -57,7 +71,7 @@ class CheckWalk {
   }
 
   /** One bucket's tree, then the buckets nested in it. */
-  *bucket(root: number): IterableIterator<string> {
+  *bucket(root: number): Findings {
     if (root === 0) return;
     const nested: number[] = [];
     yield* this.pages([root], nested);
@@ -76,7 +90,8 @@ class CheckWalk {
     return this.database.isFree(id) ?? this.stored?.has(id);
   }
 
-  private *pages(stack: readonly number[], nested: number[]): IterableIterator<string> {
+  private *pages(stack: readonly number[], nested: number[]): Findings {
+    yield;
     const id = stack.at(-1) as number;
     if (stack.length > DEEPEST_TREE) return;
     if (id >= this.hwm) {
@@ -122,7 +137,8 @@ class CheckWalk {
     least: Buffer | undefined,
     limit: Buffer | undefined,
     above: readonly number[],
-  ): Generator<string, Buffer | undefined> {
+  ): Findings<Buffer | undefined> {
+    yield;
     const stack = [...above, id];
     if (stack.length > DEEPEST_TREE || id >= this.hwm) return undefined;
     let page: Page;

@@ -19,6 +19,7 @@ export {
   encodeStored,
   encodeWatchEvent,
   keepUnknownFields,
+  protobufType,
   unknownFields,
 } from "./stored.ts";
 export { strategicMerge } from "./strategic-merge.ts";

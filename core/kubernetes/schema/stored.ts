@@ -125,6 +125,11 @@ export function openEnvelope(value: Buffer): Envelope {
   return { ...meta, ...(raw ?? { start: at, end: at }) };
 }
 
+/** The type in the envelope of a protobuf value, of any kind; undefined for other encodings. @throws DecodeError */
+export function protobufType(value: Buffer): Pick<KubeObject, "apiVersion" | "kind"> | undefined {
+  return value.subarray(0, MAGIC.length).equals(MAGIC) ? openEnvelope(value) : undefined;
+}
+
 /** An object or a list. @throws DecodeError for damage and for kinds that are not built in */
 export function decodeProtobuf(body: Buffer): KubeObject {
   const envelope = openEnvelope(body);

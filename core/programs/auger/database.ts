@@ -6,10 +6,11 @@ import { crc32c } from "../../base/platform/crc32c.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { existsSync } from "../../base/platform/permissions/fs.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { DecodeError } from "../../kubernetes/schema/index.ts";
+import { DecodeError, protobufType } from "../../kubernetes/schema/index.ts";
 import { ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
-import { printAll } from "../print-all.ts";
+import { sortedInSteps, type Steps } from "../long-work.ts";
+import { type Output, printAll } from "../print-all.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
 import { failure, objectIn, formatStoredValue } from "./values.ts";
@@ -19,7 +20,7 @@ import { jsonText } from "../../kubernetes/schema/json-text.ts";
 const TOP = 12;
 
 /** What a command does with the buckets of the file that `--file` names. It waits for a member that has it. */
-export function inDatabase(read: (root: Bucket, flags: FlagSet, io: ProgramIo) => Iterable<Buffer | string>) {
+export function inDatabase(read: (root: Bucket, flags: FlagSet, io: ProgramIo) => Output) {
   return async (flags: FlagSet, io: ProgramIo): Promise<void> => {
     const name = flags.string("file");
     if (name === "" || !existsSync(io.path(name))) throw failure(`file does not exist: ${name}`);
@@ -63,16 +64,22 @@ function* changes(root: Bucket, until = 0): Iterable<{ readonly revision: Buffer
 }
 
 interface Key {
-  readonly name: Buffer;
-  /** where its last value is: a value that is kept would hold its whole page */
-  readonly revision: Buffer;
+  /** a binary string, which sorts in byte order */
+  readonly id: string;
+  /** where its last value is, as a binary string: a buffer that is kept would hold its whole page */
+  readonly revision: string;
   readonly bytes: number;
   readonly versions: number;
   readonly bytesOfAll: number;
+  /** what `typeOf` returned for its last value */
+  readonly type: string | undefined;
 }
 
+const bytesOf = (binary: string): Buffer => Buffer.from(binary, "latin1");
+const nameOf = ({ id }: Key): string => bytesOf(id).toString();
+
 /** Those that are not deleted, in order. */
-function keysAt(root: Bucket, until: number): Key[] {
+function* keysAt(root: Bucket, until: number, typeOf?: (value: Buffer) => string | undefined): Steps<Key[]> {
   const keys = new Map<string, Key>();
   for (const { revision, pair } of changes(root, until)) {
     const id = pair.key.toString("latin1");
@@ -81,18 +88,20 @@ function keysAt(root: Bucket, until: number): Key[] {
     if (isTombstone(revision)) keys.delete(id);
     else
       keys.set(id, {
-        name: Buffer.from(pair.key),
-        revision: Buffer.from(revision),
+        id,
+        revision: revision.toString("latin1"),
         bytes,
         versions: versions + 1,
         bytesOfAll: bytesOfAll + bytes,
+        type: typeOf?.(pair.value),
       });
+    yield;
   }
-  return [...keys.values()].sort((one, other) => one.name.compare(other.name));
+  return yield* sortedInSteps([...keys.values()], (one, other) => (one.id < other.id ? -1 : 1));
 }
 
 const valueOf = (root: Bucket, { revision }: Key): Buffer =>
-  KeyValue.decode(bucketOf(root, "key").get(revision)!).value;
+  KeyValue.decode(bucketOf(root, "key").get(bytesOf(revision))!).value;
 
 function unlessOther<T>(read: () => T): T | undefined {
   try {
@@ -104,7 +113,7 @@ function unlessOther<T>(read: () => T): T | undefined {
 }
 
 const FIELDS = new Map<string, (key: Key, root: Bucket) => string | number>([
-  ["key", ({ name }) => name.toString()],
+  ["key", nameOf],
   ["value-size", ({ bytes }) => bytes],
   ["all-versions-value-size", ({ bytesOfAll }) => bytesOfAll],
   ["version-count", ({ versions }) => versions],
@@ -112,22 +121,27 @@ const FIELDS = new Map<string, (key: Key, root: Bucket) => string | number>([
 ]);
 export const FIELD_NAMES = [...FIELDS.keys()];
 
-function* listed(root: Bucket, flags: FlagSet): Iterable<string> {
+function* listed(root: Bucket, flags: FlagSet): Output {
   const names = flags.string("fields").split(",");
   const unknown = names.find((name) => !FIELDS.has(name));
   if (unknown !== undefined) throw failure(`unrecognized field: ${unknown}`);
-  for (const key of keysAt(root, revisionOf(root, flags)))
-    if (key.name.toString().startsWith(flags.string("keys-by-prefix")))
-      yield `${names.map((name) => FIELDS.get(name)!(key, root)).join(" ")}\n`;
+  const prefix = flags.string("keys-by-prefix");
+  for (const key of yield* keysAt(root, revisionOf(root, flags)))
+    yield nameOf(key).startsWith(prefix)
+      ? `${names.map((name) => FIELDS.get(name)!(key, root)).join(" ")}\n`
+      : undefined;
 }
 
 /** Also of a key that was deleted, until a compaction. */
-function versioned(root: Bucket, flags: FlagSet, io: ProgramIo): readonly (Buffer | string)[] {
+function* versioned(root: Bucket, flags: FlagSet, io: ProgramIo): Output {
   const key = flags.string("key");
   const pairs: KeyValue[] = [];
   const until = revisionOf(root, flags);
-  for (const { pair } of changes(root, until)) if (pair.key.toString() === key) pairs.push(pair);
-  if (flags.bool("list-versions")) return pairs.map(({ version }) => `${version}\n`);
+  for (const { pair } of changes(root, until)) {
+    if (pair.key.toString() === key) pairs.push(pair);
+    yield;
+  }
+  if (flags.bool("list-versions")) return yield* pairs.map(({ version }) => `${version}\n`);
   const wanted = flags.string("version");
   // a deletion has version 0
   if (until > 0 && wanted === "" && (pairs.at(-1)?.version ?? 0) === 0)
@@ -136,10 +150,10 @@ function versioned(root: Bucket, flags: FlagSet, io: ProgramIo): readonly (Buffe
   const found = pairs.findLast(({ version }) => (wanted === "" ? version > 0 : String(version) === wanted));
   if (found === undefined) throw failure(`key not found: ${key}`);
   if (found.value.length === 0) throw failure("0 byte value");
-  return flags.bool("raw") ? [found.value, "\n"] : [formatStoredValue(found.value, flags.string("output"), io)];
+  yield* flags.bool("raw") ? [found.value, "\n"] : [formatStoredValue(found.value, flags.string("output"), io)];
 }
 
-export function extract(root: Bucket, flags: FlagSet, io: ProgramIo): Iterable<Buffer | string> {
+export function extract(root: Bucket, flags: FlagSet, io: ProgramIo): Output {
   if (flags.string("key") !== "") {
     if (flags.changed("keys-by-prefix")) throw failure("--keys-by-prefix and --key may not be used together");
     return versioned(root, flags, io);
@@ -149,33 +163,45 @@ export function extract(root: Bucket, flags: FlagSet, io: ProgramIo): Iterable<B
   return listed(root, flags);
 }
 
-export function* analyze(root: Bucket): Iterable<string> {
-  const keys = keysAt(root, 0).map((key) => {
-    const object = unlessOther(() => objectIn(valueOf(root, key)));
-    return { ...key, type: object && `${object.apiVersion}/${object.kind}` };
-  });
-  const sum = (of: (key: Key) => number): number => keys.reduce((total, key) => total + of(key), 0);
-  yield `Total kubernetes objects: ${keys.length}\n`;
-  yield `Total (all revisions) storage used by kubernetes objects: ${sum(({ name, versions, bytesOfAll }) => name.length * versions + bytesOfAll)}\n`;
-  yield `Current (latest revision) storage used by kubernetes objects: ${sum(({ name, bytes }) => name.length + bytes)}\n`;
+/** "v1/Pod"; undefined for a value that is not an object. */
+function typeName(read: () => { readonly apiVersion: string; readonly kind: string } | undefined): string | undefined {
+  const type = unlessOther(read);
+  return type && `${type.apiVersion}/${type.kind}`;
+}
+
+export function* analyze(root: Bucket): Output {
+  // A protobuf value names its type in its envelope. Only the latest versions of other values have to be decoded.
+  const keys = yield* keysAt(root, 0, (value) => typeName(() => protobufType(value)));
+  const typeOf = (key: Key): string | undefined => key.type ?? typeName(() => objectIn(valueOf(root, key)));
   const counts = new Map<string, number>();
-  for (const { type } of keys) if (type !== undefined) counts.set(type, (counts.get(type) ?? 0) + 1);
+  let [allBytes, currentBytes] = [0, 0];
+  for (const key of keys) {
+    const type = typeOf(key);
+    if (type !== undefined) counts.set(type, (counts.get(type) ?? 0) + 1);
+    allBytes += key.id.length * key.versions + key.bytesOfAll;
+    currentBytes += key.id.length + key.bytes;
+    yield;
+  }
+  yield `Total kubernetes objects: ${keys.length}\n`;
+  yield `Total (all revisions) storage used by kubernetes objects: ${allBytes}\n`;
+  yield `Current (latest revision) storage used by kubernetes objects: ${currentBytes}\n`;
   yield "\nMost common kubernetes types:\n";
   for (const [type, count] of [...counts].sort((one, other) => other[1] - one[1]).slice(0, TOP))
     yield `\t${count}\t${type}\n`;
   yield "\nLargest objects (byte size sum of all revisions):\n";
-  for (const { bytesOfAll, name, type } of keys.sort((one, other) => other.bytesOfAll - one.bytesOfAll).slice(0, TOP))
-    yield `\t${bytesOfAll}\t${name.toString()} (${type ?? "/"})\n`;
+  const largest = yield* sortedInSteps(keys, (one, other) => other.bytesOfAll - one.bytesOfAll);
+  for (const key of largest.slice(0, TOP)) yield `\t${key.bytesOfAll}\t${nameOf(key)} (${typeOf(key) ?? "/"})\n`;
 }
 
-export function checksum(root: Bucket, flags: FlagSet): Iterable<string> {
+export function* checksum(root: Bucket, flags: FlagSet): Output {
   const compacted = compactedAt(root);
   const until = revisionOf(root, flags);
   let sum = crc32c(Buffer.from("key"));
   let last = compacted;
-  for (const key of keysAt(root, until)) {
-    sum = crc32c(valueOf(root, key), crc32c(key.name, sum));
-    last = Math.max(last, mainOf(key.revision));
+  for (const key of yield* keysAt(root, until)) {
+    sum = crc32c(valueOf(root, key), crc32c(bytesOf(key.id), sum));
+    last = Math.max(last, mainOf(bytesOf(key.revision)));
+    yield;
   }
-  return [`checksum: ${sum}\ncompact-revision: ${compacted}\nrevision: ${last}\n`];
+  yield `checksum: ${sum}\ncompact-revision: ${compacted}\nrevision: ${last}\n`;
 }

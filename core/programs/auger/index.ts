@@ -60,7 +60,10 @@ async function encode(flags: FlagSet, io: ProgramIo): Promise<void> {
   // ours was released with -f for the file
   const format = flags.string("format");
   const text = (await inputOf(io, /^(yaml|json)$/.test(format) ? flags.string("file") : format)).toString();
-  io.stdout.write(encodeStored(readObject(parseObjectYaml(`${text}\n`) as Parameters<typeof readObject>[0]).object));
+  const { object, unknown } = readObject(parseObjectYaml(`${text}\n`) as Parameters<typeof readObject>[0]);
+  // `decode` knows more fields than can be encoded, so a round trip could lose them unnoticed.
+  if (unknown.length > 0) io.stderr.write(`warning: not encoded: ${unknown.join(", ")}\n`);
+  io.stdout.write(encodeStored(object));
 }
 
 function command(

@@ -1,8 +1,9 @@
 /** bbolt commands that list a database's buckets, keys and values, and check its integrity. */
 import type { Bucket } from "../../etcd/bbolt/bucket.ts";
-import { problemsOf } from "../../etcd/bbolt/check.ts";
+import { problemsInSteps } from "../../etcd/bbolt/check.ts";
 import { atLeast, type Command, exactlyOne } from "../cobra/command.ts";
 import { goQuote } from "../go/quote.ts";
+import { runSteps, type Steps } from "../long-work.ts";
 import { printAll } from "../print-all.ts";
 import { bytesOf, formatFlag, lineOf } from "./formats.ts";
 import { failure, withReadTransaction } from "./source.ts";
@@ -23,12 +24,13 @@ interface Structure {
   readonly buckets?: readonly Structure[];
 }
 
-function structureOf(name: string, bucket: Bucket): Structure {
+function* structureOf(name: string, bucket: Bucket): Steps<Structure> {
   const buckets: Structure[] = [];
   let keyN = 0;
   for (const { key, isBucket } of bucket.entries()) {
-    if (isBucket) buckets.push(structureOf(key.toString(), bucketAt(bucket, [key.toString()])));
+    if (isBucket) buckets.push(yield* structureOf(key.toString(), bucketAt(bucket, [key.toString()])));
     else keyN++;
+    yield;
   }
   return { name, keyN, ...(buckets.length > 0 && { buckets }) };
 }
@@ -75,8 +77,8 @@ export const contentCommands: readonly Command[] = [
     use: "inspect <bbolt-file>",
     short: "Counts the keys in each bucket",
     refuses: exactlyOne,
-    run: withReadTransaction(({ root }, _flags, io) =>
-      io.stdout.write(`${JSON.stringify(structureOf("root", root), null, 4)}\n`),
+    run: withReadTransaction(async ({ root }, _flags, io) =>
+      io.stdout.write(`${JSON.stringify(await runSteps(io, structureOf("root", root)), null, 4)}\n`),
     ),
   },
   {
@@ -89,8 +91,9 @@ export const contentCommands: readonly Command[] = [
     use: "check <bbolt-file>",
     short: "Checks the integrity of pages and the order of keys",
     refuses: exactlyOne,
-    run: withReadTransaction((_transaction, flags, io, database) => {
-      const problems = problemsOf(database).map((problem) => `${problem.replaceAll(database.path, flags.args[0]!)}\n`);
+    run: withReadTransaction(async (transaction, flags, io, database) => {
+      const found = await runSteps(io, problemsInSteps(database, transaction));
+      const problems = found.map((problem) => `${problem.replaceAll(database.path, flags.args[0]!)}\n`);
       io.stdout.write(problems.length === 0 ? "OK\n" : `${problems.join("")}${problems.length} errors found\n`);
       if (problems.length > 0) throw failure("invalid value");
     }),

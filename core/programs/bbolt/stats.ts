@@ -3,6 +3,7 @@ import { decodeBucketHeader } from "../../etcd/bbolt/bucket.ts";
 import { BUCKET_FLAG, DEEPEST_TREE, type Page, PAGE_HEADER_BYTES } from "../../etcd/bbolt/page.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import type { Command } from "../cobra/command.ts";
+import { runSteps, type Steps } from "../long-work.ts";
 import { failure, withReadTransaction } from "./source.ts";
 
 function usedBytes(page: Page): number {
@@ -25,14 +26,14 @@ class Census {
   private keys = 0;
   private levels = 0;
 
-  constructor(
-    private readonly transaction: Transaction,
-    prefix: string,
-  ) {
-    for (const { key, value } of transaction.root.entries()) {
+  constructor(private readonly transaction: Transaction) {}
+
+  /** Counts the top-level buckets whose names have the prefix. */
+  *count(prefix: string): Steps<void> {
+    for (const { key, value } of this.transaction.root.entries()) {
       if (!key.toString().startsWith(prefix)) continue;
       this.outermost++;
-      this.bucket(value, 1);
+      yield* this.bucket(value, 1);
     }
   }
 
@@ -61,17 +62,18 @@ Bucket statistics
 `;
   }
 
-  private bucket(header: Buffer, level: number): void {
+  private *bucket(header: Buffer, level: number): Steps<void> {
     const { rootPage, inline } = decodeBucketHeader(header, this.transaction.path, 0);
     this.buckets++;
-    if (inline === undefined) return this.tree(rootPage, level);
+    if (inline === undefined) return yield* this.tree(rootPage, level);
     this.inline.buckets++;
     this.inline.used += usedBytes(inline);
     this.keys += inline.count;
     this.levels = Math.max(this.levels, level);
   }
 
-  private tree(id: number, level: number): void {
+  private *tree(id: number, level: number): Steps<void> {
+    yield;
     if (level > DEEPEST_TREE) throw failure(`page ${id} is part of a cycle`);
     const page = this.transaction.page(id);
     const kind = page.leaf ? this.leaf : this.branch;
@@ -81,8 +83,8 @@ Bucket statistics
     this.levels = Math.max(this.levels, level);
     if (page.leaf) this.keys += page.count;
     for (let index = 0; index < page.count; index++) {
-      if (!page.leaf) this.tree(page.pgidAt(index), level + 1);
-      else if (page.flagsAt(index) === BUCKET_FLAG) this.bucket(page.valueAt(index), level + 1);
+      if (!page.leaf) yield* this.tree(page.pgidAt(index), level + 1);
+      else if (page.flagsAt(index) === BUCKET_FLAG) yield* this.bucket(page.valueAt(index), level + 1);
     }
   }
 }
@@ -92,7 +94,9 @@ export const statsCommand: Command = {
   short: "Prints page, key and byte counts for all buckets, or for those with the prefix given as the second argument",
   refuses: ({ length }) =>
     length === 1 || length === 2 ? undefined : `accepts between 1 and 2 arg(s), received ${length}`,
-  run: withReadTransaction((transaction, flags, io) =>
-    io.stdout.write(new Census(transaction, flags.args[1] ?? "").text()),
-  ),
+  run: withReadTransaction(async (transaction, flags, io) => {
+    const census = new Census(transaction);
+    await runSteps(io, census.count(flags.args[1] ?? ""));
+    io.stdout.write(census.text());
+  }),
 };

@@ -19,7 +19,8 @@ import { type Command, ExitError, runCommand } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import { cobraHelp, cobraUsage } from "../cobra/usage.ts";
 import { goQuote } from "../go/quote.ts";
-import { printAll } from "../print-all.ts";
+import { runSteps, type Steps } from "../long-work.ts";
+import { type Output, printAll } from "../print-all.ts";
 import type { Program, ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
 import { runToExitCode, withFatalErrors, fatal } from "./fatal.ts";
@@ -70,19 +71,22 @@ function* lastFirst(bucket: Bucket, limit: number, readAs: string | undefined): 
     yield pairLine(cursor.key, cursor.value, readAs);
 }
 
-function hashOf(root: Bucket): number {
+function* hashOf(root: Bucket): Steps<number> {
   let hash = 0;
   for (const { key: name } of root.entries()) {
     hash = crc32c(name, hash);
-    for (const { key, value } of root.bucket(name)?.entries() ?? [])
+    for (const { key, value } of root.bucket(name)?.entries() ?? []) {
       if (!isMemberLocalKey(name.toString(), key)) hash = crc32c(value, crc32c(key, hash));
+      yield;
+    }
   }
   return hash;
 }
 
 /** Page by page, whether a tree leads there or not: free pages still have what was deleted. */
-function* scanned(pages: PageFile, name: string, from: number, io: ProgramIo): Iterable<string> {
+function* scanned(pages: PageFile, name: string, from: number, io: ProgramIo): Output {
   for (let id = 2; id < pages.meta.hwm; id++) {
+    yield;
     try {
       const bytes = pages.read(id);
       if (readPageHeader(bytes).flags !== pageFlags.leaf) continue;
@@ -160,7 +164,9 @@ const tree: Command = {
     command("hash FILE", "Prints the hash of all buckets, as the Hash RPC returns it", (flags, io) => {
       const name = fileOf(flags, io);
       // it does not heed --timeout
-      return reading(io, name, 0, (root) => io.stdout.write(`db path: ${name}\nHash: ${hashOf(root)}\n`));
+      return reading(io, name, 0, async (root) =>
+        io.stdout.write(`db path: ${name}\nHash: ${await runSteps(io, hashOf(root))}\n`),
+      );
     }),
   ],
 };

@@ -10,6 +10,7 @@ import { type Command, Exit, ExitError, exactlyOne } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
 import { formatDuration } from "../go/duration.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
+import { interruptibleDisk } from "../long-work.ts";
 import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
 import { openOfflineBackend } from "./offline-backend.ts";
@@ -28,7 +29,7 @@ async function openWaiting(io: ProgramIo, dataDir: string, shown: string, flags:
     io.stderr.write(
       `waiting for etcd to close and release its lock on ${JSON.stringify(shown)}. To defrag a running etcd instance, use \`etcdctl defrag\` instead.\n`,
     );
-  return whenUnlocked(io, () => openOfflineBackend(dataDir), {
+  return whenUnlocked(io, () => openOfflineBackend(dataDir, interruptibleDisk(nodeDisk, io)), {
     ...lockTimeoutOf(flags),
     late: { afterMs: TOLD_AFTER_MS, tell },
   });
@@ -96,7 +97,8 @@ const hashkv: Command = {
     const answer = await withExitErrors(async () => {
       const path = io.path(flags.args[0]!);
       await existing(path, flags.args[0]!);
-      const backend = await whenUnlocked(io, () => openBackend(nodeDisk, nodeClock, path), lockTimeoutOf(flags));
+      const disk = interruptibleDisk(nodeDisk, io);
+      const backend = await whenUnlocked(io, () => openBackend(disk, nodeClock, path), lockTimeoutOf(flags));
       try {
         const store = await openStore({ backend, clock: nodeClock, leases: unattached });
         try {

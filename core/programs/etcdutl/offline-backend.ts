@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import type { Backend } from "../../etcd/backend/backend.ts";
 import { openBackend } from "../../etcd/backend/open-backend.ts";
+import type { Disk } from "../../base/platform/disk.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { parseSegmentName } from "../../etcd/wal/segment-name.ts";
@@ -11,8 +12,8 @@ import { databaseOf, walOf } from "./paths.ts";
  * A real etcd that defragments itself lets its database go for a moment. Its log it keeps: so that is asked too.
  * @throws DiskError EWOULDBLOCK when a member runs
  */
-export async function openOfflineBackend(dataDir: string): Promise<Backend> {
-  const backend = await openBackend(nodeDisk, nodeClock, databaseOf(dataDir));
+export async function openOfflineBackend(dataDir: string, disk: Disk = nodeDisk): Promise<Backend> {
+  const backend = await openBackend(disk, nodeClock, databaseOf(dataDir));
   try {
     const wal = walOf(dataDir);
     const newest = (await nodeDisk.exists(wal))

@@ -20,7 +20,7 @@ import { Metadata } from "../../base/proto/gen/v2pb.ts";
 import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
 import { Snapshot as WalSnapshot } from "../../base/proto/gen/walpb.ts";
 import { Wal } from "../../etcd/wal/wal.ts";
-import { readKeys } from "./snapshot-keys.ts";
+import { decodeKeyRecord } from "./key-record.ts";
 
 export const DIGEST_BYTES = 32;
 /** So little is written on the spot, into a file that has the room. */
@@ -116,7 +116,8 @@ export async function lastRevision(disk: Disk, path: string): Promise<number> {
   try {
     const transaction = database.beginRead();
     try {
-      return readKeys(transaction).revision;
+      const cursor = transaction.bucket(Buffer.from("key"))?.cursor();
+      return cursor?.last() === true ? decodeKeyRecord(cursor.key, cursor.value).main : 0;
     } finally {
       transaction.rollback();
     }

@@ -13,6 +13,7 @@ import { accessSync, constants, type Stats, statSync } from "../../base/platform
 import { readErrorText } from "../../base/platform/errno-text.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
+import { interruptibleDisk } from "../long-work.ts";
 import type { ProgramIo } from "../program.ts";
 import { withExitErrors } from "./failure.ts";
 import { snapOf, walOf } from "./paths.ts";
@@ -178,7 +179,9 @@ export const restoreCommand: Command = {
       const mapped = { "initial-memory-map-size": flags.int("initial-memory-map-size") || MAP_BYTES };
       consoleLog(io, "INFO", "restoring snapshot", { ...fields, ...mapped });
       mustBeFile(plan.snapshot, flags.args[0]!);
-      await restoreMember(nodeDisk, nodeClock, plan, (message, said) => consoleLog(io, "INFO", message, said));
+      await restoreMember(interruptibleDisk(nodeDisk, io), nodeClock, plan, (message, said) =>
+        consoleLog(io, "INFO", message, said),
+      );
       consoleLog(io, "INFO", "restored snapshot", { ...fields, ...mapped });
     });
     return Exit.Success;

@@ -1,8 +1,9 @@
 /** Reads the latest revision and the live keys directly from a database, without opening an MVCC store. */
 import { decodeKeyRecord } from "./key-record.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
+import type { Steps } from "../long-work.ts";
 
-export function readKeys(transaction: Transaction): { readonly revision: number; readonly live: number } {
+export function* readKeys(transaction: Transaction): Steps<{ readonly revision: number; readonly live: number }> {
   const live = new Set<string>();
   let revision = 0;
   for (const { key, value } of transaction.bucket(Buffer.from("key"))?.entries() ?? []) {
@@ -10,6 +11,7 @@ export function readKeys(transaction: Transaction): { readonly revision: number;
     revision = record.main;
     if (record.tombstone) live.delete(record.key);
     else live.add(record.key);
+    yield;
   }
   return { revision, live: live.size };
 }

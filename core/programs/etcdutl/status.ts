@@ -1,12 +1,15 @@
 /** snapshot status: integrity, hash, revision, key count and size (etcd etcdutl/snapshot/v3_snapshot.go). Read-only. */
-import { problemsOf } from "../../etcd/bbolt/check.ts";
+import { problemsInSteps } from "../../etcd/bbolt/check.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
+import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import { existing } from "./paths.ts";
 import { readKeys } from "./snapshot-keys.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
+import { runSteps, type Steps } from "../long-work.ts";
+import type { ProgramIo } from "../program.ts";
 import { whenUnlocked } from "../when-unlocked.ts";
 import { withExitErrors } from "./failure.ts";
 import { lockTimeoutOf } from "./globals.ts";
@@ -21,33 +24,37 @@ export interface SnapshotStatus {
   readonly version: string;
 }
 
+function* statusOf(database: Database, transaction: Transaction): Steps<SnapshotStatus> {
+  const problems = yield* problemsInSteps(database, transaction);
+  if (problems.length > 0)
+    throw new ExitError(
+      Exit.Error,
+      `snapshot file integrity check failed. ${problems.length} errors found.\n${problems.slice(0, 20).join("\n")}`,
+    );
+  let hash = 0;
+  for (const { key: name } of transaction.root.entries()) {
+    hash = crc32c(name, hash);
+    for (const { key, value } of transaction.bucket(name)!.entries()) {
+      hash = crc32c(value, crc32c(key, hash));
+      yield;
+    }
+  }
+  const { revision, live } = yield* readKeys(transaction);
+  const version = transaction.bucket(Buffer.from("meta"))?.get(Buffer.from("storageVersion"))?.toString() ?? "";
+  return { hash, revision, totalKey: live, totalSize: transaction.size, version };
+}
+
 /**
- * @param path real path. @param shared keeps out who writes
+ * @param path real path. @param shared keeps out who writes. @param io the program that may be interrupted
  * @throws BboltError, DiskError (EWOULDBLOCK: somebody writes), ExitError when the file is not sound
  */
-export async function snapshotStatus(path: string, shared = false): Promise<SnapshotStatus> {
+export async function snapshotStatus(path: string, shared = false, io?: ProgramIo): Promise<SnapshotStatus> {
   const database = await Database.open(nodeDisk, path, { readOnly: true, shared });
+  const transaction = database.beginRead();
   try {
-    const problems = problemsOf(database);
-    if (problems.length > 0)
-      throw new ExitError(
-        Exit.Error,
-        `snapshot file integrity check failed. ${problems.length} errors found.\n${problems.slice(0, 20).join("\n")}`,
-      );
-    const transaction = database.beginRead();
-    try {
-      let hash = 0;
-      for (const { key: name } of transaction.root.entries()) {
-        hash = crc32c(name, hash);
-        for (const { key, value } of transaction.bucket(name)!.entries()) hash = crc32c(value, crc32c(key, hash));
-      }
-      const { revision, live } = readKeys(transaction);
-      const version = transaction.bucket(Buffer.from("meta"))?.get(Buffer.from("storageVersion"))?.toString() ?? "";
-      return { hash, revision, totalKey: live, totalSize: transaction.size, version };
-    } finally {
-      transaction.rollback();
-    }
+    return await runSteps(io, statusOf(database, transaction));
   } finally {
+    transaction.rollback();
     await database.close();
   }
 }
@@ -86,7 +93,7 @@ export const statusCommand: Command = {
     const status = await withExitErrors(async () => {
       const path = io.path(flags.args[0]!);
       await existing(path, flags.args[0]!);
-      return whenUnlocked(io, () => snapshotStatus(path, true), lockTimeoutOf(flags));
+      return whenUnlocked(io, () => snapshotStatus(path, true, io), lockTimeoutOf(flags));
     });
     io.stdout.write(print(status, flags.string("write-out")));
     return Exit.Success;
