@@ -12,6 +12,7 @@ import {
   onHost,
   record,
   revision,
+  searchText,
   text,
 } from "./validators.ts";
 
@@ -35,6 +36,7 @@ export const kubernetesChecks: { readonly [K in keyof KubernetesCommands]: (args
     after: base64(KEY_CHARS_MAX, true),
     limit: integer(1, 1000),
     revision,
+    containing: searchText,
   }),
   "kubernetes.object": record<Args<"kubernetes.object">>({ key, revision }),
   "kubernetes.certificates": onHost,

@@ -27,6 +27,7 @@ import {
   onHost,
   record,
   revision,
+  searchText,
   bool,
 } from "./validators.ts";
 import { SKEW_MS_MAX, SLOWDOWN_MAX } from "./state.ts";
@@ -62,6 +63,7 @@ const keysList = {
   limit: integer(1, 5000),
   revision,
   namesOnly: (value: unknown, name: string) => value !== undefined && bool(value, name),
+  containing: searchText,
 };
 const keysGet = { key, revision };
 const keysHistory = { key, limit: integer(1, 1000) };

@@ -11,11 +11,10 @@ import type {
   RequestFact,
   StreamFact,
 } from "../base/probe/apiserver-channel.ts";
+import type { SearchProgress } from "./protocol.ts";
 
 export type { CacheFact, EtcdOperation, ObservedEtcd, ObjectName, RequestFact, StreamFact };
 
-/** Maximum keys read by one scan of the registry. The reply indicates whether there are more. */
-export const REGISTRY_KEYS_MAX = 50_000;
 /** Maximum recent requests that the lab and the UI retain. */
 export const KUBE_REQUESTS_MAX = 2000;
 /** Maximum bytes of the raw value that are sent with an object. */
@@ -175,12 +174,28 @@ export interface KubernetesCommands {
   /** Objects by resource and namespace, as of a revision (0: now). */
   "kubernetes.resources": {
     args: { revision: number };
-    reply: { resources: readonly ResourceCount[]; others: number; whole: boolean; revision: number };
+    reply: { resources: readonly ResourceCount[]; others: number; revision: number };
   };
-  /** Objects of one resource in one namespace ("": all), after a key (base64, exclusive). */
+  /**
+   * Objects of one resource in one namespace ("": all), after a key (base64, exclusive), whose names contain a text
+   * (ignoring case). A page can be empty although there is `more`. `count` is of all objects after the key.
+   */
   "kubernetes.objects": {
-    args: { resource: string; namespace: string; after: string; limit: number; revision: number };
-    reply: { objects: readonly ObjectSummary[]; more: boolean; count: number; revision: number };
+    args: {
+      resource: string;
+      namespace: string;
+      after: string;
+      limit: number;
+      revision: number;
+      containing?: string | undefined;
+    };
+    reply: {
+      objects: readonly ObjectSummary[];
+      more: boolean;
+      count: number;
+      revision: number;
+      searched: SearchProgress;
+    };
   };
   "kubernetes.object": {
     args: { key: string; revision: number };

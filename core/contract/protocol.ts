@@ -55,6 +55,14 @@ export interface KeyRevision {
   readonly unkept?: true;
 }
 
+/** How far one call of a search got. */
+export interface SearchProgress {
+  /** number of keys that it examined */
+  readonly keys: number;
+  /** the last of them, base64: the `after` of the next call */
+  readonly last: string;
+}
+
 /** Every command, with its arguments and its reply. */
 export interface Commands
   extends
@@ -106,11 +114,28 @@ export interface Commands
   /**
    * Keys under a prefix (base64), after a key (base64, exclusive), at a revision (0: current). `namesOnly` skips
    * reading values to find their sizes.
+   *
+   * With `containing`, keys that cannot contain that text (ignoring case) may be left out, and then `searched` is set.
+   * The caller still has to filter: a recording leaves out nothing. A page can be empty although there is `more`.
    */
   "keys.list": {
-    args: { prefix: string; after: string; limit: number; revision: number; namesOnly?: boolean };
+    args: {
+      prefix: string;
+      after: string;
+      limit: number;
+      revision: number;
+      namesOnly?: boolean;
+      containing?: string | undefined;
+    };
     /** `late`, in a recording: changes were so frequent that one may be shown up to this many ms late */
-    reply: { keys: readonly KeySummary[]; more: boolean; count: number; revision: number; late?: number };
+    reply: {
+      keys: readonly KeySummary[];
+      more: boolean;
+      count: number;
+      revision: number;
+      late?: number;
+      searched?: SearchProgress;
+    };
   };
   "keys.get": { args: { key: string; revision: number }; reply: { found: KeyDetail | null; revision: number } };
   /**

@@ -113,5 +113,9 @@ export interface SnapshotCommands {
     args: { id: string; kinds: readonly DifferenceKind[]; from: number; limit: number };
     reply: { rows: readonly DifferenceRow[]; total: number };
   };
-  "snapshots.values": { args: { id: string; key: string }; reply: { from: SideValue; to: SideValue } };
+  /** `yaml`: for a Kubernetes object, both sides as text; "" for a side without the key */
+  "snapshots.values": {
+    args: { id: string; key: string };
+    reply: { from: SideValue; to: SideValue; yaml?: { readonly from: string; readonly to: string } };
+  };
 }

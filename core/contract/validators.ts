@@ -85,4 +85,7 @@ export const host = text(HOST_NAME, "a host name");
 export const id = text(IDENTIFIER, "an ID");
 export const key = base64(KEY_CHARS_MAX, false);
 export const revision = integer(0, Number.MAX_SAFE_INTEGER);
+/** The text of a filter; absent means none. */
+export const searchText: Check<string | undefined> = (value, name) =>
+  value === undefined ? undefined : anyText(KEY_CHARS_MAX)(value, name);
 export const onHost = record<{ host: string }>({ host });

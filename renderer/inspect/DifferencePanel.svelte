@@ -1,6 +1,6 @@
-<!-- A line diff of one key's values in a snapshot comparison. -->
+<!-- A line diff of one key's values in a snapshot comparison. A Kubernetes object is compared as YAML. -->
 <script lang="ts">
-  import type { DifferenceRow, SideValue, SnapshotDiff } from "../../core/contract/snapshots.ts";
+  import type { DifferenceRow, SnapshotCommands, SnapshotDiff } from "../../core/contract/snapshots.ts";
   import { printableKey } from "../derive/bytes.ts";
   import { count } from "../derive/format.ts";
   import { lab, screen } from "../state/app.ts";
@@ -10,7 +10,7 @@
 
   const { diff, row }: { diff: SnapshotDiff; row: DifferenceRow } = $props();
   const t = text.snapshots;
-  let values = $state.raw<{ from: SideValue; to: SideValue } | null>(null);
+  let values = $state.raw<SnapshotCommands["snapshots.values"]["reply"] | null>(null);
   let failure = $state("");
 
   $effect(() => {
@@ -44,7 +44,7 @@
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="diff mono scroll" tabindex="0" role="region" aria-label={t.difference} data-testid="diff-values">
-    <ValueDiff before={values.from} after={values.to} />
+    <ValueDiff before={values.from} after={values.to} decoded={values.yaml} />
   </div>
 {/if}
 

@@ -9,8 +9,10 @@
     /** Base64; null if the key did not exist. */
     readonly before: string | null;
     readonly after: string | null;
+    /** The values as text, to compare in place of their bytes. */
+    readonly decoded?: { readonly from: string; readonly to: string } | undefined;
   }
-  const { before, after }: Props = $props();
+  const { before, after, decoded }: Props = $props();
   const HEX_BYTES = 4096;
 
   function linesOf(value: string | null): string {
@@ -18,7 +20,7 @@
     const words = textOf(value);
     return words === null ? hexDump(bytesOf(value).subarray(0, HEX_BYTES)) : (prettyJson(words) ?? words);
   }
-  const lines = $derived(visibleDiffLines(diffLines(linesOf(before), linesOf(after))));
+  const lines = $derived(visibleDiffLines(diffLines(decoded?.from ?? linesOf(before), decoded?.to ?? linesOf(after))));
 </script>
 
 <DiffLines {lines} />

@@ -3,7 +3,8 @@
  * are read when a key is displayed.
  */
 import type { KeySummary } from "../../core/contract/protocol.ts";
-import { bytesOf, printableKey } from "../derive/bytes.ts";
+import { printableKey } from "../derive/bytes.ts";
+import { ChangedKeys, KeyRows, type RowPage } from "./key-rows.svelte.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { ThrottledReload } from "./throttled-reload.ts";
 
@@ -13,32 +14,14 @@ export interface KeyRow extends KeySummary {
 }
 
 const PAGE = 1000;
-/** If more keys than this changed, reload the pages instead of reading each key. */
-const SINGLE_READS_MAX = 8;
 const REFRESH_MS = 250;
-/** The maximum number of loaded rows. A narrower prefix reaches the rest. */
-const ROWS_MAX = 120_000;
 
-function compareBytes(a: Uint8Array, b: Uint8Array): number {
-  const shared = Math.min(a.length, b.length);
-  for (let at = 0; at < shared; at += 1) {
-    const difference = (a[at] ?? 0) - (b[at] ?? 0);
-    if (difference !== 0) return difference;
-  }
-  return a.length - b.length;
-}
-
-/** Compares two base64 keys in etcd's byte order. */
-function compareKeys(a: string, b: string): number {
-  return a === b ? 0 : compareBytes(bytesOf(a), bytesOf(b));
-}
+const rowOf = (key: KeySummary): KeyRow => ({ ...key, name: printableKey(key.key) });
 
 export class KeysStore {
-  rows = $state.raw<readonly KeyRow[]>([]);
   prefix = $state("");
   filter = $state("");
   count = $state(0);
-  more = $state(false);
   revision = $state(0);
   /** The revision that the user chose; 0 for none. */
   at = $state(0);
@@ -64,16 +47,16 @@ export class KeysStore {
   /** Incremented when keys may have been added or removed, so that the prefix tree reloads. */
   changes = $state(0);
 
-  readonly shown = $derived.by(() => {
-    const wanted = this.filter.toLowerCase();
-    return wanted === "" ? this.rows : this.rows.filter((row) => row.name.toLowerCase().includes(wanted));
-  });
+  readonly #all = this.#rowsContaining(() => "");
+  readonly #found = this.#rowsContaining(() => this.#searched);
+  /** The filter that `#found` is for; "" while the table is closed. */
+  #searched = $state("");
+  /** The rows of the table. */
+  readonly list = $derived(this.#searched === "" ? this.#all : this.#found);
 
   readonly #lab: LabStore;
-  #generation = 0;
-  #changed: Set<string> | "many" = new Set();
+  readonly #changed = new ChangedKeys();
   readonly #refresh = new ThrottledReload(() => this.#takeChanges(), REFRESH_MS);
-  #paging = false;
 
   constructor(lab: LabStore) {
     this.#lab = lab;
@@ -81,163 +64,135 @@ export class KeysStore {
       this.revision = Math.max(this.revision, change.revision);
       // Past revisions do not change.
       if (this.status === "idle" || this.asOf !== 0) return;
-      if (change.keys.length === 0) this.#changed = "many";
-      else if (this.#changed !== "many") {
-        for (const key of change.keys) this.#changed.add(key);
-        if (this.#changed.size > SINGLE_READS_MAX) this.#changed = "many";
-      }
+      this.#changed.add(change.keys);
       this.#refresh.soon();
     });
+  }
+
+  /** The loaded keys, whatever the filter. */
+  get rows(): readonly KeyRow[] {
+    return this.#all.rows;
   }
 
   /** Shows the keys below a prefix (base64). */
   open(prefix: string): void {
     this.prefix = prefix;
-    this.rows = [];
+    this.#clear();
     void this.reload();
   }
 
   /** Shows the store at a revision; 0 for the latest. */
   lookAt(revision: number): void {
     this.at = revision;
-    this.rows = [];
+    this.#clear();
     void this.reload();
   }
 
   /** A throttled reload, for moving quickly through time. */
   reloadSoon(): void {
-    this.#changed = "many";
+    this.#changed.add([]);
     this.#refresh.soon();
   }
 
   /** Call when the table is closed. The first page stays up to date, for the palette and for terminal links. */
   leave(): void {
-    if (this.rows.length <= PAGE) return;
-    this.#generation += 1;
-    this.rows = this.rows.slice(0, PAGE);
-    this.more = true;
+    this.#searched = "";
+    this.#found.clear();
+    if (this.#all.shrink()) void this.reload();
+  }
+
+  /** Applies the filter to the table. The matches among the loaded rows are shown until the search has found some. */
+  search(): void {
+    if (this.filter === this.#searched) return;
+    const loaded = this.list.rows;
+    this.#searched = this.filter;
+    this.#found.clear(this.filter === "" ? [] : loaded);
+    // While loading, the reload in progress starts the search.
+    if (this.status === "failed") void this.reload();
+    else if (this.status === "ready" && this.filter !== "") this.load(this.#found.reload());
   }
 
   /** Reloads all loaded pages. */
   async reload(): Promise<void> {
-    this.#generation += 1;
-    const generation = this.#generation;
     if (this.rows.length === 0) this.status = "loading";
     try {
-      const rows: KeyRow[] = [];
-      let more = true;
-      let late = 0;
-      while (more && rows.length < Math.max(PAGE, this.rows.length)) {
-        const page = await this.#lab.call("keys.list", {
-          prefix: this.prefix,
-          after: rows.at(-1)?.key ?? "",
-          limit: PAGE,
-          revision: this.asOf,
-        });
-        if (generation !== this.#generation) return;
-        for (const key of page.keys) rows.push({ ...key, name: printableKey(key.key) });
-        more = page.more;
-        late = page.late ?? 0;
-        this.count = page.count;
-        this.revision = Math.max(this.revision, page.revision);
-      }
-      this.rows = rows;
-      this.more = more;
-      this.late = late;
+      if (!(await this.#all.reload())) return;
       this.status = "ready";
       this.changes += 1;
+      if (this.#searched !== "") await this.#found.reload();
     } catch (error) {
-      if (generation === this.#generation) this.#fail(error);
+      this.#fail(error);
     }
   }
 
-  /** Loads the next page, when the user scrolls near the end or a filter has not searched all keys. */
-  async loadMore(): Promise<void> {
-    if (this.#paging || !this.more || this.status !== "ready" || this.rows.length >= ROWS_MAX) return;
-    this.#paging = true;
+  /** Runs a request of the table, such as for its next page, and reports a failure. */
+  load(request: Promise<unknown>): void {
+    request.catch((error: unknown) => this.#fail(error));
+  }
+
+  #clear(): void {
+    this.#all.clear();
+    this.#found.clear();
+    this.status = "loading";
+  }
+
+  #rowsContaining(text: () => string): KeyRows<KeyRow> {
+    return new KeyRows<KeyRow>(PAGE, {
+      includes: (key) =>
+        atob(key).startsWith(atob(this.prefix)) && printableKey(key).toLowerCase().includes(text().toLowerCase()),
+      page: (after) => this.#page(after, text()),
+      row: async (key) => {
+        const { found } = await this.#lab.call("keys.get", { key, revision: 0 });
+        if (found === null) return null;
+        const { value: _, ...summary } = found;
+        return rowOf(summary);
+      },
+    });
+  }
+
+  async #page(after: string, containing: string): Promise<RowPage<KeyRow>> {
     const { prefix, asOf } = this;
-    const isWanted = (): boolean => prefix === this.prefix && asOf === this.asOf && this.more && this.rows.length > 0;
-    try {
-      while (isWanted()) {
-        const after = this.rows.at(-1)!.key;
-        const page = await this.#lab.call("keys.list", { prefix, after, limit: PAGE, revision: asOf });
-        // A reload in the meantime may have changed the last key.
-        if (!isWanted() || this.rows.at(-1)!.key !== after) continue;
-        this.rows = [...this.rows, ...page.keys.map((key) => ({ ...key, name: printableKey(key.key) }))];
-        this.more = page.more;
-        this.count = page.count;
-        return;
-      }
-    } catch (error) {
-      if (isWanted()) this.#fail(error);
-    } finally {
-      this.#paging = false;
+    const page = await this.#lab.call("keys.list", { prefix, after, limit: PAGE, revision: asOf, containing });
+    if (prefix === this.prefix && asOf === this.asOf) {
+      this.count = page.count;
+      this.late = page.late ?? 0;
+      this.revision = Math.max(this.revision, page.revision);
     }
+    const wanted = containing.toLowerCase();
+    return {
+      rows: page.keys.map(rowOf).filter((row) => row.name.toLowerCase().includes(wanted)),
+      more: page.more,
+      searched: page.searched ?? { keys: page.keys.length, last: page.keys.at(-1)?.key ?? "" },
+    };
   }
 
   #fail(error: unknown): void {
-    this.status = "failed";
     const { code } = error as { readonly code?: unknown };
     this.needsUser = code === "user-needed";
     this.unrecorded = code === "gone";
     // Do not keep showing keys that are no longer readable or that belong to another time.
-    if (this.needsUser || this.unrecorded) this.rows = [];
+    if (this.needsUser || this.unrecorded) this.#clear();
+    this.status = "failed";
     this.failure = error instanceof Error ? error.message : String(error);
   }
 
   async #takeChanges(): Promise<void> {
-    const changed = this.#changed;
-    this.#changed = new Set();
-    if (changed === "many" || this.status !== "ready" || this.rows.length <= PAGE) {
-      await this.reload();
-      return;
-    }
-    const generation = this.#generation;
+    const changed = this.#changed.take();
+    if (changed === "many" || this.status !== "ready") return this.reload();
     try {
-      for (const key of changed) {
-        if (!this.#covers(key)) continue;
-        const { found } = await this.#lab.call("keys.get", { key, revision: 0 });
-        if (generation !== this.#generation) return;
-        this.#place(key, found === null ? null : { ...found, name: printableKey(key) });
-      }
-      // The count includes keys after the last loaded row.
-      const { count } = await this.#lab.call("keys.list", {
-        prefix: this.prefix,
-        after: "",
-        limit: 1,
-        revision: 0,
-        namesOnly: true,
-      });
-      if (generation !== this.#generation) return;
-      this.count = count;
+      if (this.rows.length <= PAGE) await this.#all.reload();
+      else await Promise.all([this.#all.update(changed), this.#recount()]);
       this.changes += 1;
+      if (this.#searched !== "") await this.#found.update(changed);
     } catch (error) {
-      if (generation === this.#generation) this.#fail(error);
+      this.#fail(error);
     }
   }
 
-  /** Whether a key is in the loaded range: under the prefix and not after the last row. */
-  #covers(key: string): boolean {
-    const prefix = bytesOf(this.prefix);
-    const bytes = bytesOf(key);
-    if (bytes.length < prefix.length || compareBytes(bytes.subarray(0, prefix.length), prefix) !== 0) return false;
-    const last = this.rows.at(-1);
-    return !this.more || (last !== undefined && compareKeys(key, last.key) <= 0);
-  }
-
-  #place(key: string, row: KeyRow | null): void {
-    let low = 0;
-    let high = this.rows.length;
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (compareKeys(this.rows[middle]?.key ?? "", key) < 0) low = middle + 1;
-      else high = middle;
-    }
-    const there = this.rows[low]?.key === key;
-    if (row === null && !there) return;
-    const rows = [...this.rows];
-    if (row === null) rows.splice(low, 1);
-    else rows.splice(low, there ? 1 : 0, row);
-    this.rows = rows;
+  /** The count includes keys after the last loaded row. */
+  async #recount(): Promise<void> {
+    const { prefix } = this;
+    const { count } = await this.#lab.call("keys.list", { prefix, after: "", limit: 1, revision: 0, namesOnly: true });
+    if (prefix === this.prefix && this.asOf === 0) this.count = count;
   }
 }

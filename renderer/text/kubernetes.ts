@@ -34,6 +34,7 @@ export const kubernetesText = {
   },
   tabsLabel: "Sections",
   loading: "Loading /registry...",
+  searching: "Searching...",
   failed: "Could not read the objects.",
   failedHint: "Objects are stored in etcd and cannot be read while no member is serving.",
   again: "Try again",
@@ -48,7 +49,6 @@ export const kubernetesText = {
   tree: "Resources under /registry",
   count: (n: number) => plural(n, "object"),
   revision: (n: number) => `at revision ${count(n)}`,
-  partly: (n: number) => `only the first ${count(n)} keys counted`,
   others: (n: number) => `${plural(n, "other key")} (not ${n === 1 ? "an object" : "objects"})`,
   allNamespaces: "all namespaces",
   openResource: "Show namespaces",
@@ -68,7 +68,6 @@ export const kubernetesText = {
   },
   versionTitle: (revision: number) => `resourceVersion ${revision} is the key's mod_revision in etcd`,
   deleting: "terminating",
-  more: (n: number) => `${count(n)} more below`,
   filter: "Filter by name",
   nothing: (what: string) => `No names contain "${what}"`,
 

@@ -96,6 +96,21 @@ describe.skipIf(chromiumPath === undefined)(
       await clean("difference");
     });
 
+    test("a changed Kubernetes object is compared as YAML", async () => {
+      await open({ differences: 3 });
+      const execute = lab.execute.bind(lab);
+      const yaml = { from: "spec:\n  replicas: 1", to: "spec:\n  replicas: 4" };
+      const values = { from: btoa("k8s\0\x01"), to: btoa("k8s\0\x04"), yaml };
+      lab.execute = (name, args) => (name === "snapshots.values" ? Promise.resolve(values) : execute(name, args));
+      await page.getByTestId("view-snapshots").click();
+      await options("snapshot-list").filter({ hasText: "/root/snapshot.db" }).click();
+      await page.getByTestId("snapshot-compare").click();
+      await options("diff-list").filter({ hasText: "changed" }).click();
+      await expect
+        .poll(() => page.getByTestId("diff-values").getByRole("paragraph").allTextContents())
+        .toEqual([" spec:", "−  replicas: 1", "+  replicas: 4"]);
+    });
+
     test("a snapshot is saved with a dialog; restoring puts the command into the terminal and does not send it", async () => {
       await open();
       await page.getByTestId("view-snapshots").click();

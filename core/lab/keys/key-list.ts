@@ -4,10 +4,13 @@ import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import type { Commands, KeySummary } from "../../contract/protocol.ts";
-import { rangeAt, rangePages } from "./range-pages.ts";
+import { type FoundKeys, searchKeys, withValues } from "./key-search.ts";
+import { justAfter, rangeAt } from "./range-pages.ts";
 
 /** Limit on the values that are read only for their sizes: a few pages of large ones. */
 const BYTES_MAX = 4 * 1024 * 1024;
+/** Limit on the separate ranges that are read for sizes: the first screen of a search's scattered matches. */
+const RUNS_MAX = 40;
 const ZERO = Buffer.from([0]);
 
 /** @param key base64 */
@@ -24,47 +27,67 @@ export function summary(kv: KeyValue): KeySummary {
   };
 }
 
-const behind = (key: string): Buffer => Buffer.concat([Buffer.from(key, "base64"), ZERO]);
+/** The UI shows other keys with escapes, or folds their case by Unicode rules, so it has to match them itself. */
+const PLAIN = /^[ -~]*$/;
 
-async function withSizes(client: Client, keys: readonly KeySummary[], revision: number): Promise<KeySummary[]> {
-  const unknown = keys.filter((one) => one.valueBytes < 0);
-  const read = new Map<string, KeySummary>();
-  if (unknown.length > 0) {
-    const span = { start: Buffer.from(unknown[0]!.key, "base64"), end: behind(unknown.at(-1)!.key) };
-    for await (const { answer, keysOnly } of rangePages(client, { ...span, revision, bytesMax: BYTES_MAX })) {
-      if (keysOnly) break;
-      for (const one of answer.kvs.map(summary)) read.set(one.key, one);
+function mayContain(text: string): (key: Buffer) => boolean {
+  const wanted = text.toLowerCase();
+  return (key) => {
+    const name = key.toString("latin1");
+    return name.toLowerCase().includes(wanted) || !PLAIN.test(name);
+  };
+}
+
+/** Value sizes by key (base64), for as many of the keys with an unknown size as the limits allow. */
+async function readSizes(
+  client: Client,
+  runs: FoundKeys["runs"],
+  revision: number,
+  isUnknown: (kv: KeyValue) => boolean,
+): Promise<ReadonlyMap<string, number>> {
+  const wanted = runs.map((run) => run.filter(isUnknown)).filter((run) => run.length > 0);
+  const sizes = new Map<string, number>();
+  let bytes = 0;
+  for await (const kvs of withValues(client, wanted.slice(0, RUNS_MAX), revision)) {
+    for (const { key, value } of kvs) {
+      sizes.set(key.toString("base64"), value.length);
+      bytes += value.length;
     }
+    if (bytes >= BYTES_MAX) break;
   }
-  return keys.map((one) => read.get(one.key) ?? one);
+  return sizes;
 }
 
 /** @throws StatusError */
 export async function listKeys(
   client: Client,
-  args: Commands["keys.list"]["args"],
+  { prefix, after, limit, revision, namesOnly, containing = "" }: Commands["keys.list"]["args"],
   knownSize?: KnownSize,
 ): Promise<Commands["keys.list"]["reply"]> {
-  const prefix = Buffer.from(args.prefix, "base64");
-  const all = { key: prefix.length === 0 ? ZERO : prefix, rangeEnd: prefixEnd(prefix) };
-  const page = await rangeAt(client, {
-    ...all,
-    ...(args.after !== "" && { key: behind(args.after) }),
-    limit: args.limit,
-    revision: args.revision,
-    keysOnly: true,
+  const first = prefix === "" ? ZERO : Buffer.from(prefix, "base64");
+  const end = prefixEnd(Buffer.from(prefix, "base64"));
+  const found = await searchKeys(client, {
+    start: after === "" ? first : justAfter(Buffer.from(after, "base64")),
+    end,
+    revision,
+    limit,
+    ...(containing === "" ? { matches: () => true, examinedMax: limit } : { matches: mayContain(containing) }),
   });
-  const now = page.header?.revision ?? 0;
-  const revision = args.revision === 0 ? now : args.revision;
+  const at = revision === 0 ? found.revision : revision;
   // for a later page, the store counts only the keys after the cursor
-  const { count } = args.after === "" ? page : await rangeAt(client, { ...all, revision, countOnly: true });
-  const keys = page.kvs
-    .map(summary)
-    .map((one) => ({ ...one, valueBytes: knownSize?.(one.key, one.modRevision) ?? -1 }));
+  const { count } =
+    after === "" ? found : await rangeAt(client, { key: first, rangeEnd: end, revision: at, countOnly: true });
+  const known = (kv: KeyValue): number | undefined => knownSize?.(kv.key.toString("base64"), kv.modRevision);
+  const sizes =
+    namesOnly === true ? undefined : await readSizes(client, found.runs, at, (kv) => known(kv) === undefined);
   return {
-    keys: args.namesOnly === true ? keys : await withSizes(client, keys, revision),
-    more: page.more,
+    keys: found.runs.flat().map((kv) => {
+      const one = summary(kv);
+      return { ...one, valueBytes: known(kv) ?? sizes?.get(one.key) ?? -1 };
+    }),
+    more: found.more,
     count,
-    revision: now,
+    revision: found.revision,
+    ...(containing !== "" && { searched: found.searched }),
   };
 }

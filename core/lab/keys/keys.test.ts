@@ -9,7 +9,8 @@ import { Objects } from "../registry/objects.ts";
 import { liveKeys } from "../snapshots/key-state.ts";
 import { keyHistory } from "./key-history.ts";
 import { listKeys } from "./key-list.ts";
-import { rangeAt } from "./range-pages.ts";
+import { searchKeys } from "./key-search.ts";
+import { justAfter, rangeAt } from "./range-pages.ts";
 
 let server: MemoryServer;
 let service: ClientService;
@@ -68,6 +69,49 @@ describe("long values behind short ones", () => {
     expect(keys.slice(-2).map((one) => one.valueBytes)).toEqual([7, LONG]);
     expect((await listKeys(client, { ...ALL, namesOnly: true })).keys).toHaveLength(300);
     expect(answers).toEqual([0, LONG, 0]);
+  });
+});
+
+describe("a search", () => {
+  beforeEach(async () => {
+    for (const key of ["a/1", "a/2", "a/3-Web", "a/4-web", "a/5", "a/6", "a/7-web", "b/web"]) await put(key, key);
+  });
+
+  it("examines a bounded number of keys per call, reads no value, and continues to the end", async () => {
+    const search = { end: Buffer.from("b"), revision: 0, limit: 10, examinedMax: 2 };
+    const matches = (key: Buffer): boolean => key.includes("7");
+    const calls: [string[], number, boolean][] = [];
+    for (let start: Buffer = Buffer.from("a"); calls.at(-1)?.[2] !== false;) {
+      const { runs, searched, more } = await searchKeys(client, { ...search, start, matches });
+      calls.push([runs.flat().map(({ key }) => key.toString()), searched.keys, more]);
+      start = justAfter(Buffer.from(searched.last, "base64"));
+    }
+    expect(calls).toEqual([
+      [[], 2, true],
+      [[], 2, true],
+      [[], 2, true],
+      [["a/7-web"], 1, false],
+    ]);
+    expect(answers).toEqual([0, 0, 0, 0]);
+  });
+
+  it("lists the matches under a prefix in pages, ignoring case, and reads only their sizes", async () => {
+    const args = { ...ALL, prefix: btoa("a/"), limit: 2, containing: "WEB" };
+    const first = await listKeys(client, args);
+    expect(first.keys.map(({ key, valueBytes }) => [atob(key), valueBytes])).toEqual([
+      ["a/3-Web", 7],
+      ["a/4-web", 7],
+    ]);
+    expect(first).toMatchObject({ more: true, count: 7, searched: { keys: 4, last: btoa("a/4-web") } });
+    const second = await listKeys(client, { ...args, after: first.searched!.last });
+    expect(second).toMatchObject({ keys: [{ key: btoa("a/7-web") }], more: false, count: 7, searched: { keys: 3 } });
+    expect(answers.reduce((sum, bytes) => sum + bytes)).toBe(21);
+  });
+
+  it("leaves keys that are shown with escapes for the UI to match", async () => {
+    await put("a/\x01", "");
+    const { keys } = await listKeys(client, { ...ALL, containing: String.raw`\x01` });
+    expect(keys.map(({ key }) => atob(key))).toEqual(["a/\x01"]);
   });
 });
 

@@ -10,7 +10,8 @@ const CALL_MS = 5000;
 /** Rows with values: in the first page, and in any page at most. */
 const FIRST_ROWS = 8;
 const VALUE_ROWS_MAX = 48;
-const KEY_ROWS_MAX = 1000;
+/** Rows without values. */
+export const KEY_ROWS_MAX = 1000;
 /** Target size of a page. */
 const PAGE_BYTES = 1024 * 1024;
 
@@ -28,6 +29,9 @@ export interface Page {
   readonly answer: RangeResponse;
   readonly keysOnly: boolean;
 }
+
+/** The first possible key after this one. */
+export const justAfter = (key: Buffer): Buffer => Buffer.concat([key, Buffer.from([0])]);
 
 /**
  * Tries a serializable read first: every member that has reached the revision has the same data. Only a member that
@@ -75,6 +79,6 @@ export async function* rangePages(
     wanted = Math.min(VALUE_ROWS_MAX, Math.ceil((answer.kvs.length * PAGE_BYTES) / Math.max(1, pageBytes)));
     bytes += pageBytes;
     rows += answer.kvs.length;
-    key = Buffer.concat([last.key, Buffer.from([0])]);
+    key = justAfter(last.key);
   }
 }

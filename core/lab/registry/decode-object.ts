@@ -1,8 +1,9 @@
 /**
  * Decodes a /registry value into its object. An unreadable value gets a reason: encrypted, of an unknown kind, or
- * corrupt.
+ * corrupt. Imported on first use, because the type tables are large.
  */
-import type * as Schema from "../../kubernetes/schema/index.ts";
+import type { OwnerReference } from "../../kubernetes/schema/index.ts";
+import { type DecodedValue, decodeUpstream, upstreamResources } from "../../kubernetes/upstream/index.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import {
@@ -12,7 +13,8 @@ import {
   type StoredForm,
   VALUE_BYTES_MAX,
 } from "../../contract/kubernetes.ts";
-import type { KeyLayout } from "./key-layout.ts";
+import { KeyLayout } from "./key-layout.ts";
+import { objectText } from "./object-text.ts";
 
 const ENCRYPTED = "k8s:enc:";
 const PROTOBUF = "k8s\0";
@@ -35,26 +37,30 @@ function formOf(value: Buffer): StoredForm {
 
 interface Read {
   readonly summary: ObjectSummary;
-  readonly object: Schema.KubeObject | undefined;
+  readonly decoded: DecodedValue | undefined;
 }
 
+/** @param root such as /registry */
+export const layoutOf = (root: string): KeyLayout => new KeyLayout(root, upstreamResources());
+
 /** Never throws: a problem is reported in the summary. */
-export function readObject(kv: KeyValue, places: KeyLayout, decode: (typeof Schema)["decodeStored"]): Read {
+export function readObject(kv: KeyValue, places: KeyLayout): Read {
   const key = kv.key.toString("utf8");
   const place = places.of(key) ?? { resource: "", namespace: "", name: key };
   const sealed = sealOf(kv.value);
-  let object: Schema.KubeObject | undefined;
+  let decoded: DecodedValue | undefined;
   let problem = "";
   if (sealed === undefined) {
     try {
-      object = decode(kv.value);
+      decoded = decodeUpstream(kv.value);
     } catch (error) {
       problem = error instanceof Error ? error.message : String(error);
     }
   }
+  const object = decoded?.object;
   const { creationTimestamp, deletionTimestamp } = object?.metadata ?? {};
   return {
-    object,
+    decoded,
     summary: {
       key: kv.key.toString("base64"),
       ...place,
@@ -75,32 +81,20 @@ export function readObject(kv: KeyValue, places: KeyLayout, decode: (typeof Sche
   };
 }
 
-export function detailOf(
-  { summary, object }: Read,
-  value: Buffer,
-  schema: Pick<typeof Schema, "RESOURCES" | "unknownFields" | "yamlText">,
-): ObjectDetail {
+export function detailOf({ summary, decoded }: Read, value: Buffer): ObjectDetail {
   const bytes = value.subarray(0, VALUE_BYTES_MAX).toString("base64");
-  if (object === undefined) return { ...summary, yaml: "", managed: "", value: bytes, owners: [] };
-  const { managedFields, ...metadata } = object.metadata;
-  const unknown = schema
-    .unknownFields(value)
-    .map((field) => `# not shown, because the lab's schema lacks it: protobuf field ${field}\n`);
+  if (decoded === undefined) return { ...summary, yaml: "", managed: "", value: bytes, owners: [] };
+  const { ownerReferences, namespace = "" } = decoded.object.metadata;
   return {
     ...summary,
-    yaml: unknown.join("") + schema.yamlText({ ...object, metadata }),
-    managed: managedFields === undefined ? "" : schema.yamlText(managedFields),
+    ...objectText(decoded),
     value: bytes,
-    owners: (metadata.ownerReferences ?? []).map((owner) => ownerName(owner, metadata.namespace ?? "", schema)),
+    owners: (ownerReferences ?? []).map((owner) => ownerName(owner, namespace)),
   };
 }
 
-function ownerName(
-  { apiVersion, kind, name }: Schema.OwnerReference,
-  namespace: string,
-  { RESOURCES }: Pick<typeof Schema, "RESOURCES">,
-): ObjectName {
+function ownerName({ apiVersion, kind, name }: OwnerReference, namespace: string): ObjectName {
   const group = apiVersion.includes("/") ? apiVersion.split("/")[0]! : "";
-  const type = RESOURCES.find((one) => one.group === group && one.kind === kind);
+  const type = upstreamResources().find((one) => one.group === group && one.kind === kind);
   return { group, resource: type?.plural ?? kind, namespace: type?.namespaced === false ? "" : namespace, name };
 }

@@ -1,10 +1,8 @@
-/**
- * Splits a key under /registry into resource, namespace and name. The storage prefixes are in core/kubernetes/schema.
- */
+/** Splits a key under /registry into resource, namespace and name. */
 import type { RegistryLocation } from "../../contract/kubernetes.ts";
-import type { RESOURCES } from "../../kubernetes/schema/index.ts";
+import type { UpstreamResource } from "../../kubernetes/upstream/index.ts";
 
-type Known = Pick<(typeof RESOURCES)[number], "kind" | "namespaced" | "storagePrefix">;
+type Known = Pick<UpstreamResource, "kind" | "namespaced" | "storagePrefix">;
 
 export class KeyLayout {
   private readonly byPrefix: ReadonlyMap<string, Known>;
@@ -26,6 +24,11 @@ export class KeyLayout {
   /** "" for custom resources, which have their kind in each object */
   kindOf(resource: string): string {
     return this.byPrefix.get(resource)?.kind ?? "";
+  }
+
+  /** false for custom resources too */
+  isNamespaced(resource: string): boolean {
+    return this.byPrefix.get(resource)?.namespaced === true;
   }
 
   /** undefined if the key is not under the root, or is not an object */

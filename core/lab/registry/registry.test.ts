@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { encodeStored, decodeStored, RESOURCES, unknownFields, yamlText } from "../../kubernetes/schema/index.ts";
+import { encodeStored } from "../../kubernetes/schema/index.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import type { EtcdOperation, RequestFact, StreamFact } from "../../base/probe/apiserver-channel.ts";
 import { commandsOf } from "../../contract/kube-commands.ts";
@@ -7,14 +7,13 @@ import type { KubeRequest } from "../../contract/kubernetes.ts";
 import { checkArgs } from "../../contract/check.ts";
 import { RaftRequestTraces } from "../observation/request-traces.ts";
 import { Apiservers } from "./apiservers.ts";
-import { detailOf, readObject } from "./decode-object.ts";
+import { detailOf, layoutOf, readObject } from "./decode-object.ts";
 import { follow } from "./follow.ts";
-import { KeyLayout } from "./key-layout.ts";
 
-const places = new KeyLayout("/registry", RESOURCES);
+const places = layoutOf("/registry");
 const kvOf = (key: string, value: Buffer, modRevision = 7): KeyValue =>
   KeyValue.create({ key: Buffer.from(key), value, createRevision: 3, modRevision, version: 2 });
-const read = (key: string, value: Buffer) => readObject(kvOf(key, value), places, decodeStored);
+const read = (key: string, value: Buffer) => readObject(kvOf(key, value), places);
 
 const write = (key: string, asked: number, revision: number, op: "put" | "delete" = "put"): EtcdOperation => ({
   op,
@@ -118,7 +117,7 @@ describe("values of /registry", () => {
       form: "protobuf",
       problem: "",
     });
-    const detail = detailOf(one, value, { RESOURCES, unknownFields, yamlText });
+    const detail = detailOf(one, value);
     expect(detail.yaml).toContain('x: "1"');
     expect(detail.yaml).not.toContain("managedFields");
     expect(detail.managed).toContain("manager: kubectl");
@@ -128,14 +127,8 @@ describe("values of /registry", () => {
     const value = Buffer.from(
       '{"apiVersion":"a.example.com/v1","kind":"A","metadata":{"name":"a"},"spec":{"bytes":9007199254740993,"on":"yes"}}',
     );
-    const read = readObject(
-      KeyValue.create({ key: Buffer.from("/registry/a.example.com/as/a"), value }),
-      places,
-      decodeStored,
-    );
-    expect(detailOf(read, value, { RESOURCES, unknownFields, yamlText }).yaml).toContain(
-      '  bytes: 9007199254740993\n  "on": "yes"\n',
-    );
+    const read = readObject(KeyValue.create({ key: Buffer.from("/registry/a.example.com/as/a"), value }), places);
+    expect(detailOf(read, value).yaml).toContain('  bytes: 9007199254740993\n  "on": "yes"\n');
   });
 
   it("are JSON where a CustomResourceDefinition made the kind", () => {

@@ -188,10 +188,10 @@ export class Snapshots {
     const name = Buffer.from(key, "base64").toString("latin1");
     const row = comparison.rows.find((one) => one.key === name);
     if (row === undefined) throw new CommandError("failed", "this key does not differ");
-    return {
-      from: await this.valueOf(diff.from, name, row.from, diff.fromRevision),
-      to: await this.valueOf(diff.to, name, row.to, diff.toRevision),
-    };
+    const from = await this.valueOf(diff.from, name, row.from, diff.fromRevision);
+    const to = await this.valueOf(diff.to, name, row.to, diff.toRevision);
+    const yaml = (await import("../registry/object-text.ts")).comparableYaml(from, to);
+    return { from: sideValue(from), to: sideValue(to), ...(yaml !== undefined && { yaml }) };
   }
 
   async close(): Promise<void> {
@@ -281,16 +281,18 @@ export class Snapshots {
     }
   }
 
-  private async valueOf(side: SnapshotSide, key: string, at: KeyAt | undefined, revision: number): Promise<SideValue> {
-    if (at === undefined) return null;
-    if (side.host !== "") {
-      const value = await fileValue(this.real(side), at);
-      return value === undefined ? null : value.subarray(0, VALUE_BYTES_MAX).toString("base64");
-    }
+  private async valueOf(
+    side: SnapshotSide,
+    key: string,
+    at: KeyAt | undefined,
+    revision: number,
+  ): Promise<Buffer | undefined> {
+    if (at === undefined) return undefined;
+    if (side.host !== "") return fileValue(this.real(side), at);
     const name = Buffer.from(key, "latin1");
     try {
       const response = await this.options.client().range({ key: name, revision }, { timeoutMs: CALL_MS });
-      return response.kvs[0]?.value.subarray(0, VALUE_BYTES_MAX).toString("base64") ?? null;
+      return response.kvs[0]?.value;
     } catch (error) {
       throw unanswered(error);
     }
@@ -345,6 +347,10 @@ function viewOf({ host, file, path, ofMember, reading }: Known): SnapshotView {
     report: read?.report ?? null,
     damage: read?.damage ?? null,
   };
+}
+
+function sideValue(value: Buffer | undefined): SideValue {
+  return value?.subarray(0, VALUE_BYTES_MAX).toString("base64") ?? null;
 }
 
 function shownPath(host: SimulatedHost, real: string): string {

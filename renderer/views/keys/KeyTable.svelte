@@ -1,10 +1,10 @@
 <!-- The keys in order, one per row. The next page is loaded before the user reaches it. -->
 <script lang="ts">
-  import { untrack } from "svelte";
   import { userAction } from "../../actions/index.ts";
   import { printableKey } from "../../derive/bytes.ts";
   import { count, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
+  import ListProgress from "../../parts/ListProgress.svelte";
   import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { keys, lab, screen } from "../../state/app.ts";
@@ -15,12 +15,7 @@
   /** The prefix that all rows share. It is truncated first if a key does not fit. */
   const common = $derived(keys.prefix === "" ? "" : printableKey(keys.prefix));
   const selected = $derived(screen.selection?.kind === "key" ? screen.selection.key : null);
-
-  // The filter searches only loaded rows, so the remaining pages are loaded while a filter is set.
-  $effect(() => {
-    void keys.rows;
-    if (keys.filter !== "" && keys.more && keys.status === "ready") untrack(() => void keys.loadMore());
-  });
+  const list = $derived(keys.list);
 </script>
 
 <div class="table">
@@ -50,37 +45,43 @@
     <Empty title={t.unrecorded} hint={t.unrecordedHint} />
   {:else if keys.status === "loading" || (keys.status === "idle" && lab.connected)}
     <Loading title={t.loading} />
-  {:else if keys.shown.length === 0 && keys.filter !== "" && !keys.more}
+  {:else if list.isEmpty && keys.status === "ready" && keys.filter !== ""}
     <Empty title={t.nothing(keys.filter)} />
-  {:else if keys.shown.length === 0 && keys.status === "ready"}
+  {:else if list.isEmpty && keys.status === "ready"}
     <Empty title={t.empty} hint={t.emptyHint} command={t.emptyCommand} />
   {:else}
-    <VirtualList
-      items={keys.shown}
-      keyOf={(row) => row.key}
-      label={t.table}
-      {selected}
-      testid="key-list"
-      onchoose={(row) => (screen.selection = { kind: "key", key: row.key })}
-      onnearend={() => void keys.loadMore()}
-    >
-      {#snippet row(item)}
-        <span class="key mono" title={item.name}>
-          {#if common !== "" && item.name.startsWith(common)}<span class="common cut">{common}</span><span class="cut">
-              {item.name.slice(common.length)}
-            </span>{:else}<span class="cut">{item.name}</span>{/if}
-        </span>
-        <span class="n muted">{item.valueBytes < 0 ? t.sizeUnread : size(item.valueBytes)}</span>
-        <span class="n version muted">{count(item.version)}</span>
-        <span class="n revision muted">{count(item.modRevision)}</span>
-        <span class="lease mono faint cut" title={item.lease}>
-          {item.lease === "0" || item.lease === "" ? "" : item.lease.slice(-4)}
-        </span>
-      {/snippet}
-    </VirtualList>
-    {#if keys.more && keys.filter === ""}<p class="micro faint more">
-        {t.moreBelow(Math.max(0, keys.count - keys.rows.length))}
-      </p>{/if}
+    {#if list.rows.length === 0 && keys.status === "ready"}
+      <Loading title={keys.filter === "" ? t.loading : t.searching} />
+    {:else}
+      <VirtualList
+        items={list.rows}
+        keyOf={(row) => row.key}
+        label={t.table}
+        {selected}
+        testid="key-list"
+        onchoose={(row) => (screen.selection = { kind: "key", key: row.key })}
+        onnearend={() => keys.status === "ready" && keys.load(list.loadMore())}
+      >
+        {#snippet row(item)}
+          <span class="key mono" title={item.name}>
+            {#if common !== "" && item.name.startsWith(common)}<span class="common cut">{common}</span><span
+                class="cut"
+              >
+                {item.name.slice(common.length)}
+              </span>{:else}<span class="cut">{item.name}</span>{/if}
+          </span>
+          <span class="n muted">{item.valueBytes < 0 ? t.sizeUnread : size(item.valueBytes)}</span>
+          <span class="n version muted">{count(item.version)}</span>
+          <span class="n revision muted">{count(item.modRevision)}</span>
+          <span class="lease mono faint cut" title={item.lease}>
+            {item.lease === "0" || item.lease === "" ? "" : item.lease.slice(-4)}
+          </span>
+        {/snippet}
+      </VirtualList>
+    {/if}
+    {#if keys.status === "ready"}
+      <ListProgress {list} total={keys.count} filtered={keys.filter !== ""} onload={(request) => keys.load(request)} />
+    {/if}
   {/if}
 </div>
 
@@ -150,10 +151,5 @@
       flex-basis: 72px;
       padding-right: var(--s3);
     }
-  }
-  .more {
-    padding: var(--s1) var(--s4);
-    border-top: 1px solid var(--line);
-    flex: none;
   }
 </style>

@@ -36,7 +36,10 @@
     if (lab.online || keys.then > 0) untrack(() => levels.now());
   });
 
-  const filtering = $derived(keys.filter !== "");
+  $effect(() => {
+    void keys.filter;
+    untrack(() => keys.search());
+  });
 </script>
 
 <section class="view" aria-label={text.views.keys} data-testid="keys">
@@ -50,7 +53,6 @@
         {t.toNow}
       </button>{/if}
     <span class="grow"></span>
-    {#if filtering && keys.more}<span class="count">{t.searched(keys.rows.length, keys.count)}</span>{/if}
     <input
       class="field"
       type="search"

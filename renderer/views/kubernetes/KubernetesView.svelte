@@ -20,9 +20,12 @@
     ["certificates", t.tabs.certificates],
   ];
   const host = $derived(lab.members[0]?.host ?? "");
-  /** There is no API server, and there are no stored objects. */
+  /** There is no API server, and there are no stored objects. A failed read proves that only if there is no etcd. */
   const nothing = $derived(
-    kubernetes.traced && kubernetes.servers.length === 0 && kubernetes.total === 0 && kubernetes.status !== "loading",
+    kubernetes.traced &&
+      kubernetes.servers.length === 0 &&
+      kubernetes.total === 0 &&
+      (kubernetes.status === "ready" || (kubernetes.status === "failed" && lab.bare)),
   );
 
   $effect(() => {
@@ -37,7 +40,7 @@
     <h1>{t.title}</h1>
     {#if kubernetes.status === "ready" && kubernetes.total > 0}<span class="count cut">
         {t.count(kubernetes.total)}
-        {t.revision(kubernetes.revision)}{kubernetes.whole ? "" : `, ${t.partly(kubernetes.total)}`}
+        {t.revision(kubernetes.revision)}
       </span>{/if}
     <span class="grow"></span>
     {#if !nothing}<Segments

@@ -3,6 +3,7 @@
   import { printableKey } from "../../derive/bytes.ts";
   import { count, size } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
+  import ListProgress from "../../parts/ListProgress.svelte";
   import Loading from "../../parts/Loading.svelte";
   import VirtualList from "../../parts/VirtualList.svelte";
   import { lab, screen } from "../../state/app.ts";
@@ -13,7 +14,8 @@
   import { kubernetes } from "./store.svelte.ts";
   import Term from "../../glossary/Term.svelte";
 
-  const namespaced = $derived(kubernetes.namespace === "" && kubernetes.rows.some((row) => row.namespace !== ""));
+  const { list } = kubernetes;
+  const namespaced = $derived(kubernetes.namespace === "" && list.rows.some((row) => row.namespace !== ""));
   /** The key prefix does not always match the kind: Nodes are stored under "minions". */
   const kind = $derived(kubernetes.resources.find((one) => one.resource === kubernetes.resource)?.kind ?? "");
 </script>
@@ -32,7 +34,7 @@
         type="search"
         aria-label={t.filter}
         placeholder={t.filter}
-        bind:value={kubernetes.filter}
+        bind:value={() => kubernetes.filter, (filter) => kubernetes.search(filter)}
         data-testid="objects-filter"
       />
     </div>
@@ -43,11 +45,11 @@
         <button class="btn" disabled={!lab.connected} onclick={() => void kubernetes.reload()}>{t.again}</button>
       </div>
     {/if}
-    {#if kubernetes.status === "loading" || kubernetes.rowStatus === "loading"}
+    {#if kubernetes.status === "loading"}
       <Loading title={t.loading} />
     {:else if kubernetes.resource === ""}
       {#if kubernetes.status !== "failed"}<Empty title={t.chooseResource} hint={t.chooseResourceHint} />{/if}
-    {:else if kubernetes.shown.length === 0}
+    {:else if list.isEmpty && kubernetes.status === "ready"}
       <Empty
         title={kubernetes.filter === "" ? t.noObjects : t.nothing(kubernetes.filter)}
         hint={kubernetes.filter === "" ? t.noObjectsHint : ""}
@@ -64,32 +66,41 @@
           {t.columns.key}
         </span>
       </div>
-      <VirtualList
-        items={kubernetes.shown}
-        keyOf={(row) => row.key}
-        label={t.table}
-        selected={kubernetes.key === "" ? null : kubernetes.key}
-        testid="object-list"
-        onchoose={(row) => (kubernetes.key = row.key)}
-        onnearend={() => void kubernetes.loadMore()}
-      >
-        {#snippet row(item)}
-          <span class="name cut" title={item.name}>
-            {item.name}{#if item.deleting}
-              <span class="badge warn">{t.deleting}</span>{:else if item.form === "encrypted"}
-              <span class="badge accent">{item.provider}</span>{:else if item.problem !== ""}
-              <span class="badge bad">{t.unreadable}</span>{/if}
-          </span>
-          {#if namespaced}<span class="ns cut muted">{item.namespace}</span>{/if}
-          <span class="age muted">{item.created === "" ? "" : age(item.created, screen.now)}</span>
-          <span class="rv" title={t.versionTitle(item.modRevision)}>{count(item.modRevision)}</span>
-          <span class="size muted">{size(item.valueBytes)}</span>
-          <span class="key mono faint cut" title={printableKey(item.key)}>{printableKey(item.key)}</span>
-        {/snippet}
-      </VirtualList>
-      {#if kubernetes.more && kubernetes.filter === ""}<p class="micro faint more">
-          {t.more(Math.max(0, kubernetes.rowCount - kubernetes.rows.length))}
-        </p>{/if}
+      {#if list.rows.length === 0 && kubernetes.status === "ready"}
+        <Loading title={kubernetes.filter === "" ? t.loading : t.searching} />
+      {:else}
+        <VirtualList
+          items={list.rows}
+          keyOf={(row) => row.key}
+          label={t.table}
+          selected={kubernetes.key === "" ? null : kubernetes.key}
+          testid="object-list"
+          onchoose={(row) => (kubernetes.key = row.key)}
+          onnearend={() => kubernetes.status === "ready" && kubernetes.load(list.loadMore())}
+        >
+          {#snippet row(item)}
+            <span class="name cut" title={item.name}>
+              {item.name}{#if item.deleting}
+                <span class="badge warn">{t.deleting}</span>{:else if item.form === "encrypted"}
+                <span class="badge accent">{item.provider}</span>{:else if item.problem !== ""}
+                <span class="badge bad">{t.unreadable}</span>{/if}
+            </span>
+            {#if namespaced}<span class="ns cut muted">{item.namespace}</span>{/if}
+            <span class="age muted">{item.created === "" ? "" : age(item.created, screen.now)}</span>
+            <span class="rv" title={t.versionTitle(item.modRevision)}>{count(item.modRevision)}</span>
+            <span class="size muted">{size(item.valueBytes)}</span>
+            <span class="key mono faint cut" title={printableKey(item.key)}>{printableKey(item.key)}</span>
+          {/snippet}
+        </VirtualList>
+      {/if}
+      {#if kubernetes.status === "ready"}
+        <ListProgress
+          {list}
+          total={kubernetes.rowCount}
+          filtered={kubernetes.filter !== ""}
+          onload={(request) => kubernetes.load(request)}
+        />
+      {/if}
     {/if}
   </div>
   {#if kubernetes.key !== ""}{#key kubernetes.key}<ObjectDetail name={kubernetes.key} />{/key}{/if}
@@ -120,6 +131,10 @@
     flex-direction: column;
     min-height: 0;
     min-width: 0;
+  }
+  /* Leave room for the progress of a search above an open object. */
+  .table > :global(.empty) {
+    padding-block: 0;
   }
   .bar {
     display: flex;
@@ -203,10 +218,5 @@
     gap: var(--s2);
     padding: var(--s2) var(--s4);
     background: var(--bad-soft);
-  }
-  .more {
-    padding: var(--s1) var(--s4);
-    border-top: 1px solid var(--line);
-    flex: none;
   }
 </style>

@@ -14,11 +14,12 @@ import type {
   ResourceCount,
 } from "../../../core/contract/kubernetes.ts";
 import { requestName } from "../../../core/contract/kubernetes.ts";
+import { printableKey } from "../../derive/bytes.ts";
 import { lab } from "../../state/app.ts";
+import { ChangedKeys, KeyRows, type RowPage } from "../../state/key-rows.svelte.ts";
 import { ThrottledReload } from "../../state/throttled-reload.ts";
 
 const PAGE = 300;
-const ROWS_MAX = 20_000;
 const REFRESH_MS = 400;
 /** The minimum interval between reloads of a trace, and how long a command may still cause new writes. */
 const FOLLOW_MS = 500;
@@ -42,16 +43,16 @@ class KubernetesStore {
   failure = $state("");
   resources = $state.raw<readonly ResourceCount[]>([]);
   others = $state(0);
-  whole = $state(true);
   revision = $state(0);
   /** The resource in the table. */
   resource = $state("");
   namespace = $state("");
   filter = $state("");
-  rows = $state.raw<readonly ObjectSummary[]>([]);
-  rowCount = $state(0);
-  more = $state(false);
-  rowStatus = $state<Status>("idle");
+  readonly list = new KeyRows<ObjectSummary>(PAGE, {
+    includes: (key) => this.#mayBeListed(key),
+    page: (after) => this.#page(after),
+    row: (key) => this.#row(key),
+  });
   /** The base64 key of the displayed object. */
   key = $state("");
   /** Incremented when keys change. */
@@ -84,20 +85,20 @@ class KubernetesStore {
     this.#answer.id !== "" && this.#answer.id === this.commandShown?.id ? this.#answer.requests : null,
   );
   readonly followedMore = $derived(this.#answer.more);
-  readonly shown = $derived.by(() => {
-    const wanted = this.filter.toLowerCase();
-    return wanted === "" ? this.rows : this.rows.filter((row) => row.name.toLowerCase().includes(wanted));
+  /** The number of objects of the resource and namespace in the table. */
+  readonly rowCount = $derived.by(() => {
+    const { count = 0, namespaces = [] } = this.resources.find((one) => one.resource === this.resource) ?? {};
+    return this.namespace === "" ? count : (namespaces.find(([name]) => name === this.namespace)?.[1] ?? 0);
   });
   readonly total = $derived(this.resources.reduce((sum, one) => sum + one.count, 0));
 
+  readonly #changed = new ChangedKeys();
   readonly #refresh = new ThrottledReload(() => {
     this.changes += 1;
-    return this.reload();
+    return this.reload(this.#changed.take());
   }, REFRESH_MS);
   #follow: ReturnType<typeof setTimeout> | undefined;
   #follows = false;
-  #generation = 0;
-  #paging = false;
 
   constructor() {
     lab.on("kubernetes", ({ apiservers, requests }) => {
@@ -112,7 +113,10 @@ class KubernetesStore {
   /** Subscribes to updates. Returns a function that unsubscribes. */
   look(): () => void {
     const stop = lab.look("kubernetes");
-    const stopHearing = lab.on("keys", () => this.#refresh.soon());
+    const stopHearing = lab.on("keys", ({ keys }) => {
+      this.#changed.add(keys);
+      this.#refresh.soon();
+    });
     void this.#readTrace();
     void this.reload();
     return () => {
@@ -135,15 +139,15 @@ class KubernetesStore {
     }
   }
 
-  /** Reloads the displayed data. */
-  async reload(): Promise<void> {
+  /** Reloads the displayed data. @param changed the keys whose rows are out of date */
+  async reload(changed: readonly string[] | "many" = "many"): Promise<void> {
     if (!lab.connected) return;
+    const isCurrent = this.status === "ready" && this.resource !== "";
     if (this.status !== "ready") this.status = "loading";
     try {
       const read = await lab.call("kubernetes.resources", { revision: 0 });
       this.resources = read.resources;
       this.others = read.others;
-      this.whole = read.whole;
       this.revision = read.revision;
       this.status = "ready";
       if (this.resource === "")
@@ -152,69 +156,65 @@ class KubernetesStore {
           read.resources.find((one) => one.resource === "namespaces")?.resource ??
           read.resources[0]?.resource ??
           "";
-      await this.#readRows();
+      if (this.resource === "") return;
+      await (isCurrent && changed !== "many" ? this.list.update(changed) : this.list.reload());
     } catch (error) {
-      this.status = "failed";
-      this.failure = words(error);
+      this.#fail(error);
     }
   }
 
   open(resource: string, namespace: string): void {
     this.resource = resource;
     this.namespace = namespace;
-    this.rows = [];
-    this.rowStatus = "loading";
-    void this.#readRows().catch((error: unknown) => {
-      this.status = "failed";
-      this.failure = words(error);
-    });
+    this.list.clear();
+    this.load(this.list.reload());
   }
 
-  async #readRows(): Promise<void> {
+  /** Lists the objects whose names contain a text. */
+  search(filter: string): void {
+    this.filter = filter;
     if (this.resource === "") return;
-    this.#generation += 1;
-    const generation = this.#generation;
-    const rows: ObjectSummary[] = [];
-    let more = true;
-    while (more && rows.length < Math.max(PAGE, this.rows.length)) {
-      const page = await this.#page(rows.at(-1)?.key ?? "");
-      if (generation !== this.#generation) return;
-      rows.push(...page.objects);
-      more = page.more && page.objects.length > 0;
-      this.rowCount = Math.max(page.count, rows.length);
-      if (rows.length === page.objects.length) this.rowCount = page.count;
-    }
-    this.rows = rows;
-    this.more = more;
-    this.rowStatus = "ready";
+    this.list.clear(this.list.rows.filter((row) => this.#isListed(row)));
+    this.load(this.list.reload());
   }
 
-  async loadMore(): Promise<void> {
-    if (this.#paging || !this.more || this.rowStatus !== "ready" || this.rows.length >= ROWS_MAX) return;
-    this.#paging = true;
-    const { rows } = this;
-    try {
-      const page = await this.#page(rows.at(-1)?.key ?? "");
-      // A reload in the meantime may have changed the last key.
-      if (this.rows.at(-1)?.key !== rows.at(-1)?.key) return;
-      this.rows = [...this.rows, ...page.objects];
-      this.more = page.more;
-    } catch (error) {
-      this.status = "failed";
-      this.failure = words(error);
-    } finally {
-      this.#paging = false;
-    }
+  /** Runs a request of the table, such as for its next page, and reports a failure. */
+  load(request: Promise<unknown>): void {
+    request.catch((error: unknown) => this.#fail(error));
   }
 
-  #page(after: string) {
-    return lab.call("kubernetes.objects", {
-      resource: this.resource,
-      namespace: this.namespace,
-      after,
-      limit: PAGE,
-      revision: 0,
-    });
+  #fail(error: unknown): void {
+    this.status = "failed";
+    this.failure = words(error);
+  }
+
+  /** Only the backend can split a key, so this rules out most keys, and `#isListed` decides. */
+  #mayBeListed(key: string): boolean {
+    const path = `/${this.resource}/${this.namespace === "" ? "" : `${this.namespace}/`}`;
+    const name = printableKey(key);
+    return name.includes(path) && name.toLowerCase().includes(this.filter.toLowerCase());
+  }
+
+  #isListed({ resource, namespace, name }: ObjectSummary): boolean {
+    return (
+      resource === this.resource &&
+      (this.namespace === "" || namespace === this.namespace) &&
+      name.toLowerCase().includes(this.filter.toLowerCase())
+    );
+  }
+
+  async #page(after: string): Promise<RowPage<ObjectSummary>> {
+    const { resource, namespace, filter } = this;
+    const args = { resource, namespace, after, limit: PAGE, revision: 0, containing: filter };
+    const { objects, more, searched } = await lab.call("kubernetes.objects", args);
+    return { rows: objects, more, searched };
+  }
+
+  async #row(key: string): Promise<ObjectSummary | null> {
+    const { found } = await lab.call("kubernetes.object", { key, revision: 0 });
+    if (found === null || !this.#isListed(found)) return null;
+    const { yaml: _yaml, managed: _managed, value: _value, ...summary } = found;
+    return summary;
   }
 
   /** Shows the object that is stored under a key, whatever its resource. */
