@@ -12,11 +12,15 @@ import { plainLine } from "./plain-line.ts";
 
 /** @returns the exit code @throws a system error if the file cannot be read */
 export async function openFile(args: OpenArguments, version: string, signal: AbortSignal): Promise<number> {
-  if ((await kindOfFile(args.file)) !== "backup") return serveRecording(args, signal);
-  return (await import("./serve-app.ts")).serveApp(args, version, signal, resolve(args.file));
+  const kind = await kindOfFile(args.file);
+  if (kind === "recording") return serveRecording(args, signal);
+  if (kind === "backup") return (await import("./serve-app.ts")).serveApp(args, version, signal, resolve(args.file));
+  const hint = kind === "saved lab" ? ". For a saved lab, use quorum-lab lab open FILE" : "";
+  process.stderr.write(`quorum-lab: ${plainLine(args.file)} is not an etcd backup or a recording${hint}\n`);
+  return 1;
 }
 
-/** It needs no cluster. @returns 1 if the file is not a recording, or is truncated */
+/** It needs no cluster. @returns 1 if the file is damaged or truncated */
 async function serveRecording(args: OpenArguments, signal: AbortSignal): Promise<number> {
   let host: RecordingBackend;
   try {

@@ -88,6 +88,12 @@ describe.skipIf(missing.length > 0)(`quorum-lab open with a backup${needs}`, { t
     expect([recorded, changes, out, err, ...stored].flatMap((text) => trace.exec(text)?.[0] ?? [])).toEqual([]);
   });
 
+  it("says that any other file is neither a backup nor a recording", async () => {
+    const path = files.file("some notes");
+    const err = `quorum-lab: ${path} is not an etcd backup or a recording\n`;
+    expect(await start(["open", path, "--no-open"]).finished).toEqual({ code: 1, out: "", err });
+  });
+
   it("removes an uploaded copy at exit, and after a kill at the next start", async () => {
     const snapshot = await files.snapshot([["a", "1"]]);
     const killed = await serve("start");

@@ -108,6 +108,11 @@ describe("reading", WAIT, () => {
     await expect(library.call("backups.extract", { id, selection: { keys: [key] }, secrets: false })).rejects.toThrow(
       "Use the command line: quorum-lab backup extract",
     );
+    // Refused before any of them is looked up.
+    const keys = Array.from({ length: 40_000 }, (_, at) => `missing-${at}`);
+    await expect(library.call("backups.extract", { id, selection: { keys }, secrets: false })).rejects.toMatchObject({
+      code: "too-large",
+    });
   });
 
   it("reads no values from a file that has changed since it was opened", async () => {

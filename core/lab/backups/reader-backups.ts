@@ -19,6 +19,8 @@ import { tooLarge } from "./too-large.ts";
 
 /** The report's notes count all of them. */
 const NOT_COMPARED_MAX = 1000;
+/** More objects never fit in a reply, and finding that out by exporting them would take a long time. */
+const EXPORT_KEYS_MAX = REPLY_BYTES_MAX / 250;
 
 interface Opened {
   readonly backup: Backup;
@@ -78,6 +80,7 @@ export class ReaderBackups {
         "search" in selection
           ? { keys: (await this.find(id).search.find(selection.search, task)).map(({ key }) => key) }
           : selection;
+      if ("keys" in selected && selected.keys.length > EXPORT_KEYS_MAX) throw tooLarge("backups.extract");
       const options = { ...task, secrets, bytesMax: REPLY_BYTES_MAX };
       try {
         return { report: await extractObjects(this.unchanged(id), selected, options) };
