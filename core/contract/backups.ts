@@ -22,7 +22,7 @@ export interface BackupFile {
 }
 
 export interface BackupProgress {
-  readonly phase: "unpacking" | "reading" | "decoding" | "comparing";
+  readonly phase: "unpacking" | "reading" | "decoding" | "comparing" | "restoring";
   /** bytes or objects */
   readonly done: number;
   readonly total: number;

@@ -20,7 +20,7 @@ import {
   text,
   bool,
 } from "./validators.ts";
-import { PART_BYTES, type SnapshotCommands, type SnapshotSide } from "./snapshots.ts";
+import { type SnapshotCommands, type SnapshotSide } from "./snapshots.ts";
 import type { WatchingCommands } from "./watching.ts";
 
 type ViewCommands = SnapshotCommands & DataDirCommands & MemberPageCommands & WatchingCommands & FileFaultCommands;
@@ -61,13 +61,6 @@ export const viewChecks: { readonly [K in keyof ViewCommands]: (args: unknown) =
   "snapshots.list": record<Record<string, never>>({}),
   "snapshots.inspect": onFile,
   "snapshots.save": onFile,
-  "snapshots.receive": record<Args<"snapshots.receive">>({
-    host,
-    path: absolute,
-    offset: position,
-    data: base64((PART_BYTES / 3) * 4, true),
-    last: bool,
-  }),
   "snapshots.restore": onFile,
   "snapshots.diff": record<Args<"snapshots.diff">>({ from: side, to: side }),
   "snapshots.rows": record<Args<"snapshots.rows">>({

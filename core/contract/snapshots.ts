@@ -50,16 +50,6 @@ export interface SnapshotSide {
   readonly path: string;
 }
 
-/** A chunk of a file that the UI uploads to a host. */
-export interface SnapshotPart extends SnapshotSide {
-  readonly offset: number;
-  /** base64 of at most PART_BYTES bytes */
-  readonly data: string;
-  readonly last: boolean;
-}
-
-export const PART_BYTES = 768 * 1024;
-
 export type DifferenceKind = "added" | "changed" | "removed";
 
 /** A cached comparison. The counts cover all keys, and `rows` only those that can be fetched. */
@@ -103,8 +93,6 @@ export interface SnapshotCommands {
   "snapshots.inspect": { args: SnapshotSide; reply: { snapshot: SnapshotView } };
   /** Runs `etcdctl snapshot save PATH` on that host. */
   "snapshots.save": { args: SnapshotSide; reply: { output: string } };
-  /** Uploads a user's file to that host, one chunk per call. */
-  "snapshots.receive": { args: SnapshotPart; reply: null };
   /** Returns the command line that restores this host's member from the file, for the terminal. */
   "snapshots.restore": { args: SnapshotSide; reply: { command: string } };
   "snapshots.diff": { args: { from: SnapshotSide; to: SnapshotSide }; reply: { diff: SnapshotDiff } };

@@ -18,7 +18,6 @@ import type { LabHosts } from "./startup/lab-hosts.ts";
 import type { PastKeys } from "./recording/past-keys.ts";
 import { certificateMap } from "./registry/certificate-map.ts";
 import type { Registry } from "./registry/registry.ts";
-import { receivePart } from "./snapshots/receive-file.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
 
 /** The parts of a lab that the commands use. */
@@ -84,7 +83,6 @@ const handlers: Handlers = {
   "snapshots.list": (lab) => lab.snapshots.list(),
   "snapshots.inspect": (lab, side) => lab.snapshots.inspect(side),
   "snapshots.save": (lab, side) => lab.snapshots.save(side),
-  "snapshots.receive": async (lab, part) => done(await receivePart(lab.hosts.machine(part.host).files, part)),
   "snapshots.restore": (lab, side) => lab.snapshots.restore(side),
   "snapshots.diff": (lab, { from, to }) => lab.snapshots.diff(from, to),
   "snapshots.rows": (lab, args) => lab.snapshots.rows(args),

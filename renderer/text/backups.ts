@@ -239,6 +239,7 @@ export const backupsText = {
     reading: "Reading the database",
     decoding: "Reading the objects",
     comparing: "Comparing the objects",
+    restoring: "Restoring the database",
   },
   waiting: "Working",
   cancel: "Cancel",

@@ -107,7 +107,7 @@ async function restore(
   const timer = setInterval(() => {
     // The copy is a sparse file of the full length, so its blocks show how much has been written.
     const blocks = statSync(join(dataDir, "member/snap/db"), { throwIfNoEntry: false })?.blocks ?? 0;
-    onProgress({ phase: "reading", done: Math.min(source.bytes, blocks * 512), total: source.bytes });
+    onProgress({ phase: "restoring", done: Math.min(source.bytes, blocks * 512), total: source.bytes });
   }, PROGRESS_MS);
   const failure = await new Promise<string>((resolve) =>
     child.onExit((code, killedBy, problem) =>
