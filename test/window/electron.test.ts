@@ -15,6 +15,8 @@ import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { ElectronApplication, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { DIGEST_BYTES } from "../../core/backup/database/digest.ts";
+import { fixtureBytes, FIXTURES } from "../../core/backup/testing/backups.ts";
 import { freePort } from "../peers/harness/ports.ts";
 import {
   asUser,
@@ -188,6 +190,58 @@ describe.skipIf(electronPath === undefined)(
       }
     });
 
+    test("opens a backup from its command line and from File > Open, each in a window of its own", async () => {
+      const home = join(folder, "backups");
+      mkdirSync(home);
+      const app = await openDesktopApp(electronPath!, ["--members=1", join(FIXTURES, "plain.db.gz")], home);
+      try {
+        const first = await app.firstWindow();
+        await showsVerdict(first, "plain.db.gz");
+        const [second] = await Promise.all([
+          app.waitForEvent("window", { timeout: PATIENCE_MS }),
+          app.evaluate(
+            ({ dialog, Menu }, path) => {
+              Object.assign(dialog, { showOpenDialog: async () => ({ filePaths: [path] }) });
+              Menu.getApplicationMenu()!.getMenuItemById("openFile")!.click();
+            },
+            join(FIXTURES, "later.db.gz"),
+          ),
+        ]);
+        await showsVerdict(second, "later.db.gz");
+        expect(readdirSync(join(home, "data/quorum-lab/labs"))).toHaveLength(2);
+      } finally {
+        await app.close();
+      }
+      expect(readdirSync(join(home, "data/quorum-lab/labs"))).toEqual([]);
+    });
+
+    test("installed, it reads a dropped data directory in place, and its page cannot name a path", async () => {
+      const home = join(folder, "dropped");
+      const database = join(home, "etcd-data/member/snap/db");
+      mkdirSync(dirname(database), { recursive: true });
+      writeFileSync(database, fixtureBytes("plain").subarray(0, -DIGEST_BYTES));
+      const app = await openPackedApp(installed, ["--members=1"], home);
+      try {
+        const page = await serving(app.page, 1);
+        const path = JSON.stringify(database);
+        const open = (argument: string): Promise<unknown> => page.evaluate(`quorumLabFiles.openBackup(${argument})`);
+        expect(await open(`new File([""], ${path})`)).toEqual({ error: "this is not a file on disk: save it first" });
+        await expect(open(path)).rejects.toThrow();
+
+        await page.getByTestId("view-backups").click();
+        const zone = (await page.getByTestId("backup-choose").boundingBox())!;
+        const input = await page.context().newCDPSession(page);
+        const data = { items: [], files: [join(home, "etcd-data")], dragOperationsMask: 1 };
+        for (const type of ["dragEnter", "dragOver", "drop"] as const)
+          await input.send("Input.dispatchDragEvent", { type, x: zone.x, y: zone.y, data });
+        await showsVerdict(page, "etcd-data");
+        const stored = readdirSync(join(home, "data/quorum-lab/labs"), { recursive: true, withFileTypes: true });
+        expect(stored.filter((entry) => entry.isFile()).map(({ name }) => name)).toEqual(["lab.lock"]);
+      } finally {
+        await app.close();
+      }
+    });
+
     test("installed, its curl and openssl name the TLS alert that they receive", async () => {
       const home = join(folder, "tls");
       const quorumLab = (...args: string[]) =>
@@ -242,6 +296,12 @@ describe.skipIf(electronPath === undefined)(
     });
   },
 );
+
+async function showsVerdict(page: Page, backup: string): Promise<void> {
+  page.setDefaultTimeout(PATIENCE_MS);
+  await page.getByTestId("backups").locator("[aria-current]").getByText(backup).waitFor();
+  await page.getByTestId("backup-verdict").waitFor();
+}
 
 function runs(pid: number): boolean {
   try {
