@@ -14,8 +14,6 @@ const ALTERNATIVES: Partial<Record<ReaderCommand, readonly [subject: string, sub
 
 export function tooLarge(command: ReaderCommand): CommandError {
   const [subject, subcommand] = ALTERNATIVES[command] ?? ["result", "get FILE TYPE"];
-  return new CommandError(
-    "too-large",
-    `this ${subject} exceeds the UI's limit of ${formatBytes(REPLY_BYTES_MAX)}. Use the command line: quorum-lab backup ${subcommand}`,
-  );
+  const problem = `this ${subject} exceeds the UI's limit of ${formatBytes(REPLY_BYTES_MAX)}`;
+  return new CommandError("too-large", `${problem}. Use the command line: quorum-lab backup ${subcommand}`);
 }
