@@ -4,6 +4,7 @@ import { jsonText } from "../../kubernetes/schema/json-text.ts";
 import { at, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { nameOf } from "../format.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
+import { DEFINITIONS } from "../objects/resources.ts";
 import { checkpoint, type Task } from "../task.ts";
 import { controllerOf, hasFinished } from "./left-out.ts";
 import { type Notes, type Topic } from "./notes.ts";
@@ -28,6 +29,10 @@ const OWNED_SECRETS: Topic = (list) =>
 const RUNS_AGAIN: Topic = (list) => `These had finished, and run again when they are applied: ${list}.`;
 const STARTS_OVER: Topic = (list) => `These Jobs had not finished, and start from the beginning: ${list}.`;
 const NEW_ADDRESS: Topic = (list) => `The load balancers of these Services may get new addresses: ${list}.`;
+const KEEPS_UNKNOWN: Topic = (list) =>
+  `These definitions have "preserveUnknownFields: true", with which a cluster updates but no longer creates one: ` +
+  `${list}. If it is rejected, install the current definition from its operator instead.`;
+const PRERELEASE: Topic = (list) => `The cluster must still serve these alpha or beta APIs: ${list}.`;
 const CLUSTER_SCOPED: Topic = (list) => `Not exported, but needed in the cluster: ${list}.`;
 const BINDINGS: Topic = (list) =>
   `Not exported: the ClusterRoleBindings that grant permissions to this namespace's service accounts (${list}).`;
@@ -36,11 +41,13 @@ const OWN_WEBHOOKS: Topic = (list) =>
   `If applying fails with "failed calling webhook", apply the file again once they run.`;
 
 /** Call it before the object is cleaned. */
-export function noteCautions(entry: ObjectEntry, object: KubeObject, notes: Notes): void {
+export function noteCautions(entry: ObjectEntry, object: KubeObject, isBuiltIn: boolean, notes: Notes): void {
   const { resource, name } = entry;
   if (resource === "secrets") notes.about(SECRETS, name);
   if (resource === "secrets" && controllerOf(object) !== undefined) notes.about(OWNED_SECRETS, name);
   if (resource === "serviceaccounts" && name === "default") notes.about(DEFAULT_ACCOUNT, name);
+  if (resource === DEFINITIONS && at(object, "spec.preserveUnknownFields") === true) notes.about(KEEPS_UNKNOWN, name);
+  if (isBuiltIn && /\d(alpha|beta)\d/.test(object.apiVersion)) notes.about(PRERELEASE, object.apiVersion);
   if (hasFinished(resource, object)) notes.about(RUNS_AGAIN, nameOf(entry));
   else if (resource === "jobs.batch") notes.about(STARTS_OVER, name);
   if (resource === "services" && textAt(object, "spec.type") === "LoadBalancer") notes.about(NEW_ADDRESS, name);

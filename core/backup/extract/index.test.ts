@@ -296,6 +296,27 @@ it("names the cluster-scoped objects that it does not export", async () => {
   expect(text).toContain("until their Pods run: hook.");
 });
 
+it("warns of a removed API, and of a definition that a cluster no longer creates", async () => {
+  const write = (key: string, apiVersion: string, kind: string, name: string, spec: object): Write => [
+    `/registry/${key}/${name}`,
+    JSON.stringify({ apiVersion, kind, metadata: { name }, spec }),
+  ];
+  const [group, names] = ["example.com", { plural: "widgets", kind: "Widget" }];
+  const writes = [
+    write("podsecuritypolicy", "policy/v1beta1", "PodSecurityPolicy", "old", {}),
+    write(
+      "apiextensions.k8s.io/customresourcedefinitions",
+      "apiextensions.k8s.io/v1",
+      "CustomResourceDefinition",
+      "widgets.example.com",
+      { group, names, preserveUnknownFields: true },
+    ),
+  ];
+  const { text } = await extract(writes, { keys: writes.map(([key]) => String(key)) });
+  expect(text).toContain("alpha or beta APIs: policy/v1beta1.");
+  expect(text).toContain("no longer creates one: widgets.example.com.");
+});
+
 it("asks for server-side apply only if an object is too large for the annotation", async () => {
   const withText = (text: string) => extract([put("ConfigMap", "app/a", { data: { text } })]);
   expect((await withText("x".repeat(250_000))).text).toBe("");

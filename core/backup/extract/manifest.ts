@@ -80,7 +80,8 @@ export class Manifest {
     if (undecoded.length > 0)
       notes.add(`${nameOf(entry)} lacks fields that could not be decoded: ${someOf(undecoded)}.`);
     if (entry.resource === "persistentvolumes") prepareVolume(state, object, notes);
-    noteCautions(entry, object, notes);
+    const isBuiltIn = this.backup.objects.resource(entry.resource)?.origin === "built-in";
+    noteCautions(entry, object, isBuiltIn, notes);
     for (const reference of clusterReferences(object)) this.references.add(reference);
     clean(entry.resource, object, notes);
     noteSize(entry, object, notes);
@@ -91,7 +92,7 @@ export class Manifest {
         `the YAML exceeds ${formatBytes(this.bytesMax)}: export fewer objects at once`,
       );
     this.documents.set(entry.key, { entry, yaml });
-    if (this.backup.objects.resource(entry.resource)?.origin !== "built-in") this.addDefinition(entry.resource);
+    if (!isBuiltIn) this.addDefinition(entry.resource);
     if (entry.resource === "persistentvolumeclaims") this.addVolume(object);
   }
 
