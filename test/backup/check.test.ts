@@ -41,6 +41,8 @@ describe("the command", () => {
     expect(stdout).toMatch(/^ok +digest +The SHA-256 matches\.$/m);
     expect(stdout).not.toContain("made-up");
     expect((await check(plain, "--fail-on", "warning")).code).toBe(1);
+    // The fixture's certificate expires one day.
+    expect((await check(plain, "--fail-on=warning", "--ignore=plaintext-secrets,certificates")).code).toBe(0);
     expect((await check(await checks.snapshot([["a", "1"]]), "--fail-on=warning", "--max-age=1d12h")).code).toBe(0);
   });
 
@@ -103,6 +105,7 @@ describe("the command", () => {
     [["a", "--max-age", "36"]],
     [["a", "--max-age=0h"]],
     [["a", "--fail-on", "info"]],
+    [["a", "--ignore", "bogus"]],
     [["a", "--bogus"]],
   ])("exits with 2 for the arguments %j", async (args) => {
     expect(await check(...args)).toMatchObject({

@@ -52,6 +52,8 @@ const RULES: Readonly<Record<string, Rule>> = {
   restore,
 };
 
+export const RULE_IDS: readonly string[] = Object.keys(RULES);
+
 const SEVERITY: readonly FindingStatus[] = ["error", "warning", "info", "not-checked", "passed"];
 
 /** @throws BackupError if one of `configPaths` cannot be read; the signal's reason */

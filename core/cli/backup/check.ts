@@ -1,6 +1,6 @@
 /** `quorum-lab backup check`. */
 import { BackupError } from "../../backup/backup-error.ts";
-import { checkBackup, unreadableReport } from "../../backup/check/index.ts";
+import { checkBackup, RULE_IDS, unreadableReport } from "../../backup/check/index.ts";
 import { plural } from "../../backup/format.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
 import type { CheckReport, Finding, FindingStatus, UnreadableReport } from "../../contract/backups.ts";
@@ -10,26 +10,33 @@ import type { BackupCall, BackupCommand } from "./command.ts";
 import { table } from "./table.ts";
 
 export const check: BackupCommand = {
-  synopsis: "check FILE [--token-file FILE] [--config PATH...] [--max-age AGE] [--fail-on warning]",
+  synopsis: "check FILE [--token-file FILE] [--config PATH...] [--max-age AGE] [--fail-on warning] [--ignore RULE,...]",
   help: `Say whether the backup will restore and what else must be kept to use it, then list the findings.
 Exits with 0, with 1 if there are errors, and with 2 for wrong usage.
   --token-file FILE   the K3s or RKE2 server token, to check that it fits
   --config PATH...    files or directories: static pod manifests, systemd units, environment files, the
                       configuration file of etcd, K3s or RKE2, and certificates
   --max-age AGE       an older backup is an error; for example 90m, 36h or 2d
-  --fail-on warning   also exit with 1 if there are warnings`,
+  --fail-on warning   also exit with 1 if there are warnings
+  --ignore RULE,...   still list the findings of these rules, but do not exit with 1 because of them`,
   options: {
     "token-file": { type: "string" },
     config: { type: "string", multiple: true },
     "max-age": { type: "string" },
     "fail-on": { type: "string" },
+    ignore: { type: "string", multiple: true },
   },
   async run(call) {
     const failOn = call.text("fail-on") ?? "error";
     if (failOn !== "error" && failOn !== "warning") throw new UsageError("--fail-on takes error or warning");
+    const ignored = call.list("ignore").flatMap((rules) => rules.split(","));
+    const unknown = ignored.find((rule) => !RULE_IDS.includes(rule));
+    if (unknown !== undefined) throw new UsageError(`--ignore: no rule "${unknown}"; there are ${RULE_IDS.join(", ")}`);
     const report = await reportOf(call);
     await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : checkText(report));
-    return report.restores && !report.findings.some(({ status }) => status === "error" || status === failOn) ? 0 : 1;
+    const fails = ({ rule, status }: Finding): boolean =>
+      (status === "error" || status === failOn) && !ignored.includes(rule);
+    return report.restores && !report.findings.some(fails) ? 0 : 1;
   },
 };
 
