@@ -1,0 +1,106 @@
+/** A control plane of real programs only: etcd, kube-apiserver and kube-controller-manager. No kubelet runs. */
+import { randomBytes } from "node:crypto";
+import { writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { vi } from "vitest";
+import { realKubectl, realKubectls } from "../kube/real-kubectl.ts";
+import { Servers } from "../kube/servers.ts";
+import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
+import { freePort } from "../peers/harness/ports.ts";
+import { run, type RunOptions, type RunResult } from "../peers/harness/run.ts";
+import { isBuilt, needsRelease, pinnedReleases } from "../peers/real-etcd/releases.ts";
+
+const apiserver = process.env["PEER_KUBE_APISERVER"];
+const etcd = pinnedReleases[0]!;
+
+export const hasRealCluster = apiserver !== undefined && realKubectls.length > 0 && isBuilt(etcd);
+export const needsRealCluster = `PEER_KUBE_APISERVER, with kube-controller-manager beside it; kubectl; ${needsRelease(etcd)}`;
+export const PATIENCE = { timeout: 120_000, interval: 300 };
+
+/** Uses each of the three ciphers. */
+function encryptionConfig(): string {
+  const ciphers = {
+    secrets: "aescbc",
+    configmaps: "aesgcm",
+    "*.shop.example.com": "secretbox",
+    "crontabs.stable.example.com": "secretbox",
+  };
+  const resources = Object.entries(ciphers).map(([resource, cipher]) => ({
+    resources: [resource],
+    providers: [{ [cipher]: { keys: [{ name: "key1", secret: randomBytes(32).toString("base64") }] } }],
+  }));
+  return JSON.stringify({ apiVersion: "apiserver.config.k8s.io/v1", kind: "EncryptionConfiguration", resources });
+}
+
+export class RealCluster {
+  private readonly servers = new Servers();
+  private members: ClusterProcesses | undefined;
+  readonly directory = this.servers.folder;
+  readonly encryptionConfig = join(this.directory, "encryption.json");
+  readonly kubeconfig = join(this.directory, "admin.conf");
+
+  async start(): Promise<void> {
+    const { servers } = this;
+    this.members = await ClusterProcesses.create();
+    await this.members.startNew([etcd.etcd]);
+    const port = await freePort();
+    const admin = servers.issue("admin", ["system:masters"], [], "client");
+    const base64 = (text: string): string => Buffer.from(text).toString("base64");
+    const cluster = { server: `https://127.0.0.1:${port}`, "certificate-authority-data": base64(servers.ca) };
+    const user = { "client-certificate-data": base64(admin.cert), "client-key-data": base64(admin.key) };
+    const kubeconfig = {
+      apiVersion: "v1",
+      kind: "Config",
+      "current-context": "real",
+      contexts: [{ name: "real", context: { cluster: "real", user: "admin" } }],
+      clusters: [{ name: "real", cluster }],
+      users: [{ name: "admin", user }],
+    };
+    writeFileSync(this.kubeconfig, JSON.stringify(kubeconfig));
+    writeFileSync(this.encryptionConfig, encryptionConfig());
+    servers.run(apiserver!, [
+      ...servers.secure(port),
+      `--etcd-servers=${this.members.endpoints[0]}`,
+      "--etcd-compaction-interval=0",
+      `--encryption-provider-config=${this.encryptionConfig}`,
+      // It refuses to advertise a loopback address. Nothing connects to this one.
+      "--advertise-address=192.0.2.10",
+      "--service-cluster-ip-range=10.96.0.0/12",
+      "--service-account-issuer=https://kubernetes.default.svc",
+      "--service-account-key-file=server.key",
+      "--service-account-signing-key-file=server.key",
+      "--authorization-mode=RBAC",
+    ]);
+    await vi.waitFor(() => this.kubectl(["get", "--raw", "/readyz"]), PATIENCE);
+    servers.run(join(dirname(apiserver!), "kube-controller-manager"), [
+      `--kubeconfig=${this.kubeconfig}`,
+      "--secure-port=0",
+      "--leader-elect=false",
+      "--service-account-private-key-file=server.key",
+      "--root-ca-file=ca.crt",
+      "--controllers=*,-node-lifecycle-controller",
+      "--kube-api-qps=200",
+      "--kube-api-burst=400",
+    ]);
+    await vi.waitFor(() => this.kubectl(["get", "serviceaccount", "default"]), PATIENCE);
+  }
+
+  /** @throws unless it exits with 0 */
+  kubectl(args: readonly string[], options: RunOptions = {}, kubeconfig = this.kubeconfig): Promise<RunResult> {
+    const own = ["--kubeconfig", kubeconfig, "--cache-dir", join(this.directory, "cache")];
+    return run(realKubectl.program, [...own, ...args], options);
+  }
+
+  /** @returns the file, and its revision according to real etcdutl */
+  async snapshot(name: string): Promise<{ readonly file: string; readonly revision: number }> {
+    const file = join(this.directory, name);
+    await run(etcd.etcdctl, ["--endpoints", this.members!.endpoints[0]!, "snapshot", "save", file]);
+    const { stdout } = await run(etcd.etcdutl, ["snapshot", "status", file, "-w", "json"]);
+    return { file, revision: (JSON.parse(stdout) as { revision: number }).revision };
+  }
+
+  async close(): Promise<void> {
+    await this.servers.close();
+    await this.members?.end();
+  }
+}
