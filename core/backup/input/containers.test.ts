@@ -1,4 +1,6 @@
 import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { deflateSync, gzipSync } from "node:zlib";
 import { afterAll, describe, expect, test } from "vitest";
 import { fixtureBytes } from "../testing/backups.ts";
@@ -81,6 +83,14 @@ describe("containers", async () => {
       entry,
     });
     expect([input.producer, input.problems]).toEqual([producer, []]);
+  });
+
+  test("nothing is written to the path that an entry names", async () => {
+    const target = join(inputs.backups.directory, "outside");
+    for (const archive of [zip({ [target]: snapshot }), await tar({ [target]: snapshot, "../../outside": "x" })]) {
+      expect((await inputs.read(archive)).database.equals(snapshot)).toBe(true);
+      expect(existsSync(target)).toBe(false);
+    }
   });
 
   test("the other files are listed, without those of macOS", async () => {
