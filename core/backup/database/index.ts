@@ -15,7 +15,6 @@ export interface BackupDatabase extends Scan {
   readonly bytes: number;
   /** the number of keys that exist */
   readonly liveKeys: number;
-  readonly revision: number;
   /** Another process wrote to the file while it was read, so `damage` may be false. */
   readonly changedWhileRead: boolean;
   /** Reads a record's value from the file, as it is stored. */
@@ -48,7 +47,6 @@ export async function openDatabase(path: string, task: Task = {}): Promise<Backu
           ? file.bytes - (digest.status === "none" ? 0 : DIGEST_BYTES)
           : file.meta.hwm * file.pageSize,
       liveKeys,
-      revision: Math.max(1, scan.records.lastRevision, scan.metadata.compactRevision),
       changedWhileRead: file.hasChanged(),
       value: (record) => file.read(record.valueOffset, record.valueBytes),
       close: () => file.close(),

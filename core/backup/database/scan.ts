@@ -8,7 +8,7 @@ import { hasDigest } from "./digest.ts";
 import { freelistProblem } from "./freelist.ts";
 import { type BucketEntries, type EtcdMetadata, readMetadata } from "./metadata.ts";
 import type { PageFile } from "./page-file.ts";
-import { readRecord } from "./read-record.ts";
+import { isRevisionBump, readRecord } from "./read-record.ts";
 import { RecordIndex } from "./record-index.ts";
 import { salvageRecords } from "./salvage.ts";
 import { type Gap, type KeyRange, type TreeRoot, treeRootOf, TreeWalk } from "./tree-walk.ts";
@@ -30,6 +30,7 @@ export interface DatabaseDamage {
 export interface Scan {
   readonly records: RecordIndex;
   readonly metadata: EtcdMetadata;
+  readonly revision: number;
   /** Pages beyond the end of a truncated file are not listed one by one. */
   readonly damage: readonly DatabaseDamage[];
   /** how many of the records were found outside the tree; see salvage.ts */
@@ -54,13 +55,15 @@ export async function scanDatabase(file: PageFile, task: Task): Promise<Scan> {
   const metadata = readMetadata(buckets, (kind, text) => damage.push({ kind, offset: 0, text }));
 
   const records = new RecordIndex();
+  let bumpedRevision = 0;
   const otherPages = walk.pagesInUse;
   for (const leaf of keyRoot === undefined ? [] : walk.leaves("key", keyRoot)) {
     for (let index = 0; index < leaf.page.count; index++) {
       const record = readRecord(leaf, index);
       const start = leaf.page.keyStartAt(index);
-      if ("kind" in record) damage.push({ ...record, offset: leaf.offset + start });
-      else records.add(record, subOf(leaf.page.data, start));
+      if (!("kind" in record)) records.add(record, subOf(leaf.page.data, start));
+      else if (isRevisionBump(leaf, index)) bumpedRevision = mainOf(leaf.page.data, start);
+      else damage.push({ ...record, offset: leaf.offset + start });
     }
     const pause = checkpoint(task, "reading", walk.pagesInUse * pageSize, file.bytes);
     if (pause !== undefined) await pause;
@@ -78,6 +81,7 @@ export async function scanDatabase(file: PageFile, task: Task): Promise<Scan> {
   return {
     records,
     metadata,
+    revision: Math.max(1, records.lastRevision, bumpedRevision, metadata.compactRevision),
     damage,
     salvaged,
     inUseBytes: (walk.pagesInUse + 2) * pageSize,
