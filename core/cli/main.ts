@@ -19,9 +19,12 @@ for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   });
 }
 
-// When the reader of the output is gone (`| head`), stop quietly, but in order: a lab may be running.
+// When the reader of the output is gone (`| head`) or the disk is full, stop in order: a lab may be running.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  if (error.code !== "EPIPE") throw error;
+  if (error.code !== "EPIPE" && !stop.signal.aborted) {
+    process.stderr.write(`quorum-lab: the output is incomplete: ${error.message}\n`);
+    process.once("exit", () => (process.exitCode = 1));
+  }
   stop.abort("SIGTERM");
 });
 

@@ -11,7 +11,7 @@ export interface BackupFile {
   readonly name: string;
   /** of the file as given; for a directory, of its database */
   readonly bytes: number;
-  /** RFC 3339 */
+  /** RFC 3339; "" for a pipe */
   readonly modifiedAt: string;
   /** snapshot: a database followed by its SHA-256. database: without one, such as a copy of `member/snap/db`. */
   readonly kind: "snapshot" | "database" | "data-directory";

@@ -1,11 +1,12 @@
 /** `quorum-lab backup check` as it is built, and its verdict against real etcd's restore and start. */
 import { createHash } from "node:crypto";
-import { mkdtempSync, readFileSync, statSync, utimesSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, statSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
 import { bootstrapRecord, TestChecks } from "../../core/backup/check/testing/checks.ts";
 import { FIXTURES, fixtureBytes } from "../../core/backup/testing/backups.ts";
 import type { CheckReport } from "../../core/contract/backups.ts";
+import { ownProgram } from "../kube/servers.ts";
 import { MemberProcess } from "../peers/harness/member-process.ts";
 import { freePorts } from "../peers/harness/ports.ts";
 import { ourEtcd } from "../peers/harness/programs.ts";
@@ -44,6 +45,20 @@ describe("the command", () => {
     // The fixture's certificate expires one day.
     expect((await check(plain, "--fail-on=warning", "--ignore=plaintext-secrets,certificates")).code).toBe(0);
     expect((await check(await checks.snapshot([["a", "1"]]), "--fail-on=warning", "--max-age=1d12h")).code).toBe(0);
+  });
+
+  it("does not take a piped backup without timestamps for a new one", async () => {
+    const input = readFileSync(await checks.snapshot([["a", "1"]]), "latin1");
+    const piped = (...args: string[]) =>
+      outcomeOf(ownProgram("quorum-lab"), ["backup", "check", "-", ...args], { input, encoding: "latin1" });
+    expect(await piped()).toMatchObject({ code: 0, stdout: expect.stringContaining("Age: not checked") as string });
+    expect((await piped("--max-age=26h")).code).toBe(1);
+  });
+
+  it.skipIf(!existsSync("/dev/full"))("says so if its output cannot be written (/dev/full)", async () => {
+    const script = '"$0" backup check "$1" > /dev/full';
+    const { code, stderr } = await outcomeOf("sh", ["-c", script, ownProgram("quorum-lab"), plain]);
+    expect([code, stderr]).toEqual([1, expect.stringMatching(/^quorum-lab: the output is incomplete: ENOSPC.*\n$/)]);
   });
 
   it("prints the report as JSON", async () => {
@@ -146,6 +161,15 @@ describe.skipIf(!isBuilt(release))(`the verdict agrees with real etcd (${needsRe
       await member.stop();
     }
   }
+
+  it("a database that was restored with a revision bump, as the report advises, is intact", async () => {
+    const directory = join(checks.directory, "bumped");
+    const flags = [`--data-dir=${directory}`, "--bump-revision=1000000000", "--mark-compacted"];
+    expect((await outcomeOf(release.etcdutl, ["snapshot", "restore", plain, ...flags])).code).toBe(0);
+    const { backup, findings } = await checks.check(directory);
+    expect(backup).toMatchObject({ damaged: false, keys: 2434, revision: 1_000_002_977 });
+    expect(findings.filter(({ status }) => status === "error")).toEqual([]);
+  });
 
   it.each<[string, boolean, () => Buffer]>([
     ["an intact snapshot", true, () => snapshot],

@@ -70,7 +70,7 @@ describe("the app's options", () => {
 
 describe("a command line of the installed app", () => {
   const meant = (line: string) =>
-    programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab", "exam"].includes(path));
+    programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab", "exam", "backup"].includes(path));
 
   test.each(["", "start", "--lab sh", "a.db", "open gone.qrec", "--disable-gpu"])("'%s' opens the window", (line) => {
     expect(meant(line)).toBeUndefined();
@@ -81,6 +81,7 @@ describe("a command line of the installed app", () => {
     "--members 1 sh a.db",
     "lab list",
     "exam --tasks 2",
+    "backup check a.db",
     "--help",
     "--browser",
     "--port=80",

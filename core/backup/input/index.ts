@@ -102,7 +102,7 @@ async function find(
     file: {
       name,
       bytes,
-      modifiedAt: (stats?.isFile() === true ? stats.mtime : new Date()).toISOString(),
+      modifiedAt: stats?.isFile() === true ? stats.mtime.toISOString() : "",
       // etcd's own rule: nothing but the size marks the digest.
       kind: isDataDirectory ? "data-directory" : file.bytes % 512 === 32 ? "snapshot" : "database",
       containers,

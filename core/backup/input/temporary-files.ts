@@ -4,6 +4,7 @@ import { open } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
+import { isRunning } from "../../base/platform/node/is-running.ts";
 import { BackupError } from "../backup-error.ts";
 import { formatBytes } from "../format.ts";
 import type { Chunks, RegularFile } from "./chunks.ts";
@@ -115,13 +116,5 @@ function removeAbandoned(parent: string): void {
     }
   } catch {
     // The parent may not be listable, and another run may be removing the same directory.
-  }
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    return process.kill(pid, 0);
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code !== "ESRCH";
   }
 }

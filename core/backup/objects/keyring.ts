@@ -1,5 +1,5 @@
 /** The keys of an EncryptionConfiguration, for decrypting values. */
-import { encryptionKeys, EncryptionConfigError } from "../../kubernetes/server/storage/encryption-config.ts";
+import { encryptionKeys, EncryptionConfigError, namesType } from "../../kubernetes/server/storage/encryption-config.ts";
 import { type Transformer, transformerOf } from "../../kubernetes/server/storage/encryption.ts";
 import { BackupError } from "../backup-error.ts";
 import { encodingOf } from "../database/read-record.ts";
@@ -13,14 +13,16 @@ export function encryptionOf(encoding: string): { readonly provider: string; rea
 export class Keyring {
   /** by the prefix of the values that they encrypt; different resources may use one name for different keys */
   private readonly keys = new Map<string, Transformer[]>();
+  private readonly resources = new Map<string, string[]>();
 
   /** @param config the text of the file; undefined: no keys @throws BackupError */
   constructor(readonly config?: string) {
     try {
-      for (const { cipher, name, secret } of config === undefined ? [] : encryptionKeys(config)) {
+      for (const { cipher, name, secret, resources } of config === undefined ? [] : encryptionKeys(config)) {
         const prefix = `k8s:enc:${cipher}:v1:${name}:`;
         const transformer = transformerOf([{ cipher, keys: [{ name, secret }] }]);
         this.keys.set(prefix, [...(this.keys.get(prefix) ?? []), transformer]);
+        this.resources.set(prefix, [...(this.resources.get(prefix) ?? []), ...resources]);
       }
     } catch (error) {
       if (!(error instanceof EncryptionConfigError)) throw error;
@@ -32,6 +34,11 @@ export class Keyring {
   /** Whether it has a key of the provider and name that this `encoding` gives. The key may still be the wrong one. */
   has(encoding: string): boolean {
     return this.keys.has(encoding);
+  }
+
+  /** Whether that key is listed for the resource. `decrypt` uses it either way, but an API server does not. */
+  isListedFor(encoding: string, resource: { readonly group: string; readonly plural: string }): boolean {
+    return namesType(this.resources.get(encoding) ?? [], resource);
   }
 
   /** @returns the plain value, or why it cannot be decrypted */

@@ -1,5 +1,5 @@
 /** Tests that only a kubeconfig that was written here is replaced or removed. */
-import { appendFileSync, existsSync, readFileSync, statSync } from "node:fs";
+import { appendFileSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { TestBackups } from "../testing/backups.ts";
@@ -9,9 +9,12 @@ const files = new TestBackups();
 afterAll(() => files.close());
 const server = (token: string) => ({ token, kubeconfig: `server: https://127.0.0.1:1\ntoken: ${token}\n` });
 
-it("replaces the file of an earlier server, which then leaves it alone", () => {
+it("replaces the file of a server that was killed, but not that of one that runs", () => {
   const path = join(files.directory, "replaced");
   const removeFirst = writeKubeconfig(path, server("first-token"));
+  expect(() => writeKubeconfig(path, server("second-token"))).toThrow("is serving a backup with it");
+  // above the highest process ID of any system
+  writeFileSync(path, readFileSync(path, "utf8").replace(`ID: ${process.pid}`, "ID: 2147483644"));
   const removeSecond = writeKubeconfig(path, server("second-token"));
   if (process.platform !== "win32") expect(statSync(path).mode & 0o777).toBe(0o600);
   removeFirst();

@@ -92,9 +92,7 @@ export async function measureSize(backup: Backup, options: SizeOptions = {}): Pr
 }
 
 /** The database's size after a defragmentation, without and with a compaction to the newest revision before it. */
-function estimateDefrag({
-  database,
-}: Backup): Pick<SizeReport, "afterDefragBytes" | "afterCompactAndDefragBytes"> {
+function estimateDefrag({ database }: Backup): Pick<SizeReport, "afterDefragBytes" | "afterCompactAndDefragBytes"> {
   const [all, live] = [new PackedSize(database.pageSize), new PackedSize(database.pageSize)];
   for (const one of database.records.all()) {
     all.add(one.record.storedBytes);

@@ -54,6 +54,7 @@ export class ProcessCall implements BackupCall {
   }
 
   async open(path: string, { quiet = false } = {}): Promise<Backup> {
+    if (path === "") throw new UsageError("FILE is empty; was no backup found?");
     const config = this.text("encryption-config");
     const backup = await Backup.open(path, {
       ...this.task,

@@ -27,6 +27,9 @@ Exits with 1 if an object is missing because it cannot be decrypted or decoded.
     // As with kubectl, TYPE/NAME is the same as TYPE NAME.
     const [resource, name, ...rest] = words.length === 1 ? words[0]!.split("/") : words;
     const namespace = call.text("namespace") ?? "";
+    if (words[0]?.startsWith("/") === true)
+      throw new UsageError("extract exports Kubernetes objects; read keys with get");
+    if (resource?.includes(",") === true) throw new UsageError("extract takes one TYPE at a time");
     if (file === undefined || rest.length > 0)
       throw new UsageError("extract takes a FILE, and at most a TYPE and a NAME");
     if (namespace === "" && resource === undefined) throw new UsageError("extract needs -n NAMESPACE or a TYPE");

@@ -13,7 +13,7 @@ A TYPE that begins with / is a key prefix, as is any TYPE in a database without 
 Exits with 1 if a NAME is not found, or if an object cannot be printed as YAML or JSON.
   -n, --namespace NAMESPACE   the namespace (default "default")
   -A, --all-namespaces        all namespaces
-  -o, --output FORMAT         yaml, json (always a List), name or wide; yaml and json include Secrets' values
+  -o, --output FORMAT         yaml, json (always a List), name or wide; yaml, json and --json show Secrets' values
   -l, --selector SELECTOR     only objects with these labels; --field-selector selects by fields
   --deleted                   the last state of what was deleted and is still in the history
   --revision N                read the backup as of an earlier revision

@@ -60,13 +60,16 @@ export async function runBackup(argv: readonly string[], signal: AbortSignal): P
   // A second Ctrl-C exits at once, and must not leave a temporary copy behind.
   const close = (): void => call?.close();
   process.once("exit", close);
+  let outputClosed = false;
+  process.stdout.once("error", () => (outputClosed = true));
   try {
     call = parse(command, args, signal);
     if (call.flag("help")) return (process.stdout.write(helpOf([command])), 0);
     return await command.run(call);
   } catch (error) {
     close();
-    if (signal.aborted) return signal.reason === "SIGINT" ? 130 : 143;
+    // as if SIGPIPE, SIGINT or SIGTERM had ended it
+    if (signal.aborted) return outputClosed ? 141 : signal.reason === "SIGINT" ? 130 : 143;
     if (error instanceof UsageError) {
       process.stderr.write(`quorum-lab: ${plainLine(error.message)}\n\n${helpOf([command])}`);
       return 2;

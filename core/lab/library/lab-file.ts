@@ -12,6 +12,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
+import { isRunning } from "../../base/platform/node/is-running.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { isHeld, isLocked, lockFileNow, locksHold } from "../../base/platform/node/file-lock.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
@@ -213,7 +214,7 @@ function holderOf(path: string): number | undefined {
   }
   const [number, start = ""] = text.split(" ");
   const holder = Number(number);
-  if (!(holder > 0 && alive(holder))) return undefined;
+  if (!(holder > 0 && isRunning(holder))) return undefined;
   // the PID may have been reused; if start times are not available, as on macOS and Windows, the file lock decides
   const started = startOf(holder);
   const isSame = start !== "" && started !== "" ? start === started : isHeld(path) || !locksHold();
@@ -301,7 +302,7 @@ function clearDead(folder: string): void {
   for (const name of readdirSync(folder)) {
     if (!name.startsWith(`${LOCK}.`)) continue;
     const pid = Number(name.split(".")[2]);
-    if (pid !== process.pid && !alive(pid)) rmSync(join(folder, name), { force: true });
+    if (pid !== process.pid && !isRunning(pid)) rmSync(join(folder, name), { force: true });
   }
 }
 
@@ -325,15 +326,6 @@ function release(path: string, text: string): void {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ENOENT") throw error;
   }
-}
-
-function alive(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "EPERM") return false;
-  }
-  return true;
 }
 
 /** A process's start time in clock ticks since boot (field 22 of /proc/PID/stat); "" if not available. */

@@ -1,6 +1,6 @@
 /** Reads the files and directories of --config, and recognizes them by content. Files that they name are not opened. */
-import { readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { decodeText } from "../../../base/platform/decode-text.ts";
 import { goError } from "../../../base/platform/errno-text.ts";
@@ -16,6 +16,8 @@ const FILES_MAX = 5000;
  * manifests from before an upgrade.
  */
 const SKIPPED = /^\.|^tmp$|[.-]key(\.pem)?$|~$|\.(bak|old|orig|rpmsave|dpkg-\w+)$/;
+/** A unit of this host, so the paths in it are this host's too. */
+const INSTALLED_UNIT = /^\/(etc|run|lib|usr\/(local\/)?lib)\/systemd\//;
 
 export interface ConfigFiles {
   readonly settings: readonly Settings[];
@@ -100,16 +102,23 @@ function unitSettings(
     try {
       const unit = parseUnit(units.get(path)!, ...dropIns.map((one) => units.get(one)!));
       // The files may have been copied from the host, so only their names are compared.
-      const files = unit.environmentFiles.flatMap((wanted) => {
-        const named = [...others.keys()].filter((one) => basename(one) === basename(wanted.path));
+      const missing: string[] = [];
+      const files = unit.environmentFiles.flatMap(({ path: written, optional }) => {
+        const wanted = written.replace(/%[pN]/g, basename(path, ".service"));
+        const named = [...others.keys()].filter((one) => basename(one) === basename(wanted));
+        const isUnused = optional && INSTALLED_UNIT.test(resolve(path)) && !existsSync(wanted);
+        if (named.length === 0 && !isUnused) missing.push(wanted);
         return named.find((one) => dirname(one) === dirname(path)) ?? named[0] ?? [];
       });
       const environment = { ...unit.environment };
       for (const one of files) Object.assign(environment, parseEnvironmentFile(others.get(one)!));
       // The parser leaves the first word alone, but Debian's unit starts `$DAEMON`.
       const found = commandSettings(path, expandWords(["", ...unit.command], environment).slice(1), environment);
+      if (found.length === 0) continue;
       settings.push(...found);
-      if (found.length > 0) for (const part of [...dropIns, ...files]) parts.add(part);
+      for (const part of [...dropIns, ...files]) parts.add(part);
+      for (const one of missing)
+        problems.push(`${path}: its EnvironmentFile ${one} was not given, and may set other flags`);
     } catch (error) {
       if (!(error instanceof UnitFileError)) throw error;
       problems.push(`${path}: not a valid unit at line ${error.line}`);

@@ -2,7 +2,7 @@
 import { humanDuration } from "../../../kubernetes/schema/durations.ts";
 import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { CheckContext } from "../context.ts";
-import { DAY_MS, type Result } from "../result.ts";
+import { DAY_MS, notChecked, type Result } from "../result.ts";
 import { newestTime } from "../write-time.ts";
 
 const duration = (ms: number): string => humanDuration(Math.max(0, Math.floor(ms / 1000)));
@@ -11,6 +11,13 @@ export function age(context: CheckContext): Result {
   const { backup, inventory, now, maxAgeMs } = context;
   const { modifiedAt } = backup.summary.file;
   const written = newestTime(context, inventory.newest);
+  if (written === undefined && modifiedAt === "") {
+    const result = notChecked("Age", "a file instead of a pipe, because the data has no timestamp");
+    // A job that asks for a recent backup must not pass without one.
+    return maxAgeMs === undefined
+      ? result
+      : { ...result, status: "error", fix: "Pass the file, or leave out --max-age." };
+  }
   const takenMs = written?.ms ?? Date.parse(modifiedAt);
   const old = `${duration(now - takenMs)} old`;
   const basis = written === undefined ? "the file's modification time" : "the newest timestamp in its data";

@@ -132,3 +132,12 @@ describe("token", () => {
     expect((await checks.checkCluster([], { token: "a" })).rules["token"]?.status).toBe("error");
   });
 });
+
+it("the right key is an error if it is listed for another resource, but not if a wildcard covers it", async () => {
+  const status = async (resource: string) => {
+    const encryptionConfig = configOf("aescbc", 1).replace('"secrets"', `"${resource}"`);
+    return (await checks.checkCluster([encrypted(secret("a"))], { encryptionConfig })).rules["encryption-keys"]?.status;
+  };
+  const resources = ["configmaps", "*.apps", "*.", "*.*"];
+  expect(await Promise.all(resources.map(status))).toEqual(["error", "error", "passed", "passed"]);
+});

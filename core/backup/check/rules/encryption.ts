@@ -76,7 +76,13 @@ export function encryptionKeys({ inventory, objects, bootstrap }: CheckContext):
       ? `decrypts ${samples.length - failed} of ${samples.length} tried`
       : "is not in the encryption configuration";
     const line = `${name}, used by ${plural(count, "object")} (${resources.join(", ")})${tried ? `, ${outcome}` : ""}`;
-    return { name, isKms, tried, failed, line };
+    const unlisted = resources.filter((one) => {
+      const resource = tried ? objects.resource(one) : undefined;
+      return (
+        resource !== undefined && resource.origin !== "unknown" && !objects.keyring.isListedFor(encoding, resource)
+      );
+    });
+    return { name, isKms, tried, failed, unlisted, line };
   });
   const unlocked = bootstrap.encryptionConfig !== undefined && objects.keyring.config === bootstrap.encryptionConfig;
   const common = {
@@ -96,6 +102,15 @@ export function encryptionKeys({ inventory, objects, bootstrap }: CheckContext):
         "Find the file that the API server's --encryption-provider-config named when the backup was taken; " +
         `it has ${names(wrong)}.`,
       caveat: "the given encryption keys do not decrypt it",
+    };
+  const unlisted = [...new Set(keys.flatMap((key) => key.unlisted))].join(", ");
+  if (unlisted !== "")
+    return {
+      ...common,
+      status: "error",
+      message: `The keys fit, but the configuration does not list them for ${unlisted}, so the API server could not read those.`,
+      fix: `Add ${unlisted} to the resources of ${names(keys.filter((key) => key.unlisted.length > 0))}.`,
+      caveat: `the given encryption configuration does not cover ${unlisted}`,
     };
   const untried = keys.filter(({ tried }) => !tried);
   if (untried.length === 0) {

@@ -85,6 +85,15 @@ describe("flags", () => {
 describe("the forms of --config", () => {
   const unit = (lines: string): string => `[Unit]\nDescription=etcd\n[Service]\n${lines}\n`;
 
+  it("says if a unit's environment file was not given", async () => {
+    const service = unit("EnvironmentFile=-/etc/default/%p\nExecStart=/usr/bin/etcd $ARGS");
+    expect((await rulesFor({ "etcd.service": service }))["config"]).toMatchObject({
+      status: "warning",
+      evidence: [expect.stringContaining("EnvironmentFile /etc/default/etcd was not given")],
+    });
+    expect((await rulesFor({ "etcd.service": service, etcd: "ARGS=--name=a" }))["config"]?.status).toBe("passed");
+  });
+
   it.each<Record<string, string | Buffer>>([
     { "etcd.service": unit("ExecStart=/usr/bin/etcd \\\r\n  --name a --unsafe-no-fsync") },
     {
@@ -120,7 +129,10 @@ describe("the forms of --config", () => {
 
   it("reports invalid files without quoting them, and a directory without any configuration", async () => {
     const rules = await rulesFor({ "config.yaml": "token: s3cret: [\n", "a.service": "[Service]\n[Unit\n" });
-    expect(rules["config"]).toMatchObject({ status: "warning", message: "2 paths of --config could not be read." });
+    expect(rules["config"]).toMatchObject({
+      status: "warning",
+      message: expect.stringMatching(/^2 files of the configuration could not be read/) as string,
+    });
     expect(JSON.stringify(rules)).not.toContain("s3cret");
     expect((await rulesFor({ "notes.txt": "hello" }))["config"]?.message).toMatch(/^Nothing in --config/);
   });

@@ -23,7 +23,7 @@ export function configFiles({ config }: CheckContext): Result | undefined {
   if (problems.length > 0)
     return {
       status: "warning",
-      message: `${plural(problems.length, "path")} of --config could not be read.`,
+      message: `${plural(problems.length, "file")} of the configuration could not be read, so other rules may lack flags.`,
       evidence: problems,
       fix,
     };

@@ -63,7 +63,7 @@ export async function digest(context: CheckContext): Promise<Result> {
     return {
       status: "error",
       message: `Only ${trailing} of the digest's ${DIGEST_BYTES} bytes remain, and match: the database is intact.`,
-      fix: `Copy the file again, or restore it with: etcdutl snapshot restore ${unpacked} --skip-hash-check`,
+      fix: `Copy the file again, or remove the rest of the digest and restore it with --skip-hash-check: head -c ${bytes} ${unpacked} > repaired.db`,
     };
   const lastResort = etcdCanOpen(backup)
     ? " As a last resort, --skip-hash-check restores it with whatever was altered."

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { plural } from "../../format.ts";
 import type { CheckContext } from "../context.ts";
-import { argument, type Result } from "../result.ts";
+import { argument, notChecked, type Result } from "../result.ts";
 import { obstacleOf } from "../verdict.ts";
 
 /** The CAs' keys in the archives of k0s and RKE1. */
@@ -16,6 +16,7 @@ export function contents(context: CheckContext): Result {
   const { summary, objects } = context.backup;
   const { prefixes, otherPrefixes } = objects.layout;
   const keys = `${plural(summary.keys, "key")} at revision ${summary.revision}`;
+  if (summary.keys === 0 && summary.damaged) return notChecked("Contents", "the damaged part of the file");
   if (summary.keys === 0)
     return {
       status: "warning",

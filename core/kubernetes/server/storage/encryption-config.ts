@@ -58,11 +58,31 @@ function rulesOf(text: string): { readonly names: readonly string[]; readonly pr
   });
 }
 
-/** Every key in the file, whichever resources it is for. KMS providers have none. @throws EncryptionConfigError */
-export function encryptionKeys(text: string): (NamedKey & { readonly cipher: Cipher })[] {
-  return rulesOf(text)
-    .flatMap(({ providers }) => providers.filter((provider) => !("kms" in provider)).map(providerOf))
-    .flatMap((one) => (one.cipher === "identity" ? [] : one.keys.map((key) => ({ ...key, cipher: one.cipher }))));
+export interface ConfiguredKey extends NamedKey {
+  readonly cipher: Cipher;
+  /** the names and wildcards that it is listed for */
+  readonly resources: readonly string[];
+}
+
+/** Every key in the file. KMS providers have none. @throws EncryptionConfigError */
+export function encryptionKeys(text: string): ConfiguredKey[] {
+  return rulesOf(text).flatMap(({ names: resources, providers }) =>
+    providers
+      .filter((provider) => !("kms" in provider))
+      .map(providerOf)
+      .flatMap((one) =>
+        one.cipher === "identity" ? [] : one.keys.map((key) => ({ ...key, cipher: one.cipher, resources })),
+      ),
+  );
+}
+
+/** Whether the `resources` of a rule include the type. */
+export function namesType(
+  resources: readonly string[],
+  { group, plural }: Pick<ServedType, "group" | "plural">,
+): boolean {
+  const names = [typeName({ group, plural }), `${plural}.${group}`, `*.${group}`, "*.*"];
+  return resources.some((name) => names.includes(name));
 }
 
 /** @throws EncryptionConfigError */
@@ -72,17 +92,7 @@ export function parseEncryptionConfig(text: string): TransformerFor {
     transformer: transformerOf(providers.map(providerOf)),
   }));
   const none = transformerOf([]);
-  return (type) => {
-    const full = typeName(type);
-    return (
-      rules.find(({ names }) =>
-        names.some(
-          (name) =>
-            name === full || name === "*.*" || name === `*.${type.group}` || (name === "*." && type.group === ""),
-        ),
-      )?.transformer ?? none
-    );
-  };
+  return (type) => rules.find(({ names }) => namesType(names, type))?.transformer ?? none;
 }
 
 function providerOf(provider: JsonMap): Provider {
