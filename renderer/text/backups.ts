@@ -78,7 +78,7 @@ const sizeText = {
   columns: {
     kinds: ["kind", "keys"],
     namespaces: ["namespace", "keys"],
-    largest: ["key", "older"],
+    largest: ["key", "revisions"],
     written: ["key", "writes"],
     live: "live",
     history: "history",
@@ -176,7 +176,7 @@ const compare = {
       ...(changed > 0 ? [`revert ${plural(changed, "changed object")}`] : []),
       ...(removed > 0 ? [`bring back ${plural(removed, "removed object")}`] : []),
     ];
-    const unknown = notCompared.length === 0 ? "" : ` ${plural(notCompared.length, "object")} could not be compared.`;
+    const unknown = notCompared.length === 0 ? "" : " Some objects could not be compared.";
     if (effects.length > 0) return `Restoring ${name} would ${list(effects)}.${unknown}`;
     return unknown === "" ? `Restoring ${name} would lose no objects.` : `No differences were found.${unknown}`;
   },
@@ -244,7 +244,7 @@ export const backupsText = {
   waiting: "Working",
   cancel: "Cancel",
   canceled: "Canceled",
-  failed: "Could not read the backup",
+  failed: (task: string) => `${task} failed`,
   retry: "Try again",
   tabsLabel: "Report",
   tabs: { check: "Check", size: "Size", objects: "Objects", compare: "Compare" },
@@ -285,14 +285,14 @@ export const backupsText = {
     title: "Restore in a new lab",
     about: (name: string) =>
       `This restores ${name} on a one-member cluster in a new lab, and switches to it. You can then read and change the data with etcdctl. Your file and your current lab are not changed.`,
-    copy: "The new lab holds a copy of the data, including any Secrets, until you delete the lab.",
+    copy: "The new lab holds a copy of the data, including any Secrets, until you delete the lab. A recording that you save there can contain them too.",
     noLibrary: "This window shows a standalone lab and cannot start another.",
     go: "Restore",
     running: (progress: BackupProgress | null) =>
       progress === null || progress.total <= 0
         ? "Restoring..."
         : `Restoring: ${Math.floor((100 * progress.done) / progress.total)}%`,
-    created: (note: string) => `The lab is ready. ${note}`,
+    created: (note: string) => `The lab is ready, and stays in the lab menu. ${note}`,
     switch: "Switch to it",
   },
 } as const;

@@ -90,7 +90,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await part("terminal").waitFor({ state: "detached" });
       await page.keyboard.press("7");
       await part("terminal").waitFor();
-      await part("snapshots-backups").waitFor();
+      await part("snapshots-backups").click();
+      await part("backup-choose").waitFor();
+      await page.keyboard.press("1");
+      await part("cluster").waitFor();
     });
 
     test("a gzipped snapshot that is dropped on another view is opened and checked", async () => {
@@ -203,12 +206,17 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(await part("backup-yaml").innerText()).not.toContain("managedFields:");
       await page.getByRole("button", { name: "Managed fields" }).click();
       await shows("backup-yaml", "managedFields:");
+      await page.getByRole("button", { name: "Copy" }).click();
+      await page.getByText("Copied to the clipboard.").waitFor();
       await choose("Changes");
       await shows("backup-yaml", /^− +mode: "on"$/);
       await part("backup-history").press("ArrowDown");
       await shows("backup-yaml", "no earlier revision");
       await choose("YAML");
       await shows("backup-yaml", 'mode: "on"');
+      await page.reload();
+      await shows("backup-matches", /^1 object$/);
+      expect(await part("backup-search").inputValue()).toBe("payments settings");
     });
 
     test("an address with a backup's ID shows that backup", async () => {

@@ -25,6 +25,7 @@ async function type(page: Page, line: string, host = "m1"): Promise<void> {
 }
 
 async function failover(page: Page): Promise<void> {
+  await page.emulateMedia({ colorScheme: "dark" });
   await page.getByTestId("view-cluster").click();
   const sentence = page.getByTestId("sentence");
   await type(page, "for i in 1 2 3 4 5 6; do etcdctl put /shop/carts/$i full; done; clear");
@@ -59,6 +60,7 @@ async function failover(page: Page): Promise<void> {
 }
 
 async function backupSize(page: Page): Promise<void> {
+  await page.emulateMedia({ colorScheme: "light" });
   await page.getByTestId("view-backups").click();
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.getByTestId("backup-choose").click()]);
   const buffer = readFileSync("test/backup/fixtures/plain.db.gz");
@@ -86,7 +88,7 @@ const lab = spawn(
 );
 const browser = await launchChromium();
 try {
-  const page = await browser.newPage({ viewport: SIZE, colorScheme: "dark" });
+  const page = await browser.newPage({ viewport: SIZE });
   page.setDefaultTimeout(60_000);
   await page.goto(await addressOf(lab));
   await page.getByTestId("welcome-close").click();

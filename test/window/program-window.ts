@@ -35,7 +35,7 @@ async function inChromium(args: readonly string[], base: string, watch: (page: P
   });
   const url = addressOf(lab);
   const browser = await launchChromium();
-  const page = await browser.newPage(REDUCED_MOTION);
+  const page = await browser.newPage({ ...REDUCED_MOTION, permissions: ["clipboard-write"] });
   watch(page);
   await page.goto(await url);
   return {

@@ -293,6 +293,8 @@ describe.skipIf(chromiumPath === undefined)(
           await page.getByTestId("welcome-open").click();
           await page.getByTestId("welcome").getByText("This window shows a recording").waitFor();
           await expect.poll(() => page.getByTestId("offer-leader").isDisabled()).toBe(true);
+          await page.getByTestId("offer-backups").click();
+          await page.getByTestId("backups").getByText("This window shows only a recording").waitFor();
         } finally {
           await page.goto("about:blank");
           await served.close();

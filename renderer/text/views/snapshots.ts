@@ -7,7 +7,7 @@ export const snapshotsText = {
   count: (n: number) => plural(n, "snapshot"),
   list: "Snapshot files",
   own: "Include member files",
-  backups: "Your own files",
+  backups: "Your own backups",
   backupsHint: "This view lists the snapshots on the lab's hosts. Open a file from your computer in Backups.",
   save: "Save snapshot",
   columns: {

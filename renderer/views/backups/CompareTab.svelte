@@ -110,7 +110,10 @@
     padding: var(--s2) var(--s4);
     background: var(--surface);
   }
+  /* Equal shares, so that a long name does not squeeze a short one. */
   .side {
+    flex: 100 1 0;
+    max-width: max-content;
     display: flex;
     align-items: baseline;
     gap: var(--s2);

@@ -45,9 +45,9 @@
   }
 
   $effect(() => {
-    void inspection.unlocks;
+    void [inspection.unlocks, lab.online];
     const request = [revision, { id: inspection.id, key: row.key, reveal }, mode === "changes"] as const;
-    if (lab.online) untrack(() => void query.run(() => read(...request)));
+    untrack(() => void query.run(() => read(...request)));
   });
 
   function copy(): void {

@@ -3,6 +3,7 @@
   import Empty from "../../parts/Empty.svelte";
   import { lab } from "../../state/app.ts";
   import { backupsText as t } from "../../text/backups.ts";
+  import { capitalized } from "../../text/wording.ts";
   import Progress from "./Progress.svelte";
   import type { Query } from "./query.svelte.ts";
   import { backups } from "./store.svelte.ts";
@@ -22,7 +23,10 @@
   <Progress {title} progress={progress ?? null} oncancel={() => backups.cancel(...ids)} />
 {:else}
   <div class="failed" role="alert">
-    <Empty title={query.canceled ? t.canceled : t.failed} hint={query.canceled ? "" : query.failure}>
+    <Empty
+      title={query.canceled ? t.canceled : t.failed(title)}
+      hint={query.canceled ? "" : capitalized(query.failure)}
+    >
       <button type="button" class="btn" disabled={!lab.online} onclick={() => void onretry()}>{t.retry}</button>
     </Empty>
   </div>

@@ -4,7 +4,7 @@
   import type { NamedUsage } from "../../../core/contract/backups.ts";
   import Segments from "../../parts/Segments.svelte";
   import { backupsText } from "../../text/backups.ts";
-  import type { Inspection } from "./inspection.svelte.ts";
+  import { type Inspection, SEARCH_CHARS_MAX } from "./inspection.svelte.ts";
 
   const { inspection }: { inspection: Inspection } = $props();
   const t = backupsText.objects;
@@ -29,11 +29,11 @@
   type="search"
   aria-label={t.search}
   placeholder={t.search}
-  maxlength={256}
+  maxlength={SEARCH_CHARS_MAX}
   autocomplete="off"
   spellcheck="false"
   data-testid="backup-search"
-  bind:value={() => search.text, (text) => void inspection.find({ text })}
+  bind:value={() => search.text, (text) => void inspection.find({ text: (inspection.typed = text) })}
 />
 <select class="field" aria-label={t.kind} bind:value={() => search.kind, setKind}>
   <option value="">{t.allKinds}</option>

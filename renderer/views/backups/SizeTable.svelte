@@ -7,6 +7,7 @@
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { backupsText } from "../../text/backups.ts";
+  import { SEARCH_CHARS_MAX } from "./inspection.svelte.ts";
   import { backups } from "./store.svelte.ts";
 
   const { report }: { report: SizeReport } = $props();
@@ -16,10 +17,9 @@
   interface Row {
     readonly label: string;
     readonly usage: NamedUsage;
-    /** Keys, or writes of one key. */
+    /** Keys, or the revisions or writes of one key. */
     readonly number: number;
-    /** Absent for a single key. */
-    readonly search?: Partial<BackupSearch>;
+    readonly search: Partial<BackupSearch>;
     readonly expandable?: boolean;
     readonly nested?: boolean;
   }
@@ -37,6 +37,12 @@
     number: usage.keys,
     search,
   });
+  const key = (usage: NamedUsage, number: number): Row => ({
+    label: usage.name,
+    usage,
+    number,
+    search: { text: usage.name.slice(0, SEARCH_CHARS_MAX) },
+  });
   const ROWS: Record<Grouping, () => Row[]> = {
     kinds: () =>
       report.kinds.flatMap((kind) => [
@@ -47,8 +53,8 @@
         })),
       ]),
     namespaces: () => report.namespaces.map((usage) => group(usage, { namespace: usage.name })),
-    largest: () => report.largestKeys.map((usage) => ({ label: usage.name, usage, number: usage.historyRecords })),
-    written: () => report.mostWrittenKeys.map((usage) => ({ label: usage.name, usage, number: usage.writes })),
+    largest: () => report.largestKeys.map((usage) => key(usage, usage.keys + usage.historyRecords)),
+    written: () => report.mostWrittenKeys.map((usage) => key(usage, usage.writes)),
   };
   const rows = $derived(ROWS[grouping]());
 </script>
@@ -81,10 +87,14 @@
                     <Icon name={expanded.has(label) ? "down" : "right"} size={12} />
                   </button>
                 {/if}
-                {#if search === undefined}<span class="key">{label}</span>{:else}
-                  <button class="link cut" title={label} onclick={() => backups.showObjects(search)}>{label}</button>
-                {/if}
-                {#if usage.keys === 0}<span class="badge">{backupsText.objects.deleted}</span>{/if}
+                <button
+                  class="link {grouping === 'largest' || grouping === 'written' ? 'key' : 'cut'}"
+                  title={label}
+                  onclick={() => backups.showObjects(search)}
+                >
+                  {#each label.split(/(?<=\/)/) as segment, at (at)}{#if at > 0}<wbr />{/if}{segment}{/each}
+                </button>
+                {#if usage.keys === 0}<span class="badge warn">{backupsText.objects.deleted}</span>{/if}
               </div>
             </th>
             <td>{count(number)}</td>

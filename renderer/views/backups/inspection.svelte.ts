@@ -6,6 +6,7 @@ import { lab } from "../../state/app.ts";
 import { Paged } from "../../state/paged.svelte.ts";
 import { Query } from "./query.svelte.ts";
 
+export const SEARCH_CHARS_MAX = 1000;
 export const EVERYTHING: BackupSearch = { text: "", kind: "", namespace: null, show: "all" };
 
 export class Inspection {
@@ -14,12 +15,16 @@ export class Inspection {
   readonly size = new Query<SizeReport>();
   readonly matches = new Query<Paged<BackupRow>>();
   search = $state.raw(EVERYTHING);
+  /** The search text if the user typed it, and "" if it is a name from the backup. */
+  typed = $state("");
   /** The object whose YAML is shown, and its position among the matches. */
   opened = $state.raw<{ readonly row: BackupRow; readonly at: number } | null>(null);
   /** The keys of the objects that are selected for export. */
   readonly selected = new SvelteSet<string>();
   /** Incremented when a key or a token is supplied, which changes what can be read. */
   unlocks = $state(0);
+  /** The last request for a first page of matches. It never fails. */
+  #searching: Promise<void> = Promise.resolve();
 
   constructor(id: string) {
     this.id = id;
@@ -42,10 +47,12 @@ export class Inspection {
 
   find(change: Partial<BackupSearch> = {}): Promise<void> {
     const search = (this.search = { ...this.search, ...change });
-    this.opened = null;
+    if (search.text !== this.typed) this.typed = "";
     return this.matches.run(async () => {
       const rows = new Paged((from, limit) => lab.call("backups.search", { id: this.id, search, from, limit }));
-      await rows.reload();
+      // One at a time, and only the latest: in a large backup, a search takes longer than a keystroke.
+      await (this.#searching = this.#searching.then(() => (search === this.search ? rows.reload() : undefined)));
+      if (search === this.search) this.opened = null;
       if (rows.status === "failed") throw new Error(rows.failure);
       return rows;
     });

@@ -1,6 +1,6 @@
 /**
  * The backups that are open in the app, and which of them this window shows. A reload keeps the IDs, the tab and the
- * words that the user searched for. Nothing that was read from a backup is stored.
+ * words that the user typed. Nothing that was read from a backup is stored.
  */
 import type { BackupSearch, OpenBackup } from "../../../core/contract/backup-commands.ts";
 import { act } from "../../actions/act.ts";
@@ -69,7 +69,7 @@ class BackupsStore {
   remember(): void {
     if (this.shown === undefined) return;
     const { id } = this.shown;
-    const stored: Remembered = { id, otherId: this.#otherId, tab: this.tab, words: this.inspect(id).search.text };
+    const stored: Remembered = { id, otherId: this.#otherId, tab: this.tab, words: this.inspect(id).typed };
     writeTabStorage(STORAGE_KEY, JSON.stringify(stored));
   }
 
@@ -95,7 +95,8 @@ class BackupsStore {
 
   #newInspection(id: string): Inspection {
     const inspection = new Inspection(id);
-    if (id === this.#stored.id) inspection.search = { ...EVERYTHING, text: this.#stored.words ?? "" };
+    if (id === this.#stored.id) inspection.typed = this.#stored.words ?? "";
+    inspection.search = { ...EVERYTHING, text: inspection.typed };
     return inspection;
   }
 
@@ -122,9 +123,11 @@ class BackupsStore {
     if (this.shown === undefined) return;
     const inspection = this.inspect(this.shown.id);
     inspection.matches.clear();
+    inspection.opened = null;
     void inspection.find({ ...EVERYTHING, ...search });
     this.tab = "objects";
-    inView("[data-testid=backup-rows]", (rows) => rows.focus());
+    // The pressed button is removed. By the time the rows arrive, the user may have moved the focus elsewhere.
+    inView("[data-testid=backup-rows]", (rows) => document.activeElement === document.body && rows.focus());
   }
 
   /** Whether a dropped file becomes the second file of a comparison. */

@@ -32,7 +32,7 @@ const HEADING = 22;
 /** The smallest kind that is divided into namespaces, in px. */
 const DIVIDED_MIN = { width: 90, height: 64 };
 
-export const bytesOf = (usage: Usage): number => usage.liveBytes + usage.historyBytes;
+const bytesOf = (usage: Usage): number => usage.liveBytes + usage.historyBytes;
 
 /** Splits a sorted list into the entries that get a cell each, and the sum of the others if there are several. */
 function split<T extends NamedUsage>(list: readonly T[], bytesMin: number): [T[], { count: number; usage: Usage }[]] {

@@ -29,12 +29,12 @@
       </span>{/if}
     <span class="grow"></span>
     <button
-      class="btn quiet"
+      class="btn quiet pointer"
       title={t.backupsHint}
       data-testid="snapshots-backups"
       onclick={() => preferences.set("view", "backups")}
     >
-      <Icon name="backups" size={14} />{t.backups}
+      <Icon name="backups" size={14} /><span class="cut">{t.backups}</span>
     </button>
     <button
       class="btn"
@@ -81,6 +81,10 @@
 </section>
 
 <style>
+  .pointer {
+    flex: 0 1 auto;
+    min-width: 36px;
+  }
   .panes {
     flex: 1;
     min-height: 0;
