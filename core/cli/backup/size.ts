@@ -61,7 +61,11 @@ function sizeText(report: SizeReport, top: number): string {
         part("Live", total.liveBytes, "current values"),
         part("History", total.historyBytes, `${plural(total.historyRecords, "older record")}, kept until a compaction`),
         part("Overhead", total.overheadBytes, "partly filled pages and metadata"),
-        part("Free", total.freeBytes, "free pages, kept until a defragmentation"),
+        part(
+          "Free",
+          total.freeBytes,
+          backup.damaged ? "free or unreadable pages" : "free pages, kept until a defragmentation",
+        ),
       ],
       [1, 2],
     ),
