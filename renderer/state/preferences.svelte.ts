@@ -129,6 +129,7 @@ export class Preferences {
   readonly alone = aloneFromAddress();
   readonly #kept = $state(read());
   #call: (settings: string) => Promise<unknown> = () => Promise.resolve();
+  #saving: Promise<unknown> = Promise.resolve();
 
   constructor() {
     // A window that was opened for a file starts with the view that shows the file.
@@ -170,9 +171,14 @@ export class Preferences {
     const settings = stored();
     if (!unkept || Object.keys(settings).length === 0) return;
     unkept = false;
-    this.#call(JSON.stringify({ version: VERSION, ...settings })).catch(() => {
+    this.#saving = this.#call(JSON.stringify({ version: VERSION, ...settings })).catch(() => {
       unkept = true;
     });
+  }
+
+  /** Waits for the last save, and never rejects. A reloaded page starts with the preferences that the backend has. */
+  saved(): Promise<unknown> {
+    return this.#saving;
   }
 
   /** Whether the user or the system has turned off message animations. */

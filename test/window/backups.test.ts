@@ -268,7 +268,13 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
 
     test("markup in a backup stays text, and a backup is restored in a new lab", async () => {
       const markup = "<img src=x onerror=alert(1)>";
-      await open(await files.snapshot([[`/app/${markup}`, `<b id=injected>${markup}</b>`]]));
+      // With only one key, `find` would take the list before its search for the result.
+      await open(
+        await files.snapshot([
+          [`/app/${markup}`, `<b id=injected>${markup}</b>`],
+          ["/other", "value"],
+        ]),
+      );
       await choose("Size");
       await shows("backup-treemap", "Overhead");
       await find("app", markup);
@@ -277,7 +283,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
 
       await part("backup-restore").click();
       await accessible();
-      await part("backup-restore-go").click();
+      await Promise.all([page.waitForEvent("load"), part("backup-restore-go").click()]);
       await shows("key-list", markup);
       await part("view-backups").click();
       await expect.poll(() => openFiles().count(), PATIENCE).toBe(1);

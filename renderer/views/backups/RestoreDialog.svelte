@@ -26,6 +26,7 @@
     await labs.move(async () => {
       await lab.call("labs.open", { id, left: "runs" });
       preferences.set("view", "keys");
+      await preferences.saved();
       return id;
     });
   }
