@@ -1,4 +1,5 @@
 /** The keys of an EncryptionConfiguration, for decrypting values. */
+import { YAMLError } from "yaml";
 import { encryptionKeys, EncryptionConfigError, namesType } from "../../kubernetes/server/storage/encryption-config.ts";
 import { type Transformer, transformerOf } from "../../kubernetes/server/storage/encryption.ts";
 import { BackupError } from "../backup-error.ts";
@@ -26,8 +27,7 @@ export class Keyring {
       }
     } catch (error) {
       if (!(error instanceof EncryptionConfigError)) throw error;
-      // The lines after the first quote the file, and so its keys.
-      throw new BackupError("invalid", `the encryption configuration is not valid: ${error.message.split("\n")[0]}`);
+      throw new BackupError("invalid", `the encryption configuration is not valid: ${problemOf(error)}`);
     }
   }
 
@@ -58,6 +58,13 @@ export class Keyring {
     }
     return `${subject}, but the key of that name in the encryption configuration does not decrypt it`;
   }
+}
+
+/** The YAML parser's messages quote the file, and so its keys. */
+function problemOf({ message, cause }: EncryptionConfigError): string {
+  if (cause === undefined) return message.split("\n")[0]!;
+  const start = cause instanceof YAMLError ? cause.linePos?.[0] : undefined;
+  return `it has a YAML syntax error${start === undefined ? "" : ` at line ${start.line}, column ${start.col}`}`;
 }
 
 /** aescbc authenticates nothing: with a wrong key, one value in 256 has valid padding. */

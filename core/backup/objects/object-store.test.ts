@@ -1,7 +1,7 @@
 /** Prefixes, resources, history and decryption. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { afterAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { FIXTURES, TestBackups, type Write } from "../testing/backups.ts";
 import { Keyring } from "./keyring.ts";
 import { maskSecret } from "./secrets.ts";
@@ -130,7 +130,15 @@ describe("Secrets", () => {
 
   it("are not quoted from a configuration that does not parse", () => {
     expect(() => new Keyring(config.replace("}]}", "}]"))).toThrow(
-      /^the encryption configuration is not valid: [^\n]*$/,
+      /^the encryption configuration is not valid: it has a YAML syntax error at line \d+, column \d+$/,
     );
+  });
+
+  it.each(["*", "|", "!"])("are not quoted in an error or a warning if %s precedes a key", (indicator) => {
+    const warn = vi.spyOn(process, "emitWarning");
+    onTestFinished(() => warn.mockRestore());
+    const text = config.replace(/secret: "[^"]+"/, `secret: ${indicator}hunter2 `);
+    expect(() => new Keyring(text)).toThrow(/^the encryption configuration is not valid: (?!.*hunter2).*$/);
+    expect(warn).not.toHaveBeenCalled();
   });
 });

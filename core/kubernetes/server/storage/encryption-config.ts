@@ -34,7 +34,8 @@ function fail(why: string): never {
 function rulesOf(text: string): { readonly names: readonly string[]; readonly providers: readonly JsonMap[] }[] {
   let config: unknown;
   try {
-    config = parse(text);
+    // The parser would print a warning with its line of the file, and so with a key.
+    config = parse(text, { logLevel: "error" });
   } catch (error) {
     throw new EncryptionConfigError(`error decoding encryption provider configuration: ${(error as Error).message}`, {
       cause: error,
