@@ -6,6 +6,7 @@ import { decodeMetaPage, isBadMeta, type Meta, META_BYTES } from "../../etcd/bbo
 import { openPage, type Page, PAGE_HEADER_BYTES, readPageHeader } from "../../etcd/bbolt/page.ts";
 
 const USUAL_PAGE_BYTES = 4096;
+const READ_AHEAD_BYTES = 128 * 1024;
 /** Far above any value that etcd is configured to accept. A corrupt header must not make us allocate gigabytes. */
 const PAGE_BYTES_MAX = 256 * 1024 * 1024;
 
@@ -25,7 +26,12 @@ export class PageFile {
   readonly invalidMetaPages: readonly number[];
   readonly pageSize: number;
   private readonly modifiedMs: number;
-  private scratch = alignedBuffer(64 * 1024);
+  /** holds the file's bytes from `windowStart` to `windowEnd` */
+  private window = alignedBuffer(READ_AHEAD_BYTES);
+  private windowStart = 0;
+  private windowEnd = 0;
+  /** of the page that was read last */
+  private lastEnd = 0;
 
   constructor(path: string) {
     this.fd = openSync(path, "r");
@@ -65,29 +71,31 @@ export class PageFile {
     const { pageSize } = this;
     if (id >= this.pages) return { problem: `page ${id} is beyond the end of the file`, missing: true };
     const offset = id * pageSize;
-    this.reserve(pageSize);
-    readSync(this.fd, this.scratch, 0, pageSize, offset);
-    const header = readPageHeader(this.scratch);
+    const at = this.load(offset, pageSize);
+    const header = readPageHeader(this.window, at);
     if (header.id !== id) return { problem: `page ${id} does not have a valid header`, missing: false };
     const bytes = (header.overflow + 1) * pageSize;
     if (id + header.overflow >= Math.max(this.pages, this.meta?.hwm ?? 0) || bytes > PAGE_BYTES_MAX)
       return { problem: `page ${id} claims ${header.overflow} overflow pages`, missing: false };
     if (id + header.overflow >= this.pages)
       return { problem: `page ${id} extends beyond the end of the file`, missing: true };
-    this.reserve(bytes);
-    if (bytes > pageSize) readSync(this.fd, this.scratch, pageSize, bytes - pageSize, offset + pageSize);
-    return validated(this.scratch.subarray(0, bytes), id, offset);
+    const start = this.load(offset, bytes);
+    this.lastEnd = offset + bytes;
+    return validated(this.window.subarray(start, start + bytes), id, offset);
   }
 
   close(): void {
     closeSync(this.fd);
   }
 
-  private reserve(bytes: number): void {
-    if (bytes <= this.scratch.length) return;
-    const larger = alignedBuffer(bytes);
-    this.scratch.copy(larger);
-    this.scratch = larger;
+  /** Reads ahead while pages follow each other, as they do after a defragmentation. @returns the position in `window` */
+  private load(offset: number, bytes: number): number {
+    if (offset >= this.windowStart && offset + bytes <= this.windowEnd) return offset - this.windowStart;
+    const length = Math.max(bytes, offset === this.lastEnd ? READ_AHEAD_BYTES : 0);
+    if (length > this.window.length) this.window = alignedBuffer(length);
+    this.windowStart = offset;
+    this.windowEnd = offset + readSync(this.fd, this.window, 0, length, offset);
+    return 0;
   }
 
   private metaAt(offset: number): Meta | undefined {
