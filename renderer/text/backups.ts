@@ -27,6 +27,7 @@ const check = {
   evidence: "Evidence",
   threshold: "Threshold",
   fix: "Fix",
+  next: "Next",
   file: "File",
   facts: {
     form: "format",

@@ -29,9 +29,11 @@
             </dd>{/if}
           {#if threshold !== ""}<dt>{t.threshold}</dt>
             <dd>{threshold}</dd>{/if}
-          {#if fix !== ""}<dt>{t.fix}</dt>
+          {#if fix !== ""}<dt>{status === "info" ? t.next : t.fix}</dt>
             <dd class="plain">
-              {prose}{#if command !== ""}<code>{command}</code>{/if}
+              {prose}{#if command !== ""}<code>
+                  {#each command.split(/(?<= )/) as word, index (index)}<span>{word}</span>{/each}
+                </code>{/if}
             </dd>{/if}
         </dl>
       {/if}
@@ -78,5 +80,10 @@
     border-radius: var(--radius-s);
     background: var(--sunken);
     user-select: all;
+  }
+  /* Do not wrap a flag at its hyphens. */
+  code span {
+    display: inline-block;
+    white-space: pre-wrap;
   }
 </style>
