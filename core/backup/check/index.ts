@@ -1,9 +1,9 @@
 /** Checks a backup: whether it restores, what else must be kept to use it, and what is wrong with the cluster in it. */
-import type { CheckReport, FindingStatus } from "../../contract/backups.ts";
+import type { CheckReport } from "../../contract/backups.ts";
 import type { Backup } from "../backup.ts";
 import type { CheckContext } from "./context.ts";
 import { type CheckOptions, prepareContext } from "./prepare.ts";
-import { findingOf, type Result } from "./result.ts";
+import { findingsOf, type Result } from "./result.ts";
 import { age } from "./rules/age.ts";
 import { alarms, authentication, members } from "./rules/cluster.ts";
 import { certificates, configCertificates } from "./rules/certificates.ts";
@@ -54,8 +54,6 @@ const RULES: Readonly<Record<string, Rule>> = {
 
 export const RULE_IDS: readonly string[] = Object.keys(RULES);
 
-const SEVERITY: readonly FindingStatus[] = ["error", "warning", "info", "not-checked", "passed"];
-
 /** @throws BackupError if one of `configPaths` cannot be read; the signal's reason */
 export async function checkBackup(backup: Backup, options: CheckOptions = {}): Promise<CheckReport> {
   const context = await prepareContext(backup, options);
@@ -71,8 +69,6 @@ export async function checkBackup(backup: Backup, options: CheckOptions = {}): P
     verdict: verdictOf(backup, [...results.values()], keep),
     keep,
     backup: backup.summary,
-    findings: [...results]
-      .map(([id, result]) => findingOf(id, result))
-      .sort((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status)),
+    findings: findingsOf(results),
   };
 }

@@ -1,5 +1,5 @@
 /** What a rule of `check` returns, and the pieces that its sentences are made of. */
-import type { BackupObjectName, Finding } from "../../contract/backups.ts";
+import type { BackupObjectName, Finding, FindingStatus } from "../../contract/backups.ts";
 import { quote } from "../../userland/shell/quote.ts";
 import { formatCount } from "../format.ts";
 
@@ -18,7 +18,16 @@ export interface Result extends Pick<Finding, "status" | "message">, Partial<Pic
   readonly keep?: readonly string[];
 }
 
-export function findingOf(rule: string, result: Result): Finding {
+const SEVERITY: readonly FindingStatus[] = ["error", "warning", "info", "not-checked", "passed"];
+
+/** @param results by rule ID @returns the most severe first */
+export function findingsOf(results: Iterable<readonly [string, Result]>): Finding[] {
+  return [...results]
+    .map(([id, result]) => findingOf(id, result))
+    .sort((a, b) => SEVERITY.indexOf(a.status) - SEVERITY.indexOf(b.status));
+}
+
+function findingOf(rule: string, result: Result): Finding {
   const { status, message, evidence = [], threshold = "", fix = "" } = result;
   const more = evidence.length - EVIDENCE_MAX;
   return {

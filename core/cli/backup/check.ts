@@ -1,13 +1,11 @@
 /** `quorum-lab backup check`. */
 import { BackupError } from "../../backup/backup-error.ts";
 import { checkBackup, RULE_IDS, unreadableReport } from "../../backup/check/index.ts";
-import { plural } from "../../backup/format.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
-import type { CheckReport, Finding, FindingStatus, UnreadableReport } from "../../contract/backups.ts";
+import type { CheckReport, UnreadableReport } from "../../contract/backups.ts";
 import { UsageError } from "../arguments.ts";
-import { plainLine } from "../plain-line.ts";
+import { failureTest, findingsText } from "../findings.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
-import { table } from "./table.ts";
 
 export const check: BackupCommand = {
   synopsis: "check FILE [--token-file FILE] [--config PATH...] [--max-age AGE] [--fail-on warning] [--ignore RULE,...]",
@@ -27,15 +25,9 @@ Exits with 0, with 1 if there are errors, and with 2 for wrong usage.
     ignore: { type: "string", multiple: true },
   },
   async run(call) {
-    const failOn = call.text("fail-on") ?? "error";
-    if (failOn !== "error" && failOn !== "warning") throw new UsageError("--fail-on takes error or warning");
-    const ignored = call.list("ignore").flatMap((rules) => rules.split(","));
-    const unknown = ignored.find((rule) => !RULE_IDS.includes(rule));
-    if (unknown !== undefined) throw new UsageError(`--ignore: no rule "${unknown}"; there are ${RULE_IDS.join(", ")}`);
+    const fails = failureTest(call.text("fail-on"), call.list("ignore"), RULE_IDS);
     const report = await reportOf(call);
-    await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : checkText(report));
-    const fails = ({ rule, status }: Finding): boolean =>
-      (status === "error" || status === failOn) && !ignored.includes(rule);
+    await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : findingsText(report));
     return report.restores && !report.findings.some(fails) ? 0 : 1;
   },
 };
@@ -64,39 +56,4 @@ function maxAgeOf(text: string | undefined): number | undefined {
   const ms = /^(\d+(\.\d+)?[smhdw])+$/.test(text) ? parseSpan(text)! : 0;
   if (ms === 0) throw new UsageError("--max-age takes a duration such as 90m, 36h or 2d");
   return ms;
-}
-
-function checkText({ verdict, findings }: CheckReport | UnreadableReport): string {
-  if (findings.length === 0) return `${plainLine(verdict)}\n`;
-  const having = (...statuses: FindingStatus[]): Finding[] =>
-    findings.filter(({ status }) => statuses.includes(status));
-  const count = (status: FindingStatus): number => having(status).length;
-  const brief = having("not-checked", "passed").map(({ status, rule, message }) => [
-    status === "passed" ? "ok" : "--",
-    rule,
-    message,
-  ]);
-  const totals = [
-    plural(count("error"), "error"),
-    plural(count("warning"), "warning"),
-    `${count("not-checked")} not checked`,
-    `${count("passed")} passed`,
-  ];
-  return [
-    `${plainLine(verdict)}\n`,
-    ...having("error", "warning", "info").map(findingText),
-    table(brief),
-    `${totals.join(", ")}\n`,
-  ].join("\n");
-}
-
-function findingText({ status, rule, message, evidence, threshold, fix }: Finding): string {
-  const details = [
-    ...evidence,
-    ...(threshold === "" ? [] : [`Threshold: ${threshold}`]),
-    ...(fix === "" ? [] : [`${status === "info" ? "Next" : "Fix"}: ${fix}`]),
-  ];
-  return [`${status.toUpperCase()} ${rule}: ${message}`, ...details.map((line) => `    ${line}`)]
-    .map((line) => `${plainLine(line)}\n`)
-    .join("");
 }

@@ -2,8 +2,7 @@
 import { plural } from "../../format.ts";
 import type { CheckContext } from "../context.ts";
 import { notChecked, type Result } from "../result.ts";
-
-const MEMBERS_MAX = 7;
+import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../thresholds.ts";
 
 export function alarms({ backup: { database } }: CheckContext): Result {
   const { alarms: stored, members: all } = database.metadata;
@@ -48,7 +47,7 @@ export function members({ backup: { database, summary } }: CheckContext): Result
     evidence: all.map(({ id, name, peerUrls, isLearner }) =>
       [id, name || "(not started)", peerUrls.join(","), ...(isLearner ? ["learner"] : [])].join(" "),
     ),
-    threshold: `an odd number, at most ${MEMBERS_MAX} (etcd FAQ)`,
+    threshold: MEMBERS_THRESHOLD,
   };
   if (voters % 2 === 1 && voters <= MEMBERS_MAX)
     return {

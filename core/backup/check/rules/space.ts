@@ -3,15 +3,19 @@ import { humanDuration } from "../../../kubernetes/schema/durations.ts";
 import { formatBytes, plural } from "../../format.ts";
 import { smallestEtcdFlag } from "../config/settings.ts";
 import type { CheckContext } from "../context.ts";
-import { argument, GIB, HOUR_MS, limitText, MIB, notChecked, percent, type Result } from "../result.ts";
+import { argument, GIB, HOUR_MS, limitText, notChecked, percent, type Result } from "../result.ts";
+import {
+  BYTES_MIN,
+  DEFAULT_QUOTA,
+  FRAGMENTATION_THRESHOLD,
+  isFragmented,
+  QUOTA_ERROR,
+  QUOTA_THRESHOLD,
+  QUOTA_WARNING,
+} from "../thresholds.ts";
 import { newestTime } from "../write-time.ts";
 
 const QUOTA_FLAG = "quota-backend-bytes";
-const DEFAULT_QUOTA = 2 * GIB;
-const [QUOTA_WARNING, QUOTA_ERROR] = [0.8, 0.95];
-const FREE_MAX = 0.45;
-/** Less than this is not worth an operator's time. */
-const BYTES_MIN = 100 * MIB;
 
 export function quota({ backup, settings }: CheckContext): Result {
   const { bytes } = backup.database;
@@ -24,7 +28,7 @@ export function quota({ backup, settings }: CheckContext): Result {
   const unset = etcds.length > 0 ? `etcd's default: not set in ${etcds[0]!.source}` : "etcd's default, assumed";
   const origin = set === undefined ? unset : `from ${set.source}`;
   const message = `${formatBytes(bytes)} is ${percent(bytes, limit)} of the quota of ${limitText(limit)} (${origin}).`;
-  const threshold = "warning above 80% (etcd-diagnosis), error above 95% (etcd's alert etcdDatabaseQuotaLowSpace)";
+  const threshold = QUOTA_THRESHOLD;
   if (bytes <= limit * QUOTA_WARNING) return { status: "passed", message, threshold };
   const known = etcds.length > 0;
   const larger = Math.ceil((2 * bytes) / GIB) * GIB;
@@ -48,8 +52,8 @@ export function fragmentation({ backup: { database } }: CheckContext): Result {
     return notChecked("Fragmentation", "the damaged part of the file");
   const free = Math.max(0, bytes - inUseBytes);
   const message = `Free pages take ${formatBytes(free)}, ${percent(free, bytes)} of the database.`;
-  const threshold = "45% free in a database of 100 MiB or more (OpenShift's etcd operator)";
-  if (bytes < BYTES_MIN || free < bytes * FREE_MAX) return { status: "passed", message, threshold };
+  const threshold = FRAGMENTATION_THRESHOLD;
+  if (!isFragmented(bytes, free)) return { status: "passed", message, threshold };
   return {
     status: "warning",
     message,

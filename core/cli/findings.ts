@@ -1,0 +1,59 @@
+/** What `backup check` and `check` share: how findings are printed, and which of them set the exit code. */
+import { plural } from "../backup/format.ts";
+import type { Finding, FindingStatus } from "../contract/backups.ts";
+import { UsageError } from "./arguments.ts";
+import { table } from "./backup/table.ts";
+import { plainLine } from "./plain-line.ts";
+
+/**
+ * Reads the values of --fail-on and --ignore.
+ * @returns whether a finding makes the command exit with 1
+ * @throws UsageError
+ */
+export function failureTest(
+  failOn: string | undefined,
+  ignore: readonly string[],
+  ruleIds: readonly string[],
+): (finding: Finding) => boolean {
+  if (failOn !== undefined && failOn !== "error" && failOn !== "warning")
+    throw new UsageError("--fail-on takes error or warning");
+  const ignored = ignore.flatMap((rules) => rules.split(","));
+  const unknown = ignored.find((rule) => !ruleIds.includes(rule));
+  if (unknown !== undefined) throw new UsageError(`--ignore: no rule "${unknown}"; there are ${ruleIds.join(", ")}`);
+  return ({ rule, status }) => (status === "error" || status === failOn) && !ignored.includes(rule);
+}
+
+export function findingsText({ verdict, findings }: { verdict: string; findings: readonly Finding[] }): string {
+  if (findings.length === 0) return `${plainLine(verdict)}\n`;
+  const having = (...statuses: FindingStatus[]): Finding[] =>
+    findings.filter(({ status }) => statuses.includes(status));
+  const count = (status: FindingStatus): number => having(status).length;
+  const brief = having("not-checked", "passed").map(({ status, rule, message }) => [
+    status === "passed" ? "ok" : "--",
+    rule,
+    message,
+  ]);
+  const totals = [
+    plural(count("error"), "error"),
+    plural(count("warning"), "warning"),
+    `${count("not-checked")} not checked`,
+    `${count("passed")} passed`,
+  ];
+  return [
+    `${plainLine(verdict)}\n`,
+    ...having("error", "warning", "info").map(findingText),
+    ...(brief.length > 0 ? [table(brief)] : []),
+    `${totals.join(", ")}\n`,
+  ].join("\n");
+}
+
+function findingText({ status, rule, message, evidence, threshold, fix }: Finding): string {
+  const details = [
+    ...evidence,
+    ...(threshold === "" ? [] : [`Threshold: ${threshold}`]),
+    ...(fix === "" ? [] : [`${status === "info" ? "Next" : "Fix"}: ${fix}`]),
+  ];
+  return [`${status.toUpperCase()} ${rule}: ${message}`, ...details.map((line) => `    ${line}`)]
+    .map((line) => `${plainLine(line)}\n`)
+    .join("");
+}
