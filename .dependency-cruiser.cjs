@@ -242,6 +242,8 @@ const may = {
     "base/proto",
     "base/tls",
   ],
+  // From backup it needs the format of findings, the thresholds and the known bugs.
+  live: ["backup", "contract", "etcd/client", "base/platform", "base/proto", "base/schedule", "base/tls"],
   contract: ["base/probe"],
   drills: [
     "lab",
@@ -264,6 +266,8 @@ const may = {
   api: ["lab", "hosts", "cli", "base/platform"],
   cli: [
     "backup",
+    "live",
+    "base/tls",
     "kubernetes/schema",
     "drills",
     "lab",

@@ -101,7 +101,7 @@ const parts = {
     await simulate("simulate", inSuite, "--once-failed", "--seeds", FRESH_SEEDS, "--from", from);
   },
   member: files("member", ["test/member", "test/released", "test/hostile", "test/crash"], 2),
-  peers: files("peers", ["test/peers", "test/kube", "test/backup"], 2),
+  peers: files("peers", ["test/peers", "test/kube", "test/backup", "test/live"], 2),
   shell: files("shell", ["test/shell"], 2, SMOKE),
   packages: files("packages", ["test/packages"], 1),
   platforms: files("platforms", ["test/platforms"], 2),

@@ -69,6 +69,8 @@ export type Arguments =
   | LabArguments
   /** Its subcommands have options of their own; see backup/index.ts. */
   | { readonly command: "backup"; readonly argv: readonly string[] }
+  /** It has etcdctl's options; see check/arguments.ts. */
+  | { readonly command: "check"; readonly argv: readonly string[] }
   | { readonly command: "help" }
   | { readonly command: "version" };
 
@@ -104,6 +106,8 @@ ${LAB_USAGE}  quorum-lab drill list [--json]
       --drills DIR uses the drills in another directory.
   quorum-lab backup check|size|get|extract|diff|serve FILE ...
       Check your own etcd backup, see what fills it, and get objects back from it. See quorum-lab backup --help.
+  quorum-lab check --endpoints URLS [--cacert FILE --cert FILE --key FILE] [--cluster] [--json]
+      Check your own running etcd cluster, without changing its data. See quorum-lab check --help.
   quorum-lab --version
       Print the version and the commit it was built from.
 `;
@@ -152,6 +156,7 @@ export function positionalArguments(argv: readonly string[]): string[] {
 /** @throws UsageError */
 export function readArguments(argv: readonly string[]): Arguments {
   if (argv[0] === "backup") return { command: "backup", argv: argv.slice(1) };
+  if (argv[0] === "check") return { command: "check", argv: argv.slice(1) };
   const { values, positionals } = parse(argv);
   if (values.help === true) return { command: "help" };
   if (values.version === true) return { command: "version" };

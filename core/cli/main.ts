@@ -39,6 +39,8 @@ async function run(): Promise<number> {
       return 0;
     case "backup":
       return (await import("./backup/index.ts")).runBackup(args.argv, stop.signal);
+    case "check":
+      return (await import("./check/index.ts")).runCheck(args.argv, stop.signal);
     case "sh":
       return (await import("./run-sh.ts")).runSh(args, version, stop.signal);
     case "lab":

@@ -70,7 +70,7 @@ describe("the app's options", () => {
 
 describe("a command line of the installed app", () => {
   const meant = (line: string) =>
-    programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab", "exam", "backup"].includes(path));
+    programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab", "exam", "backup", "check"].includes(path));
 
   test.each(["", "start", "--lab sh", "a.db", "open gone.qrec", "--disable-gpu"])("'%s' opens the window", (line) => {
     expect(meant(line)).toBeUndefined();
@@ -82,6 +82,7 @@ describe("a command line of the installed app", () => {
     "lab list",
     "exam --tasks 2",
     "backup check a.db",
+    "check --endpoints https://m1:2379",
     "--help",
     "--browser",
     "--port=80",

@@ -1,0 +1,51 @@
+import { expect, it } from "vitest";
+import { type CheckArguments, readCheckArguments } from "./arguments.ts";
+
+const read = (line: string, env: NodeJS.ProcessEnv = {}) =>
+  readCheckArguments(line.match(/\S+/g) ?? [], env) as CheckArguments;
+
+it("takes etcdctl's flags and variables, except ETCDCTL_ENDPOINTS", () => {
+  const env = { ETCDCTL_ENDPOINTS: "other:1", ETCDCTL_CACERT: "ca.crt", ETCDCTL_COMMAND_TIMEOUT: "1m30s" };
+  expect(read("--endpoints a:1,b:2 --endpoints=c:3 --cert c.crt --key c.key", env)).toMatchObject({
+    endpoints: ["a:1", "b:2", "c:3"],
+    tls: { trustedCaFile: "ca.crt", certFile: "c.crt", keyFile: "c.key", insecureSkipVerify: false },
+    dialTimeoutMs: 2000,
+    commandTimeoutMs: 90_000,
+    cluster: false,
+  });
+  expect(() => read("", env)).toThrow("check needs --endpoints");
+});
+
+it("uses TLS for an endpoint without a scheme only if a flag asks for it", () => {
+  expect(read("--endpoints a:1").tls).toBeUndefined();
+  expect(read("--endpoints a:1 --insecure-transport=false").tls?.insecureSkipVerify).toBe(false);
+  expect(read("--insecure-skip-tls-verify --endpoints a:1").tls?.insecureSkipVerify).toBe(true);
+});
+
+it.each([
+  ["--user root:a:b", { name: "root", password: "a:b" }],
+  ["--user a:b --password c", { name: "a:b", password: "c" }],
+  ["--user root", { name: "root", password: undefined }],
+])("reads %s as etcdctl does", (line, user) => {
+  expect(read(`--endpoints a:1 ${line}`).user).toEqual(user);
+});
+
+it.each([
+  ["--endpoints ,", "check needs --endpoints"],
+  ["--endpoints https://:2379", "is not an endpoint"],
+  ["--endpoints :2379", "is not an endpoint"],
+  ["--endpoints a:99999", "is not an endpoint"],
+  ["--endpoints https://root:hunter2,x@a:1", "cannot contain a user or password"],
+  ["--endpoints a:1 --user root hunter2", "takes only options"],
+  ["--endpoints a:1 --pasword=hunter2", "Unknown option '--pasword'"],
+  ["--endpoints a:1 --password hunter2", "--password conflicts with ETCDCTL_PASSWORD"],
+  ["--endpoints a:1 --cert c.crt", "must be given together"],
+  ["--endpoints a:1 --cacert=", "--cacert is empty"],
+  ["--endpoints a:1 --dial-timeout 5", "takes a duration"],
+  ["--endpoints a:1 --fail-on info", "takes error or warning"],
+  ["--endpoints a:1 --ignore digest", 'no rule "digest"'],
+])("refuses %s, and quotes no password", (line, message) => {
+  const attempt = () => read(line, { ETCDCTL_PASSWORD: "hunter2" });
+  expect(attempt).toThrow(message);
+  expect(attempt).not.toThrow("hunter2");
+});

@@ -1,0 +1,43 @@
+/** `quorum-lab check`: asks for a missing password, prints the report, and turns failures into exit codes. */
+import { createInterface } from "node:readline";
+import { TlsError } from "../../base/tls/tls-info.ts";
+import { observe, reportOf } from "../../live/index.ts";
+import { UsageError } from "../arguments.ts";
+import { findingsText } from "../findings.ts";
+import { plainLine } from "../plain-line.ts";
+import { CHECK_HELP, readCheckArguments } from "./arguments.ts";
+
+/** @param argv the arguments after `check` @returns the exit code */
+export async function runCheck(argv: readonly string[], signal: AbortSignal): Promise<number> {
+  try {
+    const args = readCheckArguments(argv, process.env);
+    if (args === "help") return (process.stdout.write(CHECK_HELP), 0);
+    const user = args.user && { name: args.user.name, password: args.user.password ?? (await askPassword(signal)) };
+    const report = reportOf(await observe({ ...args, user, signal }));
+    process.stdout.write(args.json ? `${JSON.stringify(report, null, 2)}\n` : findingsText(report));
+    return report.available && !report.findings.some(args.fails) ? 0 : 1;
+  } catch (error) {
+    if (signal.aborted) return signal.reason === "SIGINT" ? 130 : 143;
+    if (error instanceof UsageError) process.stderr.write(`quorum-lab: ${plainLine(error.message)}\n\n${CHECK_HELP}`);
+    else if (error instanceof TlsError)
+      process.stderr.write(`quorum-lab: cannot use --cacert, --cert or --key: ${plainLine(error.message)}\n`);
+    else throw error;
+    return 2;
+  }
+}
+
+/** An interface without an output does not echo. The prompt goes to standard error, so that --json stays valid. */
+function askPassword(signal: AbortSignal): Promise<string> {
+  const terminal = process.stdin.isTTY;
+  const lines = createInterface({ input: process.stdin, terminal, signal });
+  if (terminal) process.stderr.write("Password: ");
+  return new Promise<string>((resolve, reject) => {
+    lines.once("line", resolve);
+    lines.once("close", () => reject(new UsageError("--user needs a password")));
+    // In raw mode, Ctrl-C is a key and not a signal.
+    lines.once("SIGINT", () => process.emit("SIGINT", "SIGINT"));
+  }).finally(() => {
+    lines.close();
+    if (terminal) process.stderr.write("\n");
+  });
+}

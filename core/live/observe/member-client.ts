@@ -1,0 +1,143 @@
+/** Every call that the check makes to a member. Only `logIn` adds an entry to the Raft log. */
+import type { Socket } from "node:net";
+import type { TLSSocket } from "node:tls";
+import { StatusError } from "../../base/proto/errors.ts";
+import { AuthService, ResponseHeader, type StatusResponse } from "../../base/proto/gen/etcdserverpb.ts";
+import { idHex } from "../../base/proto/id-hex.ts";
+import { presentedChain } from "../../base/tls/chain-problem.ts";
+import { TlsDialer } from "../../base/tls/tls-dial.ts";
+import { noTls, type TlsInfo } from "../../base/tls/tls-info.ts";
+import { type Endpoint, parseEndpoint } from "../../etcd/client/endpoint.ts";
+import { type CallOptions, Client, connect, type MemberChannel, type User } from "../../etcd/client/index.ts";
+import type { ListedMember, Metrics, Sample, Status } from "../observation.ts";
+import { causeOf, isEtcdError } from "./failure.ts";
+import { fetchMetrics } from "./metrics.ts";
+
+export interface ConnectionOptions {
+  /** undefined: only https endpoints use TLS, with the system's CAs */
+  readonly tls: TlsInfo | undefined;
+  readonly dialTimeoutMs: number;
+  readonly commandTimeoutMs: number;
+  readonly signal: AbortSignal;
+}
+
+/** An election interrupts a read, which says nothing about the quorum. */
+const READ_ATTEMPTS = 3;
+
+class RecordingDialer extends TlsDialer {
+  /** PEM of the member's certificate, then of its issuers */
+  chain: readonly string[] = [];
+
+  override async handshake(raw: Socket, host: string): Promise<TLSSocket> {
+    const socket = await super.handshake(raw, host);
+    this.chain = presentedChain(socket).map(String);
+    return socket;
+  }
+}
+
+export class MemberClient {
+  /** from a login at any member of the cluster */
+  token: string | undefined;
+  readonly usesTls: boolean;
+  private readonly address: Endpoint;
+  private readonly dialer: RecordingDialer | undefined;
+  private readonly channel: MemberChannel;
+  private readonly client: Client;
+
+  /** @throws TlsError if the TLS files are unusable */
+  constructor(
+    readonly endpoint: string,
+    private readonly options: ConnectionOptions,
+  ) {
+    this.address = parseEndpoint(endpoint);
+    const { security } = this.address;
+    this.usesTls = security === "required" || (security === "optional" && options.tls !== undefined);
+    this.dialer = this.usesTls ? new RecordingDialer(options.tls ?? noTls, ["h2"]) : undefined;
+    const tls = this.dialer === undefined ? {} : { tls: this.dialer };
+    this.channel = connect(endpoint, { ...tls, dialTimeoutMs: options.dialTimeoutMs, receiveBytesMax: 1 << 20 });
+    this.client = new Client(this.channel);
+  }
+
+  get certificates(): readonly string[] {
+    return this.dialer?.chain ?? [];
+  }
+
+  /** The member answers both calls from its own state, also without a quorum. @throws StatusError */
+  async sample(): Promise<Sample> {
+    await this.channel.connect();
+    const status = statusOf(await this.client.status(this.callOptions()));
+    return { status, members: status.isLearner ? undefined : await this.members() };
+  }
+
+  /**
+   * Proves a quorum as `etcdctl endpoint health` does: the leader confirms the read with a round of heartbeats.
+   * @returns "" or why it failed
+   */
+  async read(): Promise<string> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        await this.client.range({ key: Buffer.from("health"), countOnly: true }, this.callOptions());
+        return "";
+      } catch (error) {
+        if (!(error instanceof StatusError)) throw error;
+        // etcd checks permissions only after the quorum has confirmed the read.
+        if (isEtcdError(error, "PermissionDenied", "UserEmpty")) return "";
+        if (attempt === READ_ATTEMPTS || !isEtcdError(error, "LeaderChanged")) return causeOf(error);
+      }
+    }
+  }
+
+  /** @returns a token @throws StatusError */
+  async logIn(user: User): Promise<string> {
+    return (await this.client.call(AuthService.Authenticate, user, this.callOptions())).token;
+  }
+
+  metrics(): Promise<Metrics | string> {
+    const { tls = noTls, dialTimeoutMs, commandTimeoutMs, signal } = this.options;
+    const dialer = this.usesTls ? new TlsDialer(tls, ["http/1.1"]) : undefined;
+    return fetchMetrics(this.address, dialer, dialTimeoutMs + commandTimeoutMs, signal);
+  }
+
+  close(): void {
+    this.client.close();
+  }
+
+  private async members(): Promise<ListedMember[]> {
+    const { members } = await this.client.memberList({ linearizable: false }, this.callOptions());
+    return members.map(({ ID, name, peerURLs, clientURLs, isLearner }) => ({
+      id: idHex(ID),
+      name,
+      peerUrls: peerURLs,
+      clientUrls: clientURLs,
+      isLearner,
+    }));
+  }
+
+  private callOptions(): CallOptions {
+    const metadata: Record<string, string> = this.token === undefined ? {} : { token: this.token };
+    return { timeoutMs: this.options.commandTimeoutMs, metadata };
+  }
+}
+
+function statusOf(response: StatusResponse): Status {
+  const header = response.header ?? ResponseHeader.create();
+  return {
+    clusterId: idHex(header.clusterId),
+    memberId: idHex(header.memberId),
+    leaderId: response.leader === 0n ? "" : idHex(response.leader),
+    version: response.version,
+    isLearner: response.isLearner,
+    term: response.raftTerm,
+    revision: header.revision,
+    committedIndex: response.raftIndex,
+    appliedIndex: response.raftAppliedIndex,
+    databaseBytes: response.dbSize,
+    inUseBytes: response.dbSizeInUse,
+    quotaBytes: response.dbSizeQuota,
+    // The status names the alarms. The Alarm call, even to list them, goes through Raft.
+    alarms: response.errors.flatMap((text) => {
+      const [, id = "0", type] = /^(?:memberID:\s*(\d{1,20})\s+)?alarm:\s*(\w+)/.exec(text) ?? [];
+      return type === undefined ? [] : [{ type, memberId: idHex(BigInt(id)) }];
+    }),
+  };
+}

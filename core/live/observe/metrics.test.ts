@@ -1,0 +1,53 @@
+import { once } from "node:events";
+import { createServer, type RequestListener } from "node:http";
+import type { AddressInfo } from "node:net";
+import { expect, it, onTestFinished } from "vitest";
+import { parseEndpoint } from "../../etcd/client/endpoint.ts";
+import { RECORDED_METRICS } from "../testing/observations.ts";
+import { fetchMetrics, parseMetrics } from "./metrics.ts";
+
+async function serve(listener: RequestListener): Promise<string> {
+  const server = createServer(listener).listen(0, "127.0.0.1");
+  onTestFinished(() => void server.close().closeAllConnections());
+  await once(server, "listening");
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+}
+
+const fetched = (url: string, timeoutMs = 60_000) =>
+  fetchMetrics(parseEndpoint(url), undefined, timeoutMs, new AbortController().signal);
+
+it("reads etcd's histograms and gauges", async () => {
+  const metrics = parseMetrics(RECORDED_METRICS);
+  expect(metrics.quotaBytes).toBe(2 ** 31);
+  expect(metrics.startedAtMs).toBeGreaterThan(Date.UTC(2026, 0));
+  expect([metrics.walFsync[0]![0], metrics.walFsync.at(-1)]).toEqual([0.001, [Infinity, 130]]);
+  expect(metrics.backendCommit).toHaveLength(15);
+  expect(await fetched(await serve((_, response) => response.end(RECORDED_METRICS)))).toEqual(metrics);
+});
+
+it("keeps the peers apart, and skips lines that it cannot read", () => {
+  const name = "etcd_network_peer_round_trip_time_seconds_bucket";
+  const lines = [
+    `${name}{To="a1",le="0.1"} 3`,
+    `${name}{To="b2",le="+Inf"} 1e+06`,
+    `${name}{To="c3",le="1"} NaN`,
+    "<html>",
+  ];
+  expect(parseMetrics(lines.join("\n")).peerRoundTrip).toEqual({ a1: [[0.1, 3]], b2: [[Infinity, 1e6]] });
+});
+
+it("follows no redirect", async () => {
+  let requests = 0;
+  const location = await serve((_, response) => response.end(String(++requests)));
+  expect(await fetched(await serve((_, response) => response.writeHead(302, { location }).end()))).toBe(
+    "HTTP status 302",
+  );
+  expect(requests).toBe(0);
+});
+
+it("gives up on a response that does not end or is too large", async () => {
+  expect(await fetched(await serve((_, response) => response.write("a")), 100)).toBe("timed out");
+  expect(await fetched(await serve((_, response) => response.end(Buffer.alloc(17 << 20))))).toBe(
+    "the response is too large",
+  );
+});

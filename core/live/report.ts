@@ -1,0 +1,96 @@
+/** Applies the rules to an observation, and words the verdict. */
+import { findingsOf, notChecked, type Result } from "../backup/check/result.ts";
+import { plural } from "../backup/format.ts";
+import type { Finding } from "../contract/backups.ts";
+import { Cluster } from "./cluster.ts";
+import type { Observation, Status } from "./observation.ts";
+import { clusterId, endpoints, leader, quorum } from "./rules/availability.ts";
+import { certificates } from "./rules/certificates.ts";
+import { backendCommit, peerLatency, walFsync } from "./rules/latency.ts";
+import { lag, memberLists, members } from "./rules/replication.ts";
+import { alarms, fragmentation, quota } from "./rules/space.ts";
+import { version, versionSkew } from "./rules/versions.ts";
+
+/** The output of `quorum-lab check --json`: its field names are a public interface. */
+export interface LiveReport {
+  /** whether a member served a linearizable read */
+  readonly available: boolean;
+  readonly verdict: string;
+  /** each member that answered */
+  readonly members: readonly (Omit<Status, "quotaBytes"> & { readonly endpoint: string; readonly name: string })[];
+  /** the most severe first */
+  readonly findings: readonly Finding[];
+}
+
+/** @returns undefined if it does not apply */
+type Rule = (cluster: Cluster) => Result | undefined;
+
+/** Without any answer, it would only repeat the finding on the endpoints. */
+const ofAnswers =
+  (rule: Rule): Rule =>
+  (cluster) =>
+    cluster.answers.length === 0 ? undefined : rule(cluster);
+
+const ofOneCluster = (subject: string, rule: Rule): Rule =>
+  ofAnswers((cluster) =>
+    cluster.clusterIds.length > 1 ? notChecked(subject, "endpoints of one cluster") : rule(cluster),
+  );
+
+/** By ID, which scripts rely on. Findings of the same status are in this order. */
+const RULES: Readonly<Record<string, Rule>> = {
+  "cluster-id": ofAnswers(clusterId),
+  alarms: ofAnswers(alarms),
+  quorum: ofOneCluster("Quorum", quorum),
+  endpoints,
+  leader: ofOneCluster("Leader", leader),
+  lag: ofOneCluster("Lag", lag),
+  "member-lists": ofOneCluster("Agreement on the member list", memberLists),
+  members: ofOneCluster("Members", members),
+  quota: ofAnswers(quota),
+  fragmentation: ofAnswers(fragmentation),
+  "version-skew": ofOneCluster("Version skew", versionSkew),
+  version: ofAnswers(version),
+  "wal-fsync": ofAnswers(walFsync),
+  "backend-commit": ofAnswers(backendCommit),
+  "peer-latency": ofOneCluster("Peer round trip", peerLatency),
+  certificates,
+};
+
+export const RULE_IDS: readonly string[] = Object.keys(RULES);
+
+export function reportOf(observation: Observation): LiveReport {
+  const cluster = new Cluster(observation);
+  const findings = findingsOf(
+    Object.entries(RULES).flatMap(([id, rule]) => {
+      const result = rule(cluster);
+      return result === undefined ? [] : [[id, result] as const];
+    }),
+  );
+  return {
+    available: cluster.hasQuorum,
+    verdict: verdictOf(cluster, findings),
+    members: cluster.answers.map(({ endpoint, status: { quotaBytes: _, ...status } }) => ({
+      endpoint,
+      name: cluster.nameOf(status.memberId),
+      ...status,
+    })),
+    findings,
+  };
+}
+
+function verdictOf(cluster: Cluster, findings: readonly Finding[]): string {
+  const [failure] = cluster.observation.failures;
+  if (cluster.answers.length === 0) return `Not checked. ${failure!.endpoint}: ${failure!.cause}`;
+  const having = (wanted: Finding["status"]): Finding[] => findings.filter(({ status }) => status === wanted);
+  const [errors, warnings] = [having("error"), having("warning")];
+  const majority = findings.find(({ rule }) => rule === "quorum")!;
+  if (cluster.clusterIds.length > 1) return `Unhealthy. ${errors[0]!.message}`;
+  if (majority.status === "not-checked") return "Not checked. Only learners answered: add a voting member's endpoint.";
+  if (!cluster.hasQuorum) return `Unavailable. ${majority.message}`;
+  if (errors.length > 0) return `Unhealthy. ${[...new Set([errors[0]!.message, majority.message])].join(" ")}`;
+  if (warnings.length > 0) {
+    const rules = warnings.map(({ rule }) => rule).join(", ");
+    return `Available, with ${plural(warnings.length, "warning")} (${rules}). ${majority.message}`;
+  }
+  return `${majority.status === "passed" ? "Healthy" : "Healthy as far as checked"}. ${majority.message}`;
+}

@@ -1,0 +1,117 @@
+/** Rules on whether the cluster serves requests: endpoints, quorum, leader and cluster ID. */
+import { notChecked, type Result } from "../../backup/check/result.ts";
+import { plural } from "../../backup/format.ts";
+import type { Cluster, VoterState } from "../cluster.ts";
+import type { ListedMember } from "../observation.ts";
+
+export function endpoints({ observation: { answers, failures } }: Cluster): Result {
+  const all = plural(answers.length + failures.length, "endpoint");
+  if (failures.length === 0) return { status: "passed", message: `${answers.length} of ${all} answered.` };
+  return {
+    status: "error",
+    message: `${failures.length} of ${all} could not be checked.`,
+    evidence: failures.map(({ endpoint, cause }) => `${endpoint}: ${cause}`),
+    threshold: "every endpoint answers within --dial-timeout and --command-timeout (etcdctl endpoint health)",
+    fix: [...new Set(failures.map(({ fix }) => fix))].join(" "),
+  };
+}
+
+export function clusterId({ clusterIds, observation: { answers } }: Cluster): Result {
+  if (clusterIds.length === 1) return { status: "passed", message: `One cluster, ${clusterIds[0]!}.` };
+  const endpointsOf = (id: string): string[] =>
+    answers.filter(({ status }) => status.clusterId === id).map(({ endpoint }) => endpoint);
+  return {
+    status: "error",
+    message: `The endpoints belong to ${clusterIds.length} different clusters.`,
+    evidence: clusterIds.map((id) => `cluster ${id}: ${endpointsOf(id).join(", ")}`),
+    threshold: "one cluster ID (etcd rejects messages from peers with another)",
+    fix:
+      "Correct --endpoints. If the members were meant to be one cluster, clients are writing to separate databases: " +
+      "save a snapshot of each, then restore all members from one snapshot with the same --initial-cluster.",
+  };
+}
+
+export function quorum(cluster: Cluster): Result {
+  const { voters } = cluster;
+  if (voters.length === 0) return notChecked("Quorum", "the endpoint of a voting member");
+  const needed = Math.floor(voters.length / 2) + 1;
+  const count = (state: VoterState): number => voters.filter((voter) => cluster.stateOf(voter) === state).length;
+  const [working, unknown] = [count("working"), count("unknown")];
+  const details = {
+    evidence: voters.map((voter) => `${cluster.nameOf(voter.id)}: ${stateText(cluster, voter)}`),
+    threshold: `a majority, ${needed} of ${plural(voters.length, "voting member")} (etcd FAQ)`,
+  };
+  if (!cluster.hasQuorum)
+    return {
+      ...details,
+      status: "error",
+      message:
+        unknown >= needed
+          ? `The checked members have no quorum; the other ${unknown} may still have one.`
+          : `No quorum: no member served a linearizable read, which needs ${needed} of ${voters.length}.`,
+      fix:
+        (unknown > 0 ? "Check the other members too, with --cluster. " : "") +
+        "Start the stopped members with their data, or repair the network between them. " +
+        "Restore from a snapshot only if a majority is lost for good.",
+    };
+  const message = toleranceText(working, unknown, voters.length, needed);
+  if (working + unknown < voters.length)
+    return {
+      ...details,
+      status: count("failing") > 0 ? "error" : "warning",
+      message,
+      fix: "Repair or replace the members that are not working before you restart or upgrade another.",
+    };
+  if (unknown === 0) return { ...details, status: "passed", message };
+  return {
+    ...details,
+    status: "info",
+    message,
+    fix: "Check every member: list them in --endpoints, or add --cluster.",
+  };
+}
+
+/** For a cluster with a quorum: a read proves that a majority works, even if fewer members were checked. */
+function toleranceText(working: number, unknown: number, voters: number, needed: number): string {
+  const [least, most] = [working - needed, working + unknown - needed];
+  const share = `${working} of ${plural(voters, "voting member")} ${working === 1 ? "is" : "are"}`;
+  const tolerated = most > 0 ? plural(most, "more failure") : "no further failure";
+  if (unknown === 0 && least >= 0) return `${share} working; the cluster tolerates ${tolerated}.`;
+  const bounds = most <= 0 ? "" : least > 0 ? `at least ${least} and at most ` : "at most ";
+  return `There is a quorum, but only ${share} known to be working; the cluster tolerates ${bounds}${tolerated}.`;
+}
+
+function stateText(cluster: Cluster, voter: ListedMember): string {
+  const state = cluster.stateOf(voter);
+  if (state === "unknown") return `not checked (${voter.clientUrls.join(", ")})`;
+  if (state === "unreachable") return "unreachable from this computer";
+  if (state !== "failing") return state;
+  return `answers, but a linearizable read failed: ${cluster.answerOf(voter.id)!.readError ?? "it is still a learner"}`;
+}
+
+export function leader(cluster: Cluster): Result {
+  const { answers } = cluster;
+  const views = new Set(answers.map(({ status }) => status.leaderId));
+  const details = {
+    evidence: answers.map((answer) => {
+      const { leaderId, term } = answer.status;
+      const view = leaderId === "" ? "no leader" : `leader ${cluster.nameOf(leaderId)}`;
+      return `${cluster.label(answer)}: ${view} in term ${term}`;
+    }),
+    threshold: "every member has the same leader (etcd's alert etcdNoLeader)",
+  };
+  const fix =
+    "An election takes seconds. If this lasts, see the logs of these members, and check the network between them.";
+  if (views.size > 1) return { ...details, status: "error", message: "The members disagree about the leader.", fix };
+  const { leaderId, term } = answers[0]!.status;
+  if (leaderId === "") return { ...details, status: "error", message: "No checked member has a leader.", fix };
+  const message = `${cluster.nameOf(leaderId)} is the leader in term ${term}`;
+  if (answers.every(({ earlier }) => earlier.status.leaderId === leaderId))
+    return { ...details, status: "passed", message: `${message}.` };
+  return {
+    ...details,
+    status: "info",
+    message: `${message}; the leader changed during the check.`,
+    fix: "Run the check again. Frequent elections are usually caused by a slow disk or network.",
+  };
+}

@@ -1,0 +1,96 @@
+/** Rules on the members' databases: alarms, quota and fragmentation. */
+import { argument, limitText, percent, type Result } from "../../backup/check/result.ts";
+import {
+  DEFAULT_QUOTA,
+  FRAGMENTATION_THRESHOLD,
+  isFragmented,
+  QUOTA_ERROR,
+  QUOTA_THRESHOLD,
+  QUOTA_WARNING,
+} from "../../backup/check/thresholds.ts";
+import { formatBytes } from "../../backup/format.ts";
+import type { Cluster } from "../cluster.ts";
+import type { Answer } from "../observation.ts";
+
+export function alarms(cluster: Cluster): Result {
+  const raised = cluster.answers.flatMap(({ status }) => status.alarms);
+  if (raised.length === 0) return { status: "passed", message: "No alarm is raised." };
+  const details = {
+    status: "error",
+    evidence: [...new Set(raised.map(({ type, memberId }) => `${type} on ${cluster.nameOf(memberId)}`))],
+    threshold: "no alarm (etcdctl endpoint health)",
+  } as const;
+  if (raised.some(({ type }) => type === "CORRUPT"))
+    return {
+      ...details,
+      message: "A CORRUPT alarm is raised: the members' data differs, and the cluster refuses requests.",
+      fix:
+        "Find the member that differs (etcdctl endpoint hashkv --cluster), remove it, and add it again with an empty " +
+        "data directory. Then: etcdctl alarm disarm",
+    };
+  const { revision } = cluster.answers.find(({ status }) => status.alarms.length > 0)!.status;
+  return {
+    ...details,
+    message: "A NOSPACE alarm is raised: a database has reached its quota, and the cluster refuses writes.",
+    fix: `etcdctl compact ${revision}; then etcdctl defrag on one member at a time; then etcdctl alarm disarm`,
+  };
+}
+
+/** Before 3.6, only the metrics have it. @returns undefined if it is unknown; negative if it is disabled */
+function quotaOf({ status, metrics }: Answer): number | undefined {
+  return status.quotaBytes || (typeof metrics === "string" ? undefined : metrics.quotaBytes || undefined);
+}
+
+export function quota(cluster: Cluster): Result {
+  const usages = cluster.answers
+    .map((answer) => {
+      const [bytes, known] = [answer.status.databaseBytes, quotaOf(answer)];
+      const limit = known ?? DEFAULT_QUOTA;
+      const assumed = known === undefined ? " (etcd's default, assumed)" : "";
+      const usage =
+        limit < 0
+          ? ", and the quota is disabled"
+          : `, ${percent(bytes, limit)} of the quota of ${limitText(limit)}${assumed}`;
+      const text = `${cluster.label(answer)} has ${formatBytes(bytes)}${usage}`;
+      return { share: Math.max(0, bytes / limit), isKnown: known !== undefined, text };
+    })
+    .sort((a, b) => b.share - a.share);
+  const details = {
+    message: `The fullest database: ${usages[0]!.text}.`,
+    evidence: usages.map(({ text }) => text),
+    threshold: QUOTA_THRESHOLD,
+  };
+  if (usages[0]!.share <= QUOTA_WARNING) return { ...details, status: "passed" };
+  return {
+    ...details,
+    status: usages.some(({ share, isKnown }) => isKnown && share > QUOTA_ERROR) ? "error" : "warning",
+    fix:
+      "Compact and defragment, or raise --quota-backend-bytes. " +
+      "To see what fills it, save a snapshot and run: quorum-lab backup size FILE",
+  };
+}
+
+export function fragmentation(cluster: Cluster): Result {
+  const all = cluster.answers
+    .map((answer) => {
+      const { databaseBytes: bytes, inUseBytes } = answer.status;
+      // etcd 3.3 and earlier do not report the size in use.
+      const free = inUseBytes === 0 ? 0 : Math.max(0, bytes - inUseBytes);
+      const text = `${formatBytes(free)} of ${formatBytes(bytes)} on ${cluster.label(answer)}`;
+      return { endpoint: answer.endpoint, bytes, free, text };
+    })
+    .sort((a, b) => b.free - a.free);
+  const fragmented = all.filter(({ bytes, free }) => isFragmented(bytes, free));
+  const [worst] = fragmented;
+  const threshold = FRAGMENTATION_THRESHOLD;
+  if (worst === undefined) return { status: "passed", message: `The most free pages: ${all[0]!.text}.`, threshold };
+  return {
+    status: "warning",
+    message: `Free pages take ${percent(worst.free, worst.bytes)} of a database, and count toward its quota.`,
+    evidence: fragmented.map(({ text }) => text),
+    threshold,
+    fix:
+      "On one member at a time, because it blocks the member while it runs: " +
+      `etcdctl defrag --endpoints ${argument(worst.endpoint)}`,
+  };
+}

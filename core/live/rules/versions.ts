@@ -1,0 +1,42 @@
+/** Rules on the members' etcd versions: skew, and releases with known bugs. */
+import { knownBugs } from "../../backup/check/known-bugs.ts";
+import { notChecked, type Result } from "../../backup/check/result.ts";
+import type { Cluster } from "../cluster.ts";
+
+const RELEASE = /^3\.(\d+)\.\d+/;
+
+/** The names of the members by version, oldest first. */
+function byVersion(cluster: Cluster): [version: string, names: string][] {
+  const { answers } = cluster;
+  const namesOf = (version: string): string[] =>
+    answers.filter(({ status }) => status.version === version).map((answer) => cluster.label(answer));
+  return [...new Set(answers.map(({ status }) => status.version))]
+    .sort((a, b) => a.localeCompare(b, "en", { numeric: true }))
+    .map((one) => [one, namesOf(one).join(", ")]);
+}
+
+export function versionSkew(cluster: Cluster): Result {
+  if (cluster.answers.length < 2) return notChecked("Version skew", "two members");
+  const versions = byVersion(cluster);
+  if (versions.length === 1)
+    return { status: "passed", message: `${cluster.answers.length} members run etcd ${versions[0]![0]}.` };
+  const minors = versions.flatMap(([one]) => RELEASE.exec(one)?.[1] ?? []).map(Number);
+  const skew = Math.max(...minors) - Math.min(...minors);
+  return {
+    status: skew > 1 ? "error" : skew === 1 ? "warning" : "info",
+    message: `The members run different ${skew > 0 ? "minor" : "patch"} versions.`,
+    evidence: versions.map(([one, names]) => `${one}: ${names}`),
+    threshold: "one minor version apart, and only during an upgrade (etcd's upgrade guides)",
+    fix: "Finish the upgrade, one member at a time.",
+  };
+}
+
+export function version(cluster: Cluster): Result {
+  const results = byVersion(cluster).flatMap(([one, names]) => {
+    const release = RELEASE.exec(one)?.[0];
+    return release === undefined ? [] : [knownBugs(release, names)];
+  });
+  // The oldest version is not always the worst: 3.4.40 has no data bug, and 3.5.2 has.
+  const having = (wanted: Result["status"]): Result | undefined => results.find(({ status }) => status === wanted);
+  return having("warning") ?? having("info") ?? results[0] ?? notChecked("Known bugs", "a release of etcd 3");
+}
