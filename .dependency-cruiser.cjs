@@ -226,6 +226,24 @@ const may = {
     "base/probe",
     "base/proto",
   ],
+  // It applies a member's WAL to a copy of its database, with the member's own code.
+  "lab/export": [
+    "lab",
+    "backup",
+    "hosts",
+    "contract",
+    "etcd/apply",
+    "etcd/auth",
+    "etcd/backend",
+    "etcd/lease",
+    "etcd/membership",
+    "etcd/mvcc",
+    "etcd/server",
+    "etcd/wal",
+    "base/tls",
+    "base/platform",
+    "base/proto",
+  ],
   // From hosts it needs the parser of systemd units, and from userland the quoting of shell words.
   backup: [
     "hosts",
@@ -271,6 +289,7 @@ const may = {
     "kubernetes/schema",
     "drills",
     "lab",
+    "lab/export",
     "hosts",
     "contract",
     "userland",

@@ -7,6 +7,13 @@ export type LabRequest =
   | { readonly verb: "clone" | "rename"; readonly lab: string; readonly name: string }
   | { readonly verb: "delete"; readonly lab: string; readonly confirm: string | undefined }
   | { readonly verb: "save"; readonly lab: string; readonly file: string | undefined }
+  | {
+      readonly verb: "export";
+      readonly lab: string;
+      readonly to: "compose" | "kubernetes";
+      readonly directory: string;
+      readonly host: string | undefined;
+    }
   | { readonly verb: "open"; readonly file: string; readonly name: string };
 
 export interface LabArguments {
@@ -27,6 +34,8 @@ export const LAB_USAGE = `  quorum-lab lab list [--json]
       Clone, rename or delete a lab that is not open. delete asks you to confirm the name.
   quorum-lab lab save NAME [FILE], lab open FILE [NAME]
       Save a lab to a file, or import a saved lab.
+  quorum-lab lab export NAME --to compose|kubernetes DIR [--host m1]
+      Write the lab's etcd cluster and its data for real etcd. --host takes the data from that host.
 `;
 
 const text = { type: "string" } as const;
@@ -40,6 +49,7 @@ export const LAB_OPTIONS = {
   flavour: text,
   "compatible-with": text,
   confirm: text,
+  to: text,
   tls: plain,
   auth: plain,
   kubernetes: plain,
@@ -49,6 +59,7 @@ type Values = {
   readonly [K in keyof typeof LAB_OPTIONS]?: (typeof LAB_OPTIONS)[K] extends typeof text ? string : boolean;
 } & {
   readonly members?: string;
+  readonly host?: string;
   readonly json?: boolean;
 };
 
@@ -86,8 +97,14 @@ export function labArguments(words: readonly string[], values: Values, checks: C
         const [file = "", name = ""] = take(1, 2, "a file and an optional name");
         return { verb, file, name };
       }
+      case "export": {
+        const [lab = "", directory = ""] = take(2, 2, "the name of a lab and a directory");
+        const { to, host } = values;
+        if (to !== "compose" && to !== "kubernetes") return fail("lab export needs --to compose or --to kubernetes");
+        return { verb, lab, to, directory, host };
+      }
       default:
-        return fail("lab takes one of list, create, clone, rename, delete, save, open");
+        return fail("lab takes one of list, create, clone, rename, delete, save, open, export");
     }
   };
   return { command: "lab", library: values.labs, json: values.json === true, request: request() };

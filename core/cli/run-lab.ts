@@ -75,6 +75,8 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
       say(`${path} (${sizeWords(bytes)})`);
       return;
     }
+    case "export":
+      return (await import("./export-lab.ts")).runExport(request, catalogue, signal);
     case "open": {
       await catalogue.sweep();
       const line = new ProgressLine(

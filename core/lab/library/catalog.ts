@@ -461,7 +461,7 @@ function isFolder(path: string): boolean {
 }
 
 /** A directory name that is valid on every file system: letters, digits and dashes. */
-function slugOf(name: string): string {
+export function slugOf(name: string): string {
   const plain = name
     .normalize("NFKD")
     .toLowerCase()

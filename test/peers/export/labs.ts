@@ -1,0 +1,39 @@
+/** A temporary library of labs, used through the built `quorum-lab`. */
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { parseAllDocuments } from "yaml";
+import { ownProgram } from "../../kube/servers.ts";
+import { outcomeOf, run, type RunResult } from "../harness/run.ts";
+
+export class Labs {
+  readonly directory = mkdtempSync(join(tmpdir(), "export-"));
+  readonly library = join(this.directory, "labs");
+  private exports = 0;
+
+  async create(name: string, options: readonly string[], script: string): Promise<void> {
+    await run(ownProgram("quorum-lab"), ["lab", "create", name, ...options, "--labs", this.library]);
+    await this.sh(name, script);
+  }
+
+  sh(name: string, script: string): Promise<RunResult> {
+    return run(ownProgram("quorum-lab"), ["sh", "--labs", this.library, "--lab", name, "-c", `set -e; ${script}`]);
+  }
+
+  command(...args: string[]): ReturnType<typeof outcomeOf> {
+    return outcomeOf(ownProgram("quorum-lab"), ["lab", ...args, "--labs", this.library]);
+  }
+
+  async export(name: string, to: string, ...options: string[]): Promise<{ directory: string; stdout: string }> {
+    const directory = join(this.directory, `export-${++this.exports}`);
+    const args = ["lab", "export", name, "--to", to, directory, ...options, "--labs", this.library];
+    return { directory, stdout: (await run(ownProgram("quorum-lab"), args)).stdout };
+  }
+
+  close(): void {
+    rmSync(this.directory, { recursive: true, force: true });
+  }
+}
+
+export const readYaml = <T>(path: string): T[] =>
+  parseAllDocuments(readFileSync(path, "utf8"), { version: "1.1" }).map((document) => document.toJS() as T);
