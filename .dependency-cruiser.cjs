@@ -207,7 +207,9 @@ const may = {
     "base/schedule",
   ],
   // bbolt, wal, snap and mvcc are for reading a member's data directory, never for writing.
+  // From etcd/server it needs the description of a log entry, for real members.
   lab: [
+    "etcd/server",
     "backup",
     "kubernetes/upstream",
     "hosts",

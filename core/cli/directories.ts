@@ -25,6 +25,11 @@ export function libraryDirectory(): string {
   return join(userDataDirectory(), "labs");
 }
 
+/** Which real etcd each lab runs. It is not in the library, which --labs may take from anywhere. */
+export function realEtcdChoicesDirectory(): string {
+  return join(userDataDirectory(), "real-etcd");
+}
+
 /** The default directory for saved labs, next to the library. */
 export function savedLabsDirectory(library: string | undefined): string {
   return join(dirname(resolve(library ?? libraryDirectory())), "saved-labs");

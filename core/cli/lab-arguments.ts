@@ -1,9 +1,23 @@
 /** The command line of `quorum-lab lab`. */
-import { LAB_TEMPLATES, type LabShape, normalizeShape, shapeProblem, defaultEtcd } from "../contract/labs.ts";
+import {
+  LAB_TEMPLATES,
+  type LabShape,
+  type RealEtcdChoice,
+  normalizeShape,
+  shapeProblem,
+  defaultEtcd,
+} from "../contract/labs.ts";
+import { realEtcdChoices } from "./real-etcd.ts";
 
 export type LabRequest =
   | { readonly verb: "list" }
-  | { readonly verb: "create"; readonly name: string; readonly shape: LabShape }
+  | {
+      readonly verb: "create";
+      readonly name: string;
+      readonly shape: LabShape;
+      readonly realEtcd?: readonly RealEtcdChoice[];
+    }
+  | { readonly verb: "set-etcd"; readonly lab: string; readonly realEtcd: readonly RealEtcdChoice[] }
   | { readonly verb: "clone" | "rename"; readonly lab: string; readonly name: string }
   | { readonly verb: "delete"; readonly lab: string; readonly confirm: string | undefined }
   | { readonly verb: "save"; readonly lab: string; readonly file: string | undefined }
@@ -28,8 +42,10 @@ export const LAB_USAGE = `  quorum-lab lab list [--json]
       List the labs in your library. --labs DIR uses another library directory, also with start and sh.
   quorum-lab lab create NAME [--template ${LAB_TEMPLATES.map((one) => one.id).join("|")}]
              [--members N] [--learners N] [--spare N] [--tls] [--auth] [--flags 3.6|3.4] [--kubernetes]
-             [--flavour systemd|kubeadm] [--compatible-with 3.7|3.6]
-      Create a lab. Start it with quorum-lab --lab NAME.
+             [--flavour systemd|kubeadm] [--compatible-with 3.7|3.6] [--etcd [HOST,...=]DIR]...
+      Create a lab. Start it with quorum-lab --lab NAME. --etcd runs your own etcd, etcdctl and etcdutl from DIR.
+  quorum-lab lab set-etcd NAME [--etcd [HOST,...=]DIR]...
+      Choose the real etcd of a lab that is not open. Without --etcd, it runs the built-in etcd.
   quorum-lab lab clone NAME NEW-NAME, lab rename NAME NEW-NAME, lab delete NAME [--confirm NAME]
       Clone, rename or delete a lab that is not open. delete asks you to confirm the name.
   quorum-lab lab save NAME [FILE], lab open FILE [NAME]
@@ -48,6 +64,7 @@ export const LAB_OPTIONS = {
   flags: text,
   flavour: text,
   "compatible-with": text,
+  etcd: { type: "string", multiple: true },
   confirm: text,
   to: text,
   tls: plain,
@@ -56,8 +73,11 @@ export const LAB_OPTIONS = {
 } as const;
 
 type Values = {
-  readonly [K in keyof typeof LAB_OPTIONS]?: (typeof LAB_OPTIONS)[K] extends typeof text ? string : boolean;
+  readonly [K in Exclude<keyof typeof LAB_OPTIONS, "etcd">]?: (typeof LAB_OPTIONS)[K] extends typeof text
+    ? string
+    : boolean;
 } & {
+  readonly etcd?: readonly string[];
   readonly members?: string;
   readonly host?: string;
   readonly json?: boolean;
@@ -75,13 +95,23 @@ export function labArguments(words: readonly string[], values: Values, checks: C
   const [verb = "list", ...rest] = words;
   const take = (least: number, most: number, what: string): readonly string[] =>
     rest.length >= least && rest.length <= most ? rest : fail(`lab ${verb} takes ${what}`);
+  const realEtcd = realEtcdChoices(values.etcd, fail);
+  if (realEtcd.length > 0 && verb !== "create" && verb !== "set-etcd")
+    fail("--etcd applies only to lab create and lab set-etcd");
   const request = (): LabRequest => {
     switch (verb) {
       case "list":
         take(0, 0, "no names");
         return { verb };
       case "create":
-        return { verb, name: take(1, 1, "a name")[0]!, shape: shapeOf(values, checks) };
+        return {
+          verb,
+          name: take(1, 1, "a name")[0]!,
+          shape: shapeOf(values, checks),
+          ...(realEtcd.length > 0 && { realEtcd }),
+        };
+      case "set-etcd":
+        return { verb, lab: take(1, 1, "the name of a lab")[0]!, realEtcd };
       case "clone":
       case "rename": {
         const [lab = "", name = ""] = take(2, 2, "the name of a lab and a new name");
@@ -104,7 +134,7 @@ export function labArguments(words: readonly string[], values: Values, checks: C
         return { verb, lab, to, directory, host };
       }
       default:
-        return fail("lab takes one of list, create, clone, rename, delete, save, open, export");
+        return fail("lab takes one of list, create, set-etcd, clone, rename, delete, save, open, export");
     }
   };
   return { command: "lab", library: values.labs, json: values.json === true, request: request() };

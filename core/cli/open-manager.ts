@@ -63,6 +63,7 @@ export async function openManager(
     createLab({
       ...every,
       ...otherApiserver(),
+      realEtcd: catalogue.realEtcdIn(folder),
       folder,
       id,
       published: requested.get(folder)?.published ?? [],

@@ -2,12 +2,14 @@
 import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { CommandError } from "../contract/backend.ts";
-import type { LabShape } from "../contract/labs.ts";
+import type { LabShape, RealEtcdRelease } from "../contract/labs.ts";
 import { LabCatalog, type LabEntry, LabDirectoryError } from "../lab/index.ts";
 import { ARCHIVE_EXTENSION } from "../lab/library/archive.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
-import { libraryDirectory, savedLabsDirectory } from "./directories.ts";
+import { libraryDirectory, realEtcdChoicesDirectory, savedLabsDirectory } from "./directories.ts";
+import { RealEtcdChoices } from "../lab/real-etcd/choices.ts";
+import { realEtcdWords } from "./real-etcd.ts";
 
 export function openCatalogue(library: string | undefined, version: string): LabCatalog {
   return new LabCatalog({
@@ -15,6 +17,7 @@ export function openCatalogue(library: string | undefined, version: string): Lab
     saved: savedLabsDirectory(library),
     version,
     now: () => Date.now(),
+    realEtcd: new RealEtcdChoices(realEtcdChoicesDirectory()),
   });
 }
 
@@ -36,6 +39,13 @@ export async function runLab(args: LabArguments, version: string, signal: AbortS
 
 async function perform({ request, json }: LabArguments, catalogue: LabCatalog, signal: AbortSignal): Promise<void> {
   const say = (text: string): void => void process.stdout.write(`${text}\n`);
+  const realEtcdOf = (id: string): readonly RealEtcdRelease[] => catalogue.realEtcdIn(catalogue.folderOf(id));
+  const noteCopy = (lab: string): void => {
+    if (realEtcdOf(catalogue.find(lab)).length > 0)
+      process.stderr.write(
+        "quorum-lab: the copy runs the built-in etcd until you choose real etcd with lab set-etcd\n",
+      );
+  };
   switch (request.verb) {
     case "list": {
       const labs = await catalogue.list(() => false);
@@ -45,13 +55,20 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
       return;
     }
     case "create": {
-      const id = catalogue.create(request.name, request.shape);
-      say(`${request.name}: ${shapeWords(request.shape)}. Start it: quorum-lab --lab ${id}`);
+      const id = catalogue.create(request.name, request.shape, request.realEtcd);
+      say(`${request.name}: ${shapeWords(request.shape, realEtcdOf(id))}. Start it: quorum-lab --lab ${id}`);
+      return;
+    }
+    case "set-etcd": {
+      const id = catalogue.find(request.lab);
+      catalogue.setRealEtcd(id, request.realEtcd);
+      say(`${request.lab} now runs ${realEtcdWords(realEtcdOf(id))}`);
       return;
     }
     case "clone": {
       const id = await catalogue.clone(catalogue.find(request.lab), request.name, signal);
       say(`${request.name} is a copy of ${request.lab}. Start it: quorum-lab --lab ${id}`);
+      noteCopy(request.lab);
       return;
     }
     case "rename":
@@ -73,6 +90,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
         signal,
       );
       say(`${path} (${sizeWords(bytes)})`);
+      noteCopy(request.lab);
       return;
     }
     case "export":
@@ -105,7 +123,7 @@ function table(labs: readonly LabEntry[]): string[] {
   const rows = labs.map((lab) => [
     lab.id,
     lab.name,
-    lab.shape === null ? lab.problem : shapeWords(lab.shape),
+    lab.shape === null ? lab.problem : shapeWords(lab.shape, lab.realEtcd),
     sizeWords(lab.bytes),
     lab.usedAt === 0 ? "never used" : new Date(lab.usedAt).toISOString().slice(0, 16).replace("T", " "),
     lab.state === "stopped" ? "" : "open",
@@ -119,7 +137,10 @@ function table(labs: readonly LabEntry[]): string[] {
   );
 }
 
-function shapeWords({ voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes }: LabShape): string {
+function shapeWords(
+  { voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes }: LabShape,
+  real: readonly RealEtcdRelease[] = [],
+): string {
   const counted = (count: number, one: string): string[] =>
     count === 0 ? [] : [`${count} ${one}${count === 1 ? "" : "s"}`];
   const parts = [...counted(voters, "member"), ...counted(learners, "learner"), ...counted(spare, "empty host")];
@@ -127,7 +148,7 @@ function shapeWords({ voters, learners, spare, tls, auth, etcd, flags, flavour, 
     parts.join(", "),
     ...(tls ? ["TLS"] : []),
     ...(auth ? ["auth"] : []),
-    ...(etcd === "3.6" ? ["etcd 3.6"] : []),
+    ...(real.length > 0 ? [realEtcdWords(real)] : etcd === "3.6" ? ["etcd 3.6"] : []),
     ...(flags === "3.4" ? ["etcd 3.4 flags"] : []),
     ...(flavour === "kubeadm" ? ["kubeadm"] : kubernetes ? ["Kubernetes"] : []),
   ].join(", ");

@@ -35,6 +35,7 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
     const lab = await createLab({
       folder,
       ...(catalogue !== undefined && { otherBlocks: catalogue.otherBlocks(catalogue.idOf(folder)) }),
+      realEtcd: catalogue?.realEtcdIn(folder) ?? [],
       name: "script",
       members: args.members,
       version,
@@ -48,9 +49,10 @@ export async function runSh(args: ShArguments, version: string, signal: AbortSig
       const host = lab.world.host(args.host);
       if (host === undefined)
         throw new UsageError(`no host ${args.host} in this lab: ${lab.world.hostNames().join(", ")}`);
+      for (const notice of lab.notices) terminal.err(`lab: ${notice}\n`);
       lab.start();
       await lab.whenRestored(signal);
-      const expected = lab.hosts.some((one) => one.member.runs);
+      const expected = lab.hosts.some((one) => one.member.pid !== undefined);
       const waitMs = mayElectLeader(lab.hosts, lab.faults.list()) ? LEADER_WAIT_MS : NO_QUORUM_WAIT_MS;
       if (expected && !(await lab.waitForLeader(waitMs, signal)) && !signal.aborted) {
         terminal.err("lab: no member is serving; running the script anyway\n");

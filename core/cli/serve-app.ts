@@ -42,6 +42,7 @@ export async function serveApp(
       process.stdout.write(`Quorum Lab: ${url.href}\n`);
       for (const host of lab.hosts) process.stdout.write(`${host.name}\t${host.outsideUrl}\n`);
       for (const { at, leadsTo } of lab.published) process.stdout.write(`${leadsTo}\tpublished at ${at}\n`);
+      for (const notice of lab.notices) process.stderr.write(`quorum-lab: ${notice}\n`);
       if (args.open) openBrowser(url.href);
       lab.start();
       await new Promise<void>((resolve) => {

@@ -1,6 +1,14 @@
 /** Validates the arguments of the lab library's commands. */
-import { type LabShape, type LabsCommands, nameProblem, PLAIN_SHAPE, normalizeShape, shapeProblem } from "./labs.ts";
-import { anyText, bad, type Check, integer, oneOf, record, text, bool } from "./validators.ts";
+import {
+  type LabShape,
+  type LabsCommands,
+  type RealEtcdChoice,
+  nameProblem,
+  PLAIN_SHAPE,
+  normalizeShape,
+  shapeProblem,
+} from "./labs.ts";
+import { anyText, bad, type Check, host, integer, list, oneOf, record, text, bool } from "./validators.ts";
 
 const PATH_CHARS_MAX = 4096;
 const count = integer(0, 9);
@@ -39,11 +47,15 @@ const absolute: Check<string> = (value, field) => {
   return /^(\/|[A-Za-z]:[\\/])/.test(path) && !path.includes("\0") ? path : bad(`${field}: expected an absolute path`);
 };
 
+const choices = list(record<RealEtcdChoice>({ directory: absolute, hosts: list(host, 9) }), 9);
+const realEtcd: Check<readonly RealEtcdChoice[] | undefined> = (value, field) =>
+  value === undefined ? undefined : choices(value, field);
+
 type Args<K extends keyof LabsCommands> = LabsCommands[K]["args"];
 
 export const labsChecks: { readonly [K in keyof LabsCommands]: (args: unknown) => Args<K> } = {
   "labs.list": record<Args<"labs.list">>({}),
-  "labs.create": record<Args<"labs.create">>({ name, shape }),
+  "labs.create": record<Args<"labs.create">>({ name, shape, realEtcd }),
   "labs.clone": record<Args<"labs.clone">>({ id: labId, name, stopFirst: bool }),
   "labs.rename": record<Args<"labs.rename">>({ id: labId, name }),
   "labs.delete": record<Args<"labs.delete">>({ id: labId, confirm: anyText(1000) }),

@@ -137,6 +137,18 @@ export function nameProblem(name: string): string {
   return /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}/\\]/u.test(name) ? "a name must not contain slashes or invisible characters" : "";
 }
 
+/** A directory with the user's own etcd, etcdctl and etcdutl. It is not part of a shape, which a saved lab carries. */
+export interface RealEtcdChoice {
+  readonly directory: string;
+  /** the hosts that run it, unless an earlier choice names them; none: those that no choice names */
+  readonly hosts: readonly string[];
+}
+
+export interface RealEtcdRelease extends RealEtcdChoice {
+  /** "3.6.17" */
+  readonly version: string;
+}
+
 export interface LabSummary {
   /** identifies the lab in commands; never changes */
   readonly id: string;
@@ -144,6 +156,8 @@ export interface LabSummary {
   readonly folder: string;
   /** null if the lab cannot be read */
   readonly shape: LabShape | null;
+  /** absent if all hosts run the built-in etcd */
+  readonly realEtcd?: readonly RealEtcdRelease[];
   /** why the lab cannot be read; otherwise "" */
   readonly problem: string;
   /** disk usage of its directory */
@@ -180,7 +194,10 @@ export interface ImportProgress {
 
 export interface LabsCommands {
   "labs.list": { args: Record<string, never>; reply: { labs: readonly LabSummary[]; folder: string; saved: string } };
-  "labs.create": { args: { name: string; shape: LabShape }; reply: { id: string } };
+  "labs.create": {
+    args: { name: string; shape: LabShape; realEtcd?: readonly RealEtcdChoice[] | undefined };
+    reply: { id: string };
+  };
   /**
    * Copies a stopped lab's directory. A running lab is rejected ("lab-running") unless `stopFirst` is set; then it is
    * stopped, copied and started again.

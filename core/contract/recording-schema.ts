@@ -132,6 +132,7 @@ const member = fields({
   raft: orNull(raft),
   impossible: ifThere(named(words, HOSTS_MAX)),
   spare: ifThere(truth),
+  real: ifThere(words),
   expired: ifThere(amount),
 });
 const entry = fields({ index: amount, term: amount, operation: words, key: words, bytes: amount, at: amount });

@@ -23,6 +23,8 @@ export interface MemberView {
   readonly host: string;
   /** etcd is not set up on this host yet */
   readonly spare?: boolean;
+  /** the version of real etcd that the host runs or ran last; absent for the built-in etcd */
+  readonly real?: string;
   /** member ID in hex; "" until known */
   readonly id: string;
   readonly clusterId: string;

@@ -6,7 +6,7 @@ import { programFile } from "../userland/web/releases.ts";
 import { UnitDirectories } from "./units/unit-directories.ts";
 import { provisionPackages } from "./kubelet/kubelet-files.ts";
 import { APISERVER_UNIT, apiserverUnit } from "./apiserver/apiserver-unit.ts";
-import type { Flavour } from "../contract/labs.ts";
+import type { Flavour, RealEtcdRelease } from "../contract/labs.ts";
 import {
   clientUrlOf,
   CONFIG_FILE,
@@ -23,6 +23,7 @@ import { replaceFile } from "../base/platform/node/replace-file.ts";
 import { CONFIG_PATH, DEFAULT_CONFIG } from "../userland/tools/openssl/config.ts";
 import { chmodSync, existsSync, mkdirSync } from "../base/platform/permissions/fs.ts";
 import { unlessPathConflict } from "../base/platform/node/path-conflicts.ts";
+import { RELEASES_DIRECTORY } from "./real-etcd/releases.ts";
 
 export const UNIT_DIRECTORY = "/etc/systemd/system";
 const ETCD_UNIT = `${UNIT_DIRECTORY}/etcd.service`;
@@ -81,12 +82,18 @@ export interface HostPlan {
 }
 
 /** Writes missing files. Existing files are left as the user edited them. */
-export function provisionHost(tree: HostTree, plan: HostPlan): void {
+export function provisionHost(tree: HostTree, plan: HostPlan, releases: readonly RealEtcdRelease[] = []): void {
   const { all, member, spare } = plan;
   for (const folder of DIRECTORIES) unlessPathConflict(() => mkdirSync(tree.real(folder), { recursive: true }));
   const programs = ["etcd", "etcdctl", "etcdutl"];
+  // With the version of real etcd, so that a copy of the lab emulates that version and does not upgrade its data.
+  const fileOf = (program: string): string =>
+    programFile(program, programs.includes(program) ? member.real : undefined);
   // As after downloading and extracting a release: the binaries are in the shell's initial directory.
-  for (const program of programs) write(tree, `/root/${program}`, programFile(program), 0o755);
+  for (const program of programs) write(tree, `/root/${program}`, fileOf(program), 0o755);
+  for (const { version } of releases)
+    for (const program of programs)
+      write(tree, `${RELEASES_DIRECTORY}/v${version}/${program}`, programFile(program, version), 0o755);
   installUnit(tree, "cron.service", CRON);
   write(tree, "/etc/hostname", `${member.own.host}\n`);
   write(tree, "/etc/machine-id", `${idOf("machine", member.own.host)}\n`);
@@ -111,7 +118,7 @@ export function provisionHost(tree: HostTree, plan: HostPlan): void {
   if (plan.flavour === "kubeadm") {
     provisionPackages(tree);
     installUnit(tree, "containerd.service", CONTAINERD);
-    for (const program of programs) write(tree, `/usr/local/bin/${program}`, programFile(program), 0o755);
+    for (const program of programs) write(tree, `/usr/local/bin/${program}`, fileOf(program), 0o755);
   }
   // On kubeadm hosts these run as static pods, not as units.
   if (spare || plan.flavour === "kubeadm") return;
@@ -124,7 +131,7 @@ export function provisionHost(tree: HostTree, plan: HostPlan): void {
     apiserverUnit(member.own, { url: clientUrlOf(member.own, member.tls), ca: member.tls ? PKI.ca : undefined }),
   );
   for (const program of [...programs, "kube-apiserver"])
-    write(tree, `/usr/local/bin/${program}`, programFile(program), 0o755);
+    write(tree, `/usr/local/bin/${program}`, fileOf(program), 0o755);
   const exports = profile(member.tls, plan.auth);
   if (exports !== undefined) write(tree, PROFILE_FILE, exports);
 }

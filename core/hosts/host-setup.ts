@@ -12,6 +12,7 @@ import type { HostTree } from "./files/host-tree.ts";
 import { provisionHost, type HostPlan } from "./host-files.ts";
 import { migrateHost } from "./host-migration.ts";
 import type { SpawnMember } from "./member/member-process.ts";
+import type { HostReleases } from "./real-etcd/releases.ts";
 
 export interface SimulatedHostOptions {
   /** the lab directory */
@@ -24,6 +25,8 @@ export interface SimulatedHostOptions {
   readonly addresses: HostAddresses;
   readonly clock: Clock;
   readonly etcdProgram: string;
+  /** The user's own etcd, etcdctl and etcdutl, which replace the built-in ones on this host. */
+  readonly realEtcd?: HostReleases | undefined;
   /** Replaces the lab's own kube-apiserver, which is in the directory of `etcdProgram`. */
   readonly kubeApiserverProgram: string | undefined;
   readonly spawnMember: SpawnMember;
@@ -50,10 +53,13 @@ export interface HostPki {
  * Migrates a stored host, writes its missing files, and issues the certificates that it needs.
  * @returns the host's file owners, which the caller must close
  */
-export function setUpHostFiles(tree: HostTree, { folder, own, plan, isNew, pki }: SimulatedHostOptions): Owners {
+export function setUpHostFiles(
+  tree: HostTree,
+  { folder, own, plan, isNew, pki, realEtcd }: SimulatedHostOptions,
+): Owners {
   const owners = openOwners(tree, join(folder, "owners", `${own.host}.jsonl`));
   const { needsKubernetesPki } = migrateHost(tree);
-  provisionHost(tree, plan);
+  provisionHost(tree, plan, realEtcd?.all);
   if (isNew) pki.etcd(tree, own);
   if (isNew || needsKubernetesPki) pki.kubernetes(tree, own);
   return owners;

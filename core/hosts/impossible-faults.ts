@@ -4,6 +4,7 @@
  */
 import { hostFaultKinds, hostFaults } from "../contract/host-faults/index.ts";
 import type { ImpossibleFaults } from "../contract/state.ts";
+import { linkFaultKinds } from "../contract/link-faults/index.ts";
 
 export interface FaultConditions {
   readonly platform: NodeJS.Platform;
@@ -11,6 +12,8 @@ export interface FaultConditions {
   readonly runs: boolean;
   /** It is an external etcd binary, which does not accept the lab's control messages. */
   readonly deaf: boolean;
+  /** The host runs real etcd that the user chose. */
+  readonly isReal?: boolean;
   /** Why its certificate cannot be replaced with an expired one; "" if it can. */
   readonly noCertificate: string;
 }
@@ -18,12 +21,22 @@ export interface FaultConditions {
 /** Faults that the member itself has to apply. */
 const ASKED = hostFaultKinds.filter((kind) => ["disk", "skew"].includes(hostFaults[kind].does));
 
-export function impossibleFaults({ platform, runs, deaf, noCertificate }: FaultConditions): ImpossibleFaults {
+const needsBuiltIn = (kinds: readonly string[], reason: string): ImpossibleFaults =>
+  Object.fromEntries(kinds.map((kind) => [kind, `this needs the built-in etcd: ${reason}`]));
+
+const WITH_REAL_ETCD: ImpossibleFaults = {
+  ...needsBuiltIn(ASKED, "the lab cannot change the disk or the clock of real etcd"),
+  ...needsBuiltIn(linkFaultKinds, "the lab cannot intercept the messages of real etcd"),
+  ...needsBuiltIn(["step-mode", "slow-motion"], "the lab cannot hold the messages and timers of real etcd"),
+};
+
+export function impossibleFaults({ platform, runs, deaf, isReal, noCertificate }: FaultConditions): ImpossibleFaults {
   return {
     ...(platform === "win32" ? { paused: "Windows has no signal that stops a process" } : {}),
     ...(deaf
       ? Object.fromEntries(ASKED.map((kind) => [kind, "this fault needs the lab's own etcd, not an external binary"]))
       : {}),
+    ...(isReal === true ? WITH_REAL_ETCD : {}),
     ...(runs ? { "torn-write": "stop or kill it first: a torn write needs a crash" } : {}),
     ...(noCertificate === "" ? {} : { "certificate-expired": noCertificate }),
   };

@@ -10,7 +10,7 @@ import { type EtcdFiles, type ProcessRow, type ShellHost, UnitError } from "../u
 import { emulatedVersion } from "./member/emulated-version.ts";
 import type { MemberView } from "../contract/state.ts";
 import { dataDirectoryOf, settingsOf } from "./member/etcd-command.ts";
-import { healthy } from "./member/health-probe.ts";
+import { healthy, pageOf } from "./member/health-probe.ts";
 import { HostMember } from "./member/host-member.ts";
 import { accessOf, type ClientAccess, dialerOf } from "./host-access.ts";
 import { HostScripts } from "./units/host-scripts.ts";
@@ -42,6 +42,7 @@ import { HostPower } from "./host-power.ts";
 import { setUpHostFiles, type SimulatedHostOptions } from "./host-setup.ts";
 import { EtcdLauncher } from "./member/etcd-launcher.ts";
 import { HostProcessTable } from "./process-table.ts";
+import { runRealTool } from "./real-etcd/run-tool.ts";
 
 export type { HostPki } from "./host-setup.ts";
 
@@ -69,6 +70,7 @@ export class SimulatedHost implements ShellHost {
   readonly kubeadm: KubeadmHost | undefined;
   readonly parts: HostComponents;
   readonly member: HostMember;
+  readonly runRealTool: ShellHost["runRealTool"];
   private readonly owners: Owners;
   private clientAccess: ClientAccess;
   /** etcd was not set up on this host when the lab was opened. */
@@ -81,7 +83,7 @@ export class SimulatedHost implements ShellHost {
   });
 
   constructor(private readonly options: SimulatedHostOptions) {
-    const { own, folder, clock } = options;
+    const { own, folder, clock, realEtcd } = options;
     this.name = own.host;
     this.address = own.address;
     const root = join(folder, "hosts", own.host);
@@ -102,6 +104,7 @@ export class SimulatedHost implements ShellHost {
       files: this.files,
       lastLine: () => this.memberLog.last("etcd.service")?.text ?? "",
     });
+    this.runRealTool = realEtcd && ((tool, io) => runRealTool(tool, io, realEtcd, this.files));
     this.scripts = new HostScripts({ host: this, tree: this.files, clock, world: options.world });
     this.apiservers = new HostApiservers(clock, () => options.onChange());
     this.processTable = new HostProcessTable(this.member, this.apiservers, this.scripts);
@@ -172,6 +175,17 @@ export class SimulatedHost implements ShellHost {
     }
   }
 
+  /** The member's /metrics page; undefined if it does not respond. */
+  async metrics(timeoutMs: number): Promise<string | undefined> {
+    try {
+      const tls = dialerOf(this.clientAccess, this.files, [], this.clock.now);
+      return await pageOf(this.clientAccess.url, "/metrics", this.addressBook, timeoutMs, tls);
+    } catch (error) {
+      if (error instanceof TlsError || isPathConflict(error)) return undefined;
+      throw error;
+    }
+  }
+
   /**
    * Whether the API server has created the default objects, such as the `default` namespace; it starts listening before
    * that. A Secret that it cannot decrypt is ignored.
@@ -234,7 +248,8 @@ export class SimulatedHost implements ShellHost {
   }
 
   versionOf(program: string): string {
-    return asUser(ROOT, () => emulatedVersion(program, this.files)) ?? ETCD_RELEASES[this.options.plan.member.etcd];
+    const { real, etcd } = this.options.plan.member;
+    return asUser(ROOT, () => emulatedVersion(program, this.files)) ?? real ?? ETCD_RELEASES[etcd];
   }
 
   runEtcd(io: ProgramIo): Promise<number> {

@@ -68,6 +68,7 @@ export class Lab implements LabBackend {
   start(): void {
     this.parts.keeper.boot();
     this.parts.bootstrap?.begin();
+    for (const poller of this.parts.realMembers) poller.start();
   }
 
   /** Resolves when the faults that need a running program, such as a paused member, are active again. */
@@ -89,6 +90,11 @@ export class Lab implements LabBackend {
       const target = this.machine(port.host).addressBook.resolve({ host: port.host, port: port.hostPort });
       this.published.push({ at: await this.ports.open(port, target), leadsTo: `${port.host}:${port.hostPort}` });
     }
+  }
+
+  /** Warnings about the etcd that this lab runs, which are also in its timeline. */
+  get notices(): readonly string[] {
+    return this.parts.notices;
   }
 
   get name(): string {
@@ -151,6 +157,7 @@ export class Lab implements LabBackend {
     const { bootstrap, services, poller, terminals, snapshots, logs, registry, follower, keys, seen, keeper } =
       this.parts;
     keeper.close();
+    for (const real of this.parts.realMembers) real.close();
     bootstrap?.end();
     services.end();
     this.ports.close();

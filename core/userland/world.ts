@@ -80,7 +80,12 @@ export interface ShellHost {
   versionOf(program: string): string;
   /** runs `etcd` as a separate process, until it exits or `io.signal` aborts */
   runEtcd(io: ProgramIo): Promise<number>;
-  /** the same for `kube-apiserver` */
+  /**
+   * Only on a host with real etcd: runs the user's own program.
+   * @returns its exit code, or the reason why the built-in program has to run this command
+   */
+  readonly runRealTool?: ((tool: "etcdctl" | "etcdutl", io: ProgramIo) => Promise<number | string>) | undefined;
+  /** like `runEtcd`, for `kube-apiserver` */
   runApiserver(io: ProgramIo): Promise<number>;
   /** the same for the other programs of Kubernetes that can be downloaded */
   runPart?(program: string, io: ProgramIo): Promise<number>;

@@ -1,5 +1,6 @@
 /** Sends commands to the backend, and explains why an action is unavailable. */
 import type { CommandName, Commands } from "../../core/contract/protocol.ts";
+import type { FaultKind } from "../../core/contract/state.ts";
 import { lab, rewind, screen } from "../state/app.ts";
 import { text } from "../text/index.ts";
 
@@ -17,6 +18,12 @@ export function act<K extends CommandName>(
       over?.(false);
     },
   );
+}
+
+/** Why a real member rules this fault out; "" if none does. @param hosts those that it involves; default: all */
+export function realEtcdReason(kind: FaultKind, hosts?: readonly string[]): string {
+  const real = lab.members.find(({ host, real }) => real !== undefined && (hosts?.includes(host) ?? true));
+  return real?.impossible?.[kind] ?? "";
 }
 
 export function offlineOr(blocked: string): string {

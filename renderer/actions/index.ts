@@ -1,7 +1,7 @@
 /** The user's actions, each defined once for menus, buttons, shortcuts and the command palette. */
 import type { ActiveFault, MemberView } from "../../core/contract/state.ts";
 import { linkFaultKinds, linkFaults } from "../../core/contract/link-faults/index.ts";
-import { act, offlineOr } from "./act.ts";
+import { act, offlineOr, realEtcdReason } from "./act.ts";
 import { printableKey } from "../derive/bytes.ts";
 import { sidesOf } from "../derive/partition.ts";
 import { damageActions } from "./faults.ts";
@@ -37,7 +37,7 @@ export function stepAction(): Action {
     id: "step",
     label: stepping ? t.stepOff : t.stepOn,
     icon: "step",
-    blocked: offlineOr(lab.members.length === 0 ? text.cluster.none : ""),
+    blocked: offlineOr(lab.members.length === 0 ? text.cluster.none : realEtcdReason("step-mode")),
     run: () => {
       if (!stepping && preferences.get("view") !== "log") preferences.set("view", "cluster");
       act(stepping ? t.stepOff : t.stepOn, "step.set", { on: !stepping });
@@ -122,7 +122,7 @@ export function memberActions(member: MemberView): Action[] {
           short: t.isolate,
           keys: "I",
           icon: "isolate",
-          blocked: offlineOr(others.length === 0 ? text.cluster.none : ""),
+          blocked: offlineOr(others.length === 0 ? text.cluster.none : realEtcdReason("cut")),
           run: () => act(t.isolateOf(host), "fault.isolate", { host }),
         },
     {
@@ -220,13 +220,13 @@ export function linkActions(from: string, to: string): Action[] {
       return {
         ...common,
         label: window.title(from, to),
-        blocked: offlineOr(faultOn(from, to, fault)?.text ?? ""),
+        blocked: offlineOr(faultOn(from, to, fault)?.text ?? realEtcdReason(fault, [from, to])),
         run: () => act(window.title(from, to), "fault.link", { from, to, kind: fault, amount: 0 }),
       };
     return {
       ...common,
       label: `${window.title(from, to)}...`,
-      blocked: offlineOr(""),
+      blocked: offlineOr(realEtcdReason(fault, [from, to])),
       run: () => (screen.dialog = { kind: "link", fault, from, to }),
     };
   });
@@ -253,7 +253,9 @@ export function pairMenu(a: string, b: string): Action[] {
     icon: "cut",
     separated: true,
     blocked: offlineOr(
-      faultOn(a, b, "cut") !== undefined && faultOn(b, a, "cut") !== undefined ? text.cluster.legend.cut : "",
+      faultOn(a, b, "cut") !== undefined && faultOn(b, a, "cut") !== undefined
+        ? text.cluster.legend.cut
+        : realEtcdReason("cut", [a, b]),
     ),
     run: () => {
       for (const [from, to] of [
@@ -309,7 +311,12 @@ export function messageAction(): Action {
     label: t.message,
     keys: "M",
     icon: "info",
-    blocked: mark === undefined ? t.noMessage : "",
+    blocked:
+      mark === undefined
+        ? lab.members.some(({ real }) => real !== undefined)
+          ? text.cluster.legend.real
+          : t.noMessage
+        : "",
     run: () => mark !== undefined && (screen.selection = { kind: "message", mark }),
   };
 }
@@ -338,7 +345,7 @@ function paceActions(): Action[] {
     id: `pace-${slowdown}`,
     label: `${pace}: ${paceOf(slowdown)}`,
     icon: "clock",
-    blocked: offlineOr(""),
+    blocked: offlineOr(realEtcdReason("slow-motion")),
     run: () => act(pace, "fault.pace", { slowdown }),
   }));
 }

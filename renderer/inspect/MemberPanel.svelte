@@ -29,6 +29,7 @@
     raft === null
       ? []
       : [
+          ...(member.real === undefined ? [] : [[t.realEtcd, member.real] as const]),
           [t.vote, lab.hostOf(raft.vote) || raft.vote || t.none, "election"],
           [t.commit, count(raft.commit), "commit-index"],
           [t.applied, count(raft.applied), "applied-index"],

@@ -1,5 +1,5 @@
 /** The last loaded state of the lab library, and switching between labs. */
-import type { LabShape, LabSummary, PreviousLabAction } from "../../core/contract/labs.ts";
+import type { LabShape, LabSummary, PreviousLabAction, RealEtcdChoice } from "../../core/contract/labs.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import { wantLab } from "./which-lab.ts";
 
@@ -37,8 +37,8 @@ export class LabsStore {
     }
   }
 
-  async create(name: string, shape: LabShape): Promise<string> {
-    const { id } = await this.#lab.call("labs.create", { name, shape });
+  async create(name: string, shape: LabShape, realEtcd: readonly RealEtcdChoice[] = []): Promise<string> {
+    const { id } = await this.#lab.call("labs.create", { name, shape, ...(realEtcd.length > 0 && { realEtcd }) });
     await this.load();
     return id;
   }

@@ -20,7 +20,10 @@ import type { Manifests } from "./manifests.ts";
 import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 
 /** What a container shares with its host: the network, and its own rows of the process table. */
-export interface ContainerHost extends Pick<ShellHost, "versionOf" | "bootedAt" | "hostname" | "clock"> {
+export interface ContainerHost extends Pick<
+  ShellHost,
+  "versionOf" | "bootedAt" | "hostname" | "clock" | "runRealTool"
+> {
   readonly name: string;
   readonly address: string;
   readonly addressBook: HostAddressBook;
@@ -190,7 +193,7 @@ export class RuntimeContainerControl implements ContainerControl {
 
   private makeInside(container: Container): ShellHost {
     const { host } = this;
-    const environment = environmentOf(container.image);
+    const environment = environmentOf(container.image, host.runRealTool !== undefined);
     const own = (pid: number): boolean => pid === container.process.pid;
     return {
       name: host.name,
@@ -214,6 +217,7 @@ export class RuntimeContainerControl implements ContainerControl {
       versionOf: (program) => environment[VERSION_VARIABLE] ?? host.versionOf(program),
       runEtcd: (io) =>
         onlyAsks(io) ? host.runEtcd({ ...io, env: { ...environment, ...io.env } }) : noSecond("etcd", io),
+      runRealTool: host.runRealTool,
       runApiserver: (io) => (onlyAsks(io) ? host.runApiserver(io) : noSecond("kube-apiserver", io)),
       processes: () => host.processes().filter((row) => own(row.pid)),
       signal: (pid, signal) => own(pid) && host.signal(pid, signal),

@@ -84,6 +84,7 @@ export interface RuntimeOptions {
   readonly tree: FileTree;
   readonly clock: Clock;
   readonly startProgram: StartInContainer;
+  readonly hasRealEtcd?: boolean;
   /** Called with each line of a container's log. */
   readonly onLine: (container: string, text: string, pid: number | undefined) => void;
   /** Called when a container starts or exits, or a pod is removed. */
@@ -209,7 +210,7 @@ export class ContainerRuntime {
       ? new SimulatedProcess()
       : this.options.startProgram(
           spec.command,
-          { ...environmentOf(image), ...spec.env },
+          { ...environmentOf(image, this.options.hasRealEtcd === true), ...spec.env },
           spec.workingDir,
           own,
           (data, stream) => log.take(Buffer.from(own.shownText(data.toString("utf8"))), stream),
@@ -221,7 +222,7 @@ export class ContainerRuntime {
     started.pid = running.pid;
     if (simulated)
       log.add("stdout", `lab: image ${image.name} is not available: this container is simulated and runs nothing`);
-    const substitution = substitutionNote(image);
+    const substitution = this.options.hasRealEtcd === true ? undefined : substitutionNote(image);
     if (substitution !== undefined) log.add("stderr", substitution);
     let sawEnd: () => void;
     const ended = new Promise<void>((resolve) => (sawEnd = resolve));

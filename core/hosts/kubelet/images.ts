@@ -69,10 +69,15 @@ export function imageNamed(given: string): Image {
   return { name, repository, tag, id, bytes: known.bytes, programs: known.programs };
 }
 
-/** The environment of an image's programs, which selects the version named by its tag. */
-export function environmentOf({ programs, tag }: Image): Readonly<Record<string, string>> {
+/**
+ * The environment of an image's programs, which selects the version named by its tag.
+ * @param hasRealEtcd the host runs real etcd, for which no other version is substituted
+ */
+export function environmentOf({ programs, tag }: Image, hasRealEtcd: boolean): Readonly<Record<string, string>> {
   if (programs[0]?.startsWith("kube-") === true) return { [KUBERNETES_VARIABLE]: tag };
-  return programs.includes("etcd") ? { [VERSION_VARIABLE]: etcdVersionOf(tag) } : {};
+  return programs.includes("etcd")
+    ? { [VERSION_VARIABLE]: hasRealEtcd ? tag.replace(/^v|-.*/g, "") : etcdVersionOf(tag) }
+    : {};
 }
 
 /** A tag older than the supported versions runs the oldest supported one. */

@@ -51,6 +51,7 @@ export class KubeadmHost {
       tree,
       clock,
       startProgram: options.startProgram,
+      hasRealEtcd: host.runRealTool !== undefined,
       onLine: options.onLine,
       onChange: options.onChange,
     });

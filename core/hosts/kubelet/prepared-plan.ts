@@ -9,7 +9,7 @@ const argumentsOf = (flags: Readonly<Record<string, string | number>>): { extraA
 });
 
 /** All members are bootstrapped together. If hosts share an address, each has its own ports. */
-export function preparedPlan({ own, cluster, state, etcd }: MemberPlan): Plan {
+export function preparedPlan({ own, cluster, state, etcd, real }: MemberPlan): Plan {
   const url = (host: HostAddress, port: number): string => `https://${host.address}:${port}`;
   const [client, local, peer] = [
     url(own, own.clientPort),
@@ -30,12 +30,18 @@ export function preparedPlan({ own, cluster, state, etcd }: MemberPlan): Plan {
   return {
     cluster: {
       ...DEFAULT_CLUSTER,
-      etcd: { local: { ...DEFAULT_CLUSTER.etcd.local!, ...argumentsOf(member) } },
+      etcd: {
+        local: {
+          ...DEFAULT_CLUSTER.etcd.local!,
+          ...argumentsOf(member),
+          ...(real !== undefined && { imageTag: `${real}-0` }),
+        },
+      },
       apiServer: argumentsOf({ "etcd-servers": local }),
       controllerManager: listening(10_257),
       scheduler: listening(10_259),
     },
     node: { ...defaultNode(own.host, own.address), port: own.apiserverPort },
-    etcd: ETCD_RELEASES[etcd],
+    etcd: real ?? ETCD_RELEASES[etcd],
   };
 }

@@ -94,10 +94,10 @@ function flagOf(args: readonly string[], name: string): string | undefined {
   return undefined;
 }
 
-const hasPaths = (flag: string): boolean => PATH_FLAGS.has(flag) || LOG_OUTPUTS.has(flag) || flag === AUTH_TOKEN;
+export const hasPaths = (flag: string): boolean => PATH_FLAGS.has(flag) || LOG_OUTPUTS.has(flag) || flag === AUTH_TOKEN;
 
 /** Translates the paths in a flag's value to real paths. */
-function realValue(flag: string, value: string, tree: HostFiles, cwd: string): string {
+export function realValue(flag: string, value: string, tree: HostFiles, cwd: string): string {
   if (flag === AUTH_TOKEN) return value.replace(/(?<=,(?:pub|priv)-key=)[^,]+/g, (path) => tree.real(path, cwd));
   if (!LOG_OUTPUTS.has(flag)) return realPath(value, tree, cwd);
   return value
@@ -135,7 +135,7 @@ function realConfig(value: string, tree: HostFiles, cwd: string, copy: string): 
   return copy;
 }
 
-type Config = Readonly<Record<string, unknown>>;
+export type Config = Readonly<Record<string, unknown>>;
 
 /**
  * Recently parsed config files, by text. Each start reads the file several times, and parsing YAML dominates the cost.
@@ -160,7 +160,7 @@ function parseYaml(text: string): Config | undefined {
   }
 }
 
-function isConfig(value: unknown): value is Config {
+export function isConfig(value: unknown): value is Config {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 

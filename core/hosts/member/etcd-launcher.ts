@@ -13,6 +13,8 @@ import { EtcdService } from "./etcd-service.ts";
 import type { HostMember } from "./host-member.ts";
 import { includesMemberPort, listenPorts } from "./listen-ports.ts";
 import type { SpawnMember } from "./member-process.ts";
+import { spawnRealEtcd } from "../real-etcd/server-process.ts";
+import { releaseFor } from "../real-etcd/releases.ts";
 
 interface LauncherHost {
   readonly name: string;
@@ -61,24 +63,29 @@ export class EtcdLauncher {
     const ports = listenPorts(settings, options.own);
     const isMember = this.wouldBeMember(ports, settings.has("listen-client-urls"));
     if (isMember) this.parts.onMemberStart(settings);
-    const service: EtcdService = new EtcdService({
-      name: command[0] ?? "etcd",
-      program: options.etcdProgram,
-      args,
-      environment: { [VERSION_VARIABLE]: host.versionOf(command[0] ?? "etcd"), ...environment },
-      cwd,
-      tree,
-      user,
-      addresses: options.addresses,
-      isHealthy: (timeoutMs) => host.isHealthy(timeoutMs),
-      configCopy: join(options.folder, "run", `${host.name}.etcd${isMember ? "" : `.${ports[0] ?? 0}`}.conf.yml`),
-      clock: options.clock,
-      spawnMember: this.parts.spawnMember,
-      onWord: (word) => {
-        if (host.member.heard(service)) options.onWord(word);
+    const { realEtcd } = options;
+    const version = environment[VERSION_VARIABLE] ?? host.versionOf(command[0] ?? "etcd");
+    const service: EtcdService = new EtcdService(
+      {
+        name: command[0] ?? "etcd",
+        program: options.etcdProgram,
+        args,
+        environment: { [VERSION_VARIABLE]: version, ...environment },
+        cwd,
+        tree,
+        user,
+        addresses: options.addresses,
+        isHealthy: (timeoutMs) => host.isHealthy(timeoutMs),
+        configCopy: join(options.folder, "run", `${host.name}.etcd${isMember ? "" : `.${ports[0] ?? 0}`}.conf.yml`),
+        clock: options.clock,
+        spawnMember: this.parts.spawnMember,
+        onWord: (word) => {
+          if (host.member.heard(service)) options.onWord(word);
+        },
+        onOutput,
       },
-      onOutput,
-    });
+      realEtcd && ((start) => spawnRealEtcd(start, realEtcd)),
+    );
     host.member.add(service, {
       command: command.join(" "),
       environment,
@@ -87,7 +94,7 @@ export class EtcdLauncher {
       settings,
       startedAt: options.clock.now(),
     });
-    if (isMember) host.member.adopt(service);
+    if (isMember) host.member.adopt(service, realEtcd && releaseFor(realEtcd, version)?.version);
     return service;
   }
 

@@ -31,6 +31,32 @@ export interface EtcdStart {
   readonly onOutput: (data: Buffer, stream: "out" | "err") => void;
 }
 
+export interface SpawnedEtcd {
+  readonly process: MemberProcess;
+  /** the real path of the program */
+  readonly program: string;
+  /** the config file path as given; undefined if there is none */
+  readonly config: string | undefined;
+}
+
+function spawnBuiltIn(start: EtcdStart): SpawnedEtcd {
+  const command = asUser(start.user, () =>
+    realCommand(start.args, start.environment, start.tree, start.cwd, start.configCopy),
+  );
+  const process = start.spawnMember({
+    program: start.program,
+    args: command.args,
+    env: {
+      ...cleanEnvironment(),
+      ...command.env,
+      ...Owners.around(start.tree.root)?.environment(start.user),
+      [HOST_ADDRESSES]: JSON.stringify(start.addresses),
+    },
+    cwd: start.tree.real(start.cwd),
+  });
+  return { process, program: start.program, config: command.config };
+}
+
 const POLL_MS = 50;
 const POLL_SLOW_MS = 500;
 
@@ -43,25 +69,16 @@ export class EtcdService implements RunningService {
   private killTimer: Timer | undefined;
   private overdue = false;
 
-  constructor(private readonly start: EtcdStart) {
-    const command = asUser(start.user, () =>
-      realCommand(start.args, start.environment, start.tree, start.cwd, start.configCopy),
-    );
-    this.process = start.spawnMember({
-      program: start.program,
-      args: command.args,
-      env: {
-        ...cleanEnvironment(),
-        ...command.env,
-        ...Owners.around(start.tree.root)?.environment(start.user),
-        [HOST_ADDRESSES]: JSON.stringify(start.addresses),
-      },
-      cwd: start.tree.real(start.cwd),
-    });
+  constructor(
+    private readonly start: EtcdStart,
+    spawn = spawnBuiltIn,
+  ) {
+    const { process, program, config } = spawn(start);
+    this.process = process;
     // Its log must show the program and the config file as the user typed them.
     const written = [
-      [start.program, start.name],
-      ...(command.config === undefined ? [] : [[start.configCopy, command.config] as const]),
+      [program, start.name],
+      ...(config === undefined ? [] : [[start.configCopy, config] as const]),
     ] as const;
     this.process.onOutput((data, stream) => {
       const text = data.toString("latin1");

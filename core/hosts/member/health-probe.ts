@@ -8,15 +8,34 @@ import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
 import type { TlsDialer } from "../../base/tls/tls-dial.ts";
 
 /** @param tls for an https URL */
-export function healthy(clientUrl: string, book: AddressBook, timeoutMs: number, tls?: TlsDialer): Promise<boolean> {
-  if (!URL.canParse(clientUrl)) return Promise.resolve(false);
+export async function healthy(
+  clientUrl: string,
+  book: AddressBook,
+  timeoutMs: number,
+  tls?: TlsDialer,
+): Promise<boolean> {
+  return /"health":\s*"?true/.test((await pageOf(clientUrl, "/health", book, timeoutMs, tls)) ?? "");
+}
+
+/** Enough for etcd's /metrics. */
+const CHARS_MAX = 2 ** 21;
+
+/** @returns undefined unless the member responds with status 200 */
+export function pageOf(
+  clientUrl: string,
+  path: string,
+  book: AddressBook,
+  timeoutMs: number,
+  tls?: TlsDialer,
+): Promise<string | undefined> {
+  if (!URL.canParse(clientUrl)) return Promise.resolve(undefined);
   const url = new URL(clientUrl);
   const agent = tls === undefined ? new Agent() : new TlsAgent(tls, {});
   const target: SecureTarget = { verifiedHost: url.hostname, handshakeMs: timeoutMs };
   return new Promise((resolve) => {
     const options = {
       ...book.resolve({ host: url.hostname, port: Number(url.port) }),
-      path: "/health",
+      path,
       timeout: timeoutMs,
       agent,
       headers: { connection: "close" },
@@ -26,12 +45,12 @@ export function healthy(clientUrl: string, book: AddressBook, timeoutMs: number,
       let text = "";
       response.setEncoding("utf8");
       response.on("data", (part: string) => {
-        if (text.length < 4096) text += part;
+        if (text.length < CHARS_MAX) text += part;
       });
-      response.on("end", () => resolve(response.statusCode === 200 && /"health":\s*"?true/.test(text)));
-      response.on("error", () => resolve(false));
+      response.on("end", () => resolve(response.statusCode === 200 ? text : undefined));
+      response.on("error", () => resolve(undefined));
     });
     request.on("timeout", () => request.destroy());
-    request.on("error", () => resolve(false));
+    request.on("error", () => resolve(undefined));
   });
 }

@@ -12,10 +12,12 @@ import { exitReasonIn } from "../log-lines.ts";
 import type { ProcessRow } from "../../userland/world.ts";
 import type { ServiceExit } from "../units/service-runner.ts";
 import type { EtcdService } from "./etcd-service.ts";
+import type { HostReleases } from "../real-etcd/releases.ts";
 
 interface HostMemberOptions {
   readonly files: HostTree;
   readonly clock: Clock;
+  readonly realEtcd?: HostReleases | undefined;
   /** The member's last log line. */
   readonly lastLine: () => string;
   readonly onChange: () => void;
@@ -30,6 +32,8 @@ interface Launch extends Pick<Required<ProcessRow>, "command" | "environment" | 
 export class HostMember {
   /** "" until the member reports it */
   id = "";
+  /** The version of real etcd that runs or ran last; undefined for the built-in etcd. */
+  real: string | undefined;
   private clusterId = "";
   private service: EtcdService | undefined;
   /** Like `service`, but kept after the process exits, because its last messages may arrive later. */
@@ -49,6 +53,7 @@ export class HostMember {
 
   constructor(private readonly options: HostMemberOptions) {
     this.stateSince = options.clock.now();
+    this.real = options.realEtcd?.installed.version;
     this.noCertificate = this.whyNoCertificate();
   }
 
@@ -61,7 +66,7 @@ export class HostMember {
   }
   /** It is running and accepts the lab's control messages. */
   get hears(): boolean {
-    return this.runs && this.told;
+    return this.runs && this.told && this.real === undefined;
   }
   get isLearner(): boolean {
     return this.raft?.role === "learner";
@@ -91,7 +96,16 @@ export class HostMember {
     const deaf = this.state === "running" && !this.told;
     const key = `${deaf} ${runs} ${noCertificate}`;
     if (this.impossible?.key !== key)
-      this.impossible = { key, faults: impossibleFaults({ platform: process.platform, runs, deaf, noCertificate }) };
+      this.impossible = {
+        key,
+        faults: impossibleFaults({
+          platform: process.platform,
+          runs,
+          deaf,
+          noCertificate,
+          isReal: this.real !== undefined,
+        }),
+      };
     return this.impossible.faults;
   }
 
@@ -105,6 +119,7 @@ export class HostMember {
       failure: this.failure,
       raft: this.raft,
       impossible: this.impossibleFaults,
+      ...(this.real !== undefined && { real: this.real }),
       ...(this.expired > 0 && { expired: this.expired }),
     };
   }
@@ -128,8 +143,9 @@ export class HostMember {
     void service.ended.then(() => this.running.delete(service));
   }
 
-  /** Makes this process the host's member. */
-  adopt(service: EtcdService): void {
+  /** Makes this process the host's member. @param real its version, if it is real etcd */
+  adopt(service: EtcdService, real = this.real): void {
+    this.real = real;
     this.service = this.adopted = service;
     this.launch = this.running.get(service);
     this.failure = "";

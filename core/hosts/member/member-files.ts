@@ -2,7 +2,7 @@
 import { type HostAddress } from "../addresses.ts";
 import { type FlagStyle, LAB_USERS, LEARNERS_MAX } from "../../contract/labs.ts";
 import { PKI } from "./lab-pki.ts";
-import type { EtcdMinor } from "../../base/platform/etcd-versions.ts";
+import { type EtcdMinor, isSince37 } from "../../base/platform/etcd-versions.ts";
 
 export const CONFIG_FILE = "/etc/etcd/etcd.conf.yml";
 export const PROFILE_FILE = "/etc/profile.d/etcdctl.sh";
@@ -17,6 +17,8 @@ export interface MemberPlan {
   readonly flags: FlagStyle;
   /** the version installed on its host */
   readonly etcd: EtcdMinor;
+  /** the version of real etcd on its host, which replaces `etcd` */
+  readonly real?: string | undefined;
   /** the number of learners in the lab */
   readonly learners: number;
 }
@@ -73,7 +75,8 @@ export function etcdConfig(plan: MemberPlan): string | undefined {
   const lines = settingsOf(plan).map(([name, value]) => `${name}: ${value}\n`);
   // etcd allows only one learner by default.
   const learners = plan.learners > 1 ? `max-learners: ${LEARNERS_MAX}\n` : "";
-  return `# etcd on ${plan.own.host}. After a change: systemctl restart etcd\n${lines.join("")}${learners}enable-v2: true\n${plan.tls ? TLS_FILES : ""}`;
+  const v2 = plan.real === undefined ? "enable-v2: true\n" : "";
+  return `# etcd on ${plan.own.host}. After a change: systemctl restart etcd\n${lines.join("")}${learners}${v2}${plan.tls ? TLS_FILES : ""}`;
 }
 
 /** Flags as in 3.4, where 3.6's --feature-gates=InitialCorruptCheck=true was an experimental flag. */
@@ -83,8 +86,12 @@ const OLD_FLAGS: readonly [string, string][] = [
   ["experimental-initial-corrupt-check=true", ""],
 ];
 
+/** Real etcd rejects flags that it has removed: --enable-v2 in 3.6, and the experimental ones in 3.7. */
+const oldFlagsOf = ({ real }: MemberPlan): readonly [string, string][] =>
+  real === undefined ? OLD_FLAGS : OLD_FLAGS.slice(1, isSince37(real) ? 2 : 3);
+
 export function etcdUnit(plan: MemberPlan): string {
-  const flags = [...settingsOf(plan), ...(plan.tls ? TLS_FLAGS : []), ...OLD_FLAGS].map(([name, value]) =>
+  const flags = [...settingsOf(plan), ...(plan.tls ? TLS_FLAGS : []), ...oldFlagsOf(plan)].map(([name, value]) =>
     `--${name} ${value}`.trimEnd(),
   );
   const command =

@@ -75,7 +75,13 @@ export class LabFaults implements FaultControl {
 
   /** Call before the hosts boot. @throws CommandError */
   restore(faults: readonly StoredFault[]): void {
-    for (const { kind, host } of faults.map((fault) => this.board.restore(fault))) {
+    // The lab may have run the built-in etcd when they were injected.
+    const isPossible = ({ kind, host, to }: StoredFault): boolean =>
+      !this.parts.hosts.some(
+        ({ name, member }) =>
+          member.real !== undefined && (host === "" || name === host || name === to) && kind in member.impossibleFaults,
+      );
+    for (const { kind, host } of faults.filter(isPossible).map((fault) => this.board.restore(fault))) {
       if (kind === "powered-off") this.parts.machine(host).off = true;
       if (kind === "step-mode") this.parts.mail.step(true);
     }
@@ -118,6 +124,7 @@ export class LabFaults implements FaultControl {
   }
 
   link(from: string, to: string, kind: LinkFaultKind, amount: number): ActiveFault {
+    this.checkReal(kind, [from, to]);
     return this.faulted(this.board.link(from, to, kind, amount));
   }
 
@@ -177,8 +184,15 @@ export class LabFaults implements FaultControl {
     if (reason !== undefined) throw new CommandError("failed", `${host}: ${reason}`);
   }
 
+  /** For faults between hosts, which a real member at either end rules out. @throws CommandError with the reason */
+  private checkReal(kind: FaultKind, hosts = this.parts.names): void {
+    for (const { name, member } of this.parts.hosts)
+      if (member.real !== undefined && hosts.includes(name)) this.checkPossible(name, kind);
+  }
+
   /** A slowdown of 1 is real time. */
   pace(slowdown: number): void {
+    if (slowdown !== 1) this.checkReal("slow-motion");
     if (slowdown === 1) {
       if (this.board.find(SLOW_MOTION) !== undefined) this.undo(SLOW_MOTION);
     } else this.faulted(this.board.slowMotion(slowdown));
@@ -187,6 +201,7 @@ export class LabFaults implements FaultControl {
   /** Step mode, on or off. */
   step(on: boolean): void {
     if (on === this.parts.mail.view().stepping) return;
+    if (on) this.checkReal("step-mode");
     this.parts.mail.step(on);
     if (on) this.board.stepMode();
     else this.board.drop(STEP_MODE);
@@ -206,6 +221,7 @@ export class LabFaults implements FaultControl {
   }
 
   isolate(host: string): void {
+    this.checkReal("cut");
     this.board.isolate(host);
     this.parts.note({
       host,
@@ -220,6 +236,7 @@ export class LabFaults implements FaultControl {
 
   /** Partitions `side` from all other hosts, in both directions. */
   partition(side: readonly string[]): void {
+    if (side.length > 0 && side.length < this.parts.names.length) this.checkReal("cut");
     const { cut, healed } = this.board.partition(side);
     const names = side.length < 2 ? (side[0] ?? "") : `${side.slice(0, -1).join(", ")} and ${side.at(-1)!}`;
     const verb = side.length === 1 ? "is isolated" : "are partitioned";

@@ -8,7 +8,15 @@ import { rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { blockOf } from "../../hosts/addresses.ts";
 import { CommandError } from "../../contract/backend.ts";
-import { type LabShape, type LabSummary, nameProblem, normalizeShape, shapeProblem } from "../../contract/labs.ts";
+import {
+  type LabShape,
+  type LabSummary,
+  nameProblem,
+  normalizeShape,
+  type RealEtcdChoice,
+  type RealEtcdRelease,
+  shapeProblem,
+} from "../../contract/labs.ts";
 import {
   hasLab,
   isOpen,
@@ -30,6 +38,8 @@ import {
 } from "./archive.ts";
 import { copyLab, isChild, sizeOnDisk } from "./copy-tree.ts";
 import { repairLinks } from "./host-links.ts";
+import { inspectChoices, type RealEtcdChoices } from "../real-etcd/choices.ts";
+import { isSince37 } from "../../base/platform/etcd-versions.ts";
 
 export interface CatalogOptions {
   /** the library directory; created if missing */
@@ -39,6 +49,8 @@ export interface CatalogOptions {
   /** this program's version, for the manifests of saved labs */
   readonly version: string;
   readonly now: () => number;
+  /** absent: no lab can run real etcd */
+  readonly realEtcd?: RealEtcdChoices;
 }
 
 /** A lab summary without the window-specific fields. */
@@ -129,12 +141,44 @@ export class LabCatalog {
   }
 
   /** @throws CommandError */
-  create(name: string, wanted: LabShape): string {
+  create(name: string, wanted: LabShape, choices: readonly RealEtcdChoice[] = []): string {
     const shape = normalizeShape(wanted);
     const problem = nameProblem(name) || shapeProblem(shape);
     if (problem !== "") throw failed(problem);
     this.checkFree(name);
-    return this.put(name, (folder) => this.describe(folder, name, shape));
+    const releases = this.inspect(choices, shape);
+    if (shape.learners > 1 && releases.some(({ version }) => version.startsWith("3.5.")))
+      throw failed("etcd 3.5 allows at most one learner");
+    // The built-in etcd must be able to join them, and to open the data of a copy.
+    const etcd = releases.every(({ version }) => isSince37(version)) ? shape.etcd : "3.6";
+    const id = this.put(name, (folder) => this.describe(folder, name, { ...shape, etcd }));
+    this.options.realEtcd?.set(this.folderOf(id), releases);
+    return id;
+  }
+
+  /** The real etcd that the user chose for the lab in this directory, as it is installed now. */
+  realEtcdIn(folder: string): readonly RealEtcdRelease[] {
+    return this.options.realEtcd?.current(folder) ?? [];
+  }
+
+  /** Replaces the real etcd of a lab that is not open. With no choices, it runs the built-in etcd. @throws CommandError */
+  setRealEtcd(id: string, choices: readonly RealEtcdChoice[]): void {
+    const folder = this.folderOf(id);
+    const unlock = lock(folder);
+    try {
+      const releases = this.inspect(choices, shapeOf(readFile(folder, id)));
+      this.options.realEtcd?.set(folder, releases);
+    } finally {
+      unlock();
+    }
+  }
+
+  private inspect(choices: readonly RealEtcdChoice[], { voters, learners, spare }: LabShape): RealEtcdRelease[] {
+    if (choices.length > 0 && this.options.realEtcd === undefined) throw failed("real etcd is not available here");
+    return inspectChoices(
+      choices,
+      Array.from({ length: voters + learners + spare }, (_, at) => `m${at + 1}`),
+    );
   }
 
   /** Creates the directory of an unlisted lab. The caller deletes it; if the program is killed, `sweep` does. */
@@ -228,6 +272,7 @@ export class LabCatalog {
     const unlock = lock(folder);
     try {
       const gone = join(this.folder, `.gone-${id}-${randomBytes(4).toString("hex")}`);
+      this.options.realEtcd?.set(folder, []);
       renameSync(folder, gone);
       await rm(gone, { recursive: true, force: true });
     } finally {
@@ -318,8 +363,10 @@ export class LabCatalog {
     const state = running ? "running" : isOpen(folder) ? "elsewhere" : "stopped";
     try {
       const file = readFile(folder, id);
+      const realEtcd = this.options.realEtcd?.of(folder) ?? [];
       return {
         ...common,
+        ...(realEtcd.length > 0 && { realEtcd }),
         name: file.name,
         shape: shapeOf(file),
         problem: "",
@@ -328,7 +375,7 @@ export class LabCatalog {
         state,
       };
     } catch (error) {
-      if (!(error instanceof CommandError)) throw error;
+      if (!(error instanceof CommandError || error instanceof LabDirectoryError)) throw error;
       return { ...common, name: id, shape: null, problem: error.message, createdAt: 0, usedAt: 0, state };
     }
   }
@@ -418,6 +465,8 @@ export class LabCatalog {
       const folder = join(this.folder, id);
       if (lstatSync(folder, { throwIfNoEntry: false }) !== undefined) continue;
       renameSync(made, folder);
+      // A lab that was deleted by hand may have left its choice behind.
+      this.options.realEtcd?.set(folder, []);
       return id;
     }
     throw failed(`too many labs are named ${name}`);

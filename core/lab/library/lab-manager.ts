@@ -117,8 +117,8 @@ export class LabManager implements MultiLabBackend {
       case "labs.list":
         return this.list(window);
       case "labs.create": {
-        const { name: called, shape } = args as Args<"labs.create">;
-        return { id: catalogue.create(called, shape) };
+        const { name: called, shape, realEtcd } = args as Args<"labs.create">;
+        return { id: catalogue.create(called, shape, realEtcd) };
       }
       case "labs.clone": {
         const { id, name: called, stopFirst } = args as Args<"labs.clone">;

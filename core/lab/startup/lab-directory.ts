@@ -5,7 +5,7 @@ import { type AddressPlan, blockOf, type HostAddress, planAddresses, planPorts }
 import { type LabShape, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../contract/labs.ts";
 import { AddressMove } from "../library/address-move.ts";
 import { repairLinks } from "../library/host-links.ts";
-import { type LabFile, lockLab, readLabFile, shapeOf, writeLabFile } from "../library/lab-file.ts";
+import { type LabFile, LabDirectoryError, lockLab, readLabFile, shapeOf, writeLabFile } from "../library/lab-file.ts";
 import { refuseLaterSideFiles } from "../side-files.ts";
 import type { LabOptions } from "./lab-options.ts";
 
@@ -59,7 +59,7 @@ export class LabDirectory {
         });
       const count = shape.voters + shape.learners + shape.spare;
       const names = opened?.addresses.map((one) => one.host) ?? Array.from({ length: count }, (_, at) => `m${at + 1}`);
-      plan = await planFor(names, opened, options);
+      plan = await (options.realEtcd?.length ? planForRealEtcd : planFor)(names, opened, options);
       const file: LabFile = {
         name: known?.name ?? options.name,
         createdAt,
@@ -105,6 +105,32 @@ function planFor(names: readonly string[], opened: LabFile | undefined, options:
     preferred,
     options.otherBlocks,
     options.literalAddresses !== true && options.kubeApiserverProgram === undefined,
+  );
+}
+
+/**
+ * Real etcd has no address book: it dials the peer URLs in its data as they are. At other addresses it would not find
+ * its peers, and might reach those of a copy of the lab.
+ * @throws LabDirectoryError
+ */
+async function planForRealEtcd(
+  names: readonly string[],
+  opened: LabFile | undefined,
+  options: LabOptions,
+): Promise<AddressPlan> {
+  const first = names.flatMap((name) => opened?.original.find(({ host }) => host === name) ?? []);
+  const plan = await planFor(names, opened && { ...opened, addresses: first, copied: false }, {
+    ...options,
+    literalAddresses: true,
+  });
+  const moved = first.find(
+    ({ address, peerPort }, at) => plan.hosts[at]?.address !== address || plan.hosts[at].peerPort !== peerPort,
+  );
+  if (moved === undefined) return plan;
+  plan.release();
+  throw new LabDirectoryError(
+    "lab-locked",
+    `real etcd needs this lab's original addresses, but ${moved.address} is not available: stop the lab or program that uses it`,
   );
 }
 

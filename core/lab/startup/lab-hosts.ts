@@ -20,10 +20,11 @@ import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
 import type { MemberMessage } from "../../base/probe/channel.ts";
 import { CLUSTER_ADMINS } from "../../programs/kubeadm/configuration.ts";
 import { CommandError } from "../../contract/backend.ts";
-import type { LabShape } from "../../contract/labs.ts";
+import type { LabShape, RealEtcdRelease } from "../../contract/labs.ts";
 import type { ProcessState } from "../../contract/state.ts";
 import type { ReplacedFile } from "../faults/file-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
+import { releasesOf } from "../../hosts/real-etcd/releases.ts";
 
 export interface HostsOptions {
   /** the lab's directory */
@@ -44,6 +45,7 @@ export interface HostsOptions {
   readonly lacksParts: boolean;
   readonly clock: Clock;
   readonly etcdProgram: string;
+  readonly realEtcd?: readonly RealEtcdRelease[];
   readonly kubeApiserverProgram?: string;
   readonly spawnMember: SpawnMember;
   /** for the shells of the hosts, which are opened after they have booted */
@@ -64,6 +66,11 @@ export class LabHosts {
 
   constructor(options: HostsOptions) {
     this.all = furnishHosts(options, this.listeners);
+  }
+
+  /** Passes on a report that the lab has collected from a real member. */
+  report(host: string, word: MemberMessage): void {
+    for (const listener of this.listeners) listener.word(host, word);
   }
 
   listen(listener: HostListener): void {
@@ -123,6 +130,7 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
       addresses: { ...hostAddresses(own.host, plan, original), roots, register, folded: options.folded },
       clock,
       etcdProgram,
+      realEtcd: releasesOf(own.host, options.realEtcd),
       kubeApiserverProgram,
       spawnMember,
       onWord: (word) => listeners.forEach((listener) => listener.word(own.host, word)),
@@ -167,20 +175,21 @@ function addParts(tree: HostTree, { member }: HostPlan): void {
   if (isControlPlane) provisionManifests(tree, member, ["kube-controller-manager", "kube-scheduler"]);
 }
 
-function hostPlan(own: HostAddress, { plan, shape, founders: count }: HostsOptions): HostPlan {
+function hostPlan(own: HostAddress, { plan, shape, founders: count, realEtcd }: HostsOptions): HostPlan {
   const { voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes } = shape;
   const at = plan.indexOf(own);
   const joins = at >= voters && at < voters + learners;
   const founders = plan.slice(0, count ?? voters);
   // a learner lists the members that exist when it joins; a host outside the cluster lists only itself
   const cluster = joins ? plan.slice(0, at + 1) : founders.includes(own) ? founders : [own];
+  const real = releasesOf(own.host, realEtcd)?.installed.version;
   return {
     all: plan,
     spare: at >= plan.length - spare,
     auth,
     flavour,
     kubernetes,
-    member: { own, cluster, state: joins ? "existing" : "new", tls, etcd, flags, learners },
+    member: { own, cluster, state: joins ? "existing" : "new", tls, etcd, real, flags, learners },
   };
 }
 

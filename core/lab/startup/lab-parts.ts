@@ -32,11 +32,15 @@ import { LabHosts } from "./lab-hosts.ts";
 import type { LabOptions } from "./lab-options.ts";
 import { shellWorld } from "./shell-world.ts";
 import { StateKeeper } from "./state-keeper.ts";
+import { RealMemberPoller } from "../real-etcd/member-poller.ts";
+import { realEtcdNotices } from "../real-etcd/notices.ts";
 
 export interface LabParts extends CommandContext {
   readonly hosts: LabHosts;
   readonly follower: KeyFollower;
   readonly poller: BackgroundPoller;
+  readonly realMembers: readonly RealMemberPoller[];
+  readonly notices: readonly string[];
   readonly services: ServiceReporter;
   readonly world: ShellWorld;
   readonly keeper: StateKeeper;
@@ -84,7 +88,24 @@ export function assemble(options: LabOptions, folder: LabDirectory): LabParts {
   services.tellSoon();
   const terminals = new LabTerminals(world, seen.feed);
   const bootstrap = bootstrapOf(options, folder, watched, readers.keys, world);
-  return { ...watched, ...readers, mail, faults, subscriptions, poller, services, world, terminals, bootstrap, keeper };
+  const notices = realEtcdNotices(hosts.all, options.realEtcd);
+  for (const text of notices) seen.note({ host: "", kind: "note", text, tone: "warn" });
+  const realMembers = pollRealMembers(options, hosts, readers.keys);
+  return {
+    ...watched,
+    ...readers,
+    realMembers,
+    notices,
+    mail,
+    faults,
+    subscriptions,
+    poller,
+    services,
+    world,
+    terminals,
+    bootstrap,
+    keeper,
+  };
 }
 
 function watch({ id, folder, version, clock }: LabOptions, name: string, hosts: LabHosts): Watched {
@@ -221,6 +242,24 @@ function attend(
     snapshots: () => void snapshots.list(),
   });
   return { subscriptions, poller };
+}
+
+function pollRealMembers({ clock }: LabOptions, hosts: LabHosts, keys: Keys): RealMemberPoller[] {
+  const knownLeader = (): string =>
+    hosts.all.map((host) => host.view()).find(({ process, raft }) => process === "running" && raft?.role === "leader")
+      ?.id ?? "";
+  return hosts.all
+    .filter(({ member }) => member.real !== undefined)
+    .map(
+      (host) =>
+        new RealMemberPoller({
+          host,
+          clock,
+          knownLeader,
+          user: () => keys.user,
+          onWord: (word) => hosts.report(host.name, word),
+        }),
+    );
 }
 
 function bootstrapOf(

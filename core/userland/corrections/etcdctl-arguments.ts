@@ -3,7 +3,7 @@ import { addAll } from "../../base/platform/long-lists.ts";
 import { type CommandWords, programOf } from "./correction.ts";
 
 /** v3 flags that take a value, without dashes; others take none. */
-const VALUED = new Set(
+export const VALUED_FLAGS: ReadonlySet<string> = new Set(
   (
     "endpoints write-out w dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes cert key cacert " +
     "user password auth-jwt-token discovery-srv d discovery-srv-name consistency order sort-by limit rev min-create-rev max-create-rev min-mod-rev max-mod-rev " +
@@ -20,7 +20,7 @@ const PLAIN = new Set(
   ).split(" "),
 );
 
-export const V3_FLAGS: ReadonlySet<string> = new Set([...VALUED, ...PLAIN].filter((name) => name.length > 1));
+export const V3_FLAGS: ReadonlySet<string> = new Set([...VALUED_FLAGS, ...PLAIN].filter((name) => name.length > 1));
 
 export interface EtcdctlArguments {
   /** words that are neither flags nor their values, from the command on */
@@ -46,7 +46,7 @@ export function etcdctlArguments(command: CommandWords): EtcdctlArguments | unde
       const bare = word.replace(/^--?/, "");
       const equals = bare.indexOf("=");
       if (equals >= 0) flags.set(bare.slice(0, equals), bare.slice(equals + 1));
-      else if (VALUED.has(bare)) {
+      else if (VALUED_FLAGS.has(bare)) {
         const next = command.words[at + 1];
         const missing = next === undefined || next.startsWith("--");
         flags.set(bare, missing ? "" : next);

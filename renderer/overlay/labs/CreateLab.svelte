@@ -14,6 +14,8 @@
   import { lab, labs, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import { Attempt } from "../../state/attempt.svelte.ts";
+  import { RealEtcdForm } from "./real-etcd-form.svelte.ts";
+  import RealEtcdFields from "./RealEtcdFields.svelte";
 
   const { first, onback }: { first?: LabTemplate["id"] | undefined; onback: () => void } = $props();
   const t = text.labs;
@@ -22,7 +24,8 @@
   let template = $state(begin.id);
   let shape = $state.raw<LabShape>(begin.shape);
   const attempt = new Attempt();
-  const problem = $derived(shapeProblem(shape) || (name === "" ? "" : nameProblem(name)));
+  const real = new RealEtcdForm();
+  const problem = $derived(shapeProblem(shape) || real.problem || (name === "" ? "" : nameProblem(name)));
 
   function choose(id: typeof template): void {
     template = id;
@@ -36,7 +39,7 @@
   async function create(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     await attempt.run(async () => {
-      const id = await labs.create(name, shape);
+      const id = await labs.create(name, shape, real.choices);
       screen.dialog = { kind: "labs", page: { name: "open", id } };
     });
   }
@@ -100,17 +103,17 @@
         data-testid="lab-spare"
       />
     </label>
-    <div class="over">
-      {t.etcd}<Segments
-        label={t.etcd}
-        choices={[
-          ["3.7", "3.7"],
-          ["3.6", "3.6"],
-        ] as const}
-        value={shape.etcd}
-        onchange={(etcd) => (shape = { ...shape, etcd })}
-      />
-    </div>
+    {#if !real.on}<div class="over">
+        {t.etcd}<Segments
+          label={t.etcd}
+          choices={[
+            ["3.7", "3.7"],
+            ["3.6", "3.6"],
+          ] as const}
+          value={shape.etcd}
+          onchange={(etcd) => (shape = { ...shape, etcd })}
+        />
+      </div>{/if}
     <div class="over">
       {t.flags}<Segments
         label={t.flags}
@@ -165,10 +168,16 @@
       data-testid="lab-kubernetes"
     />{t.withKubernetes}
   </label>
-  <p class="small {attempt.failure === '' && problem === '' ? 'muted' : 'bad'}" role="status">
-    {attempt.busy ? t.creating : attempt.failure || problem || (shape.tls || shape.auth ? t.profile : t.shapeOf(shape))}
-  </p>
+  <label class="tick"><input type="checkbox" bind:checked={real.on} data-testid="lab-real" />{t.real.use}</label>
+  {#if real.on}<RealEtcdFields form={real} />{/if}
   <footer>
+    <p class="small {attempt.failure === '' && problem === '' ? 'muted' : 'bad'}" role="status">
+      {attempt.busy
+        ? t.creating
+        : attempt.failure ||
+          problem ||
+          (real.on ? t.real.hint : shape.tls || shape.auth ? t.profile : t.shapeOf(shape))}
+    </p>
     <button type="button" class="btn" onclick={onback}>{t.back}</button>
     <button
       class="btn main"
@@ -255,7 +264,12 @@
   }
   footer {
     display: flex;
-    justify-content: flex-end;
+    align-items: center;
     gap: var(--s2);
+  }
+  footer p {
+    flex: 1;
+    min-width: 0;
+    overflow-wrap: anywhere;
   }
 </style>

@@ -92,7 +92,9 @@
             <span class="muted cut">{t.shapeOf(item.shape)}</span>
             {#if item.shape.tls}<span class="badge">{t.tls}</span>{/if}
             {#if item.shape.auth}<span class="badge">{t.auth}</span>{/if}
-            {#if item.shape.etcd === "3.6"}<span class="badge">{t.oldEtcd}</span>{/if}
+            {#if item.realEtcd?.[0] !== undefined}<span class="badge" title={item.realEtcd[0].directory}>
+                {t.real.badge(item.realEtcd[0].version)}
+              </span>{:else if item.shape.etcd === "3.6"}<span class="badge">{t.oldEtcd}</span>{/if}
             {#if item.shape.flags === "3.4"}<span class="badge">{t.oldFlags}</span>{/if}
             {#if item.shape.flavour === "kubeadm"}<span class="badge">
                 {t.kubeadm}

@@ -40,7 +40,9 @@ export const clusterText = {
   entries: (n: number) => plural(n, "entry", "entries"),
   since: (host: string, state: string, ago: string) => `${host} ${state} ${ago} ago`,
   termOf: (term: number) => `term ${term}`,
+  realEtcd: "real etcd",
   legend: {
+    real: "Real etcd does not report messages in flight.",
     request: "request",
     reply: "reply",
     beat: "small dot: heartbeat, shown every 3 s",

@@ -31,6 +31,8 @@ export const watchersText = {
   progress: "requests progress notifications",
   self: "the member itself",
   unnamed: "unnamed client",
+  real: "Real etcd does not report its watchers",
+  realHint: "A member's panel shows how many watchers and leases it has. To list the leases:",
   waiting: "Waiting for the members to report...",
   notRecorded: "No member had reported watchers or leases by this time",
   pastHint: "Recorded every 5 s, up to 256 watchers and 256 leases per member. Lease TTLs are interpolated in between.",

@@ -28,7 +28,7 @@
       aria-pressed={lab.mail.stepping}
       disabled={stepAction().blocked !== ""}
       data-testid="step"
-      title={stepAction().label}
+      title={stepAction().blocked || stepAction().label}
       onclick={() => stepAction().run()}
     >
       <Icon name="step" size={14} />{t.step}

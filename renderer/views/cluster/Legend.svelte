@@ -6,18 +6,20 @@
 
   const { undrawn }: { undrawn: number } = $props();
   const t = text.cluster.legend;
+  const builtIn = $derived(lab.members.filter(({ real }) => real === undefined).length);
 </script>
 
 <div class="legend">
   <!-- Focusing an item on the hidden second line scrolls to it. -->
   <div class="shapes" onfocusout={(event) => (event.currentTarget.scrollTop = 0)}>
-    {#if lab.members.length > 1}
+    {#if builtIn < lab.members.length}<span data-testid="real-etcd-legend">{t.real}</span>{/if}
+    {#if lab.members.length > 1 && builtIn > 0}
       <span><i class="filled"></i>{t.request}</span>
       <span><i></i>{t.reply}</span>
       <span><i class="filled beat"></i><Term id="heartbeat" label={t.beat} /></span>
     {/if}
     <span><Term id="leader" label={t.leader} /></span>
-    {#if lab.members.length > 1}<span><Term id="election-timeout" label={t.arc} /></span>{/if}
+    {#if lab.members.length > 1 && builtIn > 0}<span><Term id="election-timeout" label={t.arc} /></span>{/if}
   </div>
   <span aria-live="off">{undrawn > 0 ? text.cluster.notDrawn(undrawn) : ""}</span>
 </div>

@@ -73,8 +73,11 @@
           </dd>
           <dt><Term id="db-size" label={t.db} {focusable} /></dt>
           <dd>{size(raft.dbSize)}</dd>
-          <dt><Term id="fsync" label={t.fsync} {focusable} /></dt>
-          <dd class:warn={raft.fsyncMs >= SLOW_FSYNC_MS}>{milliseconds(raft.fsyncMs)}</dd>
+          {#if member.real === undefined}
+            <dt><Term id="fsync" label={t.fsync} {focusable} /></dt>
+            <dd class:warn={raft.fsyncMs >= SLOW_FSYNC_MS}>{milliseconds(raft.fsyncMs)}</dd>
+          {:else}<dt>{t.realEtcd}</dt>
+            <dd data-testid="real-{member.host}">{member.real}</dd>{/if}
         {/if}
       {:else if raft !== null}
         <dt>{t.lastSeen}</dt>

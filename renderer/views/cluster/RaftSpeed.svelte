@@ -1,6 +1,6 @@
 <!-- A slider for the speed of Raft on all members, from real time down to 1/100. -->
 <script lang="ts">
-  import { act } from "../../actions/act.ts";
+  import { act, realEtcdReason } from "../../actions/act.ts";
   import { SLOWDOWNS } from "../../actions/index.ts";
   import { lab } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
@@ -33,7 +33,7 @@
   }
 </script>
 
-<label class:slow={shown > 1} title={t.pace}>
+<label class:slow={shown > 1} title={realEtcdReason("slow-motion") || t.pace}>
   <span class="small muted">{t.paceOf(shown)}</span>
   <input
     type="range"
@@ -43,7 +43,7 @@
     value={at}
     aria-label={t.pace}
     aria-valuetext={t.paceOf(shown)}
-    disabled={!lab.connected}
+    disabled={!lab.connected || realEtcdReason("slow-motion") !== ""}
     data-testid="pace"
     onchange={choose}
   />

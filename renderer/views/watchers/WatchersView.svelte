@@ -18,6 +18,8 @@
   {:else if lab.members.length === 0}
     <Empty title={text.cluster.empty} hint={text.cluster.emptyHint} command={text.cluster.emptyCommand} />
   {:else if lab.bare}<NoEtcd />
+  {:else if lab.members.every(({ real }) => real !== undefined)}
+    <Empty title={t.real} hint={t.realHint} command="etcdctl lease list" />
   {:else if watching.views.length === 0}
     {#if lab.past === null}<Loading title={t.waiting} />{:else}<Empty
         title={t.notRecorded}

@@ -7,7 +7,7 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs"
 import { dirname, join } from "node:path";
 import { SUITE_FROM, buildSuite } from "../e2e-suite.ts";
 import { type GoPrograms, isBuilt, realCfssl } from "../go-programs.ts";
-import { pinnedReleases } from "./releases.ts";
+import { allReleases } from "./releases.ts";
 
 /** @returns why there are no programs, or undefined */
 function build(programs: GoPrograms): string | undefined {
@@ -38,7 +38,7 @@ function build(programs: GoPrograms): string | undefined {
 }
 
 for (const [name, programs] of [
-  ...pinnedReleases.map((release) => [`etcd ${release.version}`, release] as const),
+  ...allReleases.map((release) => [`etcd ${release.version}`, release] as const),
   ["cfssl", realCfssl] as const,
 ]) {
   const failure = isBuilt(programs) ? undefined : build(programs);

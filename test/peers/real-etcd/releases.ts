@@ -29,14 +29,16 @@ function pinned(version: string): Release {
 }
 
 /** The newest comes first. */
-export const pinnedReleases: readonly Release[] = readdirSync(here, { withFileTypes: true })
+export const allReleases: readonly Release[] = readdirSync(here, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => pinned(name))
   .sort((a, b) => b.version.localeCompare(a.version, "en", { numeric: true }));
 
+/** The releases that our programs implement, and are compared with. 3.5 only runs as a lab's real etcd. */
+export const pinnedReleases: readonly Release[] = allReleases.filter(({ version }) => !version.startsWith("3.5."));
+
 /** @param minor "3.6" */
-export const newestOf = (minor: string): Release =>
-  pinnedReleases.find(({ version }) => version.startsWith(`${minor}.`))!;
+export const newestOf = (minor: string): Release => allReleases.find(({ version }) => version.startsWith(`${minor}.`))!;
 
 /** For the name of a test that is skipped. */
 export const needsRelease = (release: Release): string => `needs etcd ${release.version}: npm run real-etcd`;

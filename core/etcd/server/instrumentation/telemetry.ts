@@ -311,7 +311,7 @@ export class Telemetry {
   }
 }
 
-function entryRecord(entry: Entry, at: number): EntryRecord {
+export function entryRecord(entry: Entry, at: number): EntryRecord {
   const { operation, key, request } = describe(entry);
   return {
     kind: "entry",

@@ -41,9 +41,13 @@ function carrying(data: readonly Buffer[], type: Message["type"] = MessageType.M
 }
 
 describe("a member's attributes and the cluster version on their way to a peer", () => {
+  it("3.5 gets them as they are in the log", () => {
+    const message = carrying([...inV2, ...inV3], MessageType.MsgApp);
+    expect(readableBy(message, "3.5.0")).toBe(message);
+  });
+
   it.each([
     ["3.4.23", inV2],
-    ["3.5.0", inV3],
     ["3.6.17", inV3],
     ["3.7.1", inV3],
   ])("%s gets the form that it can read, whichever the log has", (version, readable) => {

@@ -39,6 +39,8 @@ export function readableBy(message: Message, version: string | undefined): Messa
     if (form === undefined) continue;
     const reader = parseVersion(version);
     if (reader !== undefined && form === formFor(reader)) continue;
+    // 3.5 waits for its own attributes, and does not recognize them in the other format
+    if (reader?.major === 3 && reader.minor === 5) continue;
     const data = form === "v2" ? toV3(entry.data!) : toV2(entry.data!);
     if (data === undefined) continue;
     if (reader === undefined) return undefined;

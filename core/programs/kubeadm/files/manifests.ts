@@ -42,16 +42,18 @@ const TRUSTED = [
 ];
 
 /** @param members name=URL of all, where it joins a cluster that is there */
-function etcd({ cluster, node }: Plan, members: readonly string[]): Parts {
+function etcd({ cluster, node, etcd: release }: Plan, members: readonly string[]): Parts {
   const local = cluster.etcd.local!;
   const pki = `${cluster.certificatesDir}/etcd`;
   const [client, peer] = [`https://${node.address}:2379`, `https://${node.address}:2380`];
+  // Only a host with real etcd has 3.5, in which two flags still had experimental names.
+  const isOld = release.startsWith("3.5.");
   const own = {
     "advertise-client-urls": client,
     "cert-file": `${pki}/server.crt`,
     "client-cert-auth": "true",
     "data-dir": local.dataDir,
-    "feature-gates": "InitialCorruptCheck=true",
+    ...(isOld ? { "experimental-initial-corrupt-check": "true" } : { "feature-gates": "InitialCorruptCheck=true" }),
     "initial-advertise-peer-urls": peer,
     "initial-cluster": members.length === 0 ? `${node.name}=${peer}` : members.join(","),
     ...(members.length > 0 && { "initial-cluster-state": "existing" }),
@@ -66,7 +68,7 @@ function etcd({ cluster, node }: Plan, members: readonly string[]): Parts {
     "peer-trusted-ca-file": `${pki}/ca.crt`,
     "snapshot-count": "10000",
     "trusted-ca-file": `${pki}/ca.crt`,
-    "watch-progress-notify-interval": "5s",
+    [`${isOld ? "experimental-" : ""}watch-progress-notify-interval`]: "5s",
   };
   const flags = flagsOf(own, local.extraArgs);
   return {

@@ -4,8 +4,8 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { Readable, Writable } from "node:stream";
-import type { ProgramIo, ProgramOutput } from "../../program.ts";
+import { feed, pass } from "../../child-streams.ts";
+import type { ProgramIo } from "../../program.ts";
 import type { Target } from "../connection/target.ts";
 import type { DelegatedCommand } from "./command-line.ts";
 
@@ -54,23 +54,6 @@ export async function runInstalled(
     }
   } finally {
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
-  }
-}
-
-async function feed(input: Writable, chunks: AsyncIterable<Buffer> | readonly Buffer[]): Promise<void> {
-  // it need not read all that there is
-  input.on("error", () => undefined);
-  for await (const chunk of chunks) {
-    if (!input.writable) return;
-    await new Promise((resolve) => input.write(chunk, resolve));
-  }
-  input.end();
-}
-
-async function pass(from: Readable, to: ProgramOutput, shown: (data: Buffer) => Buffer | string): Promise<void> {
-  for await (const chunk of from) {
-    to.write(shown(chunk as Buffer));
-    await to.drained?.();
   }
 }
 

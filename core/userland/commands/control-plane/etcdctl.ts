@@ -17,6 +17,7 @@ const etcdctl: ShellCommand = (io, shell) => {
     group === "snapshot" &&
     (verb === "restore" || verb === "status") &&
     minor !== "3.5" &&
+    shell.host.runRealTool === undefined &&
     io.env.ETCDCTL_API !== "2"
   )
     shell.remark(
