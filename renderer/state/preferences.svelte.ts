@@ -121,6 +121,10 @@ function aloneFromAddress(): SingleView | null {
   return wanted === "terminal" ? wanted : (views.find((view) => view === wanted) ?? null);
 }
 
+function isReload(): boolean {
+  return (performance.getEntriesByType("navigation") as PerformanceNavigationTiming[])[0]?.type === "reload";
+}
+
 /** Preferences that apply to all windows immediately. The others are read only when a window opens. */
 const SHARED: readonly (keyof Remembered)[] = ["theme", "contrast", "moving", "terminalSize"];
 
@@ -132,6 +136,8 @@ export class Preferences {
   #saving: Promise<unknown> = Promise.resolve();
 
   constructor() {
+    // A new window is about its lab or recording, whatever backup another window showed last.
+    if (this.#kept.view === "backups" && !isReload()) this.#kept.view = defaults.view;
     // A window that was opened for a file starts with the view that shows the file.
     if (new URLSearchParams(location.search).has("backup")) this.#kept.view = "backups";
     if (this.alone !== null && this.alone !== "terminal") this.#kept.view = this.alone;

@@ -234,6 +234,17 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await shows("backups", "Drop an etcd backup here");
     });
 
+    test("a window that is opened without a backup starts with the cluster", async () => {
+      const address = new URL(page.url());
+      address.searchParams.delete("backup");
+      await part("view-cluster").click();
+      await part("view-backups").click();
+      await page.goto("about:blank");
+      await page.goto(address.href);
+      await part("cluster").waitFor();
+      await part("view-backups").click();
+    });
+
     test("an encrypted Secret is read once the configuration is supplied, also as UTF-16", async () => {
       await pick("backup-choose", join(FIXTURES, "encrypted.db.gz"));
       await shows("backup-verdict", "key1");
