@@ -76,7 +76,8 @@ export function stateOf(
     kind: "state",
     at: meters.at,
     role: lead === id ? "leader" : isLearner ? "learner" : "follower",
-    term: status?.raftTerm ?? wal.hardState?.term ?? 0,
+    // The status has the term of the last applied entry, which is still the old one just after an election.
+    term: Math.max(status?.raftTerm ?? 0, wal.hardState?.term ?? 0),
     vote: hexOrNone(wal.hardState?.vote),
     lead,
     lastIndex: Math.max(wal.lastIndex, commit),

@@ -80,8 +80,9 @@ describe("a lab of real etcd", { timeout: 240_000 }, () => {
       expect(first).toMatchObject({ real: release.version, raft: { dbSize: expect.toSatisfy((size) => size > 0) } });
       await sh(`fault kill ${first.host}`);
       await expect.poll(() => lab.machine(first.host).view().process, WAIT).toBe("killed");
+      // A member can name the new leader before it has written the new term.
+      await expect.poll(async () => (await leader(2)).raft!.term, WAIT).toBeGreaterThan(first.raft!.term);
       const second = await leader(2);
-      expect(second.raft!.term).toBeGreaterThan(first.raft!.term);
       await until("etcdctl put lost 2", "OK", second.host);
 
       for (const { name } of lab.hosts) await sh("fault kill $(hostname); systemctl stop etcd", name);
