@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { ownProgram } from "../../kube/servers.ts";
 import { run } from "../harness/run.ts";
-import { Labs, readYaml } from "./labs.ts";
+import { Labs, readYaml, repeated } from "./labs.ts";
 
 const LIMIT_MS = 180_000;
 const labs = new Labs();
@@ -69,7 +69,7 @@ it(
   "exports an open lab from its most up-to-date member, and skips a damaged one",
   async () => {
     await labs.command("create", "open");
-    const put = (host: string): string => `until etcdctl --endpoints=${host}:2379 put ${host} 1; do sleep 0.2; done`;
+    const put = (host: string): string => repeated(`etcdctl --endpoints=${host}:2379 put ${host} 1`);
     const script = `${put("m1")}; systemctl stop etcd; ${put("m2")}; echo written; sleep 600`;
     const lab = spawn(ownProgram("quorum-lab"), ["sh", "--labs", labs.library, "--lab", "open", "-c", script], {
       stdio: ["ignore", "pipe", "ignore"],

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { run } from "../harness/run.ts";
 import { isBuilt, needsRelease, newestOf } from "../real-etcd/releases.ts";
 import { type Container, Containers, PATIENCE } from "./containers.ts";
-import { Labs, readYaml } from "./labs.ts";
+import { Labs, readYaml, repeated } from "./labs.ts";
 
 interface Service {
   readonly entrypoint?: string[];
@@ -25,7 +25,7 @@ beforeAll(async () => {
   await labs.create(
     NAME,
     ["--tls"],
-    "etcdctl put color green; echo 'quota-backend-bytes: 50000000' >> /etc/etcd/etcd.conf.yml",
+    `${repeated("etcdctl put color green")}; echo 'quota-backend-bytes: 50000000' >> /etc/etcd/etcd.conf.yml`,
   );
   ({ directory } = await labs.export(NAME, "compose", "--host", "m1"));
 }, 120_000);
@@ -90,6 +90,9 @@ it.skipIf(!isBuilt(release) || process.platform !== "linux")(
     );
     expect((await containers.run(m1, [...script, "rejoin"])).stderr).toContain("never overwritten");
     await containers.output(m3, [...script, "rejoin"]);
+    // m3 exits if the member that it asks has not applied the change yet, and only Compose would restart it.
+    await valueOn(m1);
+    await valueOn(m2);
     containers.start(m3);
     expect(await valueOn(m3)).toBe("blue\n");
     const members = await vi.waitFor(() => containers.etcdctl(m3, "member", "list"), PATIENCE);

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { hasRealCluster, needsRealCluster, RealCluster } from "../../backup/real-cluster.ts";
 import { isBuilt, needsRelease, newestOf } from "../real-etcd/releases.ts";
 import { type Container, Containers, PATIENCE } from "./containers.ts";
-import { Labs, readYaml } from "./labs.ts";
+import { Labs, readYaml, repeated } from "./labs.ts";
 
 interface ContainerSpec {
   readonly command: string[];
@@ -35,8 +35,9 @@ let directory: string;
 
 beforeAll(async () => {
   // The snapshot is too large for a ConfigMap.
-  const fill = "for key in a b c; do head -c 300000 /dev/urandom | base64 | etcdctl put /large/$key; done";
-  await labs.create(NAME, ["--auth", "--compatible-with", "3.6"], `etcdctl put /app/color green; ${fill}`);
+  const large = repeated("head -c 300000 /dev/urandom | base64 | etcdctl put /large/$key");
+  const script = `${repeated("etcdctl put /app/color green")}; for key in a b c; do ${large}; done`;
+  await labs.create(NAME, ["--auth", "--compatible-with", "3.6"], script);
   ({ directory } = await labs.export(NAME, "kubernetes"));
 }, 120_000);
 afterAll(() => labs.close());

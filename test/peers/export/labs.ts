@@ -6,6 +6,9 @@ import { parseAllDocuments } from "yaml";
 import { ownProgram } from "../../kube/servers.ts";
 import { outcomeOf, run, type RunResult } from "../harness/run.ts";
 
+/** A lab's script starts when any member serves, so m1 may not be ready, and an election can fail any request. */
+export const repeated = (command: string): string => `until ${command}; do sleep 0.2; done`;
+
 export class Labs {
   readonly directory = mkdtempSync(join(tmpdir(), "export-"));
   readonly library = join(this.directory, "labs");
@@ -17,7 +20,9 @@ export class Labs {
   }
 
   sh(name: string, script: string): Promise<RunResult> {
-    return run(ownProgram("quorum-lab"), ["sh", "--labs", this.library, "--lab", name, "-c", `set -e; ${script}`]);
+    const args = ["sh", "--labs", this.library, "--lab", name, "-c", `set -e; ${script}`];
+    // The limit ends a script that repeats a command forever.
+    return run(ownProgram("quorum-lab"), args, { limitMs: 110_000 });
   }
 
   command(...args: string[]): ReturnType<typeof outcomeOf> {
