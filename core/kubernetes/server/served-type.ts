@@ -124,7 +124,6 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
   namespaces: ["status.phase"],
   secrets: ["type"],
   replicationcontrollers: ["status.replicas"],
-  "replicasets.apps": ["status.replicas"],
   "jobs.batch": ["status.successful"],
   "certificatesigningrequests.certificates.k8s.io": ["spec.signerName"],
   "resourceslices.resource.k8s.io": ["spec.nodeName", "spec.driver"],
