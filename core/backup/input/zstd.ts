@@ -22,21 +22,18 @@ const BUFFER_BYTES = 256 * 1024;
 const STRUCT_BYTES = 12;
 const ERRORS = { windowTooLarge: -16, checksumWrong: -22 } as const;
 
-let compiled: Promise<object> | undefined;
-
+/** The package calls `_init` once per process, and every `init()` resolves to its result. */
 async function compile(): Promise<object> {
   const { ZSTDDecoder } = await import("zstddec/stream");
-  return new Promise((resolve, reject) => {
-    const decoder = new ZSTDDecoder();
-    decoder._init = ({ module }: { module: object }) => resolve(module);
-    decoder.init().catch(reject);
-  });
+  const decoder = new ZSTDDecoder();
+  decoder._init = ({ module }: { module: object }) => module;
+  return decoder.init() as Promise<unknown> as Promise<object>;
 }
 
 /** Reads all frames. @throws BackupError if a frame needs more memory than the zstd program allows by default */
 export async function* decompressZstd(source: Chunks, report: ReportProblem): Chunks {
   // An instance per stream: its memory never shrinks, and is released with it.
-  const { exports: library } = await WebAssembly.instantiate(await (compiled ??= compile()), {
+  const { exports: library } = await WebAssembly.instantiate(await compile(), {
     env: { emscripten_notify_memory_growth: () => {} },
   });
   const context = library.ZSTD_createDCtx();
