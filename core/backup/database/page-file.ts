@@ -13,7 +13,7 @@ const PAGE_BYTES_MAX = 256 * 1024 * 1024;
 /** Why a page cannot be used. */
 export interface PageProblem {
   readonly problem: string;
-  /** whether it lies beyond the end of the file */
+  /** whether it is beyond the end of the file */
   readonly missing: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Labs whose members are real etcd: elections, restores, an upgrade, and what the UI is told about them. */
+/** Labs whose members are real etcd: elections, restores, an upgrade, and what the UI shows of them. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
