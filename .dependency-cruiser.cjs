@@ -283,6 +283,8 @@ const may = {
     "base/platform",
     "base/proto",
   ],
+  lessons: ["drills", "lab", "hosts", "contract", "userland", "programs", "base/platform"],
+  classroom: ["lessons", "drills", "lab", "contract", "base/platform"],
   api: ["lab", "hosts", "cli", "base/platform"],
   cli: [
     "backup",
@@ -290,6 +292,8 @@ const may = {
     "base/tls",
     "kubernetes/schema",
     "drills",
+    "lessons",
+    "classroom",
     "lab",
     "lab/export",
     "hosts",

@@ -24,7 +24,7 @@ extraResources:
   - from: dist
     to: .
     filter:
-      - "{bin,drills,licences,window}/**"
+      - "{bin,drills,lessons,licences,window}/**"
       - electron/command.cjs
       - lib/*.{js,mjs,wasm}
       - package.json

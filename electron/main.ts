@@ -47,7 +47,6 @@ async function labManager(options: StartOptions): Promise<LabManager> {
   if (opened !== null) return opened.desk;
   opened = await openManager(options, app.getVersion(), {
     etcdProgram: join(dist, "bin", "etcd"),
-    drillsFolder: join(dist, "drills"),
     spawnMember: spawnNodeMember,
   });
   // The members elect a leader while the window opens.

@@ -127,12 +127,14 @@ async function buildPrograms() {
     chmodSync(join(dist, "bin", name), 0o755);
   }
   writeNpmPackage([SHELL_LIBRARY]);
-  rmSync(join(dist, "drills"), { recursive: true, force: true });
-  if (existsSync(join(project, "resources/drills")))
-    cpSync(join(project, "resources/drills"), join(dist, "drills"), {
-      recursive: true,
-      filter: (path) => !path.endsWith("README.md"),
-    });
+  for (const material of ["drills", "lessons"]) {
+    rmSync(join(dist, material), { recursive: true, force: true });
+    if (existsSync(join(project, "resources", material)))
+      cpSync(join(project, "resources", material), join(dist, material), {
+        recursive: true,
+        filter: (path) => !path.endsWith("README.md"),
+      });
+  }
   if (!process.argv.includes("--without-caches")) await makeCaches(dist, PROGRAMS);
 }
 

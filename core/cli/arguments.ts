@@ -2,7 +2,7 @@
 import { parseArgs } from "node:util";
 import { type PublishedPort, readPublishedPort } from "../lab/published-ports.ts";
 import { LAB_OPTIONS, LAB_USAGE, labArguments, type LabArguments } from "./lab-arguments.ts";
-import { DRILL_TOPICS, EXAM_TASKS_MAX, type ExamSettings } from "../contract/drills.ts";
+import { EXAM_OPTIONS, EXAM_USAGE, examArguments, type ExamArguments } from "./exam-arguments.ts";
 
 export interface ShArguments {
   readonly command: "sh";
@@ -53,13 +53,6 @@ export interface DrillArguments {
   readonly report: string | undefined;
 }
 
-export interface ExamArguments extends Pick<DrillArguments, "library" | "json"> {
-  readonly command: "exam";
-  readonly wish: ExamSettings;
-  /** Undefined: interactive. */
-  readonly solution: "reference" | undefined;
-}
-
 export type Arguments =
   | ExamArguments
   | ShArguments
@@ -101,10 +94,7 @@ ${LAB_USAGE}  quorum-lab drill list [--json]
       Validate a drill directory.
   quorum-lab drill progress [--json], drill overview FILE... [--report FILE]
       Show your progress, or summarize the progress files of several learners.
-  quorum-lab exam [--tasks N] [--level N] [--topic ${DRILL_TOPICS.join("|")}] [--seed N] [--json]
-      Take a timed exam of drills up to a level, without hints, graded at the end. Exits with 0 if it is passed.
-      --drills DIR uses the drills in another directory.
-  quorum-lab backup check|size|get|extract|diff|serve FILE ...
+${EXAM_USAGE}  quorum-lab backup check|size|get|extract|diff|serve FILE ...
       Check your own etcd backup, see what fills it, and get objects back from it. See quorum-lab backup --help.
   quorum-lab check --endpoints URLS [--cacert FILE --cert FILE --key FILE] [--cluster] [--json]
       Check your own running etcd cluster, without changing its data. See quorum-lab check --help.
@@ -124,9 +114,6 @@ const OPTIONS = {
   solution: text,
   seed: text,
   report: text,
-  tasks: text,
-  level: text,
-  topic: text,
   open: text,
   publish: { ...text, multiple: true },
   "no-open": plain,
@@ -135,6 +122,7 @@ const OPTIONS = {
   version: plain,
   json: plain,
   ...LAB_OPTIONS,
+  ...EXAM_OPTIONS,
 } as const;
 
 type Values = ReturnType<typeof parse>["values"];
@@ -167,8 +155,8 @@ export function readArguments(argv: readonly string[]): Arguments {
   if (verb === "lab") return labArguments(rest, values, { fail, count: wholeNumber });
   for (const name of Object.keys(LAB_OPTIONS))
     if (name !== "labs" && name in values) fail(`--${name} applies only to quorum-lab lab`);
-  if (verb === "exam") return examArguments(rest, values);
-  for (const name of ["tasks", "level", "topic"]) if (name in values) fail(`--${name} applies only to quorum-lab exam`);
+  if (verb === "exam") return examArguments(rest, values, { fail, count: wholeNumber });
+  for (const name of Object.keys(EXAM_OPTIONS)) if (name in values) fail(`--${name} applies only to quorum-lab exam`);
   const members = wholeNumber("members", values.members, 3, 1, 9);
   const { lab, labs: library } = values;
   if (verb === "sh") {
@@ -238,23 +226,6 @@ function drillArguments(words: readonly string[], values: Values): DrillArgument
     json: values.json === true,
     report: values.report,
   };
-}
-
-function examArguments(words: readonly string[], values: Values): ExamArguments {
-  if (words.length > 0) fail("exam takes no names");
-  const { solution } = values;
-  if (solution !== undefined && solution !== "reference") return fail("--solution of an exam must be reference");
-  const topic =
-    values.topic === undefined
-      ? ""
-      : (DRILL_TOPICS.find((one) => one === values.topic) ?? fail(`--topic must be one of ${DRILL_TOPICS.join(", ")}`));
-  const wish = {
-    tasks: wholeNumber("tasks", values.tasks, 5, 1, EXAM_TASKS_MAX),
-    level: wholeNumber("level", values.level, 3, 1, 5),
-    topic,
-    seed: wholeNumber("seed", values.seed, 0, 1, 4_294_967_295),
-  } as const;
-  return { command: "exam", wish, library: values.drills, solution, json: values.json === true };
 }
 
 /** An option's value, or `initial` if it was not given. */

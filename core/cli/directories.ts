@@ -36,7 +36,7 @@ export function savedLabsDirectory(library: string | undefined): string {
 }
 
 /** The dist directory, found from the bundled program in dist/lib. */
-function distDirectory(): string {
+export function distDirectory(): string {
   return dirname(dirname(fileURLToPath(import.meta.url)));
 }
 
@@ -48,11 +48,6 @@ export function etcdProgram(): string {
 export function otherApiserver(): { readonly kubeApiserverProgram?: string } {
   const program = process.env["KUBE_APISERVER"] ?? "";
   return program === "" ? {} : { kubeApiserverProgram: resolve(program) };
-}
-
-/** The built-in drills, which the build copies to dist. */
-export function builtInDrillsDirectory(): string {
-  return join(distDirectory(), "drills");
 }
 
 /** The learner's progress file. */

@@ -1,26 +1,24 @@
 /** Opens the user's labs and drills, for the browser UI or the desktop app. */
-import { dirname, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
   createLab,
   type Lab,
   LabManager,
-  type DrillBackendFactory,
+  type TrainingBackendFactory,
   type PublishedPort,
   type SpawnMember,
 } from "../lab/index.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import type { ServeArguments } from "./arguments.ts";
-import { defaultLabDirectory, progressFile, libraryDirectory, otherApiserver } from "./directories.ts";
+import { defaultLabDirectory, libraryDirectory, otherApiserver } from "./directories.ts";
 import { openCatalogue } from "./run-lab.ts";
 import { resolveLabDirectory } from "./resolve-lab.ts";
 
 export interface ManagerParts {
   /** The program that members run. The API server is in the same directory. */
   readonly etcdProgram: string;
-  /** The built-in drills. */
-  readonly drillsFolder: string;
   readonly spawnMember: SpawnMember;
 }
 
@@ -49,7 +47,7 @@ function refuseChange(option: string, given: string | undefined, inUse: string):
 export async function openManager(
   args: StartOptions,
   version: string,
-  { etcdProgram, drillsFolder, spawnMember }: ManagerParts,
+  { etcdProgram, spawnMember }: ManagerParts,
 ): Promise<OpenedManager> {
   const catalogue = openCatalogue(args.library, version);
   const every = { version, clock: nodeClock, spawnMember, etcdProgram, programs: withInstalledPrograms() };
@@ -71,17 +69,18 @@ export async function openManager(
       name: "lab",
       members: requested.get(folder)?.members ?? args.members,
     });
+  const dist = dirname(dirname(etcdProgram));
   // Loaded on demand, to keep startup fast.
-  const drills: DrillBackendFactory = async (door) =>
-    (await import("../drills/service/index.ts")).createDrillManager(
-      { folder: args.drills ?? drillsFolder, record: progressFile(), lab: every },
-      door,
+  const drills: TrainingBackendFactory = async (labs) =>
+    (await import("./training-backend.ts")).createTrainingBackend(
+      { dist, drillsDirectory: args.drills, lab: every },
+      labs,
     );
-  const desk = await LabManager.begin({ catalogue, open, drills, dist: dirname(dirname(etcdProgram)) }, first);
+  const desk = await LabManager.begin({ catalogue, open, drills, dist }, first);
 
   async function applyLaterStart(later: StartOptions): Promise<string | undefined> {
     refuseChange("--labs", later.library, args.library ?? libraryDirectory());
-    refuseChange("--drills", later.drills, args.drills ?? drillsFolder);
+    refuseChange("--drills", later.drills, args.drills ?? join(dist, "drills"));
     if (later.lab === undefined && later.published.length === 0) return undefined;
     const directory = directoryOf(later);
     const published = requested.get(directory)?.published ?? [];

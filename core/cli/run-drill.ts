@@ -6,12 +6,11 @@ import { extname, join } from "node:path";
 import {
   best,
   DrillFormatError,
-  DrillLibrary,
+  type DrillLibrary,
   DrillRun,
   type DrillRunOptions,
   DrillSetupError,
   saveAttempt,
-  overview,
   problemLine,
   ProgressError,
   readProgress,
@@ -23,6 +22,7 @@ import {
   toHtml,
   toMarkdown,
 } from "../drills/index.ts";
+import { overview } from "../classroom/overview.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import { decodeText } from "../base/platform/decode-text.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
@@ -30,7 +30,8 @@ import { withInstalledPrograms } from "../userland/programs.ts";
 import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
 import { TerminalSession } from "../userland/terminal-session.ts";
 import type { DrillArguments } from "./arguments.ts";
-import { builtInDrillsDirectory, progressFile, etcdProgram } from "./directories.ts";
+import { progressFile, etcdProgram } from "./directories.ts";
+import { drillLibrary } from "./libraries.ts";
 
 export const SEEDS = 1_000_000;
 
@@ -57,7 +58,7 @@ export async function reportingErrors(action: () => Promise<number> | number): P
 }
 
 function perform(args: DrillArguments, version: string, signal: AbortSignal): Promise<number> | number {
-  const library = new DrillLibrary(args.library ?? builtInDrillsDirectory());
+  const library = drillLibrary(args.library);
   switch (args.verb) {
     case "list":
       return list(library, args.json);

@@ -1,11 +1,12 @@
 /** quorum-lab exam: the tasks of an exam one after the other, in this terminal. */
 import { randomInt } from "node:crypto";
 import { userInfo } from "node:os";
-import { DrillLibrary, Exam, saveAttempt } from "../drills/index.ts";
+import { Exam, saveAttempt } from "../drills/index.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import type { ExamView } from "../contract/drills.ts";
-import type { ExamArguments } from "./arguments.ts";
-import { builtInDrillsDirectory, progressFile } from "./directories.ts";
+import type { ExamArguments } from "./exam-arguments.ts";
+import { progressFile } from "./directories.ts";
+import { drillLibrary } from "./libraries.ts";
 import { runInteractively, runSolutionScript, reportingErrors, SEEDS, withDrill } from "./run-drill.ts";
 
 /** @returns 0 if the exam is passed */
@@ -14,7 +15,7 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
     const { solution, json } = args;
     if (solution === undefined && process.stdin.isTTY !== true)
       throw new RangeError("an exam needs a terminal; to run one without, use --solution reference");
-    const library = new DrillLibrary(args.library ?? builtInDrillsDirectory());
+    const library = drillLibrary(args.library);
     const exam = new Exam(library.readAll().drills, { ...args.wish, seed: args.wish.seed || randomInt(1, SEEDS) });
     const say = (text: string): void => void (json || process.stdout.write(text));
     say(

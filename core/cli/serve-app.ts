@@ -3,7 +3,7 @@ import { surviveUncaughtErrors } from "../base/platform/node/uncaught-errors.ts"
 import { serveUi } from "../lab/ui-server/serve-ui.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import type { ServeArguments } from "./arguments.ts";
-import { builtInDrillsDirectory, etcdProgram, uiDirectory, windowSettings } from "./directories.ts";
+import { etcdProgram, uiDirectory, windowSettings } from "./directories.ts";
 import { openBrowser } from "./open-browser.ts";
 import { openManager } from "./open-manager.ts";
 
@@ -16,7 +16,6 @@ export async function serveApp(
 ): Promise<number> {
   const { desk } = await openManager(args, version, {
     etcdProgram: etcdProgram(),
-    drillsFolder: builtInDrillsDirectory(),
     spawnMember: spawnNodeMember,
   });
   const lab = desk.first;

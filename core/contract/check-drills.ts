@@ -1,28 +1,17 @@
 /** Validates the arguments of the drill commands. */
 import { DRILL_TOPICS, type DrillCommands, EXAM_TASKS_MAX } from "./drills.ts";
-import { anyText, bad, type Check, integer, list, oneOf, record, text } from "./validators.ts";
+import { integer, oneOf, record, text } from "./validators.ts";
 
-const RECORDS_MAX = 200;
-/** Total for all learners' records. A frame has its own limit. */
-const RECORDS_CHARS_MAX = 3_500_000;
 const SEED_MAX = 4_294_967_295;
 
 const none = record<Record<string, never>>({});
 const seed = integer(0, SEED_MAX);
 const name = text(/^[a-z0-9][a-z0-9-]{0,63}$/, "a drill name");
 
-const records: Check<readonly string[]> = (value, field) => {
-  const given = list(anyText(RECORDS_CHARS_MAX), RECORDS_MAX)(value, field);
-  return given.reduce((sum, one) => sum + one.length, 0) <= RECORDS_CHARS_MAX
-    ? given
-    : bad(`${field}: longer than ${RECORDS_CHARS_MAX} characters in total`);
-};
-
 type Args<K extends keyof DrillCommands> = DrillCommands[K]["args"];
 
 export const drillChecks: { readonly [K in keyof DrillCommands]: (args: unknown) => Args<K> } = {
   "drills.list": none,
-  "drills.overview": record<Args<"drills.overview">>({ format: oneOf("markdown", "csv", "json"), records }),
   "drill.now": record<Args<"drill.now">>({ after: integer(-1, Number.MAX_SAFE_INTEGER) }),
   "drill.start": record<Args<"drill.start">>({ name, seed }),
   "drill.hint": none,

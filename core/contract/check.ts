@@ -3,7 +3,9 @@
  * it. Arguments must have the declared type and be within bounds; undeclared fields are dropped.
  */
 import { backupChecks } from "./check-backups.ts";
+import { classChecks } from "./check-classroom.ts";
 import { drillChecks } from "./check-drills.ts";
+import { lessonChecks } from "./check-lessons.ts";
 import { kubernetesChecks } from "./check-kubernetes.ts";
 import { labsChecks } from "./check-labs.ts";
 import { viewChecks } from "./check-views.ts";
@@ -75,6 +77,8 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   ...labsChecks,
   ...backupChecks,
   ...drillChecks,
+  ...lessonChecks,
+  ...classChecks,
   "member.kill": onHost,
   "member.pause": onHost,
   "member.resume": onHost,

@@ -223,7 +223,6 @@ export interface ExamView {
 }
 
 export type ReportFormat = "markdown" | "html" | "json";
-export type OverviewFormat = "markdown" | "csv" | "json";
 
 /** A file for the learner or the teacher. The backend generates it, and the UI saves it. */
 export interface DrillFile {
@@ -234,8 +233,6 @@ export interface DrillFile {
 
 export interface DrillCommands {
   "drills.list": { args: Record<string, never>; reply: { drills: readonly DrillSummary[]; learner: string } };
-  /** Summarizes this learner's record and the given ones (each the text of a drills.json). */
-  "drills.overview": { args: { format: OverviewFormat; records: readonly string[] }; reply: DrillFile };
   /** Long poll: replies as soon as the version differs from `after`, or after a few seconds. -1 replies at once. */
   "drill.now": { args: { after: number }; reply: { version: number; drill: DrillView | null; exam: ExamView | null } };
   /**

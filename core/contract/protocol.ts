@@ -6,7 +6,7 @@ import type { DiskFaultKind } from "./host-faults/index.ts";
 import type { LinkFaultKind } from "./link-faults/index.ts";
 import type { BackupCommands } from "./backup-commands.ts";
 import type { DataDirCommands } from "./data-dir.ts";
-import type { DrillCommands } from "./drills.ts";
+import type { TrainingCommands } from "./training.ts";
 import type { ApiserverView, KubernetesCommands, KubeRequest } from "./kubernetes.ts";
 import type { FileFaultCommands } from "./file-faults.ts";
 import type { LabsCommands } from "./labs.ts";
@@ -74,7 +74,7 @@ export interface Commands
     FileFaultCommands,
     LabsCommands,
     BackupCommands,
-    DrillCommands,
+    TrainingCommands,
     RecordingCommands {
   /** SIGKILL, SIGSTOP and SIGCONT; then stop, start and restart through the service manager. */
   "member.kill": { args: { host: string }; reply: null };

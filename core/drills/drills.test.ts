@@ -5,7 +5,7 @@ import { checkKinds, evaluate } from "./checks/evaluate.ts";
 import type { ClusterInspector } from "./checks/cluster-inspector.ts";
 import { type DrillFiles, readDrill } from "./format/read-drill.ts";
 import { draw, readVariables, substitute } from "./format/variables.ts";
-import { overview } from "./overview.ts";
+import { overview } from "../classroom/overview.ts";
 import { attemptOf, best } from "./progress.ts";
 import { DangerDetector, type HostObservation, type LabObservation } from "./run/dangers.ts";
 import { toHtml, toMarkdown } from "./run/debrief.ts";
@@ -82,7 +82,7 @@ describe("a drill's folder", () => {
     [{ "drill.md": DRILL.replace("level: 2", "level: 9") }, "drill.md:1: level must be an integer from 1 to 5"],
     [
       { "drill.md": DRILL.replace("## Links", "## Lnks") },
-      "drill.md:19: unknown section Lnks; the sections are Why, Task, Hints, Debrief, Links",
+      "drill.md:19: unknown section Lnks; the sections are Why, Task, Hints, Debrief, Links, Cause",
     ],
     [
       { "drill.md": DRILL.replace("{{victim}} at", "{{victm}} at") },

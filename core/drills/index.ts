@@ -2,7 +2,6 @@
 export { Exam } from "./exam/exam.ts";
 export { type Drill, DrillFormatError, problemLine, SOLUTION_NAME } from "./format/drill.ts";
 export { DrillLibrary } from "./format/library.ts";
-export { overview } from "./overview.ts";
 export { best, saveAttempt, ProgressError, readProgress, readRecords } from "./progress.ts";
 export { toHtml, toMarkdown } from "./run/debrief.ts";
 export { taskText } from "./run/drill-program.ts";

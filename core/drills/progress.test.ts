@@ -51,10 +51,10 @@ it("a record begins with the first attempt, and takes those that follow", () => 
 });
 
 it("a record of a later release is refused by name, and stays as it is", () => {
-  const theirs = JSON.stringify({ version: 2, learner: "ada", attempts: "elsewhere" });
+  const theirs = JSON.stringify({ version: 3, learner: "ada", attempts: "elsewhere" });
   writeFileSync(file, theirs);
   expect(() => readProgress(file, "")).toThrow(
-    `${file} was written by a later release of Quorum Lab: its format version is 2`,
+    `${file} was written by a later release of Quorum Lab: its format version is 3`,
   );
   expect(() => saveAttempt(file, "ada", report("one"))).toThrow("later release");
   expect(readFileSync(file, "utf8")).toBe(theirs);

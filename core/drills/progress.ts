@@ -1,4 +1,4 @@
-/** A learner's record of attempts, stored in one file in the user's data directory. */
+/** A learner's record of drills, lessons and exams, stored in one file in the user's data directory. */
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { decodeText } from "../base/platform/decode-text.ts";
@@ -19,15 +19,42 @@ export interface Attempt {
   readonly lost: number;
   /** longest outage, ms; -1: not measured */
   readonly outageMs: number;
+  /** Absent in attempts that 0.2.0 or an earlier release stored. */
+  readonly failed?: readonly { readonly id: string; readonly name: string }[];
+}
+
+export interface LessonResult {
+  readonly lesson: string;
+  readonly at: number;
+  /** The closing questions, and whether the first answer to each was correct. */
+  readonly questions: readonly { readonly id: string; readonly text: string; readonly correct: boolean }[];
+}
+
+export interface ExamResult {
+  /** identifies the exam: the same code gives the same tasks */
+  readonly code: string;
+  readonly at: number;
+  readonly passed: boolean;
+  readonly points: number;
+  readonly tasks: readonly { readonly drill: string; readonly points: number }[];
 }
 
 export interface Progress {
-  readonly version: 1;
+  /** 2 if it has lessons or exams, which a release that reads only version 1 would drop when it writes the file. */
+  readonly version: 1 | 2;
   readonly learner: string;
   readonly attempts: readonly Attempt[];
+  readonly lessons?: readonly LessonResult[];
+  readonly exams?: readonly ExamResult[];
 }
 
-const VERSION = 1;
+/** Where the record is, and the name for a new one. */
+export interface RecordFile {
+  readonly file: string;
+  readonly learner: string;
+}
+
+const VERSION = 2;
 const LOCK_MS = 1000;
 /** Beyond this number, the oldest attempts are dropped. */
 const ATTEMPTS_MAX = 1000;
@@ -69,41 +96,81 @@ function jsonOf(text: string, name: string): unknown {
 }
 
 function progressOf(value: unknown, name: string): Progress {
-  const { version, learner, attempts } = (value ?? {}) as Partial<Progress>;
+  const { version, learner, attempts, lessons, exams } = (value ?? {}) as Partial<Progress>;
   const later = laterFormat(version, VERSION);
   if (later !== "") throw new ProgressError(name, later);
-  if (version !== VERSION || typeof learner !== "string" || !Array.isArray(attempts))
+  if ((version !== 1 && version !== 2) || typeof learner !== "string" || !Array.isArray(attempts))
     throw new ProgressError(name, "is not a drill record: it has no version");
-  const wrong = attempts.findIndex((one: unknown) => !isAttempt(one));
-  if (wrong >= 0) throw new ProgressError(name, `is not a drill record: attempt ${wrong + 1} is invalid`);
-  return { version, learner, attempts };
+  // Records come from other people's computers, so they are validated.
+  const validate = (what: string, items: unknown, isValid: Test): void => {
+    const wrong = Array.isArray(items) ? items.findIndex((one: unknown) => !isValid(one)) : 0;
+    if (wrong >= 0) throw new ProgressError(name, `is not a drill record: ${what} ${wrong + 1} is invalid`);
+  };
+  validate("attempt", attempts, isAttempt);
+  validate("lesson", lessons ?? [], isLessonResult);
+  validate("exam", exams ?? [], isExamResult);
+  return { version, learner, attempts, ...(lessons && { lessons }), ...(exams && { exams }) };
 }
 
-/** Records come from other people's computers, so they are validated. */
-function isAttempt(value: unknown): value is Attempt {
-  const one = (value ?? {}) as Readonly<Record<string, unknown>>;
-  return (
-    typeof one["drill"] === "string" &&
-    ["seed", "at", "seconds", "points", "hints", "lost", "outageMs"].every((name) => typeof one[name] === "number") &&
-    typeof one["passed"] === "boolean" &&
-    Array.isArray(one["dangers"]) &&
-    one["dangers"].every((name) => typeof name === "string")
-  );
-}
+type Test = (value: unknown) => boolean;
+const isText: Test = (value) => typeof value === "string";
+const isNumber: Test = (value) => typeof value === "number";
+const isBoolean: Test = (value) => typeof value === "boolean";
+const listOf =
+  (test: Test): Test =>
+  (value) =>
+    Array.isArray(value) && value.every(test);
+const withFields =
+  (fields: Readonly<Record<string, Test>>): Test =>
+  (value) =>
+    Object.entries(fields).every(([name, test]) => test((value as Record<string, unknown> | null)?.[name]));
 
-/** Appends an attempt under a file lock, because two processes may finish a drill at once. @throws ProgressError */
+const isAttempt = withFields({
+  drill: isText,
+  ...Object.fromEntries(["seed", "at", "seconds", "points", "hints", "lost", "outageMs"].map((one) => [one, isNumber])),
+  passed: isBoolean,
+  dangers: listOf(isText),
+  failed: (value) => value === undefined || listOf(withFields({ id: isText, name: isText }))(value),
+});
+const isLessonResult = withFields({
+  lesson: isText,
+  at: isNumber,
+  questions: listOf(withFields({ id: isText, text: isText, correct: isBoolean })),
+});
+const isExamResult = withFields({
+  code: isText,
+  at: isNumber,
+  passed: isBoolean,
+  points: isNumber,
+  tasks: listOf(withFields({ drill: isText, points: isNumber })),
+});
+
+/** @throws ProgressError */
 export function saveAttempt(file: string, learner: string, report: Report): void {
+  update({ file, learner }, (before) => ({ ...before, attempts: appended(before.attempts, attemptOf(report)) }));
+}
+
+/** @throws ProgressError */
+export function saveLesson(record: RecordFile, result: LessonResult): void {
+  update(record, (before) => ({ ...before, version: 2, lessons: appended(before.lessons, result) }));
+}
+
+/** @throws ProgressError */
+export function saveExam(record: RecordFile, result: ExamResult): void {
+  update(record, (before) => ({ ...before, version: 2, exams: appended(before.exams, result) }));
+}
+
+const appended = <T>(items: readonly T[] | undefined, item: T): T[] => [...(items ?? []), item].slice(-ATTEMPTS_MAX);
+
+/** Holds a file lock, because two processes may finish a drill at once. */
+function update({ file, learner }: RecordFile, change: (before: Progress) => Progress): void {
   mkdirSync(dirname(file), { recursive: true });
   closeSync(openSync(file, "a")); // the file must exist to be locked
   const unlock = lockRecord(file);
   try {
-    const before = readProgress(file, learner);
-    const attempts = [...before.attempts, attemptOf(report)].slice(-ATTEMPTS_MAX);
+    const text = `${JSON.stringify(change(readProgress(file, learner)), null, 1)}\n`;
     const fresh = `${file}.${process.pid}.new`;
-    writeFileSync(
-      fresh,
-      `${JSON.stringify({ version: 1, learner: before.learner, attempts } satisfies Progress, null, 1)}\n`,
-    );
+    writeFileSync(fresh, text);
     renameSync(fresh, file);
   } finally {
     unlock();
@@ -131,6 +198,7 @@ export function attemptOf(report: Report): Attempt {
     dangers: report.dangers.filter((danger) => danger.counts).map((danger) => danger.name),
     lost: report.rpo?.known === true ? report.rpo.lost : -1,
     outageMs: report.rto?.longestMs ?? -1,
+    failed: report.checks.filter(({ passed }) => !passed).map(({ id, name }) => ({ id, name })),
   };
 }
 

@@ -7,7 +7,7 @@ export { LabDirectoryError } from "./library/lab-file.ts";
 export { LabCatalog, type LabEntry } from "./library/catalog.ts";
 export { kindOfFile } from "./library/opened-file.ts";
 export { LabManager } from "./library/lab-manager.ts";
-export type { LabManagerAccess, DrillBackend, DrillBackendFactory } from "./library/drill-backend.ts";
+export type { LabManagerAccess, TrainingBackend, TrainingBackendFactory } from "./library/training-backend.ts";
 export {
   type MemberProcess,
   type MemberSpawn,

@@ -233,15 +233,4 @@ export const drillsText = {
     copyLink: (url: string) => `Copy link ${url}`,
     copied: "Link copied.",
   },
-
-  overview: {
-    title: "Overview for teachers",
-    hint: "Students export their results as JSON. A teacher adds those files and exports a combined overview.",
-    of: (others: number) =>
-      others === 0
-        ? "For teachers, an overview of all drills:"
-        : `For teachers, an overview with ${plural(others, "added file")}:`,
-    add: "Add results...",
-    formats: { markdown: "Markdown", csv: "CSV", json: "JSON" },
-  },
 } as const;

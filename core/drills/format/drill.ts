@@ -47,6 +47,13 @@ export interface Solution {
   readonly script: string;
 }
 
+/** A part of the reference solution. */
+export interface SolutionStep {
+  /** Markdown: the comment above the commands; "" if there is none */
+  readonly explanation: string;
+  readonly commands: string;
+}
+
 export type DrillFlavour = "systemd" | "kubeadm";
 
 /** The settings that are needed to create a drill's lab. */
@@ -93,6 +100,10 @@ export interface Drill {
   readonly why: string;
   readonly task: string;
   readonly hints: readonly string[];
+  /** Markdown: what was wrong with this seed; "" if the drill does not say */
+  readonly cause: string;
+  /** The worked solution. */
+  readonly steps: readonly SolutionStep[];
   readonly debrief: string;
   readonly links: readonly string[];
   /** The script that runs before anything is started. */

@@ -1,69 +1,17 @@
-/** Reads and validates the drills in a directory, which has one subdirectory per drill. */
-import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
-import { join, sep } from "node:path";
-import { decodeText } from "../../base/platform/decode-text.ts";
+/** Reads and validates drills. */
 import { type Drill, DrillFormatError, type DrillNeeds, type Problem } from "./drill.ts";
+import { Material } from "./material.ts";
 import { type DrillFiles, needsOf, readDrill } from "./read-drill.ts";
 import type { HostAddresses } from "./variables.ts";
 
 const LINT_SEEDS = [1, 2, 3, 4, 5];
 
-/** What version control, archivers, file managers and editors leave in a directory. */
-const IGNORED = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini|#.*#|.*(~|\.bak|\.orig|\.swp|:Zone\.Identifier))$/i;
+/** What an attempt needs from a library. A rehearsal generates its drill instead of reading it. */
+export type DrillSource = Pick<DrillLibrary, "read" | "needs">;
 
-/** Far more than any drill has. */
-const FILE_BYTES_MAX = 1024 * 1024;
-
-/**
- * Drills are untrusted input: a symbolic link may point only into the drills directory, and special or oversized files
- * are not read.
- * @throws DrillFormatError
- */
-function textOf(folder: string, file: string, drill: string): string {
-  const refuse = (message: string): never => {
-    throw new DrillFormatError(drill, [{ file, line: 0, message }]);
-  };
-  const path = join(folder, file);
-  if (!existsSync(path)) return refuse("is a broken symbolic link");
-  const real = realpathSync(path);
-  if (lstatSync(path).isSymbolicLink() && !real.startsWith(join(realpathSync(folder), "..") + sep))
-    return refuse("is a symbolic link that points outside the drills directory");
-  const about = statSync(real);
-  if (!about.isFile()) return refuse("is not a regular file");
-  if (about.size > FILE_BYTES_MAX) return refuse(`is larger than ${FILE_BYTES_MAX} bytes`);
-  return decodeText(readFileSync(real)).replace(/\r\n?/g, "\n");
-}
-
-export class DrillLibrary {
-  constructor(readonly folder: string) {}
-
-  names(): string[] {
-    if (!existsSync(this.folder)) return [];
-    return readdirSync(this.folder)
-      .filter(
-        (name) =>
-          !IGNORED.test(name) && statSync(join(this.folder, name), { throwIfNoEntry: false })?.isDirectory() === true,
-      )
-      .sort();
-  }
-
-  /** The files of one drill. @throws DrillFormatError if its directory does not exist */
-  files(name: string): DrillFiles {
-    const folder = name.includes("/") || name.includes("\\") ? name : join(this.folder, name);
-    if (!existsSync(folder) || !statSync(folder).isDirectory())
-      throw new DrillFormatError(name, [
-        { file: "", line: 0, message: `no such drill; there are ${this.names().join(", ")}` },
-      ]);
-    const title = folder
-      .split(/[/\\]/)
-      .filter((part) => part !== "")
-      .at(-1)!;
-    const texts = new Map(
-      readdirSync(folder)
-        .filter((file) => !IGNORED.test(file))
-        .map((file) => [file, textOf(folder, file, title)]),
-    );
-    return { name: title, texts };
+export class DrillLibrary extends Material {
+  constructor(folder: string, more?: () => readonly string[]) {
+    super("drill", folder, more);
   }
 
   /** @throws DrillFormatError with all of the drill's problems */

@@ -15,6 +15,7 @@ import {
 } from "./drill.ts";
 import { marksOf, readChecks, valueOf } from "./read-checks.ts";
 import { readSolutions } from "./read-solutions.ts";
+import { solutionSteps } from "./solution-steps.ts";
 import {
   draw,
   type HostAddresses,
@@ -40,6 +41,7 @@ export interface ReadResult {
 const TEXT = "drill.md";
 const CHECKS = "checks.yaml";
 const SECTIONS = ["Why", "Task", "Hints", "Debrief", "Links"] as const;
+const KNOWN_SECTIONS: readonly string[] = [...SECTIONS, "Cause"];
 const FRONT = [
   "title",
   "level",
@@ -153,6 +155,8 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
       why: sections.get("Why")!,
       task: sections.get("Task")!,
       hints: steps(sections.get("Hints")!),
+      cause: sections.get("Cause") ?? "",
+      steps: solutionSteps(filled.get("reference.sh")!),
       debrief: sections.get("Debrief")!,
       links: bullets(sections.get("Links")!),
       before: filled.get("before.sh") ?? "",
@@ -284,8 +288,8 @@ function readSections(
       continue;
     }
     close();
-    if (!(SECTIONS as readonly string[]).includes(title))
-      say(firstLine + at, `unknown section ${title}; the sections are ${SECTIONS.join(", ")}`);
+    if (!KNOWN_SECTIONS.includes(title))
+      say(firstLine + at, `unknown section ${title}; the sections are ${KNOWN_SECTIONS.join(", ")}`);
     current = title;
     text = [];
   }

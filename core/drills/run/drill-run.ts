@@ -14,7 +14,7 @@ import { planChaos } from "../chaos/plan.ts";
 import type { AccessControl } from "../checks/access-control.ts";
 import { ledgerKeys } from "../checks/queries.ts";
 import { type Drill, hasKubernetesApi, type Solution } from "../format/drill.ts";
-import type { DrillLibrary } from "../format/library.ts";
+import type { DrillSource } from "../format/library.ts";
 import { ApiProbe } from "./api-probe.ts";
 import { type Availability, downtime, type Outage } from "./availability.ts";
 import { CheckMonitor } from "./check-monitor.ts";
@@ -32,7 +32,7 @@ import { PLAIN_SHAPE, defaultEtcd } from "../../contract/labs.ts";
 import { withOwnKubectl } from "../../userland/programs.ts";
 
 export interface DrillRunOptions {
-  readonly library: DrillLibrary;
+  readonly library: DrillSource;
   readonly name: string;
   readonly seed: number;
   /** A new directory for the lab. */

@@ -5,12 +5,11 @@
  */
 import { CommandError } from "../../contract/backend.ts";
 import type { DrillCommands, DrillFile } from "../../contract/drills.ts";
-import type { LabManagerAccess, DrillBackend, Lab } from "../../lab/index.ts";
+import type { LabManagerAccess, Lab } from "../../lab/index.ts";
 import type { DrillLibrary } from "../format/library.ts";
-import { overview } from "../overview.ts";
-import { parseProgress, type Progress, ProgressError, readProgress } from "../progress.ts";
+import { type Progress, ProgressError, readProgress, type RecordFile } from "../progress.ts";
 import { toHtml, toMarkdown } from "../run/debrief.ts";
-import { type DrillLabOptions, DrillSession, type Prepare } from "./drill-session.ts";
+import { type DrillLabOptions, DrillSession, type DrillSessionOptions, type Prepare } from "./drill-session.ts";
 import { brokenSummary, summaryOf } from "./views.ts";
 import { Exam } from "../exam/exam.ts";
 
@@ -18,22 +17,26 @@ export interface DrillManagerOptions {
   readonly library: DrillLibrary;
   readonly lab: DrillLabOptions;
   /** the learner's record */
-  readonly record: { readonly file: string; readonly learner: string };
+  readonly record: RecordFile;
   readonly prepare: Prepare;
   /** Returns a random seed of at least 1. */
   readonly drawSeed: () => number;
 }
 
+/** A drill that is not in the library, such as a rehearsal. Its attempts are not recorded. */
+export type GeneratedDrill = Pick<DrillSessionOptions, "name" | "library" | "prepare">;
+
 /** How long a long poll waits for a change. The UI times out after 30 s. */
 const WAIT_MS = 10_000;
-const TYPES = { markdown: "text/markdown", html: "text/html", json: "application/json", csv: "text/csv" } as const;
-const EXTENSIONS = { markdown: "md", html: "html", json: "json", csv: "csv" } as const;
+const TYPES = { markdown: "text/markdown", html: "text/html", json: "application/json" } as const;
+const EXTENSIONS = { markdown: "md", html: "html", json: "json" } as const;
 
 type Args<K extends keyof DrillCommands> = DrillCommands[K]["args"];
 type Reply<K extends keyof DrillCommands> = DrillCommands[K]["reply"];
 
-export class DrillManager implements DrillBackend {
+export class DrillManager {
   private session: DrillSession | undefined;
+  private generated: GeneratedDrill | undefined;
   private exam: Exam | undefined;
   private count = 0;
   private version = 1;
@@ -52,20 +55,11 @@ export class DrillManager implements DrillBackend {
     switch (name) {
       case "drills.list":
         return this.list();
-      case "drills.overview":
-        return this.overview(args as Args<"drills.overview">);
       case "drill.now":
         return this.now((args as Args<"drill.now">).after);
       case "drill.start": {
         const { name: drill, seed } = args as Args<"drill.start">;
-        return this.inTurn(() => {
-          if (this.session !== undefined)
-            throw new CommandError(
-              "drill-running",
-              `the drill "${this.session.view.title}" is still open; leave it first`,
-            );
-          return Promise.resolve(this.begin(drill, seed));
-        });
+        return this.start(drill, seed);
       }
       case "drill.hint": {
         const hint = this.exam === undefined ? (this.openRun.hint() ?? null) : null;
@@ -90,7 +84,7 @@ export class DrillManager implements DrillBackend {
         return this.inTurn(async () => {
           const { name: again } = this.present.view;
           await this.leave();
-          return this.begin(again, seed);
+          return this.begin(again, seed, this.generated);
         });
       }
       case "drill.exam":
@@ -108,6 +102,15 @@ export class DrillManager implements DrillBackend {
       case "drill.export":
         return this.export((args as Args<"drill.export">).format);
     }
+  }
+
+  /** @throws CommandError */
+  start(name: string, seed: number, generated?: GeneratedDrill): Promise<Reply<"drill.start">> {
+    return this.inTurn(() => {
+      if (this.session !== undefined)
+        throw new CommandError("drill-running", `the drill "${this.session.view.title}" is still open; leave it first`);
+      return Promise.resolve(this.begin(name, seed, generated));
+    });
   }
 
   labOf(id: string): Lab | undefined {
@@ -149,9 +152,10 @@ export class DrillManager implements DrillBackend {
     return null;
   }
 
-  private begin(name: string, seed: number): Reply<"drill.start"> {
+  private begin(name: string, seed: number, generated: GeneratedDrill | undefined): Reply<"drill.start"> {
     const { library, lab, record, prepare, drawSeed } = this.options;
-    if (!library.names().includes(name)) throw new CommandError("unknown-drill", `there is no drill named ${name}`);
+    if (generated === undefined && !library.names().includes(name))
+      throw new CommandError("unknown-drill", `there is no drill named ${name}`);
     if (this.exam?.isOver === true) this.exam = undefined;
     const task = this.exam?.waiting(name);
     if (this.exam !== undefined && task === undefined)
@@ -167,8 +171,10 @@ export class DrillManager implements DrillBackend {
       otherBlocks: this.labs.takenBlocks(),
       prepare,
       record,
+      ...(generated !== undefined && { ...generated, record: undefined }),
       onChange: () => this.changed(),
     });
+    this.generated = generated;
     this.changed();
     return { id };
   }
@@ -202,21 +208,6 @@ export class DrillManager implements DrillBackend {
       if (error instanceof ProgressError) throw new CommandError("failed", error.message, { cause: error });
       throw error;
     }
-  }
-
-  private overview({ format, records }: Args<"drills.overview">): DrillFile {
-    const mine = this.progress();
-    const all: Progress[] = mine.attempts.length > 0 ? [mine] : [];
-    for (const [at, text] of records.entries()) {
-      try {
-        all.push(parseProgress(text, `record ${at + 1}`));
-      } catch (error) {
-        if (error instanceof ProgressError) throw new CommandError("failed", error.message, { cause: error });
-        throw error;
-      }
-    }
-    const text = overview(all, this.options.library.names(), format);
-    return { name: `drills-overview.${EXTENSIONS[format]}`, type: TYPES[format], text };
   }
 
   private export(format: Args<"drill.export">["format"]): DrillFile {

@@ -7,8 +7,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { DrillPhase, DrillView, SetupStep } from "../../contract/drills.ts";
 import type { Drill } from "../format/drill.ts";
-import type { DrillLibrary } from "../format/library.ts";
-import { saveAttempt } from "../progress.ts";
+import type { DrillSource } from "../format/library.ts";
+import { type RecordFile, saveAttempt } from "../progress.ts";
 import type { DrillRun, DrillRunOptions } from "../run/drill-run.ts";
 import type { Report } from "../run/report.ts";
 import { DANGER_COSTS, HINT_COSTS } from "../run/score.ts";
@@ -45,14 +45,14 @@ export interface DrillSessionOptions {
   readonly id: string;
   readonly name: string;
   readonly seed: number;
-  readonly library: DrillLibrary;
+  readonly library: DrillSource;
   readonly lab: DrillLabOptions;
   readonly otherBlocks: ReadonlySet<number>;
   readonly prepare: Prepare;
   /** The exam that this drill is a task of. */
   readonly exam: Exam | undefined;
-  /** the learner's record */
-  readonly record: { readonly file: string; readonly learner: string };
+  /** the learner's record; undefined if the attempt is not recorded */
+  readonly record: RecordFile | undefined;
   readonly onChange: () => void;
 }
 
@@ -182,7 +182,8 @@ export class DrillSession {
     if (this.stop.signal.aborted) return;
     let notKept = "";
     try {
-      saveAttempt(this.options.record.file, this.options.record.learner, report);
+      const { record } = this.options;
+      if (record !== undefined) saveAttempt(record.file, record.learner, report);
     } catch (error) {
       notKept = error instanceof Error ? error.message : String(error);
     }

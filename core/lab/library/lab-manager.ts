@@ -8,17 +8,17 @@ import { isTemporaryLab, type LabsCommands, type LabSummary, TOUR_LAB } from "..
 import { BackupService } from "../backups/backup-service.ts";
 import type { LabLibrary } from "../backups/create-lab.ts";
 import type { Lab } from "../lab.ts";
-import type { DrillCommands } from "../../contract/drills.ts";
+import { isTrainingCommand } from "../../contract/training.ts";
 import { DOCUMENT_EXTENSION } from "./archive.ts";
 import { Imports } from "./imports.ts";
 import { LabDirectoryError } from "./lab-file.ts";
-import { type DrillBackend, isDrillLab, type DrillBackendFactory } from "./drill-backend.ts";
+import { type TrainingBackend, isDrillLab, type TrainingBackendFactory } from "./training-backend.ts";
 import { type ManagerCommand, LabWindow } from "./lab-window.ts";
 import { TourLab } from "./tour-lab.ts";
 
 export interface LabManagerOptions extends LabLibrary {
   /** called on the first drill command; absent if drills are not available */
-  readonly drills?: DrillBackendFactory;
+  readonly drills?: TrainingBackendFactory;
 }
 
 /** Maximum running labs. Each can have nine member processes. */
@@ -33,7 +33,7 @@ export class LabManager implements MultiLabBackend {
   private readonly windows = new Set<LabWindow>();
   /** the library lab that each window showed before a drill or a tour */
   private readonly before = new Map<LabWindow, string>();
-  private drills: Promise<DrillBackend> | undefined;
+  private drills: Promise<TrainingBackend> | undefined;
   /** serializes the operations on each lab, so that it cannot be opened while it is closing */
   private readonly queues = new Map<string, Promise<unknown>>();
   private readonly tour: TourLab;
@@ -111,7 +111,7 @@ export class LabManager implements MultiLabBackend {
 
   private async execute(window: LabWindow, name: ManagerCommand, args: unknown): Promise<unknown> {
     const { catalogue } = this.options;
-    if (isOfDrills(name)) return (await this.drillsHost()).execute(name, args);
+    if (isTrainingCommand(name)) return (await this.drillsHost()).execute(name, args);
     if (isBackupCommand(name)) return this.backups.execute(name, args);
     switch (name) {
       case "labs.list":
@@ -217,7 +217,7 @@ export class LabManager implements MultiLabBackend {
   }
 
   /** @throws CommandError */
-  private drillsHost(): Promise<DrillBackend> {
+  private drillsHost(): Promise<TrainingBackend> {
     const { drills, catalogue } = this.options;
     if (drills === undefined || this.closed) throw new CommandError("no-drills", "drills are not available here");
     this.drills ??= drills({
@@ -336,8 +336,4 @@ export class LabManager implements MultiLabBackend {
     turn.then(over, over);
     return turn;
   }
-}
-
-function isOfDrills(name: ManagerCommand): name is keyof DrillCommands {
-  return name.startsWith("drill");
 }

@@ -11,7 +11,6 @@
   import { drillsText as t } from "../../text/drills.ts";
   import ExamDialog from "./ExamDialog.svelte";
   import Markdown from "./Markdown.svelte";
-  import { readRecords, saveOverview } from "./files.ts";
 
   const SEED_MAX = 4_294_967_295;
   let level = $state("*");
@@ -38,9 +37,6 @@
   let at = $state("");
   /** The list has one tab stop. Arrow keys move within it. */
   const entry = $derived(shown.find((one) => one.name === at) ?? shown.find((one) => one === chosen) ?? shown[0]);
-  /** Other students' records, for a teacher's overview. */
-  let records = $state.raw<readonly string[]>([]);
-  let picker: HTMLInputElement;
   const number = $derived(seed.trim() === "" ? 0 : Number(seed));
   const seedWrong = $derived(seed.trim() !== "" && !(/^\d+$/.test(seed.trim()) && number <= SEED_MAX));
 
@@ -184,29 +180,6 @@
     </div>
   </div>
 {/if}
-<div class="teacher small" role="group" aria-label={t.overview.title} title={t.overview.hint}>
-  <span class="muted">{t.overview.of(records.length)}</span>
-  <input
-    type="file"
-    accept="application/json,.json"
-    multiple
-    hidden
-    bind:this={picker}
-    data-testid="drills-records"
-    onchange={async () => (records = [...records, ...(await readRecords(picker.files))])}
-  />
-  <button class="btn quiet" onclick={() => picker.click()}>{t.overview.add}</button>
-  {#each ["markdown", "csv", "json"] as const as format (format)}
-    <button
-      class="btn quiet"
-      disabled={!lab.online}
-      data-testid="overview-{format}"
-      onclick={() => void saveOverview(format, records)}
-    >
-      {t.overview.formats[format]}
-    </button>
-  {/each}
-</div>
 
 <style>
   .bar {
@@ -265,14 +238,6 @@
   }
   .mark.bad {
     color: var(--bad);
-  }
-  .teacher {
-    display: flex;
-    align-items: center;
-    flex-wrap: wrap;
-    padding: 2px var(--s4);
-    border-top: 1px solid var(--line);
-    flex: none;
   }
   .level {
     display: flex;

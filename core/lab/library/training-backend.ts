@@ -1,13 +1,13 @@
 /**
- * How the lab manager reaches the drills, which it may not import: the CLI or Electron gives it a factory for this
+ * How the lab manager reaches the drills, lessons and classes, which it may not import: the CLI or Electron gives it a factory for this
  * interface. A drill runs in its own lab, outside the library, and windows show it like any other.
  */
-import type { DrillCommands } from "../../contract/drills.ts";
+import type { TrainingCommands } from "../../contract/training.ts";
 import type { Lab } from "../lab.ts";
 
-export interface DrillBackend {
+export interface TrainingBackend {
   /** @throws CommandError */
-  execute(name: keyof DrillCommands, args: unknown): Promise<unknown>;
+  execute(name: keyof TrainingCommands, args: unknown): Promise<unknown>;
   /** the lab with this ID, once its drill's setup is complete */
   labOf(id: string): Lab | undefined;
   close(): Promise<void>;
@@ -21,7 +21,7 @@ export interface LabManagerAccess {
   takenBlocks(): ReadonlySet<number>;
 }
 
-export type DrillBackendFactory = (manager: LabManagerAccess) => Promise<DrillBackend>;
+export type TrainingBackendFactory = (manager: LabManagerAccess) => Promise<TrainingBackend>;
 
 /** Never matches the ID of a library lab. */
 const DRILL_LAB = /^drill~\d{1,9}$/;

@@ -1,9 +1,9 @@
 /**
  * An instructor's overview of many learners' records. The records are untrusted, so every format escapes their text.
  */
-import { best, type Progress } from "./progress.ts";
-import type { OverviewFormat } from "../contract/drills.ts";
-import { escapeHtml, htmlPage } from "./run/html.ts";
+import { best, type Progress } from "../drills/progress.ts";
+import type { OverviewFormat } from "../contract/classroom.ts";
+import { escapeHtml, htmlPage } from "../drills/run/html.ts";
 
 const TITLE = "Drills: an overview";
 

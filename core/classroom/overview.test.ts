@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { marked } from "marked";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { overview } from "./overview.ts";
-import { type Progress, readProgress, readRecords } from "./progress.ts";
+import { type Progress, readProgress, readRecords } from "../drills/progress.ts";
 
 const record = (learner: string, drill = "first-key"): Progress => ({
   version: 1,

@@ -1,0 +1,35 @@
+/** Combines the services for drills, lessons and classes into the backend that the lab manager calls. */
+import { ClassService } from "../classroom/class-service.ts";
+import { isClassCommand, isLessonCommand } from "../contract/training.ts";
+import type { DrillLabOptions } from "../drills/service/drill-session.ts";
+import { createDrillManager } from "../drills/service/index.ts";
+import type { LabManagerAccess, TrainingBackend } from "../lab/index.ts";
+import { LessonService } from "../lessons/lesson-service.ts";
+import { drillLibrary, learnerRecord, lessonLibrary } from "./libraries.ts";
+
+interface TrainingOptions {
+  readonly dist: string;
+  /** the directory of `--drills` */
+  readonly drillsDirectory: string | undefined;
+  readonly lab: DrillLabOptions;
+}
+
+export function createTrainingBackend(
+  { dist, drillsDirectory, lab }: TrainingOptions,
+  labs: LabManagerAccess,
+): TrainingBackend {
+  const record = learnerRecord();
+  const library = drillLibrary(drillsDirectory, dist);
+  const drills = createDrillManager({ library, record, lab }, labs);
+  const lessons = new LessonService({ library: lessonLibrary(dist), record, lab }, labs);
+  const classes = new ClassService({ drills: library, record });
+  return {
+    execute(name, args) {
+      if (isLessonCommand(name)) return lessons.execute(name, args);
+      if (isClassCommand(name)) return classes.execute(name, args);
+      return drills.execute(name, args);
+    },
+    labOf: (id) => drills.labOf(id) ?? lessons.labOf(id),
+    close: async () => void (await Promise.all([drills.close(), lessons.close()])),
+  };
+}

@@ -1,0 +1,13 @@
+/** The commands of drills, lessons and classes. One backend serves them, and is loaded on first use. */
+import type { ClassCommands } from "./classroom.ts";
+import type { DrillCommands } from "./drills.ts";
+import type { LessonCommands } from "./lessons.ts";
+
+export interface TrainingCommands extends DrillCommands, LessonCommands, ClassCommands {}
+
+export const isLessonCommand = (name: string): name is keyof LessonCommands => name.startsWith("lessons.");
+export const isClassCommand = (name: string): name is keyof ClassCommands => name.startsWith("class.");
+
+export function isTrainingCommand(name: string): name is keyof TrainingCommands {
+  return name.startsWith("drill") || isLessonCommand(name) || isClassCommand(name);
+}

@@ -1,0 +1,76 @@
+/** Reads drills or lessons as text, from directories that have one subdirectory for each. */
+import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { join, sep } from "node:path";
+import { decodeText } from "../../base/platform/decode-text.ts";
+import { DrillFormatError } from "./drill.ts";
+import type { DrillFiles } from "./read-drill.ts";
+
+type Kind = "drill" | "lesson";
+
+/** What version control, archivers, file managers and editors leave in a directory. */
+const IGNORED = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini|#.*#|.*(~|\.bak|\.orig|\.swp|:Zone\.Identifier))$/i;
+
+/** Far more than any drill has. */
+const FILE_BYTES_MAX = 1024 * 1024;
+
+/**
+ * Drills are untrusted input: a symbolic link may point only into the drills directory, and special or oversized files
+ * are not read.
+ * @throws DrillFormatError
+ */
+function textOf(folder: string, file: string, drill: string, kind: Kind): string {
+  const refuse = (message: string): never => {
+    throw new DrillFormatError(drill, [{ file, line: 0, message }]);
+  };
+  const path = join(folder, file);
+  if (!existsSync(path)) return refuse("is a broken symbolic link");
+  const real = realpathSync(path);
+  if (lstatSync(path).isSymbolicLink() && !real.startsWith(join(realpathSync(folder), "..") + sep))
+    return refuse(`is a symbolic link that points outside the ${kind}s directory`);
+  const about = statSync(real);
+  if (!about.isFile()) return refuse("is not a regular file");
+  if (about.size > FILE_BYTES_MAX) return refuse(`is larger than ${FILE_BYTES_MAX} bytes`);
+  return decodeText(readFileSync(real)).replace(/\r\n?/g, "\n");
+}
+
+function namesIn(directory: string): string[] {
+  if (!existsSync(directory)) return [];
+  return readdirSync(directory).filter(
+    (name) => !IGNORED.test(name) && statSync(join(directory, name), { throwIfNoEntry: false })?.isDirectory() === true,
+  );
+}
+
+export class Material {
+  /** @param more further directories, such as those of classes. If a name occurs twice, the first directory wins. */
+  constructor(
+    private readonly kind: Kind,
+    readonly folder: string,
+    private readonly more: () => readonly string[] = () => [],
+  ) {}
+
+  names(): string[] {
+    return [...new Set([this.folder, ...this.more()].flatMap(namesIn))].sort();
+  }
+
+  /** The files of one drill or lesson, by its name or path. @throws DrillFormatError if its directory does not exist */
+  files(name: string): DrillFiles {
+    const isPath = name.includes("/") || name.includes("\\");
+    const folder = (isPath ? [name] : [this.folder, ...this.more()].map((one) => join(one, name))).find(
+      (one) => existsSync(one) && statSync(one).isDirectory(),
+    );
+    if (folder === undefined)
+      throw new DrillFormatError(name, [
+        { file: "", line: 0, message: `no such ${this.kind}; there are ${this.names().join(", ")}` },
+      ]);
+    const title = folder
+      .split(/[/\\]/)
+      .filter((part) => part !== "")
+      .at(-1)!;
+    const texts = new Map(
+      readdirSync(folder)
+        .filter((file) => !IGNORED.test(file))
+        .map((file) => [file, textOf(folder, file, title, this.kind)]),
+    );
+    return { name: title, texts };
+  }
+}
