@@ -1,5 +1,6 @@
 /** The command line of `quorum-lab exam`. */
-import { DRILL_TOPICS, EXAM_TASKS_MAX, type ExamSettings } from "../contract/drills.ts";
+import { DRILL_TOPICS } from "../contract/drills.ts";
+import { EXAM_TASKS_MAX, type ExamSettings } from "../contract/exam.ts";
 
 export interface ExamArguments {
   readonly command: "exam";

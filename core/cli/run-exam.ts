@@ -3,7 +3,7 @@ import { randomInt } from "node:crypto";
 import { userInfo } from "node:os";
 import { Exam, saveAttempt } from "../drills/index.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
-import type { ExamView } from "../contract/drills.ts";
+import type { ExamView } from "../contract/exam.ts";
 import type { ExamArguments } from "./exam-arguments.ts";
 import { progressFile } from "./directories.ts";
 import { drillLibrary } from "./libraries.ts";

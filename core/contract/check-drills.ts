@@ -1,8 +1,12 @@
 /** Validates the arguments of the drill commands. */
-import { DRILL_TOPICS, type DrillCommands, EXAM_TASKS_MAX } from "./drills.ts";
-import { integer, oneOf, record, text } from "./validators.ts";
+import { DRILL_TOPICS, type DrillCommands } from "./drills.ts";
+import { EXAM_FINGERPRINTS, EXAM_TASKS_MAX, SEED_MAX } from "./exam.ts";
+import { bool, type Check, integer, oneOf, record, text } from "./validators.ts";
 
-const SEED_MAX = 4_294_967_295;
+const optional =
+  <T>(check: Check<T>): Check<T | undefined> =>
+  (value, field) =>
+    value === undefined ? undefined : check(value, field);
 
 const none = record<Record<string, never>>({});
 const seed = integer(0, SEED_MAX);
@@ -24,6 +28,8 @@ export const drillChecks: { readonly [K in keyof DrillCommands]: (args: unknown)
     level: integer(1, 5),
     topic: oneOf("", ...DRILL_TOPICS),
     seed,
+    kubernetes: optional(bool),
+    fingerprint: optional(integer(1, EXAM_FINGERPRINTS - 1)),
   }),
   "drill.exam.end": none,
   "drill.export": record<Args<"drill.export">>({ format: oneOf("markdown", "html", "json") }),

@@ -2,6 +2,7 @@
  * The protocol between the UI and the drill service (core/drills): the list of drills, the running drill and its
  * report.
  */
+import type { ExamSettings, ExamView } from "./exam.ts";
 
 export type DrillFlavour = "systemd" | "kubeadm";
 
@@ -186,40 +187,6 @@ export interface DrillReport {
   readonly wrongWays: readonly { readonly title: string; readonly costs: string }[];
   /** why the attempt could not be written to the learner's record; "" if it was written */
   readonly notKept: string;
-}
-
-export const EXAM_TASKS_MAX = 20;
-
-export interface ExamSettings {
-  /** maximum number of tasks */
-  readonly tasks: number;
-  /** maximum level */
-  readonly level: number;
-  readonly topic: DrillTopic;
-  /** 0 picks a random seed */
-  readonly seed: number;
-}
-
-export interface ExamView {
-  readonly seed: number;
-  readonly minutes: number;
-  /** time remaining when the clock was last paused */
-  readonly leftMs: number;
-  /** wall ms when the clock was last started; null if no task is open */
-  readonly runsSince: number | null;
-  readonly tasks: readonly {
-    readonly name: string;
-    readonly title: string;
-    readonly minutes: number;
-    /** percent of the total */
-    readonly weight: number;
-    readonly done: boolean;
-    /** 0 to 100; null until the exam is over */
-    readonly mark: { readonly points: number; readonly missed: readonly string[] } | null;
-  }[];
-  readonly passMark: number;
-  /** percent; null until the exam is over */
-  readonly result: { readonly points: number; readonly passed: boolean } | null;
 }
 
 export type ReportFormat = "markdown" | "html" | "json";

@@ -188,7 +188,7 @@ const service = fields({
   detail: words,
 });
 const terminal = fields({ id: words, host: words });
-const lab = fields({ name: words, folder: words, version: words, startedAt: amount });
+const lab = fields({ name: words, folder: words, version: words, startedAt: amount, concealed: ifThere(truth) });
 const members = distinct(member, HOSTS_MAX, byHost);
 const faults = distinct(fault, MANY, byId);
 const services = distinct(service, MANY, (item) => `${String(item["host"])} ${String(item["name"])}`);

@@ -1,10 +1,15 @@
 /** Drill actions for the command palette. */
 import { act, offlineOr } from "./act.ts";
-import { drills, lab, preferences } from "../state/app.ts";
+import { drills, lab, preferences, screen } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";
 import { text } from "../text/index.ts";
 
 const t = text.actions;
+
+/** Shows the dialog that creates an exam. @param code an exam code to fill in */
+export function openExamDialog(code = ""): void {
+  screen.dialog = { kind: "exam", code };
+}
 
 /** Returns the actions on the running drill or, without one, an action per drill that selects it in the Drills view. */
 export function drillActions(): Action[] {

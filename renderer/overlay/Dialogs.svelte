@@ -15,6 +15,7 @@
   import SkewDialog from "./SkewDialog.svelte";
   import UserDialog from "./UserDialog.svelte";
   import GlossaryDialog from "../glossary/GlossaryDialog.svelte";
+  import ExamDialog from "../views/drills/ExamDialog.svelte";
 
   const dialog = $derived(screen.dialog);
   const close = (): void => void (screen.dialog = null);
@@ -33,6 +34,7 @@
   {:else if dialog.kind === "user"}<UserDialog onclose={close} />
   {:else if dialog.kind === "labs"}<LabsDialog page={dialog.page} onclose={close} />
   {:else if dialog.kind === "glossary"}{#key dialog}<GlossaryDialog term={dialog.term} onclose={close} />{/key}
+  {:else if dialog.kind === "exam"}<ExamDialog code={dialog.code} onclose={close} />
   {:else if dialog.kind === "settings"}<SettingsDialog onclose={close} />
   {:else}<ShortcutsDialog onclose={close} />{/if}
 {/if}

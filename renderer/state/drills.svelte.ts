@@ -2,7 +2,8 @@
  * The drill catalog and the running drill, which is followed by long polling with the last known version. Nothing is
  * requested until the user opens the Drills view or the window shows a drill's lab.
  */
-import type { DrillSummary, DrillView, ExamView } from "../../core/contract/drills.ts";
+import type { DrillSummary, DrillView } from "../../core/contract/drills.ts";
+import type { ExamView } from "../../core/contract/exam.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { LabsStore } from "./labs.svelte.ts";
 import { writeTabStorage, readTabStorage } from "./tab-storage.ts";

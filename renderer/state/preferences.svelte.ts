@@ -8,6 +8,7 @@ import type { MemberTab } from "../views/members/member-tab.ts";
 
 export type Theme = "system" | "light" | "dark";
 export type Contrast = "system" | "more";
+type Track = "new" | "cka" | "on-call";
 
 interface Remembered {
   theme: Theme;
@@ -28,6 +29,8 @@ interface Remembered {
   terminalSize: number;
   /** The welcome page opens automatically, because it has never been closed. */
   welcome: boolean;
+  /** The learning path that the Learn page shows. */
+  track: Track;
 }
 
 const STORAGE_KEY = "quorum-lab.window";
@@ -50,6 +53,7 @@ const defaults: Remembered = {
   drillWidth: 304,
   terminalSize: 12,
   welcome: true,
+  track: "new",
 };
 
 /** The valid values of enumerated preferences. Another release may have stored others. */
@@ -62,6 +66,7 @@ const CHOICES: { readonly [K in keyof Remembered]?: readonly Remembered[K][] } =
   dockSide: ["bottom", "right"],
   inspector: ["left", "right", "hidden"],
   drillSide: ["left", "right", "hidden"],
+  track: ["new", "cka", "on-call"],
 };
 
 type Stored = Readonly<Record<string, unknown>>;

@@ -43,6 +43,7 @@ export type DialogRequest =
   | { readonly kind: "save-recording" }
   | { readonly kind: "labs"; readonly page: LabsPage }
   | { readonly kind: "glossary"; readonly term?: GlossaryId }
+  | { readonly kind: "exam"; readonly code: string }
   | { readonly kind: "settings" }
   | { readonly kind: "shortcuts" };
 

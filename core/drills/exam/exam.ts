@@ -3,7 +3,7 @@
  * caller passes in the times.
  */
 import { seededRandom } from "../../base/platform/random.ts";
-import type { ExamView, ExamSettings } from "../../contract/drills.ts";
+import type { ExamView, ExamSettings } from "../../contract/exam.ts";
 import type { Drill } from "../format/drill.ts";
 import type { Report } from "../run/report.ts";
 

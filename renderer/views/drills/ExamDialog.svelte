@@ -1,65 +1,139 @@
-<!-- Asks for an exam's number of tasks, level and topic. -->
+<!-- Asks for an exam's settings, or for a code that contains them. -->
 <script lang="ts">
-  import { DRILL_TOPICS, type ExamSettings } from "../../../core/contract/drills.ts";
-  import { act } from "../../actions/act.ts";
+  import { onMount, untrack } from "svelte";
+  import { DRILL_TOPICS } from "../../../core/contract/drills.ts";
+  import { parseExamCode } from "../../../core/contract/exam-code.ts";
+  import { type ExamSettings } from "../../../core/contract/exam.ts";
   import Dialog from "../../parts/Dialog.svelte";
   import Segments from "../../parts/Segments.svelte";
-  import { drills, lab } from "../../state/app.ts";
+  import { drills, lab, preferences } from "../../state/app.ts";
   import { drillsText } from "../../text/drills.ts";
 
-  const { onclose }: { onclose: () => void } = $props();
+  const { code = "", onclose }: { code?: string; onclose: () => void } = $props();
   const t = drillsText.exam;
-  const numbers = (...all: number[]) => all.map((one) => [String(one), String(one)] as const);
-  let tasks = $state("5");
-  let level = $state("3");
-  let topic = $state<ExamSettings["topic"]>("");
-  const fitting = $derived(
-    drills.all.filter((one) => one.examined && one.level <= Number(level) && (topic === "" || one.topic === topic))
-      .length,
-  );
+  const numbers = (...all: number[]) =>
+    all
+      .filter((one, at) => all.indexOf(one) === at)
+      .sort((a, b) => a - b)
+      .map((one) => [String(one), String(one)] as const);
 
-  function draw(): void {
-    act(t.draw, "drill.exam", { tasks: Number(tasks), level: Number(level), topic, seed: 0 });
-    onclose();
+  let typed = $state(untrack(() => code));
+  let chosen = $state.raw<ExamSettings>({
+    tasks: 5,
+    level: 3,
+    topic: "",
+    seed: 0,
+    kubernetes: preferences.get("track") === "cka",
+  });
+  let failure = $state("");
+  const fromCode = $derived(parseExamCode(typed));
+  // Ten digits or more are a mistyped code rather than a seed.
+  const seed = $derived(/^\d{0,9}$/.test(typed.trim()) ? Number(typed) : undefined);
+  const wrong = $derived(fromCode === undefined && seed === undefined);
+  const settings = $derived(fromCode ?? { ...chosen, seed: seed ?? 0 });
+  const fitting = $derived(
+    drills.all.filter(
+      ({ examined, level, topic, flavour }) =>
+        examined &&
+        level <= settings.level &&
+        (settings.topic === "" || topic === settings.topic) &&
+        (settings.kubernetes !== true || flavour === "kubeadm"),
+    ).length,
+  );
+  const blocked = $derived(wrong || !lab.online || (fromCode === undefined && fitting === 0));
+
+  onMount(() => void drills.load());
+
+  async function create(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (blocked) return;
+    try {
+      await lab.call("drill.exam", settings);
+      drills.follow();
+      preferences.set("view", "drills");
+      onclose();
+    } catch (error) {
+      failure = error instanceof Error ? error.message : String(error);
+    }
   }
 </script>
 
-<Dialog title={t.title} {onclose}>
+<Dialog title={t.title} wide {onclose}>
   <p class="muted small">{t.about}</p>
-  <div class="wish">
-    <span>{t.tasks}</span><Segments
-      label={t.tasks}
-      choices={numbers(1, 3, 5, 8)}
-      value={tasks}
-      onchange={(one) => (tasks = one)}
-    />
-    <span>{t.level}</span><Segments
-      label={t.level}
-      choices={numbers(1, 2, 3, 4, 5)}
-      value={level}
-      onchange={(one) => (level = one)}
-    />
-    <label for="exam-topic">{t.topic}</label>
-    <select class="field" id="exam-topic" bind:value={topic}>
-      {#each ["", ...DRILL_TOPICS] as const as one (one)}<option value={one}>{t.topics[one]}</option>{/each}
-    </select>
-  </div>
-  <div class="go">
-    <span class="small muted grow" role="status">{t.fitting(fitting)}</span>
-    <button class="btn main" disabled={fitting === 0 || !lab.online} data-testid="exam-draw" onclick={draw}>
-      {t.draw}
-    </button>
-  </div>
+  <form onsubmit={create} oninput={() => (failure = "")}>
+    <fieldset class="settings" disabled={fromCode !== undefined}>
+      <span>{t.tasks}</span><Segments
+        label={t.tasks}
+        choices={numbers(1, 3, 5, 8, settings.tasks)}
+        value={String(settings.tasks)}
+        onchange={(one) => (chosen = { ...chosen, tasks: Number(one) })}
+      />
+      <span>{t.level}</span><Segments
+        label={t.level}
+        choices={numbers(1, 2, 3, 4, 5)}
+        value={String(settings.level)}
+        onchange={(one) => (chosen = { ...chosen, level: Number(one) })}
+      />
+      <label for="exam-topic">{t.topic}</label>
+      <select
+        class="field"
+        id="exam-topic"
+        bind:value={() => settings.topic, (topic) => (chosen = { ...chosen, topic })}
+      >
+        {#each ["", ...DRILL_TOPICS] as const as one (one)}<option value={one}>{t.topics[one]}</option>{/each}
+      </select>
+      <label class="option">
+        <input
+          type="checkbox"
+          bind:checked={() => settings.kubernetes === true, (kubernetes) => (chosen = { ...chosen, kubernetes })}
+        />{t.kubernetes}
+      </label>
+    </fieldset>
+    <div class="settings">
+      <label for="exam-code">{t.code}</label>
+      <input
+        class="field mono"
+        id="exam-code"
+        autocomplete="off"
+        spellcheck="false"
+        aria-invalid={wrong}
+        aria-describedby="exam-code-hint"
+        bind:value={typed}
+      />
+      <p id="exam-code-hint" class="small" class:muted={!wrong} class:bad={wrong}>
+        {wrong ? t.codeWrong : fromCode === undefined ? t.codeHint : t.fromCode}
+      </p>
+    </div>
+    {#if failure !== ""}<p class="bad" role="alert">{failure}</p>{/if}
+    <div class="go">
+      <span class="small muted grow" role="status">
+        {drills.loaded && fromCode === undefined ? t.fitting(fitting) : ""}
+      </span>
+      <button class="btn main" disabled={blocked} data-testid="exam-draw">{t.draw}</button>
+    </div>
+  </form>
 </Dialog>
 
 <style>
-  .wish {
+  form {
     display: grid;
-    grid-template-columns: auto 1fr;
+    gap: var(--s3);
+  }
+  .settings {
+    display: grid;
+    grid-template-columns: 96px 1fr;
     align-items: center;
     justify-items: start;
     gap: var(--s2) var(--s4);
+    margin: 0;
+    padding: 0;
+    border: 0;
   }
+  .option,
+  .settings p {
+    grid-column: 2;
+  }
+  .option,
   .go {
     display: flex;
     align-items: center;

@@ -1,6 +1,6 @@
 <!-- An exam between its tasks: the remaining time, the task list and, at the end, the scores. -->
 <script lang="ts">
-  import type { ExamView } from "../../../core/contract/drills.ts";
+  import type { ExamView } from "../../../core/contract/exam.ts";
   import { act } from "../../actions/act.ts";
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
