@@ -1,0 +1,124 @@
+/**
+ * The rehearsal of a recovery from a user's own backup. `quorum-lab backup rehearse --json` prints these types, so their
+ * field names are a public interface. None of them contains a secret.
+ */
+
+export const SCENARIOS = ["total-loss", "lost-quorum", "deleted-namespace"] as const;
+export type Scenario = (typeof SCENARIOS)[number];
+
+export const SCENARIO_TITLES: Readonly<Record<Scenario, string>> = {
+  "total-loss": "Total loss",
+  "lost-quorum": "Lost quorum",
+  "deleted-namespace": "Deleted namespace",
+};
+
+/** These manage etcd themselves, so their runbook is the vendor's procedure. */
+export const VENDORS = ["k3s", "rke2", "rke1", "talos", "openshift", "k0s", "kops"] as const;
+export type Vendor = (typeof VENDORS)[number];
+export const DISTRIBUTIONS = ["kubeadm", "systemd", ...VENDORS] as const;
+export type Distribution = (typeof DISTRIBUTIONS)[number];
+
+export const DISTRIBUTION_NAMES: Readonly<Record<Distribution, string>> = {
+  kubeadm: "kubeadm",
+  systemd: "systemd",
+  k3s: "K3s",
+  rke2: "RKE2",
+  rke1: "RKE1",
+  talos: "Talos",
+  openshift: "OpenShift",
+  k0s: "k0s",
+  kops: "kOps",
+};
+
+export const isVendor = (name: Distribution): name is Vendor => (VENDORS as readonly string[]).includes(name);
+
+export interface TlsFiles {
+  readonly ca: string;
+  readonly cert: string;
+  readonly key: string;
+}
+
+/**
+ * Paths are absolute and normalized. No text has a control character, and a name has no comma or equals sign. Any other
+ * character can occur, because the values come from the backup.
+ */
+export interface MemberProfile {
+  /** --name */
+  readonly name: string;
+  /** the host name or address to log in to; it does not begin with a dash */
+  readonly host: string;
+  readonly peerUrls: readonly string[];
+  readonly clientUrl: string;
+  readonly dataDir: string;
+  /** "" if the WAL is in the data directory */
+  readonly walDir: string;
+  /** what etcdctl uses on this host; null without TLS */
+  readonly tls: TlsFiles | null;
+}
+
+/** How etcd is started on every member, and the file that has its settings. */
+export type EtcdService =
+  | { readonly form: "manifest"; readonly path: string }
+  | {
+      /** flags: in the ExecStart of `path`. environment: ETCD_ variables. yaml: the file of --config-file. */
+      readonly form: "flags" | "environment" | "yaml";
+      readonly path: string;
+      /** without ".service" */
+      readonly unit: string;
+      /** the owner of the data directory; "" for root */
+      readonly user: string;
+    };
+
+export interface ControlPlaneProfile {
+  /** static-pods: manifests in /etc/kubernetes/manifests. units: kube-apiserver.service and so on. */
+  readonly form: "static-pods" | "units";
+  /** not those of the members if etcd is external */
+  readonly hosts: readonly string[];
+  /** --etcd-prefix */
+  readonly prefix: string;
+}
+
+/** The user's cluster, as far as the backup and the configuration files show it. */
+export interface ClusterProfile {
+  readonly distribution: Distribution;
+  /** "3.5.16", or "3.5" if the patch version is not known */
+  readonly etcdVersion: string;
+  /** the voting members */
+  readonly members: readonly MemberProfile[];
+  readonly service: EtcdService;
+  /** etcd's tuning flags, such as its quota and timeouts, by name without dashes */
+  readonly flags: Readonly<Record<string, string>>;
+  /** null for an etcd without Kubernetes */
+  readonly controlPlane: ControlPlaneProfile | null;
+  /** what was taken from where, a sentence each */
+  readonly sources: readonly string[];
+  /** what had to be assumed, a sentence each */
+  readonly assumptions: readonly string[];
+}
+
+export interface StepResult {
+  readonly id: string;
+  readonly title: string;
+  /** in the lab, including the verification */
+  readonly seconds: number;
+  /** why it failed; otherwise "" */
+  readonly problem: string;
+}
+
+export interface ScenarioResult {
+  readonly scenario: Scenario;
+  /** auto: the runbook's commands were run. manual: the user typed their own. */
+  readonly mode: "auto" | "manual";
+  readonly passed: boolean;
+  /** 0 to 100 */
+  readonly points: number;
+  readonly seconds: number;
+  /** empty for a manual rehearsal */
+  readonly steps: readonly StepResult[];
+  readonly checks: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly passed: boolean;
+    readonly reason: string;
+  }[];
+}
