@@ -35,6 +35,11 @@ export interface LabShape {
   readonly kubernetes: boolean;
   /** kubeadm only, with all hosts spare: the packages are installed, but nothing is set up, not even certificates */
   readonly empty?: true;
+  /**
+   * The lab holds a copy of a user's backup. Nothing in it writes to etcd by itself, and it is private. Only the
+   * backend sets this.
+   */
+  readonly rehearsal?: true;
 }
 
 /** Applies the implied settings: kubeadm hosts always have an API server, and etcd with TLS. */

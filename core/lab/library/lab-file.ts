@@ -62,8 +62,9 @@ const FILE = "lab.json";
  * The format version of a lab's whole directory: increment it when any file's format changes. A lab is written with the
  * lowest version that fits, so that older releases can open it where that is safe. 1: etcd 3.6. 2: etcd 3.7, whose data
  * a version 1 reader cannot run. 3: empty hosts, on which a version 2 reader would write a kubelet configuration.
+ * 4: a copy of a user's backup, on which a version 3 reader would run controllers.
  */
-const VERSION = 3;
+const VERSION = 4;
 const LOCK = "lab.lock";
 /** Retries before concluding that a process in another container holds the lock. */
 const LOOKS = 3;
@@ -121,7 +122,7 @@ function fileProblem(value: unknown): string {
   const later = laterFormat(file?.version, VERSION);
   if (later !== "") return later;
   if (
-    (file?.version !== 1 && file?.version !== 2 && file?.version !== VERSION) ||
+    (file?.version !== 1 && file?.version !== 2 && file?.version !== 3 && file?.version !== VERSION) ||
     !Array.isArray(file.addresses) ||
     !Array.isArray(file.original)
   )
@@ -151,10 +152,11 @@ function fileProblem(value: unknown): string {
     flags,
     flavour = "systemd",
     kubernetes = false,
+    rehearsal = true,
   } = shape as Partial<LabShape>;
   const known =
     isEtcdMinor(etcd) && (flags === "3.6" || flags === "3.4") && (flavour === "systemd" || flavour === "kubeadm");
-  if (!known || [tls, auth, kubernetes].some((one) => typeof one !== "boolean")) return "has an unknown shape";
+  if (!known || rehearsal !== true || [tls, auth, kubernetes].some((one) => typeof one !== "boolean")) return "has an unknown shape";
   const given = {
     voters: Number(voters),
     learners: Number(learners),
@@ -188,8 +190,8 @@ export function shapeOf(file: LabFile): LabShape {
 }
 
 export function writeLabFile(folder: string, file: LabFile): void {
-  const { empty, etcd } = shapeOf(file);
-  const version = empty === true ? VERSION : etcd === "3.6" ? 1 : 2;
+  const { rehearsal, empty, etcd } = shapeOf(file);
+  const version = rehearsal === true ? VERSION : empty === true ? 3 : etcd === "3.6" ? 1 : 2;
   replaceFile(join(folder, FILE), `${JSON.stringify({ version, ...file }, null, 2)}\n`);
 }
 
