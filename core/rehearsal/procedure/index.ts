@@ -1,6 +1,15 @@
 /** The steps that recover a cluster in each scenario. Pure. */
 import type { Scenario } from "../../contract/rehearsal.ts";
+import { deletedNamespace } from "./deleted-namespace.ts";
+import { lostQuorum } from "./lost-quorum.ts";
 import type { ProcedureInput, Step } from "./step.ts";
+import { totalLoss } from "./total-loss.ts";
+
+const PROCEDURES: Readonly<Record<Scenario, (input: ProcedureInput) => Step[]>> = {
+  "total-loss": totalLoss,
+  "lost-quorum": lostQuorum,
+  "deleted-namespace": deletedNamespace,
+};
 
 /** Why the scenario cannot occur in this cluster; "" if it can. */
 export function whyNotApplicable(scenario: Scenario, { profile, namespace }: ProcedureInput): string {
@@ -12,6 +21,6 @@ export function whyNotApplicable(scenario: Scenario, { profile, namespace }: Pro
 }
 
 /** In lost-quorum, the first member is the survivor. */
-export function procedure(_scenario: Scenario, _input: ProcedureInput): Step[] {
-  return [];
+export function procedure(scenario: Scenario, input: ProcedureInput): Step[] {
+  return PROCEDURES[scenario](input);
 }

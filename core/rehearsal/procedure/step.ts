@@ -45,3 +45,5 @@ export interface ProcedureInput {
   /** the example for the deleted-namespace scenario; "" if the backup has none */
   readonly namespace: string;
 }
+
+export const NOTHING_TO_UNDO: Step["backOut"] = { text: "There is nothing to undo.", actions: [] };

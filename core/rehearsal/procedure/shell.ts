@@ -1,0 +1,42 @@
+/** Builds command lines. Every name, path and URL can come from a backup, so each goes through `quote`. */
+import { quote as quotePrintable, traceQuoted } from "../../userland/shell/quote.ts";
+import type { Action } from "./step.ts";
+
+/** On every member's host: the snapshot, and copies of edited files. */
+export const HOST_DIRECTORY = "/var/backups/etcd-recovery";
+/** On the workstation. It is a shell word. */
+export const WORKSTATION_DIRECTORY = "~/etcd-recovery";
+
+/** One word on one line, even if a file name contains a line break. */
+export function quote(text: string): string {
+  return /\p{Cc}/u.test(text) ? traceQuoted(text) : quotePrintable(text);
+}
+
+/** A path on the workstation that no program takes for an option, nor scp for a host. */
+export function localPath(path: string): string {
+  return quote(/^(-|[^/]*:)/.test(path) ? `./${path}` : path);
+}
+
+/** Stops at the first failure without `set -e`, which would close an interactive shell. */
+export function chain(...commands: readonly string[]): string {
+  return commands.filter((command) => command !== "").join(" &&\n");
+}
+
+/** One command on several lines. */
+export function continued(...lines: readonly string[]): string {
+  return lines.filter((line) => line !== "").join(" \\\n  ");
+}
+
+export function on(host: string, ...commands: readonly string[]): Action {
+  return { host, commands: chain(...commands) };
+}
+
+/** Does nothing if `path` does not exist. What has the new name already is kept too, as NAME.~1~. */
+export function moveAside(path: string, to: string): string {
+  return `{ [ ! -e ${quote(path)} ] ||\n  mv -T --backup=numbered ${quote(path)} ${quote(to)}; }`;
+}
+
+/** Tries `command` until `isDone` succeeds, for a minute. */
+export function retry(isDone: string, command: string): string {
+  return `for try in $(seq 30); do\n  ${isDone} && break\n  ${command} || sleep 2\ndone`;
+}
