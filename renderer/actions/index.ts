@@ -26,9 +26,17 @@ export function healAction(): Action {
     label: t.heal,
     keys: "H",
     icon: "heal",
-    blocked: offlineOr(lab.faults.length === 0 ? t.noFaults : ""),
-    run: () => act(t.heal, "fault.heal", {}),
+    blocked: offlineOr(lab.faultCount === 0 ? t.noFaults : ""),
+    run: () => {
+      const down = lab.downMembers;
+      // Members start last, so that they find their files restored.
+      act(t.heal, "fault.heal", {}, () => down.forEach(({ host }) => startMember(host)));
+    },
   };
+}
+
+export function startMember(host: string): void {
+  act(t.startOf(host), "member.start", { host });
 }
 
 export function stepAction(): Action {
@@ -78,7 +86,7 @@ export function memberActions(member: MemberView): Action[] {
           short: t.start,
           icon: "play",
           blocked: offlineOr(dark),
-          run: () => act(t.startOf(host), "member.start", { host }),
+          run: () => startMember(host),
         }
       : {
           id: `kill-${host}`,

@@ -29,6 +29,14 @@ export interface ClusterStatus {
   readonly term: number;
 }
 
+/** Whether the member is this leader, or follows it in its term. */
+export function follows(member: MemberView, leader: MemberView): boolean {
+  return (
+    isLive(member) &&
+    (member.host === leader.host || (member.raft?.lead === leader.id && member.raft.term === leader.raft?.term))
+  );
+}
+
 /** Derives the cluster's status from the role, leader and term that each member reports. */
 export function clusterStatusOf(state: LabState): ClusterStatus {
   const members = state.members.filter((member) => member.spare !== true);
@@ -38,9 +46,6 @@ export function clusterStatusOf(state: LabState): ClusterStatus {
   const claims = running
     .filter((member) => member.raft?.role === "leader")
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
-  const follows = (member: MemberView, leader: MemberView): boolean =>
-    isLive(member) &&
-    (member === leader || (member.raft?.lead === leader.id && member.raft.term === leader.raft?.term));
   const leader = claims.find((claim) => voters.filter((voter) => follows(voter, claim)).length >= majority) ?? null;
   const term = state.members.reduce((highest, member) => Math.max(highest, member.raft?.term ?? 0), 0);
   const head = leader ?? claims.find((claim) => claim.raft?.term === term) ?? null;

@@ -49,5 +49,5 @@ export function memberLabel(member: MemberView): string {
 
 /** The CSS class for a term's color. */
 export function termClass(term: number): string {
-  return `t${((term % 7) + 7) % 7}`;
+  return `t${term % 4}`;
 }

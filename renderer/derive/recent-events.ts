@@ -1,10 +1,8 @@
-/**
- * The recent events for the inspector, with identical events of several members merged. The timeline shows all of them.
- */
+/** The recent events for the inspector, with repeats folded and identical events of several members merged. */
 import type { TimelineEvent } from "../../core/contract/state.ts";
+import { type FoldedEvent, foldEvents } from "./fold-events.ts";
 
-export interface RecentEvent {
-  readonly event: TimelineEvent;
+export interface RecentEvent extends FoldedEvent {
   /** Other hosts that reported the same event shortly afterward. */
   readonly also: readonly string[];
 }
@@ -21,9 +19,9 @@ const EXPECTED: ReadonlySet<string> = new Set<TimelineEvent["what"]>(["peer-acti
  * @param events sorted by time, newest last
  */
 export function recentEventsOf(events: readonly TimelineEvent[], most: number): RecentEvent[] {
-  const news: { event: TimelineEvent; also: string[] }[] = [];
+  const news: { event: TimelineEvent; times: number; lastAt: number; also: string[] }[] = [];
   const last = new Map<string, (typeof news)[number]>();
-  for (const event of events) {
+  for (const { event, times, lastAt } of foldEvents(events)) {
     if (EXPECTED.has(event.what)) continue;
     // Each stream of a link fails with its own error, and may fail again immediately. The first report is enough.
     const link = event.what === "peer-inactive";
@@ -35,11 +33,15 @@ export function recentEventsOf(events: readonly TimelineEvent[], most: number): 
       event.at - same.event.at < (link || event.kind === "membership" ? NOTICED_MS : MOMENTS_MS);
     const again = recent && (event.host === same.event.host || same.also.includes(event.host));
     if (!recent || (again && !link)) {
-      const one = { event, also: [] };
+      const one = { event, times, lastAt, also: [] };
       news.push(one);
       last.set(key, one);
-      // A membership change affects all members, so its reporters are not listed.
-    } else if (!again && event.kind !== "membership") same.also.push(event.host);
+      continue;
+    }
+    same.times = Math.max(same.times, times);
+    same.lastAt = Math.max(same.lastAt, lastAt);
+    // A membership change affects all members, so its reporters are not listed.
+    if (!again && event.kind !== "membership") same.also.push(event.host);
   }
   return news.slice(-most).reverse();
 }

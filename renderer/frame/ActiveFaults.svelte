@@ -1,7 +1,7 @@
-<!-- The active faults, each with a button to undo it. -->
+<!-- The injected faults and the members that are down, each with a button to undo it. -->
 <script lang="ts">
   import { isSevere } from "../../core/contract/fault-severity.ts";
-  import { injectFaultAction, undoFault } from "../actions/index.ts";
+  import { injectFaultAction, startMember, undoFault } from "../actions/index.ts";
   import { span } from "../derive/format.ts";
   import { badgeOf } from "../derive/fault-marks.ts";
   import { lab, screen } from "../state/app.ts";
@@ -11,8 +11,7 @@
 <section aria-label={text.faults.title} data-testid="faults">
   <div class="pane-head">
     <h2>{text.faults.title}</h2>
-    {#if lab.faultRows.length > 0}<span class="count">{lab.faultRows.length}</span>{/if}<span class="grow"
-    ></span><button
+    {#if lab.faultCount > 0}<span class="count">{lab.faultCount}</span>{/if}<span class="grow"></span><button
       class="btn quiet"
       aria-haspopup="dialog"
       disabled={injectFaultAction().blocked !== ""}
@@ -22,7 +21,7 @@
       {text.faults.more} <kbd>B</kbd>
     </button>
   </div>
-  {#if lab.faults.length === 0}
+  {#if lab.faultCount === 0}
     <p class="muted small">{text.faults.none}</p>
   {:else}
     <ul class="scroll">
@@ -40,6 +39,22 @@
             onclick={() => row.faults.forEach(undoFault)}
           >
             {text.faults.undo}
+          </button>
+        </li>
+      {/each}
+      {#each lab.downMembers as member (member.host)}
+        {@const words = text.faults.down(member)}
+        <li>
+          <span class="badge bad">{text.process[member.process]}</span>
+          <span class="grow words" title={words}>{words}</span>
+          <span class="mono faint age">{span(screen.now - member.processSince)}</span>
+          <button
+            class="btn quiet"
+            aria-label={text.faults.startOf(words)}
+            disabled={!lab.connected}
+            onclick={() => startMember(member.host)}
+          >
+            {text.actions.start}
           </button>
         </li>
       {/each}

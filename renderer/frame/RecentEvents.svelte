@@ -20,7 +20,7 @@
     <p class="none muted small">{text.happened.empty}</p>
   {:else}
     <ol data-testid="happened">
-      {#each news as { event, also } (event.id)}
+      {#each news as { event, also, times, lastAt } (event.id)}
         <li>
           <button
             class:sel={event.id === selected}
@@ -33,6 +33,7 @@
               {lab.named(event.text)}{#if also.length > 0}<span class="also faint">
                   {` ${text.happened.also(also)}`}
                 </span>{/if}
+              {#if times > 1}<span class="repeats faint">{text.happened.repeats(times, clock(lastAt))}</span>{/if}
             </span>
           </button>
         </li>
@@ -75,6 +76,10 @@
   .also {
     font-weight: 400;
     padding-left: 2px;
+  }
+  .repeats {
+    display: block;
+    font-weight: 400;
   }
   .sel {
     background: var(--accent-soft);

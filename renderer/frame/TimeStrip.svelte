@@ -3,6 +3,7 @@
   rewinds the whole UI, by pointer or keyboard.
 -->
 <script lang="ts">
+  import { foldEvents } from "../derive/fold-events.ts";
   import { clock, clockMinute, span as spanOf } from "../derive/format.ts";
   import { termClass } from "../derive/member-display.ts";
   import Icon from "../parts/Icon.svelte";
@@ -57,8 +58,9 @@
       .map((span) => ({ ...span, left: share(span.since), right: share(span.until ?? to) }))
       .filter((span) => span.right > 0),
   );
+  const distinct = $derived(foldEvents(events).map(({ event }) => event));
   const ticks = $derived(
-    events.filter((event) => marked.has(event.kind) && event.at >= from && event.at <= to).slice(-TICKS_MAX),
+    distinct.filter((event) => marked.has(event.kind) && event.at >= from && event.at <= to).slice(-TICKS_MAX),
   );
   const moment = $derived(rewind.at ?? to);
   const head = $derived(past ? share(moment) : 1);
@@ -71,6 +73,10 @@
         ? t.of(clock(moment), spanOf(moment - rewind.from))
         : t.then(clock(moment), spanOf(to - moment)),
   );
+
+  /** @param width as a fraction of the strip */
+  const termLabel = (term: number, width: number): string =>
+    width > 0.07 ? text.cluster.termOf(term) : width > 0.018 ? String(term) : "";
 
   let bar: HTMLDivElement;
   let dragging = $state(false);
@@ -170,7 +176,7 @@
           style:width={percent(span.right - span.left)}
           title="{text.cluster.termOf(span.term)}{span.led ? '' : `, ${t.noLeader}`}"
         >
-          {span.led && span.right - span.left > 0.018 ? span.term : ""}
+          {span.led ? termLabel(span.term, span.right - span.left) : ""}
         </i>
       {/each}
       {#if past}<i class="later" style:left={percent(head)}></i>{/if}

@@ -35,9 +35,9 @@
       <span class="muted">{sentence.rest}</span>
     </p>
   </div>
-  {#if lab.faults.length > 0}
+  {#if lab.faultCount > 0}
     <button class="btn heal" data-testid="heal" disabled={!lab.connected} onclick={() => healAction().run()}>
-      {text.top.heal(lab.faultRows.length)} <kbd>H</kbd>
+      {text.top.heal(lab.faultCount)} <kbd>H</kbd>
     </button>
   {/if}
   <button class="find" aria-haspopup="dialog" data-testid="find" onclick={() => (screen.paletteOpen = true)}>

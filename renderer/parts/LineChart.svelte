@@ -125,18 +125,18 @@
     stroke-linejoin: round;
   }
   .l0 {
-    stroke: var(--term-line-4);
+    stroke: var(--series-0);
   }
   .l1 {
-    stroke: var(--term-line-5);
+    stroke: var(--series-1);
     stroke-dasharray: 4 2;
   }
   .l2 {
-    stroke: var(--term-line-2);
+    stroke: var(--series-2);
     stroke-dasharray: 1 3;
   }
   .l3 {
-    stroke: var(--term-line-6);
+    stroke: var(--series-3);
     stroke-dasharray: 6 2 1 2;
   }
   .key::before {
@@ -145,19 +145,19 @@
     width: 12px;
     margin-right: 4px;
     vertical-align: 3px;
-    border-top: 2px solid var(--term-line-4);
+    border-top: 2px solid var(--series-0);
   }
   .k1::before {
     border-top-style: dashed;
-    border-color: var(--term-line-5);
+    border-color: var(--series-1);
   }
   .k2::before {
     border-top-style: dotted;
-    border-color: var(--term-line-2);
+    border-color: var(--series-2);
   }
   .k3::before {
     border-top-style: dashed;
-    border-color: var(--term-line-6);
+    border-color: var(--series-3);
   }
   .foot {
     display: flex;

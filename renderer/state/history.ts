@@ -4,6 +4,7 @@
  */
 import type { ActiveFault, LabState, TimelineEvent } from "../../core/contract/state.ts";
 import { clusterStatusOf } from "../derive/cluster-status.ts";
+import { faultOnsetsOf } from "../derive/down-members.ts";
 
 /** A term, with or without a leader, starting at `at`. */
 export interface TermSpan {
@@ -65,7 +66,7 @@ export function withObservation(
 /** @returns the same list if nothing changed */
 export function withFaults(
   spans: readonly FaultSpan[],
-  faults: readonly ActiveFault[],
+  faults: readonly Pick<ActiveFault, "id" | "since">[],
   now: number,
 ): readonly FaultSpan[] {
   const active = new Set(faults.map((fault) => fault.id));
@@ -89,7 +90,7 @@ export function axisOf(moments: readonly Moment[]): RecordedAxis {
   let faults: readonly FaultSpan[] = [];
   for (const { at, state } of moments) {
     for (const event of state.timeline) events.set(event.id, event);
-    faults = withFaults(faults, state.faults, at);
+    faults = withFaults(faults, faultOnsetsOf(state), at);
   }
   if (last !== undefined) {
     const { term, leader } = clusterStatusOf(last.state);

@@ -15,6 +15,7 @@ import { reduce } from "../../core/contract/reduce.ts";
 import type { RecordedReplies, Views } from "../../core/contract/recording.ts";
 import type { LabState, StepModeView, MemberView, TimelineEvent } from "../../core/contract/state.ts";
 import type { ViewTopic } from "../../core/contract/watching.ts";
+import { downMembersOf, faultOnsetsOf } from "../derive/down-members.ts";
 import { faultRows } from "../derive/fault-rows.ts";
 import { statusMessageOf, clusterStatusOf } from "../derive/cluster-status.ts";
 import { CommandChannel } from "../link/commands.ts";
@@ -136,6 +137,9 @@ export class LabStore {
   readonly #hosts = $derived(this.members.map((member) => member.host).join(" "));
   /** The faults, grouped as they are listed and undone. */
   readonly faultRows = $derived(faultRows(this.faults, this.#hosts.split(" ")));
+  readonly downMembers = $derived(this.state === null ? [] : downMembersOf(this.state));
+  /** The number of rows in the list of active faults. */
+  readonly faultCount = $derived(this.faultRows.length + this.downMembers.length);
   readonly mail = $derived<StepModeView>(this.state?.mail ?? NOT_STEPPING);
   readonly #timeline = $derived<readonly TimelineEvent[]>(this.state?.timeline ?? []);
   /** Sorted by time, newest last, because members report in overlapping batches. */
@@ -364,6 +368,6 @@ export class LabStore {
       term,
       leader !== null,
     );
-    this.faultSpans = withFaults(this.faultSpans, state.faults, now);
+    this.faultSpans = withFaults(this.faultSpans, faultOnsetsOf(state), now);
   }
 }

@@ -1,5 +1,5 @@
 /** Strings of the frame around the views: status bar, time slider, actions, terminals and notices. */
-import type { FaultKind, MessageMark, ProcessState, Role } from "../../core/contract/state.ts";
+import type { FaultKind, MemberView, MessageMark, ProcessState, Role } from "../../core/contract/state.ts";
 import type { HostFaultKind } from "../../core/contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../core/contract/link-faults/index.ts";
 import { COMPONENT_LABELS, type ComponentName } from "../../core/contract/components.ts";
@@ -163,6 +163,7 @@ export const frameText = {
     title: "Recent events",
     also: (hosts: readonly string[]) =>
       hosts.length > 3 ? `and ${count(hosts.length)} others` : `also ${hosts.join(", ")}`,
+    repeats: (times: number, last: string) => `${count(times)} times, last at ${last}`,
     empty: "No events yet. Elections, faults and commands appear here as they happen.",
     all: "Timeline",
     why: "Cause and effect",
@@ -175,6 +176,9 @@ export const frameText = {
     more: "Inject...",
     undo: "Undo",
     undoOf: (what: string) => `Undo: ${what}`,
+    startOf: (what: string) => `Start again: ${what}`,
+    down: ({ host, process }: MemberView) =>
+      `etcd on ${host} ${process === "killed" ? "was killed" : process === "failed" ? "exited with an error" : "is stopped"}`,
     row: ({ fault, means }: FaultRow) =>
       means === "apart"
         ? `${fault.host} is isolated from all other members`

@@ -206,10 +206,11 @@ describe("the frame around the views", () => {
       down(3, "m3", "Message"),
       down(4, "m2", "MsgApp v2"),
       down(20_000, "m2", "Message"),
+      down(30_000, "m2", "pipeline"),
     ];
-    expect(recentEventsOf(events, 10).map((news) => [news.event.id, news.also])).toEqual([
-      [20_000, []],
-      [1, ["m3"]],
+    expect(recentEventsOf(events, 10).map((news) => [news.event.id, news.also, news.lastAt])).toEqual([
+      [30_000, [], 30_000],
+      [1, ["m3"], 20_000],
     ]);
   });
 });

@@ -67,32 +67,34 @@ function times(rows: readonly [Rgb, Rgb, Rgb], [r, g, b]: Rgb): Rgb {
   return rows.map(([x, y, z]) => x * r + y * g + z * b) as unknown as Rgb;
 }
 
-/** Distance in OKLab (Ottosson 2020), in hundredths: 2 is barely noticeable side by side, 10 is clearly different. */
+/** OKLab (Ottosson 2020). */
+function lab(color: Rgb): Rgb {
+  const cone = times(
+    [
+      [0.4122214708, 0.5363325363, 0.0514459929],
+      [0.2119034982, 0.6806995451, 0.1073969566],
+      [0.0883024619, 0.2817188376, 0.6299787005],
+    ],
+    color,
+  );
+  const root = cone.map((one) => Math.cbrt(Math.max(0, one))) as unknown as Rgb;
+  return times(
+    [
+      [0.2104542553, 0.793617785, -0.0040720468],
+      [1.9779984951, -2.428592205, 0.4505937099],
+      [0.0259040371, 0.7827717662, -0.808675766],
+    ],
+    root,
+  );
+}
+
+/** Distance in OKLab, in hundredths: 2 is barely noticeable side by side, 10 is clearly different. */
 function distance(a: Rgb, b: Rgb): number {
-  const lab = (color: Rgb): Rgb => {
-    const cone = times(
-      [
-        [0.4122214708, 0.5363325363, 0.0514459929],
-        [0.2119034982, 0.6806995451, 0.1073969566],
-        [0.0883024619, 0.2817188376, 0.6299787005],
-      ],
-      color,
-    );
-    const root = cone.map((one) => Math.cbrt(Math.max(0, one))) as unknown as Rgb;
-    return times(
-      [
-        [0.2104542553, 0.793617785, -0.0040720468],
-        [1.9779984951, -2.428592205, 0.4505937099],
-        [0.0259040371, 0.7827717662, -0.808675766],
-      ],
-      root,
-    );
-  };
   const [x, y] = [lab(a), lab(b)];
   return 100 * Math.hypot(x[0] - y[0], x[1] - y[1], x[2] - y[2]);
 }
 
-const terms = [0, 1, 2, 3, 4, 5, 6];
+const terms = [0, 1, 2, 3];
 const pairs = terms.flatMap((a) => terms.filter((b) => b > a).map((b) => [a, b] as const));
 
 describe("the colors of terms", () => {
@@ -105,10 +107,28 @@ describe("the colors of terms", () => {
     }
   });
 
+  test("are blue or violet, so that none can be read as health", () => {
+    for (const name of terms.flatMap((term) => [`term-${term}`, `term-line-${term}`]))
+      for (const scheme of ["light", "dark"] as const)
+        for (const contrast of [false, true]) {
+          const [, a, b] = lab(token(name, scheme, contrast));
+          const hue = (Math.atan2(b, a) * 180) / Math.PI + 360;
+          expect(hue, `${name}, ${scheme}`).toBeGreaterThan(225);
+          expect(hue, `${name}, ${scheme}`).toBeLessThan(315);
+        }
+  });
+
+  test("differ in lightness from one term to the next", () => {
+    for (const term of terms)
+      expect(
+        contrastOf(token(`term-${term}`, "light"), token(`term-${(term + 1) % terms.length}`, "light")),
+      ).toBeGreaterThan(2);
+  });
+
   test("keep their number legible, and their strokes visible on the background", () => {
     for (const term of terms) {
       expect(
-        contrastOf(token(term === 4 ? "term-ink-4" : "term-ink", "light"), token(`term-${term}`, "light")),
+        contrastOf(token(term % 2 === 0 ? "term-ink-even" : "term-ink-odd", "light"), token(`term-${term}`, "light")),
         `ink on term ${term}`,
       ).toBeGreaterThan(4.5);
       for (const scheme of ["light", "dark"] as const) {
@@ -140,6 +160,8 @@ describe.each([false, true])("text (more contrast: %s)", (contrast) => {
         contrastOf(token(name, scheme, contrast), token(`${name}-soft`, scheme, contrast)),
         `${name} on its background`,
       ).toBeGreaterThan(contrast ? 7 : 4.5);
+    for (const fill of ["good-fill", "warn-fill"])
+      expect(contrastOf(token("ink", scheme, contrast), token(fill, scheme, contrast)), fill).toBeGreaterThan(7);
     if (contrast)
       for (const line of ["line", "line-strong", "edge"])
         expect(contrastOf(token(line, scheme, true), token("background", scheme, true)), line).toBeGreaterThan(3);

@@ -43,9 +43,12 @@ export const clusterText = {
   realEtcd: "real etcd",
   legend: {
     real: "Real etcd does not report messages in flight.",
+    serving: "healthy",
+    impaired: "impaired",
+    down: "down",
     request: "request",
     reply: "reply",
-    beat: "small dot: heartbeat, shown every 3 s",
+    beat: "heartbeat, shown every 3 s",
     leader: "thick ring: leader",
     arc: "arc: election timeout",
     cut: "cut",
@@ -54,7 +57,13 @@ export const clusterText = {
   empty: "No members",
   emptyHint: "A lab has one to nine members. To start one with three:",
   emptyCommand: "quorum-lab start --members 3",
-  node: (host: string, what: string, term: number | null) => `${host}, ${what}${term === null ? "" : `, term ${term}`}`,
+  node: (host: string, what: string, term: number | null, problem: string) =>
+    [host, what, term === null ? "" : `term ${term}`, problem].filter((part) => part !== "").join(", "),
+  problems: {
+    noLeader: "no leader",
+    noMajority: "no majority",
+    alarm: (alarms: readonly string[]) => `${list(alarms)} ${alarms.length === 1 ? "alarm" : "alarms"}`,
+  },
   more: (host: string) => `More actions for ${host}`,
   linkHint: (from: string, to: string) => `${from} to ${to}: cut the link, or add latency or packet loss`,
   linkLabel: (from: string, to: string) => `cut, ${from} to ${to}`,

@@ -8,6 +8,7 @@ export const logText = {
   jump: "Jump to index",
   follow: "Follow",
   legend: {
+    term: "number: term",
     solid: "committed",
     dashed: "on disk, not committed",
     open: "not on disk yet",
@@ -32,6 +33,7 @@ export const logText = {
     overwritten: "overwritten",
   },
   entry: (index: number) => `Entry ${count(index)}`,
+  entryOfTerm: (index: number, term: number) => `Entry ${count(index)}, term ${term}`,
   kind: "kind",
   key: "key",
   size: "size",

@@ -8,6 +8,7 @@ export const timelineText = {
   caused: "Effects",
   events: (n: number) => plural(n, "event"),
   shown: (n: number, all: number) => `${count(n)} of ${plural(all, "event")}`,
+  fold: "Fold repeats",
   filter: "Filter events",
   hosts: "Members",
   allHosts: "All",

@@ -13,13 +13,16 @@
   <!-- Focusing an item on the hidden second line scrolls to it. -->
   <div class="shapes" onfocusout={(event) => (event.currentTarget.scrollTop = 0)}>
     {#if builtIn < lab.members.length}<span data-testid="real-etcd-legend">{t.real}</span>{/if}
+    <span class="health" data-testid="health-legend">
+      <i class="good"></i>{t.serving}<i class="warn"></i>{t.impaired}<i class="bad"></i>{t.down}
+    </span>
+    <span><Term id="leader" label={t.leader} /></span>
     {#if lab.members.length > 1 && builtIn > 0}
+      <span><Term id="election-timeout" label={t.arc} /></span>
       <span><i class="filled"></i>{t.request}</span>
       <span><i></i>{t.reply}</span>
       <span><i class="filled beat"></i><Term id="heartbeat" label={t.beat} /></span>
     {/if}
-    <span><Term id="leader" label={t.leader} /></span>
-    {#if lab.members.length > 1 && builtIn > 0}<span><Term id="election-timeout" label={t.arc} /></span>{/if}
   </div>
   <span aria-live="off">{undrawn > 0 ? text.cluster.notDrawn(undrawn) : ""}</span>
 </div>
@@ -59,6 +62,23 @@
     height: 8px;
     border-radius: 50%;
     border: 1.5px solid currentColor;
+  }
+  .health i {
+    width: 10px;
+    height: 10px;
+    border-width: 1px;
+  }
+  .health i:not(:first-child) {
+    margin-left: var(--s1);
+  }
+  .good {
+    background: var(--good-fill);
+  }
+  .warn {
+    background: var(--warn-fill);
+  }
+  .bad {
+    background: var(--bad-soft);
   }
   .filled {
     background: currentColor;

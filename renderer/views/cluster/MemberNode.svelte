@@ -1,9 +1,10 @@
-<!-- A member on the ring. Its role is shown by shape, not color, and its term by both color and number. -->
+<!-- A member on the ring. Shape shows its role, and color its health, which a caption also says unless it is good. -->
 <script lang="ts">
   import type { MemberView } from "../../../core/contract/state.ts";
   import { memberActions, memberMenu } from "../../actions/index.ts";
   import { span } from "../../derive/format.ts";
-  import { shapeOf, termClass, memberLabel } from "../../derive/member-display.ts";
+  import { shapeOf, memberLabel } from "../../derive/member-display.ts";
+  import { healthOf } from "../../derive/member-health.ts";
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
   import type { DragState, DraggedMember } from "./drag-state.svelte.ts";
@@ -25,6 +26,7 @@
   const CENTER = { x: 40, y: 40 };
   const shape = $derived(shapeOf(member));
   const raft = $derived(member.raft);
+  const health = $derived(healthOf(member, lab.standing));
   const hollow = $derived(shape === "down" || shape === "starting" || shape === "bare" || raft === null);
   const selected = $derived(screen.selection?.kind === "member" && screen.selection.host === member.host);
   /** The remaining fraction of the election timeout. It is not drawn for a leader. */
@@ -37,7 +39,7 @@
       : [],
   );
   const name = $derived(
-    text.cluster.node(member.host, memberLabel(member), hollow || raft === null ? null : raft.term),
+    text.cluster.node(member.host, memberLabel(member), hollow || raft === null ? null : raft.term, health.problem),
   );
 
   function openMenu(event: MouseEvent): void {
@@ -102,7 +104,8 @@
 </script>
 
 <button
-  class="member-node {raft === null ? '' : termClass(raft.term)}"
+  class="member-node"
+  data-health={health.tone}
   class:selected
   style:left="{place.x - 40}px"
   style:top="{place.y - 40}px"
@@ -156,6 +159,11 @@
   <p class="since" data-testid="since" style:left="{place.x - 80}px" style:top="{place.y + 42}px">
     {text.cluster.since(member.host, text.process[member.process], span(screen.now - member.processSince))}
   </p>
+{:else if health.problem !== ""}
+  <!-- A candidate shows its votes in place of its term. -->
+  <p class="since" aria-hidden="true" style:left="{place.x - 80}px" style:top="{place.y + 42}px">
+    {votes.length > 0 && raft !== null ? `${text.cluster.termOf(raft.term)}, ${health.problem}` : health.problem}
+  </p>
 {/if}
 
 <style>
@@ -167,6 +175,18 @@
     height: 80px;
     border-radius: 50%;
     touch-action: none;
+  }
+  .member-node[data-health="good"] {
+    --health: var(--good);
+    --health-fill: var(--good-fill);
+  }
+  .member-node[data-health="warn"] {
+    --health: var(--warn);
+    --health-fill: var(--warn-fill);
+  }
+  .member-node[data-health="bad"] {
+    --health: var(--bad);
+    --health-fill: var(--bad-soft);
   }
   .member-node:focus-visible {
     border-radius: 50%;
@@ -182,7 +202,7 @@
     display: block;
   }
   .body {
-    fill: var(--tc);
+    fill: var(--health-fill);
     stroke: var(--edge);
     stroke-width: 1.5;
     transition: fill var(--change);
@@ -209,16 +229,17 @@
     stroke-dasharray: 5 4;
   }
   .hollow {
-    fill: none;
-    stroke: var(--ink-3);
+    fill: var(--health-fill, none);
+    stroke: var(--health, var(--ink-3));
     stroke-width: 1.5;
   }
   .hollow.dashed {
+    fill: none;
     stroke-dasharray: 4 4;
   }
   .name {
     font: 600 14px var(--sans);
-    fill: var(--tc-ink);
+    fill: var(--ink);
     text-anchor: middle;
   }
   .name.open {
@@ -226,20 +247,20 @@
   }
   .tm {
     font: 500 10px var(--sans);
-    fill: var(--tc-ink);
+    fill: var(--ink);
     text-anchor: middle;
   }
   .bars {
-    stroke: var(--tc-ink);
+    stroke: var(--ink);
     stroke-width: 2.5;
   }
   .vote {
     fill: none;
-    stroke: var(--tc-ink);
+    stroke: var(--ink);
     stroke-width: 1.2;
   }
   .vote.have {
-    fill: var(--tc-ink);
+    fill: var(--ink);
   }
   .vote.no {
     stroke-dasharray: 1.5 1.5;

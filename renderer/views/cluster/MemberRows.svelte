@@ -2,6 +2,7 @@
 <script lang="ts">
   import { count, milliseconds, size } from "../../derive/format.ts";
   import { isLive, roleOf, memberLabel } from "../../derive/member-display.ts";
+  import { healthOf } from "../../derive/member-health.ts";
   import TermChip from "../../parts/TermChip.svelte";
   import { lab, screen } from "../../state/app.ts";
   import { text } from "../../text/index.ts";
@@ -36,12 +37,14 @@
     <tbody>
       {#each lab.members as member (member.host)}
         {@const raft = member.raft}
+        {@const health = healthOf(member, lab.standing)}
         <tr
           class:sel={member.host === selected}
           class:faint={!isLive(member)}
           data-testid="member-{member.host}"
           data-role={roleOf(member) ?? ""}
           data-process={member.process}
+          data-health={health.tone}
         >
           <th scope="row">
             <button
@@ -49,8 +52,9 @@
               aria-pressed={member.host === selected}
               onclick={() => (screen.selection = { kind: "member", host: member.host })}
             >
-              {member.host}
+              <span class="dot {health.tone}"></span>{member.host}
             </button>
+            {#if health.problem !== ""}<span class="badge {health.tone}">{health.problem}</span>{/if}
           </th>
           <td data-testid="role-{member.host}" class:strong={roleOf(member) === "leader"}>
             <Term id={roleTerm(member)} label={memberLabel(member)} focusable={false} />
@@ -115,6 +119,9 @@
     background: var(--accent-soft);
   }
   .name {
+    display: inline-flex;
+    align-items: center;
+    gap: 6px;
     font-weight: 600;
     color: var(--ink);
     height: 28px;

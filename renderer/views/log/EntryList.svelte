@@ -24,9 +24,9 @@
 </script>
 
 <div class="head micro faint">
-  <span class="index"><Term id="raft-log" label={t.columns.index} /></span><span class="term-column"></span><span
-    class="kind"
-  >
+  <span class="index"><Term id="raft-log" label={t.columns.index} /></span><span class="term-column">
+    {t.term}
+  </span><span class="kind">
     {t.columns.kind}
   </span><span class="key">
     {t.columns.key}

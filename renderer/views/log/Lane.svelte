@@ -1,6 +1,6 @@
 <!--
-  One member's Raft log. Solid: committed. Dashed: uncommitted. Hatched: overwritten. Line: commit index. Bar: applied
-  index.
+  One member's Raft log. As in the Raft paper, the number in an entry is its term. Solid: committed. Dashed:
+  uncommitted. Hatched: overwritten. Line: commit index. Bar: applied index.
 -->
 <script lang="ts">
   import type { LogView, MemberView, PeerProgress } from "../../../core/contract/state.ts";
@@ -77,14 +77,16 @@
             ? t.overwrote(cell.overwrote)
             : ''}"
           class="{termClass(cell.entry.term)} {cell.state}"
+          class:long={cell.entry.term > 99}
           class:instead={cell.overwrote > 0}
           style:left="{(cell.index - from) * CELL_PITCH}px"
-          title="{cell.index} {cell.entry.operation} {cell.entry.key}{cell.overwrote > 0
+          title="{t.entryOfTerm(cell.index, cell.entry.term)}: {cell.entry.operation} {cell.entry.key}{cell.overwrote >
+          0
             ? t.overwrote(cell.overwrote)
             : ''}"
           onclick={() => onselect(cell.index)}
         >
-          {String(cell.index % 100).padStart(2, "0")}
+          {cell.entry.term}
         </i>
       {/each}
     </div>
@@ -153,11 +155,14 @@
     width: 20px;
     height: 24px;
     contain: strict;
-    font: 500 10px/22px var(--sans);
+    font: 600 11px/22px var(--sans);
     font-variant-numeric: tabular-nums;
     text-align: center;
     border-radius: 3px;
-    border: 1px solid var(--tc);
+    border: 1px solid var(--tc-line);
+  }
+  .long {
+    font-size: 8px;
   }
   .committed {
     background: var(--tc);

@@ -5,7 +5,8 @@
   const t = text.log.legend;
 </script>
 
-<div class="legend t1">
+<div class="legend">
+  <span><Term id="term" label={t.term} /></span>
   <span><i class="solid"></i><Term id="commit-index" label={t.solid} focusable={false} /></span>
   <span><i class="dashed"></i><Term id="wal" label={t.dashed} /></span>
   <span><i class="open"></i>{t.open}</span>

@@ -42,8 +42,11 @@
   const to = $derived(
     Math.min(columns.last, columns.first + Math.ceil((start + width - HEAD_WIDTH) / CELL_PITCH) + OVERSCAN),
   );
+  /** Every index is labeled as long as its digits fit over a cell. */
   const heads = $derived(
-    Array.from({ length: Math.max(0, to - from + 1) }, (_, at) => from + at).filter((index) => index % 5 === 0),
+    Array.from({ length: Math.max(0, to - from + 1) }, (_, at) => from + at).filter(
+      (index) => to < 1000 || index % 5 === 0,
+    ),
   );
   const entrySelection = $derived(screen.selection?.kind === "entry" ? screen.selection : null);
   const leader = $derived(lab.standing?.leader ?? null);
@@ -186,7 +189,7 @@
       {onkeydown}
     >
       <div class="all" role="presentation" style:width="{total + HEAD_WIDTH}px">
-        <div class="heads" aria-hidden="true">
+        <div class="heads" aria-hidden="true" data-label={t.columns.index}>
           {#each heads as index (index)}<i style:left="{HEAD_WIDTH + (index - columns.first) * CELL_PITCH}px">
               {count(index)}
             </i>{/each}
@@ -241,11 +244,12 @@
     position: relative;
     height: 22px;
     color: var(--ink-3);
-    font-size: 11px;
+    font-size: 10px;
     line-height: 20px;
   }
   .heads::before {
-    content: "";
+    content: attr(data-label);
+    padding-left: var(--s4);
     position: sticky;
     left: 0;
     z-index: 1;

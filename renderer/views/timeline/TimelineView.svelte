@@ -2,7 +2,8 @@
 <script lang="ts">
   import { SvelteSet } from "svelte/reactivity";
   import type { TimelineEvent } from "../../../core/contract/state.ts";
-  import { clockMs } from "../../derive/format.ts";
+  import { foldEvents } from "../../derive/fold-events.ts";
+  import { clock, clockMs } from "../../derive/format.ts";
   import Empty from "../../parts/Empty.svelte";
   import Icon from "../../parts/Icon.svelte";
   import Segments from "../../parts/Segments.svelte";
@@ -15,21 +16,24 @@
   const kinds = Object.keys(t.kindNames) as TimelineEvent["kind"][];
   let host = $state("*");
   let words = $state("");
+  let folding = $state(true);
   const hidden = new SvelteSet<TimelineEvent["kind"]>();
 
   const events = $derived(lab.events);
   const present = $derived(new Set(events.map((event) => event.kind)));
+  const lines = $derived(folding ? foldEvents(events) : events.map((event) => ({ event, times: 1, lastAt: event.at })));
   const shown = $derived.by(() => {
     const wanted = words.toLowerCase();
-    return events
+    return lines
       .filter(
-        (event) =>
+        ({ event }) =>
           (host === "*" || event.host === host) &&
           !hidden.has(event.kind) &&
           (wanted === "" || `${event.host} ${event.text}`.toLowerCase().includes(wanted)),
       )
       .reverse();
   });
+  const matching = $derived(shown.reduce((sum, { times }) => sum + times, 0));
   const hosts = $derived(lab.members.map((member) => member.host));
   const choices = $derived<readonly (readonly [string, string])[]>([
     ["*", t.allHosts],
@@ -53,9 +57,10 @@
   <div class="pane-head">
     <h1>{text.views.timeline}</h1>
     <span class="count">
-      {shown.length === events.length ? t.events(events.length) : t.shown(shown.length, events.length)}
+      {matching === events.length ? t.events(events.length) : t.shown(matching, events.length)}
     </span>
     <span class="grow"></span>
+    <button class="btn" aria-pressed={folding} onclick={() => (folding = !folding)}>{t.fold}</button>
     <input class="field" type="search" aria-label={t.filter} placeholder={t.filter} bind:value={words} />
     {#if hosts.length > 0}<Segments label={t.hosts} {choices} value={host} onchange={(one) => (host = one)} />{/if}
   </div>
@@ -78,17 +83,18 @@
     <div class="heads micro faint" aria-hidden="true">
       <span class="when"></span>
       {#each hosts as one (one)}<span class="lane">{one}</span>{/each}
+      <span class="grow right term-column">{text.cluster.term}</span>
     </div>
     <VirtualList
       items={shown}
-      keyOf={(event) => event.id}
+      keyOf={({ event }) => event.id}
       label={text.views.timeline}
       {selected}
       anchorTop
       testid="event-list"
-      onchoose={(event) => (screen.selection = { kind: "event", event })}
+      onchoose={({ event }) => (screen.selection = { kind: "event", event })}
     >
-      {#snippet row(event)}
+      {#snippet row({ event, times, lastAt })}
         <span class="when mono faint">{clockMs(event.at)}</span>
         {#each hosts as one (one)}
           <span class="lane">
@@ -99,6 +105,7 @@
         <span class="words cut {event.tone}" class:strong={event.kind === "leader"} title={event.text}>
           {lab.named(event.text)}
         </span>
+        {#if times > 1}<span class="repeats badge">{text.happened.repeats(times, clock(lastAt))}</span>{/if}
         {#if event.term > 0}<TermChip term={event.term} />{/if}
       {/snippet}
     </VirtualList>
@@ -196,6 +203,12 @@
     flex: 1;
     padding: 0 var(--s3);
     font-size: var(--t-small);
+  }
+  .term-column {
+    padding-right: var(--s4);
+  }
+  .repeats {
+    margin-right: var(--s2);
   }
   :global(.row) > :global(.term) {
     margin-right: var(--s3);

@@ -1,0 +1,29 @@
+/**
+ * Members whose process has ended. The backend lists only the faults that it injected and can revert, but to the user a
+ * killed member is a fault too, however it was killed.
+ */
+import type { ActiveFault, LabState, MemberView } from "../../core/contract/state.ts";
+import { clusterStatusOf } from "./cluster-status.ts";
+import { shapeOf } from "./member-display.ts";
+
+/** None while a drill conceals its cause. A powered-off host is not included, because it is an injected fault. */
+export function downMembersOf(state: LabState): MemberView[] {
+  if (state.lab.concealed === true) return [];
+  const down = state.members.filter(
+    (member) =>
+      shapeOf(member) === "down" &&
+      !state.faults.some(({ kind, host }) => kind === "powered-off" && host === member.host),
+  );
+  if (down.length === 0) return down;
+  // A member that was removed from the cluster exits, and starting it would undo nothing.
+  const peers = clusterStatusOf(state).leader?.raft?.progress ?? [];
+  return down.filter(({ id }) => id === "" || peers.length === 0 || peers.some((peer) => peer.id === id));
+}
+
+/** The injected faults and the members that are down, for the time strip. */
+export function faultOnsetsOf(state: LabState): Pick<ActiveFault, "id" | "since">[] {
+  return [
+    ...state.faults,
+    ...downMembersOf(state).map(({ host, processSince }) => ({ id: `down-${host}`, since: processSince })),
+  ];
+}

@@ -1,0 +1,26 @@
+/** A member's health, which is all that green, amber and red say about it. */
+import type { MemberView } from "../../core/contract/state.ts";
+import { text } from "../text/index.ts";
+import { type ClusterStatus, follows } from "./cluster-status.ts";
+import { roleOf, shapeOf } from "./member-display.ts";
+
+export interface MemberHealth {
+  /** Also the CSS class of its color. */
+  readonly tone: "good" | "warn" | "bad" | "faint";
+  /** Why a running member is not healthy; "" if it is healthy, or if the state of its process says why. */
+  readonly problem: string;
+}
+
+/** A member is healthy if it has no alarm, and is or follows a leader that a majority follows. */
+export function healthOf(member: MemberView, cluster: ClusterStatus | null): MemberHealth {
+  const t = text.cluster.problems;
+  const shape = shapeOf(member);
+  if (shape === "bare") return { tone: "faint", problem: "" };
+  if (shape === "down") return { tone: "bad", problem: "" };
+  if (shape === "paused" || shape === "starting") return { tone: "warn", problem: "" };
+  const leader = cluster?.leader ?? null;
+  if (leader === null || !follows(member, leader))
+    return { tone: "warn", problem: roleOf(member) === "leader" ? t.noMajority : t.noLeader };
+  const alarms = member.raft?.alarms ?? [];
+  return alarms.length > 0 ? { tone: "warn", problem: t.alarm(alarms) } : { tone: "good", problem: "" };
+}
