@@ -13,8 +13,6 @@ interface Syntax {
   write(name: string, value: string | true): string;
   /** the sed expression that inserts settings; without it, they are appended as lines */
   insert?(settings: readonly string[]): string;
-  /** the line before those that are appended */
-  readonly section?: string;
 }
 
 const isPlain = (text: string): boolean => /^[\w=:,./-]+$/.test(text);
@@ -48,29 +46,16 @@ const ENVIRONMENT_FILE: Syntax = {
     `${variable(name)}=${isPlain(String(value)) ? value : `"${String(value).replace(/[\\"$`]/g, "\\$&")}"`}`,
 };
 
-/** A later Environment= line overrides an earlier one, so a line that sets other variables too can stay. */
-const UNIT_ENVIRONMENT: Syntax = {
-  remove: (name) => `/^Environment=("${variable(name)}=([^"\\\\]|\\\\.)*"|${variable(name)}=[^ ]*) *$/d`,
-  write: (name, value) => `Environment=${unitWord(`${variable(name)}=${value}`)}`,
-  section: "[Service]",
-};
-
 const YAML: Syntax = {
   // A long value can continue on indented lines.
   remove: (name) => `/^${name}:/,/^[^ ]/{/^(${name}:| )/d}`,
   write: (name, value) => `${name}: ${value === true || isPlain(value) ? value : JSON.stringify(value)}`,
 };
 
-const isUnitFile = (path: string): boolean => /\.service(\.d\/[^/]+)?$/.test(path);
-
-function syntaxOf({ form, path }: EtcdService): Syntax {
-  if (form === "environment") return isUnitFile(path) ? UNIT_ENVIRONMENT : ENVIRONMENT_FILE;
-  return { manifest: MANIFEST, flags: UNIT_FLAGS, yaml: YAML }[form];
-}
+const SYNTAXES = { manifest: MANIFEST, flags: UNIT_FLAGS, environment: ENVIRONMENT_FILE, yaml: YAML };
 
 const fileOf = ({ form, path }: EtcdService): string => quote(form === "manifest" ? stoppedPath(path) : path);
-const reload = ({ form, path }: EtcdService): string =>
-  form === "flags" || isUnitFile(path) ? "systemctl daemon-reload" : "";
+const reload = ({ form }: EtcdService): string => (form === "flags" ? "systemctl daemon-reload" : "");
 
 function sed(service: EtcdService, expressions: readonly string[]): string {
   return continued("sed -i -E", ...expressions.map((expression) => `-e ${quote(expression)}`), fileOf(service));
@@ -78,25 +63,24 @@ function sed(service: EtcdService, expressions: readonly string[]): string {
 
 /** Keeps a copy of the file in `HOST_DIRECTORY`, and prints the new settings. */
 export function setSettings(service: EtcdService, settings: Settings): string {
-  const syntax = syntaxOf(service);
+  const syntax = SYNTAXES[service.form];
   const file = fileOf(service);
   const entries = Object.entries(settings);
   const removals = entries.map(([name, value]) => syntax.remove(name, value === true));
   const written = entries.map(([name, value]) => syntax.write(name, value));
-  const lines = [...(syntax.section === undefined ? [] : [syntax.section]), ...written];
   return chain(
     `mkdir -p -m 700 ${HOST_DIRECTORY}`,
     `cp -p --backup=numbered ${file} ${HOST_DIRECTORY}/`,
     ...(syntax.insert === undefined
       ? // The empty line ends a last line that has no line break.
-        [sed(service, removals), continued(`printf '%s\\n' ''`, ...lines.map(quote), `>> ${file}`)]
+        [sed(service, removals), continued(`printf '%s\\n' ''`, ...written.map(quote), `>> ${file}`)]
       : [sed(service, [...removals, syntax.insert(written)]), `grep -e --${entries[0]![0]} ${file}`]),
     reload(service),
   );
 }
 
 export function removeSwitch(service: EtcdService, name: string): string {
-  return chain(sed(service, [syntaxOf(service).remove(name, true)]), reload(service));
+  return chain(sed(service, [SYNTAXES[service.form].remove(name, true)]), reload(service));
 }
 
 /** Succeeds if no line of the file turns the switch on. Comments do not count. */

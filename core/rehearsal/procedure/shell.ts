@@ -17,6 +17,11 @@ export function localPath(path: string): string {
   return quote(/^(-|[^/]*:)/.test(path) ? `./${path}` : path);
 }
 
+/** A target for scp. `path` must be plain, because scp can pass it to the remote shell. */
+export function remotePath(host: string, path: string, user = "root"): string {
+  return quote(`${user}@${host.includes(":") ? `[${host}]` : host}:${path}`);
+}
+
 /** Stops at the first failure without `set -e`, which would close an interactive shell. */
 export function chain(...commands: readonly string[]): string {
   return commands.filter((command) => command !== "").join(" &&\n");

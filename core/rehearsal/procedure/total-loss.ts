@@ -17,7 +17,7 @@ import {
   moveDataAside,
   moveDataBack,
 } from "./member-data.ts";
-import { chain, continued, HOST_DIRECTORY, on, quote } from "./shell.ts";
+import { chain, continued, HOST_DIRECTORY, on, quote, remotePath } from "./shell.ts";
 import { type Action, NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
 
 const SNAPSHOT = `${HOST_DIRECTORY}/snapshot.db`;
@@ -27,14 +27,13 @@ const REVISION_BUMP = 1_000_000_000;
 function copyBackup({ profile, backup }: ProcedureInput): Step {
   const tool = restoreTool(profile);
   const hosts = [...new Set(profile.members.map(({ host }) => host))];
-  const target = (host: string): string => quote(`root@${host.includes(":") ? `[${host}]` : host}:${SNAPSHOT}`);
   return {
     id: "copy-backup",
     title: "Copy the backup to every member",
     why: "All members must restore the same file. If root cannot log in with SSH, get it to the same path in another way.",
     actions: [
       ...hosts.map((host) => on(host, `mkdir -p -m 700 ${HOST_DIRECTORY}`)),
-      on(WORKSTATION, ...hosts.map((host) => `scp ${databasePath(backup.file)} ${target(host)}`)),
+      on(WORKSTATION, ...hosts.map((host) => `scp ${databasePath(backup.file)} ${remotePath(host, SNAPSHOT)}`)),
     ],
     verify: {
       expect: `Every host prints the same checksum, and has ${code(tool)}.`,

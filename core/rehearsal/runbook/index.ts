@@ -1,20 +1,51 @@
 /** Writes the runbook: one Markdown file for the team's wiki. Pure. */
-import type { CheckReport } from "../../contract/backups.ts";
-import type { ScenarioResult } from "../../contract/rehearsal.ts";
-import type { ProcedureInput } from "../procedure/step.ts";
+import { formatBytes } from "../../backup/format.ts";
+import { isVendor, type Scenario, SCENARIO_TITLES, SCENARIOS } from "../../contract/rehearsal.ts";
+import { whyNotApplicable } from "../procedure/index.ts";
+import { code, plain, table } from "../procedure/markdown.ts";
+import type { RunbookInput } from "./input.ts";
+import { haveReady, theCluster } from "./preparation.ts";
+import { scenarioSection } from "./scenarios.ts";
+import { VENDOR_PROCEDURES } from "./vendors/index.ts";
 
-export interface RunbookInput extends ProcedureInput {
-  readonly check: CheckReport;
-  /** the scenarios that were rehearsed, passed or not */
-  readonly results: readonly ScenarioResult[];
-  /** how the lab differed from the cluster, a sentence each */
-  readonly labDifferences: readonly string[];
-  /** wall ms */
-  readonly writtenAt: number;
-  /** of Quorum Lab */
-  readonly version: string;
-}
+export type { RunbookInput } from "./input.ts";
 
-export function runbookText(_input: RunbookInput): string {
-  return "";
+const SITUATIONS: Readonly<Record<Scenario, string>> = {
+  "total-loss": "No member has usable data",
+  "lost-quorum": "The majority is gone for good, but one member has its data",
+  "deleted-namespace": "etcd is healthy, but a namespace was deleted",
+};
+
+const HOW_TO_USE =
+  "Paste each block into bash on the hosts named above it, as root. **The workstation** is the computer that has the " +
+  "backup; it needs no root. A block stops at its first error. Repeat a step's **Verify** blocks until they succeed " +
+  "before you go on. To back out, undo the steps in reverse order. Times were measured in the lab, and leave out " +
+  "typing, your network and your disks.";
+
+export function runbookText(input: RunbookInput): string {
+  const { profile, backup, check } = input;
+  const vendor = isVendor(profile.distribution) ? VENDOR_PROCEDURES[profile.distribution](input) : undefined;
+  const scenarios = SCENARIOS.map((scenario) => {
+    const title = SCENARIO_TITLES[scenario];
+    const reason = whyNotApplicable(scenario, input);
+    if (reason !== "") return { row: [SITUATIONS[scenario], title, `Does not apply: ${plain(reason)}`], blocks: [] };
+    const { status, blocks } = scenarioSection(scenario, input, vendor);
+    return { row: [SITUATIONS[scenario], `[${title}](#${scenario})`, status], blocks };
+  });
+  const day = new Date(input.writtenAt).toISOString().slice(0, 10);
+  const blocks = [
+    "# etcd recovery runbook",
+    `Written on ${day} by Quorum Lab ${plain(input.version)} from ${code(backup.file.name)} (revision ${backup.revision}, ` +
+      `${formatBytes(backup.bytes)}). Rehearse again when the members, their addresses or the version change.`,
+    ...(check.restores ? [] : [`**This backup cannot be used.** ${plain(check.verdict)}`]),
+    table([["What happened", "Procedure", "Rehearsal"], ...scenarios.map(({ row }) => row)]),
+    ...(profile.members.length > 2
+      ? ["If a majority of the members still works, do not restore: repair or replace the others, one at a time."]
+      : []),
+    HOW_TO_USE,
+    ...haveReady(input, vendor),
+    ...theCluster(input),
+    ...scenarios.flatMap((scenario) => scenario.blocks),
+  ];
+  return `${blocks.join("\n\n")}\n`;
 }
