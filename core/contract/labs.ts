@@ -49,7 +49,7 @@ export function normalizeShape(shape: LabShape): LabShape {
   return { ...rest, kubernetes: true, tls: true, ...(empty === true && shape.voters === 0 && { empty }) };
 }
 
-const HOSTS_MAX = 9;
+export const HOSTS_MAX = 9;
 export const LEARNERS_MAX = 2;
 
 /** Why the shape is invalid; "" if it is valid. */

@@ -18,15 +18,16 @@ import {
 } from "./member/member-files.ts";
 import { asUuid, idOf } from "../userland/kernel/machine.ts";
 import { PKI } from "./member/lab-pki.ts";
+import { SERVICE_NAMES_FILE } from "./member/service-names.ts";
 import { FIRST_ACCOUNTS } from "../userland/accounts.ts";
 import { replaceFile } from "../base/platform/node/replace-file.ts";
 import { CONFIG_PATH, DEFAULT_CONFIG } from "../userland/tools/openssl/config.ts";
 import { chmodSync, existsSync, mkdirSync } from "../base/platform/permissions/fs.ts";
-import { unlessPathConflict } from "../base/platform/node/path-conflicts.ts";
+import { statAt, unlessPathConflict } from "../base/platform/node/path-conflicts.ts";
 import { RELEASES_DIRECTORY } from "./real-etcd/releases.ts";
 
 export const UNIT_DIRECTORY = "/etc/systemd/system";
-const ETCD_UNIT = `${UNIT_DIRECTORY}/etcd.service`;
+export const ETCD_UNIT = `${UNIT_DIRECTORY}/etcd.service`;
 
 const CONTAINERD = `[Unit]
 Description=containerd container runtime
@@ -79,6 +80,8 @@ export interface HostPlan {
   readonly flavour: Flavour;
   /** kube-apiserver is enabled on this host. */
   readonly kubernetes: boolean;
+  /** The lab holds a copy of a user's backup, which no program on the host may change by itself. */
+  readonly rehearsal: boolean;
 }
 
 /** Writes missing files. Existing files are left as the user edited them. */
@@ -122,6 +125,9 @@ export function provisionHost(tree: HostTree, plan: HostPlan, releases: readonly
   }
   // On kubeadm hosts these run as static pods, not as units.
   if (spare || plan.flavour === "kubeadm") return;
+  for (const program of [...programs, "kube-apiserver"])
+    write(tree, `/usr/local/bin/${program}`, fileOf(program), 0o755);
+  if (plan.rehearsal && statAt(tree, SERVICE_NAMES_FILE) !== undefined) return;
   const config = etcdConfig(member);
   if (config !== undefined) write(tree, CONFIG_FILE, config);
   write(tree, ETCD_UNIT, etcdUnit(member));
@@ -130,8 +136,6 @@ export function provisionHost(tree: HostTree, plan: HostPlan, releases: readonly
     APISERVER_UNIT,
     apiserverUnit(member.own, { url: clientUrlOf(member.own, member.tls), ca: member.tls ? PKI.ca : undefined }),
   );
-  for (const program of [...programs, "kube-apiserver"])
-    write(tree, `/usr/local/bin/${program}`, fileOf(program), 0o755);
   const exports = profile(member.tls, plan.auth);
   if (exports !== undefined) write(tree, PROFILE_FILE, exports);
 }

@@ -4,12 +4,12 @@ import { dirname, join } from "node:path";
 import type { Clock } from "../base/platform/clock.ts";
 import { KUBERNETES_VARIABLE, KUBERNETES_VERSION } from "../base/platform/kubernetes-versions.ts";
 import { asUser, ROOT } from "../base/platform/permissions/user.ts";
-import { type ApiserverMessage, SEPARATE_COMPONENTS } from "../base/probe/apiserver-channel.ts";
+import { type ApiserverMessage, REHEARSAL, SEPARATE_COMPONENTS } from "../base/probe/apiserver-channel.ts";
 import type { HostAddresses } from "../base/probe/channel.ts";
 import type { ProgramIo } from "../programs/program.ts";
 import type { ApiserverService } from "./apiserver/apiserver-service.ts";
 import type { HostApiservers } from "./apiserver/host-apiservers.ts";
-import { ELECTED_PORTS, type ElectedName, ElectedComponent } from "./control-plane/elected-component.ts";
+import { ELECTED_PORTS, type ElectedName, ElectedComponent, idleNotice } from "./control-plane/elected-component.ts";
 import type { FileTree, HostTree } from "./files/host-tree.ts";
 import { isBuiltInProgram, isInstalled } from "./files/installed-programs.ts";
 import type { StartInContainer } from "./kubelet/container-runtime.ts";
@@ -21,6 +21,7 @@ import type { SpawnMember } from "./member/member-process.ts";
 import type { HostFiles, ShellHost } from "../userland/world.ts";
 import type { HostScripts } from "./units/host-scripts.ts";
 import type { RunningService, StartedAs } from "./units/service-runner.ts";
+import type { HostPlan } from "./host-files.ts";
 import type { HostClock } from "./host-clock.ts";
 
 interface StartingHost extends Pick<Required<ShellHost>, "hostname" | "addressBook" | "signal" | "notifyReady"> {
@@ -36,6 +37,7 @@ interface StarterOptions {
   readonly clock: Clock;
   readonly etcdProgram: string;
   readonly kubeApiserverProgram: string | undefined;
+  readonly plan: Pick<HostPlan, "rehearsal">;
   readonly spawnMember: SpawnMember;
   readonly onApiserverWord: (word: ApiserverMessage) => void;
   /** Provided by the host, which tracks its member. */
@@ -78,7 +80,8 @@ export class ProgramStarter {
         // Containers keep running when it stops, as with the real containerd.
         return this.host.kubeadm && this.options.scripts.run(command, [], (pid) => new SimulatedProcess(pid));
       case "kubelet":
-        if (this.host.kubeadm === undefined) return undefined;
+        if (this.host.kubeadm === undefined)
+          return this.options.plan.rehearsal ? this.idleKubelet(command, log) : undefined;
         return this.options.scripts.run(command, [KUBELET_PORT], (pid) =>
           this.host.kubeadm!.startKubelet(command, pid, log),
         );
@@ -100,7 +103,11 @@ export class ProgramStarter {
     return this.host.apiservers.start(command, {
       program,
       // On a kubeadm host, the other components run as separate pods.
-      environment: { ...environment, ...(this.host.kubeadm !== undefined && { [SEPARATE_COMPONENTS]: "1" }) },
+      environment: {
+        ...environment,
+        ...(this.host.kubeadm !== undefined && { [SEPARATE_COMPONENTS]: "1" }),
+        ...(this.options.plan.rehearsal && { [REHEARSAL]: "1" }),
+      },
       cwd,
       tree,
       addresses,
@@ -148,12 +155,19 @@ export class ProgramStarter {
       book,
       clock: this.options.clock,
       hostTime: this.host.clock.now,
+      idle: this.options.plan.rehearsal,
     };
     return this.options.scripts.run(
       command,
       [ELECTED_PORTS[part.name]],
       (pid) => new ElectedComponent({ ...part, pid, write: (line) => onOutput(Buffer.from(`${line}\n`), "err") }),
     );
+  }
+
+  /** A recovery restarts the kubelet also on hosts whose control plane does not need it. */
+  private idleKubelet(command: readonly string[], log: (text: string) => void): RunningService {
+    log(idleNotice("kubelet"));
+    return this.options.scripts.run(command, [], (pid) => new SimulatedProcess(pid));
   }
 
   /** If the lab was given the upstream kube-apiserver: that binary, or the one named `name` in the same directory. */

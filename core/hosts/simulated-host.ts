@@ -18,7 +18,8 @@ import { HostTree } from "./files/host-tree.ts";
 import { KubeadmHost } from "./kubelet/kubeadm-host.ts";
 import { probeFrom } from "./kubelet/probe-call.ts";
 import { Journal } from "./units/journal.ts";
-import { peerUrlOf } from "./member/member-files.ts";
+import { type MemberPlan, peerUrlOf } from "./member/member-files.ts";
+import { DEFAULT_NAMES, readServiceNames, type ServiceNames } from "./member/service-names.ts";
 import { HostApiservers } from "./apiserver/host-apiservers.ts";
 import { ServiceManager } from "./units/service-manager.ts";
 import type { UnitState } from "./units/unit-state.ts";
@@ -73,6 +74,7 @@ export class SimulatedHost implements ShellHost {
   readonly runRealTool: ShellHost["runRealTool"];
   private readonly owners: Owners;
   private clientAccess: ClientAccess;
+  private names: ServiceNames;
   /** etcd was not set up on this host when the lab was opened. */
   private readonly wasBare: boolean;
   private readonly launcher: EtcdLauncher;
@@ -97,6 +99,7 @@ export class SimulatedHost implements ShellHost {
     this.cuts = new CutLinks(book);
     this.addressBook = { ...book, dialled: this.cuts.dialled };
     this.owners = setUpHostFiles(this.files, options);
+    this.names = this.readNames();
     this.hostname = staticHostname(this.files) ?? own.host;
     this.journal = new Journal(join(folder, "journal", `${own.host}.jsonl`), clock);
     this.member = new HostMember({
@@ -128,19 +131,19 @@ export class SimulatedHost implements ShellHost {
       onChange: () => options.onChange(),
     });
     this.memberLog =
-      options.plan.flavour === "kubeadm"
+      options.plan.flavour === "kubeadm" || options.plan.rehearsal
         ? new Journal(join(folder, "journal", `${own.host}.etcd.jsonl`), clock)
         : this.journal;
     this.kubeadm = options.plan.flavour === "kubeadm" ? this.makeKubeadm() : undefined;
     this.parts = new HostComponents(own.host, this.services, this.kubeadm);
     this.journal.follow((line) => {
       // A user may also run etcd as a unit on a kubeadm host.
-      if (line.unit === "etcd.service" && this.memberLog !== this.journal)
-        this.memberLog.add(line.unit, line.pid, line.text);
+      if (line.unit === this.etcdUnit && this.memberLog !== this.journal)
+        this.memberLog.add("etcd.service", line.pid, line.text);
       if (this.parts.hearUnit(line)) options.onChange();
     });
     this.clientAccess = accessOf(own, this.unitSettings(), this.files);
-    this.wasBare = options.plan.spare && !this.services.has("etcd.service");
+    this.wasBare = options.plan.spare && !this.services.has(this.etcdUnit);
   }
 
   /** How clients connect to the running member or, if none is running, to the one that its unit would start. */
@@ -201,8 +204,9 @@ export class SimulatedHost implements ShellHost {
     return (await probeFrom(this.addressBook)(target, timeoutMs)).ok;
   }
 
-  /** Call after etcd's addresses were changed in the host's files while nothing was running. */
+  /** Call after etcd's configuration was changed in the host's files while nothing was running. */
   reload(): void {
+    this.names = this.readNames();
     this.services.reload();
     this.clientAccess = accessOf(this.options.own, this.unitSettings(), this.files);
   }
@@ -229,8 +233,8 @@ export class SimulatedHost implements ShellHost {
   dataDirectory(): string {
     if (this.pods !== undefined) return this.pods.dataDirectory();
     // etcd is not installed on this host yet.
-    if (!this.services.has("etcd.service")) return "/var/lib/etcd";
-    const unit = this.services.nextStart("etcd");
+    if (!this.services.has(this.etcdUnit)) return "/var/lib/etcd";
+    const unit = this.services.nextStart(this.names.unit);
     return dataDirectoryOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);
   }
 
@@ -341,7 +345,7 @@ export class SimulatedHost implements ShellHost {
    */
   async closeClients(graceMs: number): Promise<void> {
     this.power.close();
-    await this.services.close(graceMs, "etcd.service");
+    await this.services.close(graceMs, this.etcdUnit);
     await this.kubeadm?.close(graceMs, "etcd");
     await this.apiservers.close(graceMs);
   }
@@ -363,13 +367,27 @@ export class SimulatedHost implements ShellHost {
   get memberIsPod(): boolean {
     return (
       this.kubeadm !== undefined &&
-      (!this.services.has("etcd.service") || this.kubeadm.manifests.find("etcd") !== undefined)
+      (!this.services.has(this.etcdUnit) || this.kubeadm.manifests.find("etcd") !== undefined)
     );
   }
 
   /** The unit responsible for the member: its own, or the kubelet's. */
-  get memberUnit(): "etcd" | "kubelet" {
-    return this.memberIsPod ? "kubelet" : "etcd";
+  get memberUnit(): string {
+    return this.memberIsPod ? "kubelet" : this.names.unit;
+  }
+
+  /** The full name that etcd's unit has, or would have. */
+  get etcdUnit(): string {
+    return `${this.names.unit}.service`;
+  }
+
+  /** How the lab set up the member. */
+  get memberPlan(): MemberPlan {
+    return this.options.plan.member;
+  }
+
+  private readNames(): ServiceNames {
+    return this.options.plan.rehearsal ? readServiceNames(this.files) : DEFAULT_NAMES;
   }
 
   /** undefined unless the member is a pod */
@@ -378,17 +396,17 @@ export class SimulatedHost implements ShellHost {
   }
 
   stopMember(): Promise<void> {
-    return this.pods?.stopMember() ?? this.services.stop("etcd");
+    return this.pods?.stopMember() ?? this.services.stop(this.names.unit);
   }
 
   async startMember(): Promise<void> {
     if (this.off) throw new UnitError(1, `${this.name} is powered off`);
-    return this.pods?.startMember() ?? this.services.start("etcd");
+    return this.pods?.startMember() ?? this.services.start(this.names.unit);
   }
 
   async restartMember(): Promise<void> {
     if (this.off) throw new UnitError(1, `${this.name} is powered off`);
-    return this.pods?.restartMember() ?? this.services.restart("etcd");
+    return this.pods?.restartMember() ?? this.services.restart(this.names.unit);
   }
 
   /** @throws UnitError */
@@ -427,6 +445,8 @@ export class SimulatedHost implements ShellHost {
       },
       onChange: () => this.options.onChange(),
       memberRuns: () => this.member.runs,
+      etcdManifest: () => this.names.manifest,
+      standalone: this.options.plan.rehearsal,
       runs: (unit) =>
         this.services
           .loaded()
@@ -443,8 +463,8 @@ export class SimulatedHost implements ShellHost {
   unitSettings(): ReadonlyMap<string, string> {
     try {
       if (this.pods !== undefined) return this.pods.memberSettings();
-      if (!this.services.has("etcd.service")) return new Map();
-      const unit = this.services.nextStart("etcd");
+      if (!this.services.has(this.etcdUnit)) return new Map();
+      const unit = this.services.nextStart(this.names.unit);
       return settingsOf(unit.command.slice(1), unit.environment, this.files, unit.workingDirectory);
     } catch (error) {
       // An unreadable unit is reported when it is started.

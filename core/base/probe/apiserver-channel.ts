@@ -7,6 +7,8 @@
 
 /** Set in the environment of an API server whose host runs the scheduler, controller manager and kubelet separately. */
 export const SEPARATE_COMPONENTS = "QUORUM_LAB_PARTS_APART";
+/** Set in the environment of an API server in a lab that holds a copy of a user's backup. */
+export const REHEARSAL = "QUORUM_LAB_REHEARSAL";
 
 /** From the API server to the lab. */
 export type ApiserverMessage = ApiserverHello | ApiserverBatch;

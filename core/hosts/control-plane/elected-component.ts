@@ -41,9 +41,14 @@ export interface ElectedOptions {
   readonly clock: Clock;
   /** the host's wall clock, for certificates and tokens */
   readonly hostTime: () => number;
+  /** it serves its health probes, but never connects to an API server */
+  readonly idle: boolean;
   readonly pid: number;
   readonly write: (line: string) => void;
 }
+
+export const idleNotice = (name: string): string =>
+  `lab: ${name} does nothing here, because this lab holds a copy of a backup, whose objects must not change`;
 
 /** Limits the wait for releasing the lease, so that an unresponsive API server does not block shutdown. */
 const RELEASE_TIMEOUT_MS = 1000;
@@ -98,6 +103,12 @@ export class ElectedComponent implements RunningService {
   private begin(flags: ReadonlyMap<string, string>): void {
     const { name, version, host, book, clock } = this.options;
     const { read } = this;
+    const listen = (): void =>
+      this.listen(flags.get("bind-address") ?? "0.0.0.0", Number(flags.get("secure-port") ?? ELECTED_PORTS[name]));
+    if (this.options.idle) {
+      this.options.write(idleNotice(name));
+      return listen();
+    }
     const kubeconfig = flags.get("kubeconfig");
     if (kubeconfig === undefined)
       throw new StartupError(
@@ -123,7 +134,7 @@ export class ElectedComponent implements RunningService {
       else manage(cluster, settings);
     };
     this.log.info("server.go:166", `Starting ${name}`, { version });
-    this.listen(flags.get("bind-address") ?? "0.0.0.0", Number(flags.get("secure-port") ?? ELECTED_PORTS[name]));
+    listen();
     if (flags.get("leader-elect") === "false") return work();
     const lease = `kube-system/${name}`;
     this.log.plain("I", "leaderelection.go:257", `attempting to acquire leader lease ${lease}...`);

@@ -34,6 +34,10 @@ export interface KubeadmHostOptions {
   /** Called when containers change. */
   readonly onChange: () => void;
   readonly memberRuns: () => boolean;
+  /** the file name of etcd's manifest */
+  readonly etcdManifest: () => string;
+  /** The kubelet never connects to an API server. */
+  readonly standalone: boolean;
   /** Whether that unit is running on the host. */
   readonly runs: (unit: "kubelet" | "containerd") => boolean;
   readonly world: () => ShellWorld;
@@ -55,7 +59,7 @@ export class KubeadmHost {
       onLine: options.onLine,
       onChange: options.onChange,
     });
-    this.manifests = new Manifests(tree, () => options.runs("kubelet"));
+    this.manifests = new Manifests(tree, () => options.runs("kubelet"), options.etcdManifest);
     this.desk = new RuntimeContainerControl(this.runtime, host, this.manifests);
   }
 
@@ -67,6 +71,7 @@ export class KubeadmHost {
       address: host.address,
       args: command.slice(1),
       version: new Packages(tree).installed("kubelet").release,
+      standalone: this.options.standalone,
       runtimeRuns: () => this.options.runs("containerd"),
       tree,
       book: addressBook,

@@ -42,6 +42,8 @@ export interface KubeletOptions {
   readonly address: string;
   readonly args: readonly string[];
   readonly version: string;
+  /** It runs only static pods and never connects to an API server, even if it has a kubeconfig. */
+  readonly standalone?: boolean;
   /** Whether containerd is running. */
   readonly runtimeRuns: () => boolean;
   readonly tree: FileTree;
@@ -110,7 +112,8 @@ export class Kubelet implements RunningService {
     const now = options.hostTime();
     const node = settings.node || options.host;
     log.info("server.go:520", "Kubelet version", { kubeletVersion: version });
-    const credentials = settings.kubeconfig === "" ? undefined : credentialsOf(settings, tree, now, log);
+    const credentials =
+      settings.kubeconfig === "" || options.standalone === true ? undefined : credentialsOf(settings, tree, now, log);
     log.info(
       "kubelet.go:446",
       credentials === undefined

@@ -17,10 +17,12 @@ export class Manifests {
   constructor(
     private readonly tree: HostTree,
     private readonly kubeletRuns: () => boolean,
+    private readonly etcdManifest: () => string,
   ) {}
 
   placesOf(pod: string): ManifestPaths {
-    return { watched: `${this.folder()}/${pod}.yaml`, parked: `/etc/kubernetes/${pod}.yaml` };
+    const file = pod === "etcd" ? this.etcdManifest() : `${pod}.yaml`;
+    return { watched: `${this.folder()}/${file}`, parked: `/etc/kubernetes/${file}` };
   }
 
   /** @returns undefined if the manifest is in neither location */

@@ -45,7 +45,7 @@ const KUBEADM_ETCD_PKI: EtcdPkiPaths = {
   clientName: "kube-etcd-healthcheck-client",
 };
 
-function etcdPkiOf(flavour: Flavour): EtcdPkiPaths {
+export function etcdPkiOf(flavour: Flavour): EtcdPkiPaths {
   return flavour === "kubeadm" ? KUBEADM_ETCD_PKI : SYSTEMD_PATHS;
 }
 
@@ -57,10 +57,14 @@ export class LabPki {
     private readonly authority: CertificateAuthority,
     readonly paths: EtcdPkiPaths,
     private readonly now: () => number,
+    private readonly commonName: string | undefined,
   ) {}
 
-  /** Opens the CA in the lab directory, creating it if necessary. */
-  static open(labFolder: string, now: () => number, flavour: Flavour = "systemd"): LabPki {
+  /**
+   * Opens the CA in the lab directory, creating it if necessary.
+   * @param commonName of every certificate that it issues; absent: each has its own
+   */
+  static open(labFolder: string, now: () => number, flavour: Flavour = "systemd", commonName?: string): LabPki {
     const folder = join(labFolder, "pki");
     const [cert, key] = [join(folder, "ca.crt"), join(folder, "ca.key")];
     if (existsSync(cert) && existsSync(key))
@@ -68,12 +72,13 @@ export class LabPki {
         CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8")),
         etcdPkiOf(flavour),
         now,
+        commonName,
       );
     const authority = CertificateAuthority.make("etcd-ca", new Date(now()), CA_DAYS);
     mkdirSync(folder, { recursive: true, mode: 0o700 });
     replaceFile(key, authority.keyPem, 0o600);
     replaceFile(cert, authority.certificate);
-    return new LabPki(authority, etcdPkiOf(flavour), now);
+    return new LabPki(authority, etcdPkiOf(flavour), now, commonName);
   }
 
   /** Writes a new host's certificates. */
@@ -118,7 +123,12 @@ export class LabPki {
     const own = newPrivateKey();
     writeFileSync(
       tree.real(certPath),
-      this.authority.issue({ ...what, publicKey: own.publicKey, ...validity(new Date(this.now()), HOST_DAYS) }),
+      this.authority.issue({
+        ...what,
+        name: this.commonName ?? what.name,
+        publicKey: own.publicKey,
+        ...validity(new Date(this.now()), HOST_DAYS),
+      }),
     );
     writeFileSync(tree.real(keyPath), own.pem, { mode: 0o600 });
   }

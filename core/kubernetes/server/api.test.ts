@@ -34,7 +34,7 @@ beforeEach(async () => {
     newUid: () => `uid-${++uid}`,
     log: () => undefined,
   });
-  api.start();
+  void api.start();
   maps = of("configmaps");
   await of("namespaces").writes.create("", { metadata: { name: "default" } }, context);
 });

@@ -15,7 +15,7 @@ import { established, isEstablished } from "./registry/crd-conditions.ts";
 import { Reads, type WatchSink } from "./registry/reads.ts";
 import { EVERYTHING } from "./http/list-options.ts";
 import { ResourceStore } from "./storage/resource-store.ts";
-import { BUILT_IN, customTypes, isEvent, type ServedType } from "./served-type.ts";
+import { BUILT_IN, customTypes, isEvent, type ServedType, typeName } from "./served-type.ts";
 import { ApiServices } from "./registry/api-services.ts";
 import { StorageMeters } from "./metrics/storage-meters.ts";
 import { WatchCache } from "./storage/watch-cache.ts";
@@ -52,6 +52,11 @@ export interface ApiOptions {
   readonly post?: AdmissionDependencies["post"];
   /** absent outside a lab */
   readonly stored?: StoredAddresses | undefined;
+  /**
+   * The store is a copy of another cluster's. The status of its objects is left as it is, and Services may have that
+   * cluster's addresses and node ports.
+   */
+  readonly rehearsal?: boolean;
 }
 
 export interface Resource {
@@ -74,6 +79,8 @@ export class Api {
   private readonly resources = new Map<string, Resource>();
   private readonly caches = new Map<string, WatchCache>();
   private readonly crds = new Map<string, KubeObject>();
+  /** the UIDs of the definitions that clients have written through this server */
+  private readonly applied = new Set<string | undefined>();
   private custom: readonly ServedType[] = [];
   private readonly around: WriteDependencies;
   private endWatch: (() => void) | undefined;
@@ -126,7 +133,11 @@ export class Api {
         await this.migrateAddresses();
         return options.stored?.refusal(url, owner);
       },
-      admitted: (write) => options.stored && registerWritten(options.stored, write),
+      admitted: (write) => {
+        if (options.rehearsal !== true) return options.stored && registerWritten(options.stored, write);
+        if (typeName(write.type) === CRDS && !write.context.dryRun) this.applied.add(write.object.metadata.uid);
+      },
+      anyRange: options.rehearsal === true,
       newUid,
       pause: (ms) => new Promise((resolve) => void clock.after(ms, resolve)),
       ips: options.ips,
@@ -195,14 +206,19 @@ export class Api {
     return [...this.caches.values()].map((cache) => cache.fact());
   }
 
-  /** Fills every watch cache and follows CustomResourceDefinitions and APIServices from now on. */
-  start(): void {
+  /**
+   * Fills every watch cache and follows CustomResourceDefinitions and APIServices from now on.
+   * @returns resolves after the first attempt to read the definitions
+   */
+  start(): Promise<void> {
     for (const cache of this.caches.values()) cache.start();
-    void this.followDefinitions();
+    const attempt = this.followDefinitions();
+    if (this.options.rehearsal === true) return attempt;
     this.apiServices.start();
     const migrate = (): void =>
       void this.migrateAddresses().catch(() => this.closed || this.options.clock.after(AGAIN_MS, migrate));
     migrate();
+    return attempt;
   }
 
   close(): void {
@@ -266,7 +282,7 @@ export class Api {
         const before = this.crds.get(name);
         if (type === "DELETED") this.crds.delete(name);
         else if (isEstablished(object)) this.crds.set(name, object);
-        else if (object.metadata.deletionTimestamp === undefined) void this.establish(resource.writes, name);
+        else if (this.mayEstablish(object)) void this.establish(resource.writes, name);
         if (this.crds.get(name) !== before) this.serveCustom(name);
       },
       error: again,
@@ -277,6 +293,12 @@ export class Api {
       this.options.log(`customresourcedefinitions: ${(error as Error).message}`);
       again();
     }
+  }
+
+  private mayEstablish({ metadata }: KubeObject): boolean {
+    return (
+      metadata.deletionTimestamp === undefined && (this.options.rehearsal !== true || this.applied.has(metadata.uid))
+    );
   }
 
   /** Every API server sees the definition and may be the one to say it; the others find it said. */

@@ -159,7 +159,7 @@ describe("the library", () => {
     [{ addresses: [{ host: "../../x", address: "127.0.1.1", clientPort: 1, peerPort: 2 }] }, "an invalid host name"],
     [{ addresses: [{ host: "m1", address: "0.0.0.0", clientPort: 1, peerPort: 2 }] }, "not on loopback"],
     [{ shape: { ...shape, voters: 99 } }, "an invalid shape"],
-    [{ version: 4 }, "was written by a later release of Quorum Lab: its format version is 4"],
+    [{ version: 5 }, "was written by a later release of Quorum Lab: its format version is 5"],
     [{ shape: { ...shape, etcd: "3.5" } }, "an unknown shape"],
     [{ version: "1" }, "an unknown format version"],
   ])("refuses a lab.json that %j", (change, words) => {

@@ -208,6 +208,31 @@ export class LabCatalog {
     }
   }
 
+  /**
+   * Lists a lab that has been closed in a directory from `unlisted`, or inside one from `temporaryDirectory`.
+   * @param wanted its name; a number is appended if that is in use
+   * @param releases the real etcd that it ran
+   * @returns its ID
+   * @throws CommandError "lab-running" if it is open
+   */
+  adopt(folder: string, wanted: string, releases: readonly RealEtcdRelease[] = []): string {
+    const problem = nameProblem(wanted);
+    if (problem !== "") throw failed(problem);
+    const unlock = lock(folder);
+    let now = folder;
+    try {
+      const name = this.freeName(wanted);
+      writeLabFile(folder, { ...readFile(folder, name), name });
+      const id = this.move(folder, name);
+      now = join(this.folder, id);
+      repairLinks(now, folder);
+      this.options.realEtcd?.set(now, releases);
+      return id;
+    } finally {
+      unlock(now);
+    }
+  }
+
   /** Creates a private directory for large temporary files. If the program is killed, `sweep` removes it. */
   temporaryDirectory(): TemporaryDirectory {
     const path = this.draft();

@@ -25,7 +25,7 @@ const OF_THE_LINE: ReadonlySet<string> = new Set([
 ]);
 
 export async function configurationOf(host: SimulatedHost): Promise<MemberConfiguration> {
-  const unit = parseUnit(host.services.text("etcd"));
+  const unit = parseUnit(host.services.text(host.etcdUnit));
   const given: Setting[] = flagsOf(unit.command.slice(1));
   for (const [name, value] of Object.entries(unit.environment)) {
     if (name.startsWith("ETCD_"))
@@ -41,7 +41,7 @@ export async function configurationOf(host: SimulatedHost): Promise<MemberConfig
     given,
     effective: fields,
     effectiveAt: at,
-    stale: at > 0 && (changedAt > at || host.services.status("etcd").stale),
+    stale: at > 0 && (changedAt > at || host.services.status(host.etcdUnit).stale),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Opens a lab's directory: locks it, reads lab.json and allocates an address for each host. */
-import { existsSync, rmSync } from "node:fs";
+import { chmodSync, existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { type AddressPlan, blockOf, type HostAddress, planAddresses, planPorts } from "../../hosts/addresses.ts";
 import { type LabShape, PLAIN_SHAPE, normalizeShape, shapeProblem } from "../../contract/labs.ts";
@@ -46,6 +46,8 @@ export class LabDirectory {
       repairLinks(folder);
       const opened = known !== undefined && known.addresses.length > 0 ? known : undefined;
       const shape = known === undefined ? wanted : shapeOf(known);
+      // the directory may have existed before, or have been copied by hand
+      if (shape.rehearsal === true) chmodSync(folder, 0o700);
       const createdAt = known?.createdAt ?? clock.now();
       if (opened === undefined)
         resetIncomplete(folder, {

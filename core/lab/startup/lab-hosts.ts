@@ -96,16 +96,20 @@ export class LabHosts {
 }
 
 function furnishHosts(options: HostsOptions, listeners: readonly HostListener[]): readonly SimulatedHost[] {
-  const { folder, shape, plan, original, move, clock, etcdProgram, kubeApiserverProgram, spawnMember, world } = options;
+  const { folder, shape, plan, original, move, clock, etcdProgram, spawnMember, world } = options;
+  const rehearsal = shape.rehearsal === true;
+  // Only the lab's own API server can be kept from writing.
+  const kubeApiserverProgram = rehearsal ? undefined : options.kubeApiserverProgram;
   const now = (): number => clock.now();
-  const etcd = shape.tls ? LabPki.open(folder, now, shape.flavour) : undefined;
+  // If the backup has auth enabled, etcd takes the common name as the user.
+  const etcd = shape.tls ? LabPki.open(folder, now, shape.flavour, rehearsal ? "root" : undefined) : undefined;
   const kubernetes = new KubernetesPki(folder, now);
   const planOf = (own: HostAddress): HostPlan => hostPlan(own, options);
   const furnishKubernetes = (tree: HostTree, own: HostAddress): void => {
     if (shape.empty === true) return;
     const { flavour, spare, member } = planOf(own);
-    // on systemd hosts, kubeadm does not run, so nothing would bind its admin group to a role
-    kubernetes.furnish(tree, own, etcd, flavour === "kubeadm" ? CLUSTER_ADMINS : "system:masters");
+    // where kubeadm does not run, nothing would bind its admin group to a role
+    kubernetes.furnish(tree, own, etcd, flavour === "kubeadm" && !rehearsal ? CLUSTER_ADMINS : "system:masters");
     if (flavour !== "kubeadm") return;
     provisionKubeconfigs(tree, member, own.host === plan[0]!.host, (identity) => kubernetes.accessFor(own, identity));
     provisionKubelet(tree, member);
@@ -189,6 +193,7 @@ function hostPlan(own: HostAddress, { plan, shape, founders: count, realEtcd }: 
     auth,
     flavour,
     kubernetes,
+    rehearsal: shape.rehearsal === true,
     member: { own, cluster, state: joins ? "existing" : "new", tls, etcd, real, flags, learners },
   };
 }

@@ -269,8 +269,12 @@ function bootstrapOf(
   keys: Keys,
   world: ShellWorld,
 ): ClusterBootstrap | undefined {
-  const { voters, learners, auth, flavour } = folder.shape;
-  if (folder.file.founded === true || !(learners > 0 || auth || (flavour === "kubeadm" && voters > 0)))
+  const { voters, learners, auth, flavour, rehearsal } = folder.shape;
+  if (
+    folder.file.founded === true ||
+    rehearsal === true ||
+    !(learners > 0 || auth || (flavour === "kubeadm" && voters > 0))
+  )
     return undefined;
   return new ClusterBootstrap({
     voters: hosts.all.slice(0, voters),

@@ -8,7 +8,8 @@ import { FlagError, parseFlags, usage } from "./flags.ts";
 import { logTo } from "./log.ts";
 import { serve } from "./serve.ts";
 import { settingsOf } from "./settings.ts";
-import { SEPARATE_COMPONENTS } from "../../base/probe/apiserver-channel.ts";
+import { rehearsalSettings } from "./rehearsal.ts";
+import { REHEARSAL, SEPARATE_COMPONENTS } from "../../base/probe/apiserver-channel.ts";
 
 export const kubeApiserver: Program = async (io) => {
   if (io.argv.includes("--help") || io.argv.includes("-h")) {
@@ -26,7 +27,7 @@ export const kubeApiserver: Program = async (io) => {
     );
     // it reads files too, before it listens
     return await serve(
-      settings,
+      io.env[REHEARSAL] === undefined ? settings : rehearsalSettings(settings),
       io,
       logTo((line) => io.stderr.write(line), nodeClock, process.pid),
     );

@@ -6,7 +6,6 @@ import { randomUUID } from "node:crypto";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
 import { NODE_RULES } from "../../kubernetes/controllers/bootstrap-policy.ts";
-import { Controllers } from "../../kubernetes/controllers/index.ts";
 import { Api } from "../../kubernetes/server/api.ts";
 import { Audit } from "../../kubernetes/server/http/audit.ts";
 import { Authentication } from "../../kubernetes/server/auth/authentication.ts";
@@ -18,7 +17,6 @@ import { informerSyncFailure } from "../../kubernetes/server/http/informer-sync.
 import type { KeyValueStore } from "../../kubernetes/server/storage/key-value-store.ts";
 import { KubeletClient } from "../../kubernetes/server/registry/kubelet-client.ts";
 import { EVERYTHING } from "../../kubernetes/server/http/list-options.ts";
-import { MasterLeases } from "../../kubernetes/server/storage/master-leases.ts";
 import { nodeAuthorizer } from "../../kubernetes/server/auth/node-authorizer.ts";
 import { RequestMeters } from "../../kubernetes/server/metrics/request-meters.ts";
 import { type Find, ServiceAccountTokens } from "../../kubernetes/server/auth/service-account-tokens.ts";
@@ -29,11 +27,13 @@ import { type ApiserverMessage, SEPARATE_COMPONENTS } from "../../base/probe/api
 import { parentChannel } from "../parent-channel.ts";
 import type { ProgramIo } from "../program.ts";
 import { auditWriter } from "./audit-writer.ts";
+import { startReadOnlyTasks, startTasks } from "./background-tasks.ts";
 import { components } from "./component-probes.ts";
 import { linkEtcd } from "./etcd-link.ts";
 import { serversOf } from "./etcd-overrides.ts";
 import { kinds } from "./kinds.ts";
 import type { Log } from "./log.ts";
+import { rehearsalAuthorizer, withoutKubelets } from "./rehearsal.ts";
 import { followServingFiles } from "./serving-files.ts";
 import { fingerprints, type Settings } from "./settings.ts";
 import { webhookCaller } from "./admission.ts";
@@ -81,6 +81,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     plugins: settings.plugins,
     post: webhookCaller(io.addressBook),
     stored: io.addressBook.stored,
+    rehearsal: settings.rehearsal,
   });
   const find = finder(api);
   const accounts =
@@ -110,14 +111,18 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   };
   const state = { bootstrapped: false, ending: false, port: settings.bind.port };
   const audit = auditWriter(settings.audit, log, (line) => io.stdout.write(line));
+  const authorize = authorizer(settings.modes, api, roles);
   const handler = new Handler({
     api,
     kinds,
     authentication,
-    authorize: authorizer(settings.modes, api, roles),
+    authorize: settings.rehearsal ? rehearsalAuthorizer(authorize) : authorize,
     rules: settings.modes.includes("AlwaysAllow") ? undefined : (user, namespace) => rulesFor(roles, user, namespace),
     accounts,
-    kubelets: new KubeletClient(settings.kubelet, io.addressBook),
+    kubelets: new KubeletClient(
+      settings.kubelet,
+      settings.rehearsal ? withoutKubelets(io.addressBook) : io.addressBook,
+    ),
     audit: new Audit(settings.audit.policy, audit.write),
     meters,
     metrics: async () =>
@@ -195,40 +200,15 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
     (serving) => server.setSecureContext({ ...secure, ...serving }),
     log,
   );
-  api.start();
-  const masters = new MasterLeases({
+  const tasks = (settings.rehearsal ? startReadOnlyTasks : startTasks)({
     api,
     store,
-    kinds,
-    root: settings.etcd.root,
-    clock,
-    address: settings.advertise,
+    settings,
     port: state.port,
-    log: (text) => log(text, "W"),
-  });
-  const onBootstrapped = (): void => {
-    state.bootstrapped = true;
-    masters.start();
-  };
-  const controllers = new Controllers({
-    api,
-    clock,
-    draw,
-    identity: `${settings.node}_${randomUUID()}`,
-    node: settings.node,
-    address: settings.advertise,
-    port: state.port,
-    serviceAddress: settings.ips.first,
-    authentication: settings.authentication,
-    rootCa: settings.rootCa,
-    accountKey: settings.accounts?.signing,
-    work: settings.controllers,
-    // without controllers, in this process or beside it, a restored cluster is left as it is
-    updatesRoles: settings.controllers || io.env[SEPARATE_COMPONENTS] !== undefined,
-    onBootstrapped,
+    separateComponents: io.env[SEPARATE_COMPONENTS] !== undefined,
+    onBootstrapped: () => (state.bootstrapped = true),
     log,
   });
-  controllers.start();
   let code = 0;
   void Promise.all(etcds.map(({ client, servers }) => reachEtcd(client, servers, log, gone.signal))).then((reached) => {
     if (state.ending) return;
@@ -250,10 +230,7 @@ export async function serve(settings: Settings, io: ProgramIo, log: Log): Promis
   if (settings.shutdownDelayMs > 0) await pause(settings.shutdownDelayMs);
   // who comes now should not be sent here any more, and another one may lead; an etcd that does not answer must not
   // hold that up
-  await Promise.race([
-    Promise.all([state.bootstrapped ? masters.close() : undefined, controllers.close()]),
-    pause(FAREWELL_MS),
-  ]);
+  await Promise.race([tasks.close(), pause(FAREWELL_MS)]);
   for (const etcd of etcds) etcd.stopCompacting();
   files.close();
   await ended(server, api, meters, pause);

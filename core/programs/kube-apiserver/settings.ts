@@ -65,6 +65,8 @@ export interface Settings {
   readonly encryption: TransformerFor;
   readonly watchCache: boolean;
   readonly controllers: boolean;
+  /** see rehearsal.ts */
+  readonly rehearsal: boolean;
   readonly node: string;
   readonly verbosity: number;
 }
@@ -169,6 +171,7 @@ export async function settingsOf(flags: FlagValues, path: (name: string) => stri
     encryption: encryption === "" ? noEncryption : parseEncryptionConfig(decodeYaml(readTlsFile(encryption))),
     watchCache: isTrue(flags["watch-cache"]),
     controllers: isTrue(flags["quorum-lab-controllers"]),
+    rehearsal: false,
     node: flags["quorum-lab-node"] === "" ? hostname().toLowerCase() : flags["quorum-lab-node"],
     verbosity: Number(flags.v),
   };

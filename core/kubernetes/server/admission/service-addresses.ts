@@ -11,8 +11,13 @@ import type { Lookups, Write } from "./write.ts";
 export interface AddressDependencies extends Lookups {
   readonly ips: ClusterIps;
   readonly nodePorts: NodePorts;
+  /** Services may come from a cluster with other ranges and IP families. */
+  readonly anyRange: boolean;
   readonly draw: () => number;
 }
+
+/** The lab has no IPv6 range, so it embeds an address of its IPv4 range in a unique local address. */
+const IPV6_PREFIX = "fd00::";
 
 const portsOf = (service: unknown): JsonMap[] => listAt(service, "spec.ports").filter(isPlainObject);
 const nodePortsOf = (service: unknown): number[] => [
@@ -83,6 +88,10 @@ export class ServiceAddresses {
     // without an address and without pods of its own it may name addresses of either kind
     const either = asked === "None" && !isPlainObject(spec["selector"]);
     const six = listAt(spec, "ipFamilies").indexOf("IPv6");
+    const taken = new Set(
+      others.flatMap((one) => [textAt(one, "spec.clusterIP"), ...listAt(one, "spec.clusterIPs").map(String)]),
+    );
+    if (this.ways.anyRange && listAt(spec, "ipFamilies").length > 0) return this.giveAnyAddresses(write, taken);
     if (!either && spec["ipFamilyPolicy"] === "RequireDualStack")
       throw refusal(
         write,
@@ -92,7 +101,6 @@ export class ServiceAddresses {
       );
     if (!either && six >= 0)
       throw refusal(write, `spec.ipFamilies[${six}]`, '"IPv6"', "not configured on this cluster");
-    const taken = new Set(others.map((one) => textAt(one, "spec.clusterIP")));
     if (asked === "") {
       const address = this.ways.ips.free(taken, this.ways.draw);
       if (address === undefined) throw internalError("failed to allocate a serviceIP: range is full");
@@ -100,7 +108,7 @@ export class ServiceAddresses {
     } else if (isIP(asked) !== 0) {
       const failure = (why: string): ApiError =>
         refusal(write, "spec.clusterIPs", `[]string{"${asked}"}`, `failed to allocate IP ${asked}: ${why}`);
-      if (!this.ways.ips.has(asked))
+      if (!this.ways.anyRange && !this.ways.ips.has(asked))
         throw failure(
           `the provided IP (${asked}) is not in the valid range. The range of valid IPs is ${this.ways.ips.range}`,
         );
@@ -109,6 +117,32 @@ export class ServiceAddresses {
     spec["clusterIPs"] = [spec["clusterIP"]];
     spec["ipFamilyPolicy"] ??= either ? "RequireDualStack" : "SingleStack";
     spec["ipFamilies"] ??= either && spec["ipFamilyPolicy"] !== "SingleStack" ? ["IPv4", "IPv6"] : ["IPv4"];
+  }
+
+  /** Keeps the IP families and addresses that the Service has, and allocates the missing ones. */
+  private giveAnyAddresses(write: Write, taken: ReadonlySet<string>): void {
+    const spec = part(write.object, "spec");
+    const asked = [textAt(spec, "clusterIP") || listAt(spec, "clusterIPs")[0], listAt(spec, "clusterIPs")[1]];
+    const allocate = (family: unknown): string => {
+      const inUse = new Set([...taken].map((address) => address.replace(IPV6_PREFIX, "")));
+      const address = this.ways.ips.free(inUse, this.ways.draw);
+      if (address === undefined) throw internalError("failed to allocate a serviceIP: range is full");
+      return family === "IPv6" ? IPV6_PREFIX + address : address;
+    };
+    const families = listAt(spec, "ipFamilies");
+    const addresses =
+      asked[0] === "None" ? ["None"] : families.map((family, at) => String(asked[at] ?? allocate(family)));
+    const used = addresses.find((address) => address !== "None" && taken.has(address));
+    if (used !== undefined)
+      throw refusal(
+        write,
+        "spec.clusterIPs",
+        `[]string{"${used}"}`,
+        `failed to allocate IP ${used}: provided IP is already allocated`,
+      );
+    spec["clusterIP"] = addresses[0];
+    spec["clusterIPs"] = addresses;
+    spec["ipFamilyPolicy"] ??= families.length > 1 ? "RequireDualStack" : "SingleStack";
   }
 
   private givePorts(write: Write, others: readonly KubeObject[]): void {
@@ -126,7 +160,7 @@ export class ServiceAddresses {
         .some(({ port, nodePort }) => nodePort === asked && port !== ports[index]?.["port"]);
       if (taken.has(asked) || twice) throw refusal(write, field, asked, "provided port is already allocated");
       // a dry run of Kubernetes does not look at the range either
-      if (!nodePorts.has(asked) && !context.dryRun)
+      if (!nodePorts.has(asked) && !context.dryRun && !this.ways.anyRange)
         throw refusal(
           write,
           field,

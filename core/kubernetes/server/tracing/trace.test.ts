@@ -77,7 +77,7 @@ beforeEach(async () => {
     log: () => undefined,
     trace,
   });
-  api.start();
+  void api.start();
   maps = api.named("", "configmaps")!;
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "default" } }, context);
 });
