@@ -15,8 +15,8 @@ const count = integer(0, 9);
 
 /** A directory name in the library, or ~ and a number for a lab that is stored elsewhere. */
 const labId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4})$/, "a lab ID");
-/** Also accepts the lab of a drill or a tour, which can only be displayed. */
-const shownId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4}|(?:drill|tour)~\d{1,9})$/, "a lab ID");
+/** Also accepts the lab of a drill or a lesson, which can only be displayed. */
+const shownId = text(/^(?:[a-z0-9][a-z0-9-]{0,63}|~\d{1,4}|(?:drill|lesson)~\d{1,9})$/, "a lab ID");
 
 const name: Check<string> = (value, field) => {
   const given = anyText(1000)(value, field);
@@ -64,7 +64,5 @@ export const labsChecks: { readonly [K in keyof LabsCommands]: (args: unknown) =
   "labs.importProgress": record<Args<"labs.importProgress">>({}),
   "labs.cancelImport": record<Args<"labs.cancelImport">>({}),
   "labs.open": record<Args<"labs.open">>({ id: shownId, left: oneOf("runs", "stops") }),
-  "labs.beginTour": record<Args<"labs.beginTour">>({ shape }),
-  "labs.endTour": record<Args<"labs.endTour">>({}),
   "labs.stop": record<Args<"labs.stop">>({ id: labId }),
 };

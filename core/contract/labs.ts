@@ -180,12 +180,12 @@ export interface LabSummary {
   readonly outside: boolean;
 }
 
-/** Prefix of a tour lab's ID. */
-export const TOUR_LAB = "tour~";
+/** Prefix of the ID of a lesson's lab. */
+export const LESSON_LAB = "lesson~";
 
-/** Whether this is the lab of a drill or a tour, which is in no library and is deleted afterwards. */
+/** Whether this is the lab of a drill or a lesson, which is in no library and is deleted afterwards. */
 export function isTemporaryLab(id: string): boolean {
-  return /^(?:drill|tour)~/.test(id);
+  return /^(?:drill|lesson)~/.test(id);
 }
 
 /** What happens to a window's previous lab when it switches to another. */
@@ -221,10 +221,5 @@ export interface LabsCommands {
   "labs.cancelImport": { args: Record<string, never>; reply: null };
   /** Shows that lab in this window, and starts it if necessary. Its snapshot frame arrives before the reply. */
   "labs.open": { args: { id: string; left: PreviousLabAction }; reply: null };
-  /**
-   * Starts a tour lab, replacing the previous one. It is deleted when the last window leaves it, or by `labs.endTour`.
-   */
-  "labs.beginTour": { args: { shape: LabShape }; reply: { id: string } };
-  "labs.endTour": { args: Record<string, never>; reply: null };
   "labs.stop": { args: { id: string }; reply: null };
 }

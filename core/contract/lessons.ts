@@ -16,7 +16,132 @@ export interface LessonSummary {
   readonly problem: string;
 }
 
+/** The views that a lesson can open, each with its tabs. */
+export const LESSON_VIEWS = {
+  cluster: [],
+  log: [],
+  keys: [],
+  timeline: [],
+  watchers: [],
+  snapshots: [],
+  members: ["metrics", "configuration", "log", "disk"],
+  kubernetes: ["objects", "commands", "servers", "certificates"],
+} as const;
+
+export const LESSON_SELECTIONS = ["member", "key", "entry", "event", "lease", "object"] as const;
+
+/** What the window shows during a step. Whatever is absent stays as it is, except the selection and the highlights. */
+export interface LessonDisplay {
+  readonly view?: keyof typeof LESSON_VIEWS;
+  readonly tab?: string;
+  /** the host that the Members view shows, and whose log has the selected entry */
+  readonly member?: string;
+  /** the host whose terminal is in front */
+  readonly terminal?: string;
+  /** the resource that the Kubernetes view lists */
+  readonly resource?: string;
+  readonly select?: { readonly kind: (typeof LESSON_SELECTIONS)[number]; readonly value: string };
+  /** the texts of list rows and tabs in the view, which are clicked in this order */
+  readonly choose?: readonly string[];
+  /** the `data-testid`s of the elements to outline */
+  readonly highlight?: readonly string[];
+}
+
+export interface LessonChoice {
+  readonly text: string;
+  readonly correct: boolean;
+  /** Markdown; may be "" in a prediction */
+  readonly explanation: string;
+}
+
+/** A prediction or a closing question. */
+export interface LessonQuestion {
+  /** Markdown */
+  readonly text: string;
+  readonly choices: readonly LessonChoice[];
+}
+
+export interface AnsweredQuestion extends LessonQuestion {
+  /** the indexes of the learner's choices, in the order in which they were made */
+  readonly answers: readonly number[];
+}
+
+/** A step that the learner has reached. Its texts are Markdown, with the variables substituted. */
+export interface LessonStepView {
+  readonly kind: "step";
+  readonly title: string;
+  readonly phase: "preparing" | "predict" | "act" | "done";
+  readonly text: string;
+  readonly prediction: AnsweredQuestion | null;
+  readonly instruction: string;
+  /** the command to type in the terminal of `host`; "" if there is none */
+  readonly command: string;
+  readonly host: string;
+  /** the label of the button for `lessons.act`; "" if there is none */
+  readonly button: string;
+  /** the button's script is running, or its messages are being delivered */
+  readonly acting: boolean;
+  /** the step is deliberately slow, which `lessons.hurry` ends */
+  readonly slow: boolean;
+  readonly waiting: string;
+  /** the first condition that does not hold yet, or why the button's script failed */
+  readonly pending: string;
+  readonly why: string;
+  readonly display: LessonDisplay;
+}
+
+export interface LessonQuestionView extends AnsweredQuestion {
+  readonly kind: "question";
+}
+
+export interface LessonEndView {
+  readonly kind: "end";
+  /** Markdown */
+  readonly summary: string;
+  /** Markdown */
+  readonly sources: string;
+  readonly drill: string;
+  readonly next: Pick<LessonSummary, "name" | "title"> | null;
+  /** why the result could not be recorded; otherwise "" */
+  readonly notSaved: string;
+}
+
+export type LessonPage = LessonStepView | LessonQuestionView | LessonEndView;
+
+export interface LessonView {
+  /** also the ID of its lab */
+  readonly id: string;
+  readonly name: string;
+  readonly title: string;
+  readonly question: string;
+  readonly steps: number;
+  readonly questions: number;
+  /** The pages that the learner has reached: steps, then questions, then the end. Empty during the setup. */
+  readonly pages: readonly LessonPage[];
+  /** why the lesson cannot go on; otherwise "" */
+  readonly problem: string;
+}
+
+/** Names the current page. A command for any other page is ignored, so a repeated key press does no harm. */
+export interface LessonPlace {
+  readonly id: string;
+  readonly page: number;
+}
+
 export interface LessonCommands {
   /** In the order of the course. */
   "lessons.list": { args: Record<string, never>; reply: { lessons: readonly LessonSummary[] } };
+  /** Ends the running lesson, and creates the lab of this one. The setup continues after the reply. */
+  "lessons.start": { args: { name: string }; reply: { id: string } };
+  /** Replies when the version differs from `after`, or after some seconds. `lesson` is null if it is over. */
+  "lessons.now": { args: { id: string; after: number }; reply: { version: number; lesson: LessonView | null } };
+  /** Makes the prediction of a step, or answers a closing question. */
+  "lessons.answer": { args: LessonPlace & { choice: number }; reply: null };
+  "lessons.act": { args: LessonPlace; reply: null };
+  "lessons.hurry": { args: LessonPlace; reply: null };
+  "lessons.next": { args: LessonPlace; reply: null };
+  /** Ends the lesson and deletes its lab. */
+  "lessons.leave": { args: { id: string }; reply: null };
+  /** Ends the lesson and moves its lab into the library. The reply has its ID there. */
+  "lessons.keep": { args: { id: string }; reply: { id: string } };
 }

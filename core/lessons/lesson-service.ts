@@ -1,9 +1,15 @@
-/** Serves the UI's lesson commands. */
-import type { LessonCommands } from "../contract/lessons.ts";
-import type { RecordFile } from "../drills/progress.ts";
+/** Serves the UI's lesson commands. One lesson runs at a time, in a temporary lab. */
+import { rename, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { CommandError } from "../contract/backend.ts";
+import { LAB_NAME_CHARS_MAX, LESSON_LAB, nameProblem } from "../contract/labs.ts";
+import type { LessonCommands, LessonPlace, LessonSummary } from "../contract/lessons.ts";
+import { ProgressError, readProgress, type RecordFile } from "../drills/progress.ts";
 import type { DrillLabOptions } from "../drills/service/drill-session.ts";
 import type { Lab, LabManagerAccess } from "../lab/index.ts";
 import type { LessonLibrary } from "./library.ts";
+import { LessonLab } from "./run/lesson-lab.ts";
+import { LessonRun } from "./run/lesson-run.ts";
 
 export interface LessonServiceOptions {
   readonly library: LessonLibrary;
@@ -11,19 +17,170 @@ export interface LessonServiceOptions {
   readonly lab: DrillLabOptions;
 }
 
+type Args<K extends keyof LessonCommands> = LessonCommands[K]["args"];
+type Reply<K extends keyof LessonCommands> = LessonCommands[K]["reply"];
+
+/** How long `lessons.now` waits for a change. It is shorter than the UI's timeout for a command. */
+const LONG_POLL_MS = 10_000;
+
 export class LessonService {
+  private current: { readonly run: LessonRun; readonly removeDirectory: () => Promise<void> } | undefined;
+  private count = 0;
+  private version = 0;
+  private readonly waiting = new Set<() => void>();
+  /** serializes starting and ending lessons */
+  private queue: Promise<unknown> = Promise.resolve();
+
   constructor(
-    readonly options: LessonServiceOptions,
-    readonly labs: LabManagerAccess,
+    private readonly options: LessonServiceOptions,
+    private readonly labs: LabManagerAccess,
   ) {}
 
-  async execute(_name: keyof LessonCommands, _args: unknown): Promise<unknown> {
-    return { lessons: [] };
+  /** @throws CommandError, DrillFormatError */
+  async execute(name: keyof LessonCommands, args: unknown): Promise<unknown> {
+    const { id, page } = args as LessonPlace;
+    switch (name) {
+      case "lessons.list":
+        return { lessons: this.list() } satisfies Reply<"lessons.list">;
+      case "lessons.start":
+        return this.inTurn(() => this.start((args as Args<"lessons.start">).name));
+      case "lessons.now":
+        return this.now(args as Args<"lessons.now">);
+      case "lessons.answer":
+        return this.running(id).answer(page, (args as Args<"lessons.answer">).choice);
+      case "lessons.act":
+        return this.running(id).stepAt(page)?.act();
+      case "lessons.hurry":
+        return this.running(id).stepAt(page)?.hurry();
+      case "lessons.next":
+        return this.running(id).next(page);
+      case "lessons.leave":
+        return this.inTurn(async () => this.find(id) && this.end());
+      case "lessons.keep":
+        return this.inTurn(() => this.keep(id));
+    }
   }
 
-  labOf(_id: string): Lab | undefined {
-    return undefined;
+  labOf(id: string): Lab | undefined {
+    return this.find(id)?.options.lab.lab;
   }
 
-  async close(): Promise<void> {}
+  close(): Promise<void> {
+    return this.inTurn(() => this.end());
+  }
+
+  private find(id: string): LessonRun | undefined {
+    return this.current?.run.options.id === id ? this.current.run : undefined;
+  }
+
+  private running(id: string): LessonRun {
+    const run = this.find(id);
+    if (run === undefined) throw new CommandError("unknown-lab", "this lesson is over");
+    return run;
+  }
+
+  private get catalog(): NonNullable<LabManagerAccess["library"]> {
+    if (this.labs.library === undefined) throw new CommandError("no-library", "lessons are not available here");
+    return this.labs.library;
+  }
+
+  private list(): LessonSummary[] {
+    const { lessons, invalid } = this.options.library.readAll();
+    const completed = this.completed();
+    const unreadable = { part: "More lessons", question: "", minutes: 0, drill: "", completed: false };
+    return [
+      ...lessons.map(({ name, title, part, question, minutes, drill }) => {
+        return { name, title, part, question, minutes, drill, completed: completed.has(name), problem: "" };
+      }),
+      ...invalid.map(({ name, problem }) => ({ ...unreadable, name, title: name, problem })),
+    ];
+  }
+
+  private completed(): ReadonlySet<string> {
+    const { file, learner } = this.options.record;
+    try {
+      return new Set(readProgress(file, learner).lessons?.map(({ lesson }) => lesson));
+    } catch (error) {
+      if (error instanceof ProgressError) throw new CommandError("failed", error.message, { cause: error });
+      throw error;
+    }
+  }
+
+  private async start(name: string): Promise<Reply<"lessons.start">> {
+    const { library, record } = this.options;
+    // `read` also accepts a path, which the UI must not be able to name.
+    if (!library.names().includes(name)) throw new CommandError("failed", `there is no lesson named ${name}`);
+    const lesson = library.read(name);
+    const { lessons } = library.readAll();
+    const following = lessons[lessons.findIndex((one) => one.name === name) + 1];
+    const next = following === undefined ? null : { name: following.name, title: following.title };
+    await this.end();
+    const id = `${LESSON_LAB}${++this.count}`;
+    const { path, remove } = this.catalog.temporaryDirectory();
+    try {
+      const place = { id, folder: join(path, "lab"), otherBlocks: this.labs.takenBlocks() };
+      const lab = await LessonLab.create(lesson, { ...this.options.lab, ...place });
+      const run = new LessonRun({ id, lesson, lab, next, record, onChange: () => this.changed() });
+      this.current = { run, removeDirectory: remove };
+    } catch (error) {
+      await remove();
+      throw error;
+    }
+    return { id };
+  }
+
+  private async now({ id, after }: Args<"lessons.now">): Promise<Reply<"lessons.now">> {
+    if (after === this.version && this.find(id) !== undefined)
+      await new Promise<void>((resolve) => {
+        const wake = (): void => {
+          timer.cancel();
+          this.waiting.delete(wake);
+          resolve();
+        };
+        const timer = this.options.lab.clock.after(LONG_POLL_MS, wake);
+        this.waiting.add(wake);
+      });
+    return { version: this.version, lesson: this.find(id)?.view ?? null };
+  }
+
+  private async keep(id: string): Promise<Reply<"lessons.keep">> {
+    const { lesson, lab } = this.running(id).options;
+    // A number may be appended to the name.
+    const title = lesson.title.slice(0, LAB_NAME_CHARS_MAX - 6).trim();
+    let kept = "";
+    await this.end(async () => {
+      const name = nameProblem(title) === "" ? title : "Lesson";
+      kept = await this.catalog.createPrepared(name, lesson.needs.shape, async (folder) => {
+        await rm(folder, { recursive: true });
+        await rename(lab.lab.folder, folder);
+      });
+    });
+    return { id: kept };
+  }
+
+  /** @param keep moves the closed lab out of its temporary directory */
+  private async end(keep?: () => Promise<void>): Promise<void> {
+    if (this.current === undefined) return;
+    const { run, removeDirectory } = this.current;
+    this.current = undefined;
+    this.labs.vacate(run.options.id);
+    this.changed();
+    try {
+      await run.close(keep === undefined ? "discard" : "keep");
+      await keep?.();
+    } finally {
+      await removeDirectory();
+    }
+  }
+
+  private changed(): void {
+    this.version += 1;
+    for (const wake of this.waiting) wake();
+  }
+
+  private inTurn<T>(action: () => Promise<T>): Promise<T> {
+    const turn = this.queue.then(action, action);
+    this.queue = turn;
+    return turn;
+  }
 }

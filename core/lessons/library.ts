@@ -1,8 +1,48 @@
 /** Reads and validates lessons. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { DrillFormatError, type Problem } from "../drills/format/drill.ts";
 import { Material } from "../drills/format/material.ts";
+import type { Lesson } from "./format/lesson.ts";
+import { readLesson } from "./format/read-lesson.ts";
 
 export class LessonLibrary extends Material {
   constructor(folder: string, more?: () => readonly string[]) {
     super("lesson", folder, more);
+  }
+
+  /** @throws DrillFormatError with all of the lesson's problems */
+  read(name: string): Lesson {
+    const files = this.files(name);
+    const { lesson, problems } = readLesson(files);
+    if (lesson === undefined) throw new DrillFormatError(files.name, problems);
+    return lesson;
+  }
+
+  /** Every lesson that can be read, in the order of the course, and the reason for each that cannot. */
+  readAll(): { readonly lessons: Lesson[]; readonly invalid: { readonly name: string; readonly problem: string }[] } {
+    const lessons: Lesson[] = [];
+    const invalid: { name: string; problem: string }[] = [];
+    for (const name of this.names()) {
+      try {
+        lessons.push(this.read(name));
+      } catch (error) {
+        if (!(error instanceof DrillFormatError)) throw error;
+        invalid.push({ name, problem: error.message });
+      }
+    }
+    const source = ({ name }: Lesson): number => (existsSync(join(this.folder, name)) ? 0 : 1);
+    return { lessons: lessons.sort((a, b) => source(a) - source(b) || a.order - b.order), invalid };
+  }
+
+  /** Returns all of a lesson's format errors. @throws DrillFormatError if there is no such lesson */
+  lint(name: string): Problem[] {
+    try {
+      this.read(name);
+      return [];
+    } catch (error) {
+      if (error instanceof DrillFormatError && error.problems[0]?.file !== "") return [...error.problems];
+      throw error;
+    }
   }
 }

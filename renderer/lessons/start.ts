@@ -1,4 +1,83 @@
+/** Starts and leaves a lesson. Each switches this window to another lab, which reloads the page. */
+import { drills, lab, labs, preferences, rewind, welcome } from "../state/app.ts";
+import { readTabStorage, writeTabStorage } from "../state/tab-storage.ts";
+import { lessonText as t } from "../text/lessons.ts";
+import { type View, views } from "../views/index.ts";
+
+/** What the window showed before the first of a series of lessons. */
+interface Origin {
+  readonly lab: string;
+  readonly view: View;
+  readonly dockOpen: boolean;
+  readonly drillWidth: number;
+}
+
+const ORIGIN = "quorum-lab.before-lesson";
+/** The least width of the lesson pane at the start, in px. A lesson has more text than a drill's task. */
+const PANE_WIDTH = 360;
+
 /** Starts a lesson in a lab of its own, and shows it in this window. */
 export async function startLesson(name: string): Promise<void> {
-  throw new Error(`there is no lesson named ${name}`);
+  if (drills.shown) throw new Error(t.inDrill);
+  if (lab.past !== null) rewind.goLive();
+  const origin: Origin = {
+    lab: lab.present?.lab.id ?? "",
+    view: preferences.get("view"),
+    dockOpen: preferences.get("dockOpen"),
+    drillWidth: preferences.get("drillWidth"),
+  };
+  await labs.move(async () => {
+    const { id } = await lab.call("lessons.start", { name });
+    await lab.call("labs.open", { id, left: "runs" });
+    if (welcome.lesson === "") {
+      writeTabStorage(ORIGIN, JSON.stringify(origin));
+      preferences.set("drillWidth", Math.max(origin.drillWidth, PANE_WIDTH));
+    }
+    await showView("cluster");
+    return id;
+  });
+}
+
+/** Deletes the lesson's lab. @param view the view to open; by default the one from before the lesson */
+export function leaveLesson(view?: View): Promise<void> {
+  return labs.move(async () => {
+    await lab.call("lessons.leave", { id: welcome.lesson });
+    return restoreOrigin(view);
+  });
+}
+
+/** Moves the lesson's lab into the library, and opens it there. */
+export function keepLessonLab(): Promise<void> {
+  return labs.move(async () => {
+    const { id } = await lab.call("lessons.keep", { id: welcome.lesson });
+    await lab.call("labs.open", { id, left: "runs" });
+    await restoreOrigin(preferences.get("view"));
+    return id;
+  });
+}
+
+export function leaveForDrill(name: string): Promise<void> {
+  return labs.move(async () => {
+    // First, so that the lesson stays open if the drill cannot start.
+    await drills.start(name, 0);
+    await lab.call("lessons.leave", { id: welcome.lesson });
+    return restoreOrigin("drills");
+  });
+}
+
+/** @returns the ID of the lab from before the lesson; "" for the default lab */
+async function restoreOrigin(view: View | undefined): Promise<string> {
+  const origin = JSON.parse(readTabStorage(ORIGIN) || "null") as Origin | null;
+  if (origin !== null) {
+    preferences.set("dockOpen", origin.dockOpen);
+    preferences.set("drillWidth", origin.drillWidth);
+  }
+  await showView(view ?? views.find((one) => one === origin?.view) ?? "learn");
+  return origin?.lab ?? "";
+}
+
+/** Waits until the backend has the preference, because the reloaded page starts with what the backend has. */
+async function showView(view: View): Promise<void> {
+  preferences.set("view", view);
+  await preferences.saved();
 }

@@ -102,7 +102,15 @@ export class TerminalSession {
 
   /** Types a line without pressing Enter. */
   propose(line: string): void {
-    const words = line.replace(/[\r\n]+/g, " ");
+    this.#type(line.replace(/[\r\n]+/g, " "));
+  }
+
+  /** Runs a line in place of whatever has been typed so far, which Ctrl-E and Ctrl-U clear. */
+  run(line: string): void {
+    this.#type(`\x05\x15${line.replace(/\p{Cc}+/gu, " ")}\r`);
+  }
+
+  #type(words: string): void {
     if (this.#state === "open") this.#input(words);
     else {
       // Buffered until the shell is attached.

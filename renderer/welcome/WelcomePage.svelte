@@ -1,8 +1,8 @@
-<!-- The welcome page, which offers tours, a first drill and the Backups view. -->
+<!-- The welcome page, which offers lessons, a first drill and the Backups view. -->
 <script lang="ts">
   import { focusView } from "../frame/pane-focus.ts";
   import Icon from "../parts/Icon.svelte";
-  import { welcome } from "../state/app.ts";
+  import { preferences, welcome } from "../state/app.ts";
   import { welcomeText as t } from "../text/welcome.ts";
   import { Attempt } from "../state/attempt.svelte.ts";
   import { type Offer, offers, takeOffer, whyNoOffer } from "./offers.ts";
@@ -22,6 +22,11 @@
     if (isBlocked(offer) || attempt.busy) return;
     taken = offer;
     void attempt.run(() => takeOffer(offer));
+  }
+
+  function showLearn(): void {
+    preferences.set("view", "learn");
+    focusView();
   }
 
   function close(): void {
@@ -61,6 +66,7 @@
         </li>
       {/each}
     </ul>
+    <button class="btn" data-testid="welcome-learn" onclick={showLearn}><Icon name="book" size={14} />{t.learn}</button>
     <p class="small faint">{t.comesBack}</p>
   </div>
 </div>
@@ -77,6 +83,9 @@
     display: grid;
     gap: var(--s3);
     padding: 0 var(--s4) var(--s4);
+  }
+  .body > .btn {
+    justify-content: center;
   }
   ul,
   li {

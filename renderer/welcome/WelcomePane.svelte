@@ -1,9 +1,8 @@
-<!-- The welcome page or a tour, in a pane beside the lab, so that the rest of the UI stays usable. -->
+<!-- The welcome page or a lesson, in a pane beside the lab, so that the rest of the UI stays usable. -->
 <script lang="ts">
+  import LessonPane from "../lessons/LessonPane.svelte";
   import { welcome } from "../state/app.ts";
   import WelcomePage from "./WelcomePage.svelte";
-  import TourPane from "./TourPane.svelte";
 </script>
 
-{#if welcome.shown === "tour" && welcome.progress !== null}<TourPane progress={welcome.progress} />{:else}<WelcomePage
-  />{/if}
+{#if welcome.shown === "tour"}<LessonPane />{:else}<WelcomePage />{/if}

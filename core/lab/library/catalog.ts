@@ -181,13 +181,6 @@ export class LabCatalog {
     );
   }
 
-  /** Creates the directory of an unlisted lab. The caller deletes it; if the program is killed, `sweep` does. */
-  unlisted(name: string, shape: LabShape): string {
-    const folder = this.draft();
-    this.describe(folder, name, shape);
-    return folder;
-  }
-
   /**
    * Creates a lab that is listed only once `prepare`, which may open and close it, has succeeded.
    * @param wanted its name; a number is appended if that is in use

@@ -108,38 +108,6 @@ it.each<[string, (window: TestWindow) => unknown]>([
   expect(readdirSync(catalogue.folder)).toEqual(["gift"]);
 });
 
-describe("the lab of a tour", () => {
-  async function touring(window = new TestWindow()): Promise<TestWindow> {
-    const { id } = await window.ask<{ id: string }>("labs.beginTour", { shape });
-    await window.ask("labs.open", { id, left: "stops" });
-    expect(window.shown).toBe("Tour");
-    return window;
-  }
-
-  it.each([
-    ["labs.endTour", {}],
-    ["labs.open", { id: "~1", left: "runs" }],
-  ])("is in no list, leaves the user's lab running, and is gone after %s", async (name, args) => {
-    const window = await touring();
-    expect(await window.labs()).toEqual({ lab: "running, 0" });
-    await window.ask(name, args);
-    expect(window.shown).toBe("lab");
-    expect(readdirSync(catalogue.folder)).toEqual([]);
-    await expect(window.ask("labs.open", { id: "tour~1", left: "runs" })).rejects.toThrow("this tour is over");
-  });
-
-  it("makes way for the next, is not swept away however long it runs, and ends with the program", async () => {
-    const first = await touring();
-    await touring();
-    expect(first.shown).toBe("lab");
-    for (const name of readdirSync(catalogue.folder)) utimesSync(join(catalogue.folder, name), 0, 0);
-    await catalogue.sweep();
-    expect(readdirSync(catalogue.folder)).toHaveLength(1);
-    await desk.close();
-    expect(readdirSync(catalogue.folder)).toEqual([]);
-  });
-});
-
 describe("several labs", () => {
   it("run side by side on addresses of their own, and each window shows one", async () => {
     const window = new TestWindow();

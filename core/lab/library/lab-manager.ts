@@ -4,7 +4,7 @@
  */
 import { CommandError, type MultiLabBackend, type WindowBackend } from "../../contract/backend.ts";
 import { isBackupCommand } from "../../contract/backup-commands.ts";
-import { isTemporaryLab, type LabsCommands, type LabSummary, TOUR_LAB } from "../../contract/labs.ts";
+import { isTemporaryLab, type LabsCommands, type LabSummary, LESSON_LAB } from "../../contract/labs.ts";
 import { BackupService } from "../backups/backup-service.ts";
 import type { LabLibrary } from "../backups/create-lab.ts";
 import type { Lab } from "../lab.ts";
@@ -12,9 +12,8 @@ import { isTrainingCommand } from "../../contract/training.ts";
 import { DOCUMENT_EXTENSION } from "./archive.ts";
 import { Imports } from "./imports.ts";
 import { LabDirectoryError } from "./lab-file.ts";
-import { type TrainingBackend, isDrillLab, type TrainingBackendFactory } from "./training-backend.ts";
+import type { TrainingBackend, TrainingBackendFactory } from "./training-backend.ts";
 import { type ManagerCommand, LabWindow } from "./lab-window.ts";
-import { TourLab } from "./tour-lab.ts";
 
 export interface LabManagerOptions extends LabLibrary {
   /** called on the first drill command; absent if drills are not available */
@@ -31,12 +30,11 @@ export class LabManager implements MultiLabBackend {
   readonly backups: BackupService;
   private readonly running = new Map<string, Lab>();
   private readonly windows = new Set<LabWindow>();
-  /** the library lab that each window showed before a drill or a tour */
+  /** the library lab that each window showed before a drill or a lesson */
   private readonly before = new Map<LabWindow, string>();
   private drills: Promise<TrainingBackend> | undefined;
   /** serializes the operations on each lab, so that it cannot be opened while it is closing */
   private readonly queues = new Map<string, Promise<unknown>>();
-  private readonly tour: TourLab;
   private readonly imports: Imports;
   private closed = false;
 
@@ -46,7 +44,6 @@ export class LabManager implements MultiLabBackend {
   ) {
     this.imports = new Imports(options.catalogue);
     this.backups = new BackupService(options);
-    this.tour = new TourLab({ ...options, vacate: (id) => this.vacate(id) });
   }
 
   /** @param folder directory of the lab that windows show first @throws LabDirectoryError */
@@ -106,7 +103,7 @@ export class LabManager implements MultiLabBackend {
     await Promise.all([this.imports.cancel(), this.backups.close()]);
     await (await this.drills)?.close();
     await Promise.allSettled(this.queues.values());
-    await Promise.all([this.tour.end(), ...[...this.running.values()].map((lab) => lab.close())]);
+    await Promise.all([...this.running.values()].map((lab) => lab.close()));
   }
 
   private async execute(window: LabWindow, name: ManagerCommand, args: unknown): Promise<unknown> {
@@ -144,11 +141,6 @@ export class LabManager implements MultiLabBackend {
         return this.delete(args as Args<"labs.delete">);
       case "labs.open":
         return this.open(window, args as Args<"labs.open">);
-      case "labs.beginTour":
-        if (this.closed) throw new CommandError("failed", "the app is shutting down");
-        return { id: await this.inTurn(TOUR_LAB, () => this.tour.begin((args as Args<"labs.beginTour">).shape)) };
-      case "labs.endTour":
-        return this.endTour();
       case "labs.stop":
         return this.stop((args as Args<"labs.stop">).id);
     }
@@ -193,7 +185,8 @@ export class LabManager implements MultiLabBackend {
     const before = window.shows;
     window.show(await this.labToShow(id), id);
     if (isTemporaryLab(before)) {
-      if (before.startsWith(TOUR_LAB) && this.shownIn(before).length === 0) await this.endTour();
+      if (before.startsWith(LESSON_LAB) && this.shownIn(before).length === 0)
+        await (await this.drills)?.execute("lessons.leave", { id: before });
     } else if (isTemporaryLab(id)) this.before.set(window, before);
     else if (left === "stops" && before !== id) {
       await this.inTurn(before, async () => {
@@ -208,12 +201,7 @@ export class LabManager implements MultiLabBackend {
 
   /** @throws CommandError */
   private async labToShow(id: string): Promise<Lab> {
-    if (id.startsWith(TOUR_LAB)) return this.tour.find(id);
-    return isDrillLab(id) ? this.drillLab(id) : this.inTurn(id, () => this.start(id));
-  }
-
-  private endTour(): Promise<void> {
-    return this.inTurn(TOUR_LAB, () => this.tour.end());
+    return isTemporaryLab(id) ? this.temporaryLab(id) : this.inTurn(id, () => this.start(id));
   }
 
   /** @throws CommandError */
@@ -223,14 +211,15 @@ export class LabManager implements MultiLabBackend {
     this.drills ??= drills({
       vacate: (id) => this.vacate(id),
       takenBlocks: () => catalogue.otherBlocks("drill"),
+      library: catalogue,
     });
     return this.drills;
   }
 
   /** @throws CommandError "unknown-lab" */
-  private async drillLab(id: string): Promise<Lab> {
+  private async temporaryLab(id: string): Promise<Lab> {
     const lab = (await this.drills)?.labOf(id);
-    if (lab === undefined) throw new CommandError("unknown-lab", "this drill is over");
+    if (lab === undefined) throw new CommandError("unknown-lab", `this ${id.startsWith(LESSON_LAB) ? "lesson" : "drill"} is over`);
     return lab;
   }
 

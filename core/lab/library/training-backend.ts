@@ -4,28 +4,24 @@
  */
 import type { TrainingCommands } from "../../contract/training.ts";
 import type { Lab } from "../lab.ts";
+import type { LabCatalog } from "./catalog.ts";
 
 export interface TrainingBackend {
   /** @throws CommandError */
   execute(name: keyof TrainingCommands, args: unknown): Promise<unknown>;
-  /** the lab with this ID, once its drill's setup is complete */
+  /** the lab of a lesson, or of a drill whose setup is complete */
   labOf(id: string): Lab | undefined;
   close(): Promise<void>;
 }
 
-/** What drills need from the lab manager. */
+/** What drills and lessons need from the lab manager. */
 export interface LabManagerAccess {
   /** Switches all windows away from this lab, which is about to close. */
   vacate(id: string): void;
   /** the address blocks that the library's labs use */
   takenBlocks(): ReadonlySet<number>;
+  /** Where a lesson creates its lab, which the learner may keep. Drills do not need it. */
+  readonly library?: Pick<LabCatalog, "temporaryDirectory" | "createPrepared">;
 }
 
 export type TrainingBackendFactory = (manager: LabManagerAccess) => Promise<TrainingBackend>;
-
-/** Never matches the ID of a library lab. */
-const DRILL_LAB = /^drill~\d{1,9}$/;
-
-export function isDrillLab(id: string): boolean {
-  return DRILL_LAB.test(id);
-}

@@ -1,16 +1,22 @@
-<!-- Outlines the element that a tour step refers to, with the step's number. It does not intercept clicks. -->
+<!-- Outlines the element that a step refers to. It does not intercept clicks. -->
 <script lang="ts">
   import { onMount } from "svelte";
 
-  const { at, number }: { at: readonly string[]; number: number } = $props();
+  const { name }: { name: string } = $props();
   /** Polled, because elements appear late and move with panes and members, and no single event covers that. */
   const LOOK_MS = 100;
   const GAP = 4;
   let box = $state.raw<DOMRect>();
+  let revealed = false;
 
   function measure(): DOMRect | undefined {
-    const part = at.map((name) => document.querySelector(`[data-testid="${name}"]`)).find((found) => found !== null);
-    if (part === undefined) return undefined;
+    const find = (id: string): Element | null => document.querySelector(`[data-testid="${CSS.escape(id)}"]`);
+    // In the ring layout, a member is outlined together with its labels.
+    const part = find(name.replace(/^member-/, "node-")) ?? find(name);
+    if (part === null) return undefined;
+    // Only a panel below the fold of the inspector is scrolled to: the views manage their own scrolling.
+    if (!revealed && part.closest("[data-pane=details]") !== null) part.scrollIntoView({ block: "nearest", });
+    revealed = true;
     const own = part.getBoundingClientRect();
     // A scrolling element is larger than its pane.
     const pane = (part.closest("main, [data-pane]") ?? document.body).getBoundingClientRect();
@@ -27,41 +33,22 @@
 
 {#if box !== undefined}
   <div
-    class="pointer"
+    class="highlight"
     aria-hidden="true"
-    data-testid="tour-pointer"
+    data-highlight={name}
     style:left="{box.x}px"
     style:top="{box.y}px"
     style:width="{box.width}px"
     style:height="{box.height}px"
-  >
-    <b class="micro" class:below={box.y < 16}>{number}</b>
-  </div>
+  ></div>
 {/if}
 
 <style>
-  .pointer {
+  .highlight {
     position: fixed;
     z-index: 15;
     border: 2px solid var(--accent);
     border-radius: 8px;
     pointer-events: none;
-  }
-  b {
-    position: absolute;
-    left: -14px;
-    top: -14px;
-    display: grid;
-    place-items: center;
-    width: 20px;
-    height: 20px;
-    border-radius: 50%;
-    background: var(--accent-fill);
-    color: var(--accent-ink);
-    font-weight: 600;
-  }
-  b.below {
-    top: auto;
-    bottom: -14px;
   }
 </style>

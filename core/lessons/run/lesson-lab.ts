@@ -1,0 +1,189 @@
+/** The lab of a running lesson: its setup, its hidden scripts, and the values of the lesson's variables. */
+import type { Clock } from "../../base/platform/clock.ts";
+import type { MemberView } from "../../contract/state.ts";
+import { addressVariables } from "../../drills/format/variables.ts";
+import { LabInspector } from "../../drills/run/lab-inspector.ts";
+import { Ledger } from "../../drills/run/ledger.ts";
+import { MemberHistory } from "../../drills/run/member-history.ts";
+import { createLab, type Lab, type LabOptions } from "../../lab/index.ts";
+import { withOwnKubectl } from "../../userland/programs.ts";
+import { runScript } from "../../userland/script-runner.ts";
+import { CapturingTerminal } from "../../userland/terminal.ts";
+import type { Capture, Lesson } from "../format/lesson.ts";
+import { raftVariables, substitute, type Values } from "../format/variables.ts";
+import { Transcript } from "./transcript.ts";
+
+const START_MS = 180_000;
+const SCRIPT_MS = 180_000;
+const POLL_MS = 100;
+/** The kubectl requests of hidden scripts stay out of request tracing, which should show only the learner's. */
+const PREAMBLE = "set -e; export KUBECTL_COMMAND_HEADERS=0; ";
+
+export type LessonLabOptions = Omit<LabOptions, "name" | "members" | "shape" | "founders" | "onCommand">;
+
+export class LessonLab {
+  readonly inspector: LabInspector;
+  private readonly history: MemberHistory;
+  private readonly stop = new AbortController();
+  private readonly unsubscribe: () => void;
+  private values: Values;
+  private start = { at: 0, cluster: "" };
+
+  static async create(lesson: Lesson, options: LessonLabOptions): Promise<LessonLab> {
+    const { shape, members, hosts } = lesson.needs;
+    const transcript = new Transcript();
+    const lab = await createLab({
+      ...options,
+      name: lesson.name,
+      members: hosts.length,
+      shape,
+      ...(members < shape.voters && { founders: members }),
+      onCommand: (_host, line, status) => transcript.addCommand(line, status),
+    });
+    return new LessonLab(lesson, lab, transcript, options.clock);
+  }
+
+  private constructor(
+    private readonly lesson: Lesson,
+    readonly lab: Lab,
+    readonly transcript: Transcript,
+    readonly clock: Clock,
+  ) {
+    const ledger = new Ledger();
+    this.history = new MemberHistory(lab.hosts, clock);
+    this.inspector = new LabInspector({
+      lab,
+      ledger,
+      availability: ledger,
+      history: this.history,
+      now: () => clock.now(),
+      handover: () => this.start,
+      order: () => [...new Set([this.values.leader ?? "m1", ...lesson.needs.hosts])],
+      dangers: () => [],
+      chaos: () => undefined,
+    });
+    const addresses = lab.hosts.map((host) => {
+      const { name, address, clientUrl } = host;
+      return { host: name, address, clientUrl, peerUrl: host.view().peerUrl };
+    });
+    this.values = addressVariables(addresses, lesson.needs.members);
+    this.unsubscribe = lab.subscribe(({ changes }) => {
+      for (const change of changes) if (change.type === "terminal.output") transcript.addOutput(change.id, change.data);
+    });
+  }
+
+  /** Starts the cluster, and runs the lesson's scripts. @throws Error */
+  async setUp(): Promise<void> {
+    const { lab, lesson, inspector } = this;
+    const founders = lesson.needs.hosts.slice(0, lesson.needs.members);
+    await this.script("before.sh", lesson.before, "m1");
+    lab.start();
+    for (const host of founders) await this.waitFor(`etcd on ${host}`, () => inspector.serves(host));
+    for (const host of lesson.needs.shape.kubernetes ? founders : [])
+      await this.waitFor(
+        `the API server on ${host}`,
+        async () => (await inspector.run(host, "kubectl get --raw /readyz")).status === 0,
+      );
+    await this.waitFor("the cluster", () => lab.whenFounded(POLL_MS));
+    await this.waitFor("the cluster", () => Object.hasOwn(raftVariables(lab.snapshot().state.members), "leader"));
+    this.observe();
+    await this.script("setup.sh", lesson.setup, "m1");
+    this.start = { at: this.clock.now(), cluster: lab.snapshot().state.members[0]!.clusterId };
+    this.history.start();
+  }
+
+  /** Turns on step mode with a leader, equal logs and no held message, so that a lesson can predict every message. */
+  async enterStepMode(): Promise<void> {
+    const { lab, inspector, lesson } = this;
+    const { steps } = lab.world;
+    const running = (): MemberView[] => lab.snapshot().state.members.filter(({ process }) => process === "running");
+    const isAtRest = (): boolean => {
+      const states = running().map(({ raft }) => raft);
+      const leader = states.find((raft) => raft?.role === "leader");
+      return states.every(
+        (raft) => raft !== null && raft.lead !== "" && raft.term === leader?.term && raft.applied === leader.lastIndex,
+      );
+    };
+    // A new cluster's last entry sets its version, some seconds after the election.
+    const hasVersion = `etcdctl endpoint status -w fields | grep -q 'StorageVersion.*"${lesson.needs.shape.etcd}'`;
+    await this.waitFor("the cluster", async () => {
+      steps.set(false);
+      if (!isAtRest() || (await inspector.run(running()[0]?.host ?? "m1", hasVersion)).status !== 0) return false;
+      steps.set(true);
+      await this.waitFor("step mode", () => running().every(({ raft }) => raft?.stepping));
+      const delivered = new Set<string>();
+      await this.waitFor("step mode", () => {
+        const held = steps.letters().map(({ id }) => id);
+        const fresh = held.filter((id) => !delivered.has(id));
+        for (const id of fresh) delivered.add(id);
+        steps.settle(fresh, "delivered");
+        return held.length === 0;
+      });
+      return isAtRest();
+    });
+  }
+
+  /** Updates the built-in variables. One that has no value now, such as `leader` in an election, keeps its last. */
+  observe(): void {
+    this.values = { ...this.values, ...raftVariables(this.lab.snapshot().state.members) };
+  }
+
+  substitute<T>(value: T): T {
+    return substitute(value, this.values);
+  }
+
+  /** @throws Error if a command fails */
+  async remember(captures: readonly Capture[], host: string): Promise<void> {
+    for (const { name, from, source } of captures) {
+      const value = from === "text" ? this.substitute(source) : await this.script(`remember ${name}`, source, host);
+      this.values = { ...this.values, [name]: value.trim() };
+    }
+  }
+
+  /** Runs a script in a shell that the learner does not see. @returns its output @throws Error if it fails */
+  async script(name: string, text: string, host: string): Promise<string> {
+    if (text.trim() === "") return "";
+    const world = withOwnKubectl(this.lab.world);
+    const machine = world.host(this.substitute(host));
+    if (machine === undefined) throw new Error(`${name}: there is no host named ${this.substitute(host)}`);
+    const terminal = new CapturingTerminal();
+    const timeout = new AbortController();
+    const timer = this.clock.after(SCRIPT_MS, () => timeout.abort("SIGTERM"));
+    try {
+      const signal = AbortSignal.any([this.stop.signal, timeout.signal]);
+      const options = { world, host: machine, terminal, inner: true };
+      const status = await runScript(`${PREAMBLE}\n${this.substitute(text)}`, options, signal);
+      if (status === 0 && !signal.aborted) return terminal.stdout.toString();
+      const ending = timeout.signal.aborted ? "timed out" : `exited with code ${status}`;
+      throw new Error(`${name} ${ending}\n${terminal.stderr.toString().slice(-1000)}`.trimEnd());
+    } finally {
+      timer.cancel();
+    }
+  }
+
+  /** @throws once the lesson is over, which ends every loop that polls */
+  async pause(ms = POLL_MS): Promise<void> {
+    await new Promise<void>((resolve) => this.clock.after(ms, resolve));
+    this.stop.signal.throwIfAborted();
+  }
+
+  /** Ends the scripts and the polling. */
+  interrupt(): void {
+    this.stop.abort("SIGTERM");
+  }
+
+  async close(how: "keep" | "discard"): Promise<void> {
+    this.unsubscribe();
+    this.history.stop();
+    this.inspector.close();
+    await this.lab.close(how);
+  }
+
+  private async waitFor(what: string, isReady: () => boolean | Promise<boolean>): Promise<void> {
+    const deadline = this.clock.monotonic() + START_MS;
+    while (!(await isReady())) {
+      if (this.clock.monotonic() > deadline) throw new Error(`${what} did not become ready`);
+      await this.pause();
+    }
+  }
+}

@@ -1,0 +1,69 @@
+<!-- The last page of a lesson: its summary and sources, and where to go from here. -->
+<script lang="ts">
+  import { onMount } from "svelte";
+  import type { LessonEndView } from "../../core/contract/lessons.ts";
+  import { drills } from "../state/app.ts";
+  import type { Attempt } from "../state/attempt.svelte.ts";
+  import { lessonText as t } from "../text/lessons.ts";
+  import Markdown from "../views/drills/Markdown.svelte";
+  import { keepLessonLab, leaveForDrill, leaveLesson, startLesson } from "./start.ts";
+  import { lesson } from "./store.svelte.ts";
+
+  const { end, attempt }: { end: LessonEndView; attempt: Attempt } = $props();
+  const questions = $derived(lesson.view?.pages.filter((page) => page.kind === "question") ?? []);
+  const right = $derived(questions.filter(({ choices, answers }) => choices[answers[0] ?? -1]?.correct).length);
+  const drill = $derived(drills.all.find(({ name }) => name === end.drill));
+
+  onMount(() => void (end.drill !== "" && drills.load()));
+</script>
+
+{#snippet way(id: string, label: string, detail: string, go: () => Promise<void>)}
+  <button class="way" data-testid="lesson-{id}" aria-disabled={attempt.busy} onclick={() => void attempt.run(go)}>
+    <b class="strong">{label}</b>
+    {#if detail !== ""}<span class="small muted">{detail}</span>{/if}
+  </button>
+{/snippet}
+
+{#if questions.length > 0}<p class="muted" data-testid="lesson-score">{t.score(right, questions.length)}</p>{/if}
+{#if end.notSaved !== ""}<p class="bad" role="alert">{t.notSaved(end.notSaved)}</p>{/if}
+{#if end.summary !== ""}<Markdown text={end.summary} />{/if}
+<div class="ways">
+  {#if end.next !== null}
+    {@const { name, title } = end.next}
+    {@render way("following", t.nextLesson, title, () => startLesson(name))}
+  {/if}
+  {#if drill !== undefined}{@render way("drill", t.drill, drill.title, () => leaveForDrill(end.drill))}{/if}
+  {@render way("learn", t.toLearn, "", () => leaveLesson("learn"))}
+  {@render way("keep", t.keep, t.keepHint, keepLessonLab)}
+</div>
+{#if end.sources !== ""}
+  <div class="small">
+    <h4 class="strong">{t.sources}</h4>
+    <Markdown text={end.sources} />
+  </div>
+{/if}
+
+<style>
+  .ways {
+    display: grid;
+    gap: var(--s2);
+  }
+  .way {
+    display: grid;
+    padding: 6px var(--s3);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+    background: var(--raised);
+  }
+  .way:first-child {
+    border-color: var(--accent);
+    background: var(--accent-soft);
+  }
+  .way:hover {
+    background: var(--hover);
+  }
+  h4 {
+    margin-bottom: var(--s1);
+    font-size: inherit;
+  }
+</style>

@@ -1,0 +1,174 @@
+<!-- A lesson: its progress, the displayed page, and the buttons that move between pages, restart and leave. -->
+<script lang="ts">
+  import { onMount } from "svelte";
+  import Icon from "../parts/Icon.svelte";
+  import { lab, rewind } from "../state/app.ts";
+  import { Attempt } from "../state/attempt.svelte.ts";
+  import { lessonText as t } from "../text/lessons.ts";
+  import Choices from "./Choices.svelte";
+  import EndPage from "./EndPage.svelte";
+  import { reveal } from "./focus.ts";
+  import { leaveLesson, startLesson } from "./start.ts";
+  import StepPage from "./StepPage.svelte";
+  import { lesson } from "./store.svelte.ts";
+
+  const attempt = new Attempt();
+  const { view, page, index } = $derived(lesson);
+  const steps = $derived(view?.steps ?? 0);
+  const complete = $derived(
+    page?.kind === "question"
+      ? page.answers.some((at) => page.choices[at]?.correct)
+      : page?.kind === "step" && page.phase === "done",
+  );
+  const position = $derived.by(() => {
+    if (page?.kind === "step") return t.step(index + 1, steps);
+    return page?.kind === "question" ? t.question(index - steps + 1, view?.questions ?? 0) : "";
+  });
+  const heading = $derived(page?.kind === "step" ? page.title : page?.kind === "question" ? t.check : t.complete);
+
+  onMount(() => lesson.follow());
+
+  /** Commands go to the backend only while the window shows the present. */
+  function live(action: () => Promise<void>): void {
+    if (lab.past !== null) rewind.goLive();
+    void attempt.run(action);
+  }
+
+  const restart = (): void => live(() => startLesson(view?.name ?? ""));
+</script>
+
+<div
+  class="view"
+  data-testid="lesson"
+  data-lesson={view?.name}
+  data-page={index}
+  data-phase={page?.kind === "step" ? page.phase : page?.kind}
+>
+  <div class="head">
+    <h2 class="grow">{view?.title ?? t.starting}</h2>
+    <button class="btn quiet icon" aria-label={t.restart} title={t.restart} data-testid="lesson-restart" onclick={restart}>
+      <Icon name="restart" size={14} />
+    </button>
+    <button
+      class="btn quiet icon"
+      aria-label={t.leave}
+      title={t.leave}
+      data-testid="lesson-leave"
+      onclick={() => live(leaveLesson)}
+    >
+      <Icon name="close" size={14} />
+    </button>
+  </div>
+  <div class="progress" aria-hidden="true">
+    {#each { length: steps + (view?.questions ?? 0) }, at (at)}<i class:reached={at <= index}></i>{/each}
+  </div>
+  {#key index}
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scrolling region must be reachable by keyboard) -->
+    <div class="body scroll" tabindex="0" role="group" aria-label={page === undefined ? t.starting : heading}>
+      {#if page === undefined}
+        <h3>{view?.question ?? t.starting}</h3>
+        {#if view?.problem === ""}<p class="muted" role="status">{t.starting}</p>{/if}
+      {:else}
+        <h3 {@attach reveal}>{heading}</h3>
+        {#if lesson.isEarlier && page.kind === "step"}<p class="small muted">{t.earlier}</p>{/if}
+        {#if page.kind === "step"}<StepPage step={page} onrestart={restart} />
+        {:else if page.kind === "question"}<Choices question={page} judged />
+        {:else}<EndPage end={page} {attempt} />{/if}
+      {/if}
+      {#if view !== null && view.problem !== ""}
+        <div class="problem" role="alert" data-testid="lesson-problem" {@attach reveal}>
+          <b class="strong bad">{t.problem}</b>
+          <pre>{view.problem}</pre>
+          <button class="btn main" onclick={restart}>{t.restart}</button>
+        </div>
+      {/if}
+    </div>
+  {/key}
+  {#if attempt.failure !== ""}<p class="failure small bad" role="alert">{t.failed(attempt.failure)}</p>{/if}
+  <!-- Next comes first in the tab order, because it is what follows a page. -->
+  <div class="foot">
+    <button
+      class="btn"
+      class:main={complete}
+      class:absent={page?.kind === "end"}
+      disabled={!complete}
+      data-testid="lesson-next"
+      onclick={() => live(() => lesson.next())}
+    >
+      {t.next}
+    </button>
+    <span class="small muted" role="status">{position}</span>
+    <button class="btn quiet" disabled={index <= 0} data-testid="lesson-back" onclick={() => lesson.back()}>
+      {t.back}
+    </button>
+  </div>
+</div>
+
+<style>
+  .head {
+    display: flex;
+    align-items: center;
+    padding: var(--s2) var(--s2) var(--s1) var(--s4);
+  }
+  h2 {
+    color: var(--ink-2);
+    font-weight: 500;
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    font-size: var(--t-title);
+    scroll-margin-top: var(--s4);
+  }
+  h3:focus-visible,
+  .problem:focus-visible {
+    box-shadow: none;
+  }
+  .progress {
+    display: flex;
+    gap: 3px;
+    padding: 0 var(--s4) var(--s1);
+  }
+  .progress i {
+    flex: 1;
+    height: 3px;
+    border-radius: 2px;
+    background: var(--line-strong);
+  }
+  .progress .reached {
+    background: var(--accent);
+  }
+  .body {
+    flex: 1;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s3);
+    align-content: start;
+    padding: var(--s3) var(--s4);
+    overflow-wrap: anywhere;
+  }
+  .body:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  .problem {
+    display: grid;
+    gap: var(--s2);
+    justify-items: start;
+  }
+  pre {
+    white-space: pre-wrap;
+  }
+  .failure {
+    padding: var(--s2) var(--s4);
+  }
+  .foot {
+    display: flex;
+    flex-direction: row-reverse;
+    align-items: center;
+    justify-content: space-between;
+    padding: var(--s2) var(--s4);
+    border-top: 1px solid var(--line);
+  }
+  .absent {
+    visibility: hidden;
+  }
+</style>

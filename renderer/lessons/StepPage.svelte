@@ -1,0 +1,116 @@
+<!-- A step: its text, the prediction, the action, and then the result compared with the prediction. -->
+<script lang="ts">
+  import { untrack } from "svelte";
+  import type { LessonDisplay, LessonStepView } from "../../core/contract/lessons.ts";
+  import Icon from "../parts/Icon.svelte";
+  import { lab } from "../state/app.ts";
+  import { lessonText as t } from "../text/lessons.ts";
+  import Markdown from "../views/drills/Markdown.svelte";
+  import Choices from "./Choices.svelte";
+  import { show } from "./display.ts";
+  import { reveal } from "./focus.ts";
+  import Highlight from "./Highlight.svelte";
+  import InlineText from "./InlineText.svelte";
+  import StepAction from "./StepAction.svelte";
+  import { lesson } from "./store.svelte.ts";
+
+  const { step, onrestart }: { step: LessonStepView; onrestart: () => void } = $props();
+  const chosen = $derived(step.prediction?.choices[step.prediction.answers[0] ?? -1]);
+  const correct = $derived(step.prediction?.choices.find((choice) => choice.correct));
+  const hasAction = $derived(step.command !== "" || step.button !== "" || step.instruction !== "");
+  /** As text, so that an update of the step does not undo what the learner has opened since. */
+  const display = $derived(JSON.stringify(step.display));
+
+  $effect(() => {
+    const wanted = JSON.parse(display) as LessonDisplay;
+    return untrack(() => (step.phase === "preparing" ? undefined : show(wanted)));
+  });
+</script>
+
+{#if step.phase === "preparing"}
+  {#if lesson.view?.problem === ""}<p class="muted" role="status">{t.preparing}</p>{/if}
+{:else if step.text !== ""}
+  <Markdown text={step.text} />
+{/if}
+
+{#if step.phase === "predict" && step.prediction !== null}
+  <div class="part">
+    <h4 class="micro accent">{t.predict}</h4>
+    <Choices question={step.prediction} judged={false} />
+    <p class="small muted">{t.predictFirst}</p>
+  </div>
+{:else if step.phase === "act"}
+  {#if chosen !== undefined}
+    <div class="part">
+      <h4 class="micro muted">{t.prediction}</h4>
+      <div class="muted"><Markdown text={step.prediction?.text ?? ""} /></div>
+      <p class="strong"><InlineText text={chosen.text} /></p>
+    </div>
+  {/if}
+  <div class="part" {@attach reveal}>
+    {#if hasAction}<h4 class="micro accent">{t.act}</h4>{/if}
+    <StepAction {step} {onrestart} />
+  </div>
+{:else if step.phase === "done" && (step.why !== "" || hasAction)}
+  <div class="part" data-testid="lesson-result" {@attach reveal}>
+    {#if step.command !== ""}<p class="muted"><code>{step.command}</code></p>{/if}
+    {#if chosen !== undefined && correct !== undefined}
+      <div class="verdict" class:predicted={chosen.correct}>
+        <h4 class={chosen.correct ? "good" : "warn"}>
+          <Icon name={chosen.correct ? "check" : "info"} size={14} />{chosen.correct ? t.right : t.wrong}
+        </h4>
+        <div class="muted"><Markdown text={step.prediction?.text ?? ""} /></div>
+        {#if !chosen.correct}<p><span class="muted">{t.yours}</span> <InlineText text={chosen.text} /></p>{/if}
+        <p><span class="muted">{t.answer}</span> <b class="strong"><InlineText text={correct.text} /></b></p>
+        {#if chosen.explanation !== ""}<Markdown text={chosen.explanation} />{/if}
+      </div>
+    {/if}
+    <h4 class="micro accent">{chosen === undefined ? t.result : t.why}</h4>
+    <Markdown text={step.why || t.done} />
+  </div>
+{/if}
+
+{#if lab.connected && !lesson.isEarlier}
+  {#each new Set(step.display.highlight) as name (name)}<Highlight {name} />{/each}
+{/if}
+
+<style>
+  .part {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s2);
+    padding-top: var(--s3);
+    border-top: 1px solid var(--line);
+    scroll-margin-block: var(--s3);
+  }
+  .part:focus-visible {
+    box-shadow: none;
+    border-radius: 0;
+  }
+  h4 {
+    font-weight: 600;
+  }
+  h4.micro {
+    text-transform: uppercase;
+    letter-spacing: 0.04em;
+  }
+  .verdict {
+    display: grid;
+    gap: var(--s1);
+    padding: var(--s2) var(--s3);
+    border: 1px solid var(--line);
+    border-left: 3px solid var(--warn);
+    border-radius: var(--radius);
+    background: var(--raised);
+  }
+  .verdict.predicted {
+    border-left-color: var(--good);
+  }
+  .verdict h4 {
+    display: flex;
+    align-items: center;
+    gap: var(--s1);
+    font-size: inherit;
+  }
+</style>

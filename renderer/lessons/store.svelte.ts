@@ -1,0 +1,56 @@
+/** The lesson whose lab this window shows. The backend runs it, and this store follows it by long polling. */
+import type { LessonPlace, LessonView } from "../../core/contract/lessons.ts";
+import { lab, welcome } from "../state/app.ts";
+import { learn } from "../views/learn/store.svelte.ts";
+
+const RETRY_MS = 1000;
+
+class LessonStore {
+  view = $state.raw<LessonView | null>(null);
+  /** The earlier page to which the learner went back; null on the current page. */
+  #earlier = $state<number | null>(null);
+  #following = false;
+  readonly #last = $derived((this.view?.pages.length ?? 0) - 1);
+  /** The index of the displayed page; -1 during the setup. */
+  readonly index = $derived(this.#earlier ?? this.#last);
+  readonly page = $derived(this.view?.pages[this.index]);
+  readonly isEarlier = $derived(this.#earlier !== null);
+
+  get place(): LessonPlace {
+    return { id: welcome.lesson, page: this.index };
+  }
+
+  /** Follows the lesson until the page reloads. */
+  follow(): void {
+    if (this.#following) return;
+    this.#following = true;
+    void this.#poll();
+  }
+
+  back(): void {
+    if (this.index > 0) this.#earlier = this.index - 1;
+  }
+
+  async next(): Promise<void> {
+    if (this.#earlier === null) await lab.call("lessons.next", this.place);
+    else this.#earlier = this.#earlier + 1 < this.#last ? this.#earlier + 1 : null;
+  }
+
+  async #poll(): Promise<void> {
+    for (let after = -1; ; ) {
+      try {
+        const { version, lesson } = await lab.call("lessons.now", { id: welcome.lesson, after });
+        // The backend switches this window to another lab.
+        if (lesson === null) return;
+        if (lesson.pages.at(-1)?.kind === "end" && version !== after) learn.changes += 1;
+        if (version !== after) this.view = lesson;
+        after = version;
+      } catch {
+        // The backend is unreachable, or the window shows the past. Keep the last known state and retry.
+        await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+      }
+    }
+  }
+}
+
+export const lesson = new LessonStore();
