@@ -15,7 +15,7 @@
     const part = find(name.replace(/^member-/, "node-")) ?? find(name);
     if (part === null) return undefined;
     // Only a panel below the fold of the inspector is scrolled to: the views manage their own scrolling.
-    if (!revealed && part.closest("[data-pane=details]") !== null) part.scrollIntoView({ block: "nearest", });
+    if (!revealed && part.closest("[data-pane=details]") !== null) part.scrollIntoView({ block: "nearest" });
     revealed = true;
     const own = part.getBoundingClientRect();
     // A scrolling element is larger than its pane.

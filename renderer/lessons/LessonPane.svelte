@@ -46,7 +46,13 @@
 >
   <div class="head">
     <h2 class="grow">{view?.title ?? t.starting}</h2>
-    <button class="btn quiet icon" aria-label={t.restart} title={t.restart} data-testid="lesson-restart" onclick={restart}>
+    <button
+      class="btn quiet icon"
+      aria-label={t.restart}
+      title={t.restart}
+      data-testid="lesson-restart"
+      onclick={restart}
+    >
       <Icon name="restart" size={14} />
     </button>
     <button

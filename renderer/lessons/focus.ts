@@ -8,5 +8,6 @@ export function reveal(element: HTMLElement): void {
   element.tabIndex = -1;
   element.scrollIntoView({ block: "nearest" });
   const focused = document.activeElement;
-  if (focused === document.body || focused?.closest("[data-pane=drill]") != null) element.focus({ preventScroll: true });
+  if (focused === document.body || focused?.closest("[data-pane=drill]") != null)
+    element.focus({ preventScroll: true });
 }

@@ -37,7 +37,7 @@ class LessonStore {
   }
 
   async #poll(): Promise<void> {
-    for (let after = -1; ; ) {
+    for (let after = -1; ;) {
       try {
         const { version, lesson } = await lab.call("lessons.now", { id: welcome.lesson, after });
         // The backend switches this window to another lab.

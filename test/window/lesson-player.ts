@@ -144,7 +144,11 @@ export class LessonPlayer {
   private async expectHighlights({ display, result: { display: result } }: Step): Promise<void> {
     const keepsView = result.view === undefined || result.view === display.view;
     const names = result.highlight ?? (keepsView ? display.highlight : undefined) ?? [];
-    if (names.length > 0) await this.page.locator("[data-highlight]").nth(names.length - 1).waitFor();
+    if (names.length > 0)
+      await this.page
+        .locator("[data-highlight]")
+        .nth(names.length - 1)
+        .waitFor();
   }
 
   private async look(index: number, name: string): Promise<void> {

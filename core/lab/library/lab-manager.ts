@@ -219,7 +219,8 @@ export class LabManager implements MultiLabBackend {
   /** @throws CommandError "unknown-lab" */
   private async temporaryLab(id: string): Promise<Lab> {
     const lab = (await this.drills)?.labOf(id);
-    if (lab === undefined) throw new CommandError("unknown-lab", `this ${id.startsWith(LESSON_LAB) ? "lesson" : "drill"} is over`);
+    if (lab === undefined)
+      throw new CommandError("unknown-lab", `this ${id.startsWith(LESSON_LAB) ? "lesson" : "drill"} is over`);
     return lab;
   }
 

@@ -63,7 +63,9 @@ function readFront(text: string, report: Report): { fields: Fields; body: string
   return { fields, body: text.slice(match[0].length), bodyLine: match[0].split("\n").length };
 }
 
-function readHead(fields: Fields): Pick<Lesson, "title" | "part" | "order" | "question" | "minutes" | "drill" | "needs"> {
+function readHead(
+  fields: Fields,
+): Pick<Lesson, "title" | "part" | "order" | "question" | "minutes" | "drill" | "needs"> {
   fields.only(FRONT);
   for (const name of ["title", "question", "minutes"])
     if ((fields.value(name) ?? "") === "") fields.fail(name, `${name} is missing`);

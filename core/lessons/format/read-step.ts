@@ -88,7 +88,8 @@ function readHosts(fields: Fields, name: string, needs: LessonNeeds): string[] {
 
 function readPatterns(fields: Fields, name: string): string[] {
   const patterns = fields.texts(name);
-  for (const problem of patterns.map(patternProblem)) if (problem !== undefined) fields.fail(name, `${name} ${problem}`);
+  for (const problem of patterns.map(patternProblem))
+    if (problem !== undefined) fields.fail(name, `${name} ${problem}`);
   return patterns;
 }
 

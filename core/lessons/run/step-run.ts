@@ -71,7 +71,8 @@ export class StepRun {
     const { lab, source } = this;
     lab.observe();
     for (const { id, host } of lab.lab.snapshot().state.terminals)
-      if (lab.substitute(source.interrupt).includes(host)) await lab.lab.execute("terminal.input", { id, data: CTRL_C });
+      if (lab.substitute(source.interrupt).includes(host))
+        await lab.lab.execute("terminal.input", { id, data: CTRL_C });
     await lab.script("before", source.before, source.host);
     if (source.stepMode) await lab.enterStepMode();
     await this.poll(lab.substitute(source.ready));
@@ -126,7 +127,7 @@ export class StepRun {
 
   private async poll(conditions: readonly Condition[]): Promise<void> {
     const { clock } = this.lab;
-    for (const startedAt = clock.monotonic(); ; ) {
+    for (const startedAt = clock.monotonic(); ;) {
       const now = clock.monotonic();
       const reason = await firstUnmet(conditions, this.lab, this.hurried ? Infinity : now - startedAt);
       const pending = reason === "" ? "" : this.scriptFailure || reason;

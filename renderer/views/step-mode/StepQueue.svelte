@@ -32,6 +32,7 @@
   }
 
   function settle(letter: HeldMessageView, fate: "delivered" | "dropped"): void {
+    if (!lab.connected) return;
     const at = letters.findIndex((one) => one.id === letter.id);
     chosen = (letters[at + 1] ?? letters[at - 1])?.id ?? "";
     decide(fate === "delivered" ? t.go : t.lose, [letter.id], fate);
@@ -96,7 +97,7 @@
     <VirtualList
       items={letters}
       keyOf={(letter) => letter.id}
-      label={t.title}
+      label="{t.title}. Enter: {t.go}. Delete: {t.lose}."
       selected={chosen}
       testid="letters"
       onchoose={(letter) => (chosen = letter.id)}
@@ -108,24 +109,9 @@
           {#if letter.term > 0}<TermChip term={letter.term} />{/if}
         </span>
         <span class="words cut" title={heldMessageText(letter)}>{heldMessageText(letter)}</span>
-        <button
-          class="btn"
-          tabindex="-1"
-          disabled={!lab.connected}
-          aria-label="{t.go}: {wayOf(letter)}, {heldMessageText(letter)}"
-          onclick={() => settle(letter, "delivered")}
-        >
-          {t.go}
-        </button>
-        <button
-          class="btn quiet"
-          tabindex="-1"
-          disabled={!lab.connected}
-          aria-label="{t.lose}: {wayOf(letter)}, {heldMessageText(letter)}"
-          onclick={() => settle(letter, "dropped")}
-        >
-          {t.lose}
-        </button>
+        <!-- For the pointer only: an option cannot contain buttons, and Enter and Delete do the same. -->
+        <span class="btn" aria-hidden="true" onclick={() => settle(letter, "delivered")}>{t.go}</span>
+        <span class="btn quiet" aria-hidden="true" onclick={() => settle(letter, "dropped")}>{t.lose}</span>
       {/snippet}
     </VirtualList>
   </div>
@@ -174,5 +160,6 @@
   .letters .btn {
     height: 24px;
     padding: 0 8px;
+    cursor: default;
   }
 </style>
