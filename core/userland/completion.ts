@@ -34,8 +34,14 @@ export class Completer {
     if (typed.startsWith("$")) return (this.session.state?.variableNames ?? []).map((variable) => `$${variable} `);
     if (name === undefined)
       return typed.includes("/") ? this.files(typed) : [...this.commands(), ...(await this.files(typed))];
-    const special = await this.argument(name, command.slice(1), typed);
+    const special = await this.argument(this.completedAs(name), command.slice(1), typed);
     return special ?? this.files(typed);
+  }
+
+  /** After `complete -F __start_kubectl kc`, kc is completed like kubectl. */
+  private completedAs(name: string): string {
+    const options = this.session.state?.completions.get(name) ?? [];
+    return /^__start_(.+)$/.exec(options[options.indexOf("-F") + 1] ?? "")?.[1] ?? name;
   }
 
   /** Undefined: files. */

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it } from "vitest";
+import { kubectl } from "../programs/kubectl/index.ts";
 import type { Program } from "../programs/program.ts";
 import { INPUT_CHARS_MAX, inputParts } from "../contract/terminal-input.ts";
 import { Screen } from "./testing/screen.ts";
@@ -210,6 +211,32 @@ describe("a terminal", () => {
       session.write("\x15");
     }
   });
+  it.each([
+    ["typed", (lines: string) => lines],
+    ["in ~/.bashrc", (lines: string) => `echo '${lines}' >> ~/.bashrc; ssh m1`],
+  ])(
+    "completes kubectl's aliases after the usual setup lines, %s",
+    async (_, enter) => {
+      const { session, plain } = open({ kubectl });
+      const lines = [
+        "source <(kubectl completion bash)",
+        "alias k=kubectl kc=kubectl",
+        "complete -F __start_kubectl k",
+        "complete -o default -F __start_kubectl kc",
+      ];
+      session.write(`${enter(lines.join("; "))}\r`);
+      await expect.poll(plain, { timeout: 30_000 }).toMatch(/\nroot@m1:~# $/);
+      session.write("type -t __start_kubectl; complete -p k kc\r");
+      await expect.poll(plain, { timeout: 30_000 }).toContain(`\nfunction\n${lines[2]!}\n${lines[3]!}\n${PROMPT}`);
+      expect(plain()).not.toMatch(/bash: |error/);
+      for (const name of ["k", "kc"]) {
+        session.write(`${name} rollo\tund\t`);
+        await expect.poll(plain, { timeout: 30_000 }).toMatch(new RegExp(`# ${name} rollout undo $`));
+        session.write("\x15");
+      }
+    },
+    120_000,
+  );
   it("puts the output of a background job above the prompt", async () => {
     let letGo = (): void => undefined;
     const slow: Program = async (io) => {

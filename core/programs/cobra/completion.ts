@@ -48,11 +48,12 @@ function cases(places: readonly Place[], name: string): string {
   return `  case "$way $word" in\n    ${ways.join("|")}) way="$way $word" ;;\n    esac\n  done\n  # what ${name} takes there\n  case "$way" in\n${words}  esac\n`;
 }
 
+/** The function has the name that cobra gives it, because users refer to it: `complete -F __start_kubectl k`. */
 function bash(name: string, places: readonly Place[]): string {
   return (
-    `# bash completion for ${name}\n_${name}() {\n  local current="\${COMP_WORDS[COMP_CWORD]}" way="" words="" word\n  COMPREPLY=()\n` +
+    `# bash completion for ${name}\n__start_${name}() {\n  local current="\${COMP_WORDS[COMP_CWORD]}" way="" words="" word\n  COMPREPLY=()\n` +
     `  for word in "\${COMP_WORDS[@]:1:COMP_CWORD-1}"; do\n  ${cases(places, name)}` +
-    `  mapfile -t COMPREPLY < <(compgen -W "$words" -- "$current")\n}\ncomplete -o bashdefault -o default -F _${name} ${name}\n`
+    `  mapfile -t COMPREPLY < <(compgen -W "$words" -- "$current")\n}\ncomplete -o bashdefault -o default -F __start_${name} ${name}\n`
   );
 }
 
@@ -102,6 +103,11 @@ const writers: Readonly<Record<Shell, (name: string, places: readonly Place[]) =
 
 const isShell = (word: string): word is Shell => (SHELLS as readonly string[]).includes(word);
 
+/** Undefined for an unknown shell. */
+export function completionScript(root: Command, shell: string): string | undefined {
+  return isShell(shell) ? writers[shell](commandName(root), placesOf(root)) : undefined;
+}
+
 /** @param root the tree that the script completes; asked when it runs, since the command stands in it */
 export function completionCommand(root: () => Command): Command {
   const name = (): string => commandName(root());
@@ -123,8 +129,7 @@ export function completionCommand(root: () => Command): Command {
       exactlyOne(args) ??
       (isShell(args[0]!) ? undefined : `invalid argument ${JSON.stringify(args[0])} for "${name()} completion"`),
     run(flags, io) {
-      const shell = flags.args[0]!;
-      if (isShell(shell)) io.stdout.write(writers[shell](name(), placesOf(root())));
+      io.stdout.write(completionScript(root(), flags.args[0]!) ?? "");
       return Promise.resolve(Exit.Success);
     },
   };

@@ -20,6 +20,7 @@ import { podCommands } from "./verbs/pods.ts";
 import { rollout, wait } from "./verbs/rollout.ts";
 import { containerCommands } from "./verbs/containers.ts";
 import { certificate } from "./verbs/certificate.ts";
+import { completion } from "./verbs/completion.ts";
 import { diff } from "./verbs/diff.ts";
 import { events } from "./verbs/events.ts";
 
@@ -48,6 +49,7 @@ export const root: KubectlCommand = {
     ...aboutCommands,
     config,
     auth,
+    completion(() => root),
     ...containerCommands,
     ...absentCommands,
   ],

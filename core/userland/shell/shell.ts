@@ -44,6 +44,8 @@ export class Shell {
   variables = new Variables();
   functions = new Map<string, ShellFunction>();
   aliases = new Map<string, string>();
+  /** The options of `complete`, by the name of the command that they apply to. */
+  completions = new Map<string, readonly string[]>();
   /** of `set -o`: those that are on */
   options = new Set<string>(ON_FROM_THE_START);
   /** of `shopt`: those that are on */
@@ -148,6 +150,7 @@ export class Shell {
     copy.variables = this.variables.fork();
     copy.functions = new Map(this.functions);
     copy.aliases = new Map(this.aliases);
+    copy.completions = new Map(this.completions);
     copy.options = new Set(this.options);
     copy.shopts = new Set(this.shopts);
     copy.trapsShown = this.trapsShown ?? this.traps;

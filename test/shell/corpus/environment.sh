@@ -135,3 +135,6 @@ alias -- sort='sort -r'
 seq 2 | sort
 unalias -- sort
 seq 2 | sort
+### complete records, prints and removes specifications
+complete -o default -F __start_kubectl k; complete -W 'a b' x; complete -p k x; complete -r k; complete -p k 2> /dev/null; echo $?; complete
+complete -F 2> /dev/null; echo $?; complete -Z x 2> /dev/null; echo $?
