@@ -14,6 +14,7 @@ import {
   type Problem,
 } from "./drill.ts";
 import { marksOf, readChecks, valueOf } from "./read-checks.ts";
+import { readConditions } from "./read-conditions.ts";
 import { readSolutions } from "./read-solutions.ts";
 import { solutionSteps } from "./solution-steps.ts";
 import {
@@ -77,8 +78,10 @@ export function needsOf(files: DrillFiles): DrillNeeds {
 /** @param places the addresses of the lab's hosts; sample addresses by default */
 export function readDrill(files: DrillFiles, seed: number, places?: readonly HostAddresses[]): ReadResult {
   const problems: Problem[] = [];
+  /** The original line numbers of each file whose conditions have been applied. */
+  const sourceLines = new Map<string, readonly number[]>();
   const say = (file: string, line: number, message: string): void => {
-    problems.push({ file, line, message });
+    problems.push({ file, line: sourceLines.get(file)?.[line - 1] ?? line, message });
   };
   const raw = files.texts.get(TEXT);
   if (raw === undefined) return { drill: undefined, problems: [{ file: TEXT, line: 0, message: "is missing" }] };
@@ -105,13 +108,15 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
     seed: String(seed),
   };
   const filled = new Map<string, string>();
-  for (const [name, text] of files.texts)
-    filled.set(
-      name,
-      substitute(text, values, (unknown, line) =>
-        say(name, line, `{{${unknown}}} is undefined: it is neither in vars nor a built-in variable`),
-      ),
+  for (const [name, text] of files.texts) {
+    // substituted first, so that an undefined variable is reported whichever lines this seed selects
+    const whole = substitute(text, values, (unknown, line) =>
+      say(name, line, `{{${unknown}}} is undefined: it is neither in vars nor a built-in variable`),
     );
+    const selected = readConditions(whole, table, drawn, (line, message) => say(name, line, message));
+    filled.set(name, selected.text);
+    sourceLines.set(name, selected.lines);
+  }
   // parse the front matter again, with the variables substituted
   const { values: head, body, bodyLine } = splitFront(filled.get(TEXT)!, () => undefined);
   const hosts = Array.from({ length: size.hosts }, (_, at) => `m${at + 1}`);
