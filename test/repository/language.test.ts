@@ -37,7 +37,7 @@ const IN_NAMES = {
 };
 /** Released keys and stored values, which cannot change. */
 const RELEASED =
-  /(stale|uncounted)-rights|mendedAt|"mended"|\bmended(?=:| and fixed)|quorum-lab\/pretended|\{\{folder\}\}|`folder`|\bfolder:|id: folder|cause: \[.*\]/g;
+  /(stale|uncounted)-rights|mendedAt|"mended"|\bmended(?=:| and fixed)|quorum-lab\/pretended|\{\{folder\}\}|`folder`|\bfolder:|id: folder|cause: \[.*\]|\{\{if cause: .*\}\}/g;
 
 /** `stepQueue`, `step-queue` and `STEP_QUEUE` all become "step queue". */
 const toWords = (text: string): string =>

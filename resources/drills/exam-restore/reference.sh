@@ -1,9 +1,16 @@
+# Before you stop anything, make sure that the snapshot is readable and has keys.
 etcdutl snapshot status /opt/backup/{{file}}.db -w table
+# Stop the API server, so that it does not keep a cache of the data that you are replacing. The kubelet stops a static pod when its manifest leaves the directory; wait until the container is gone.
 mv /etc/kubernetes/manifests/kube-apiserver.yaml /etc/kubernetes/
 while crictl ps --name kube-apiserver -q | grep -q .; do sleep 0.5; done
+# Restore into a new directory, which leaves `/var/lib/etcd` for a rollback. This works on files only, so it needs no endpoint or certificate.
 etcdutl snapshot restore /opt/backup/{{file}}.db --data-dir /var/lib/etcd-{{folder}}
+# Change only the `hostPath` of the volume `etcd-data`. The kubelet recreates the pod, and `/var/lib/etcd` in its container is then the restored directory.
 sed -i 's#path: /var/lib/etcd$#path: /var/lib/etcd-{{folder}}#' /etc/kubernetes/manifests/etcd.yaml
+# To query kubeadm's etcd, etcdctl needs TLS and a client certificate.
 export ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=/etc/kubernetes/pki/etcd/ca.crt ETCDCTL_CERT=/etc/kubernetes/pki/etcd/server.crt ETCDCTL_KEY=/etc/kubernetes/pki/etcd/server.key
+# The old data does not have the namespace. When its key appears, etcd is running on the restored data.
 until etcdctl get /registry/namespaces/{{ns}} --keys-only | grep -q {{ns}}; do sleep 0.5; done
+# Start the API server again, and wait until it returns the namespace. It fills its cache from the restored data.
 mv /etc/kubernetes/kube-apiserver.yaml /etc/kubernetes/manifests/
 until kubectl get namespace {{ns}} 2> /dev/null; do sleep 0.5; done

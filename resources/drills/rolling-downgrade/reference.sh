@@ -1,18 +1,25 @@
+# Ask whether the cluster can be downgraded to 3.5. This changes nothing.
 etcdctl downgrade validate 3.5
+# This lowers the cluster version, and the members convert their databases. Without it, the old binary refuses to start.
 etcdctl downgrade enable 3.5
+# Replace no binary until all three members report storage version 3.5.
 until etcdctl endpoint status --cluster -w json | jq -r '.[].Status.storageVersion' | grep -c '^3.5' | grep -q 3; do sleep 0.5; done
-leader=""
-until [ -n "$leader" ]; do leader=$(etcdctl endpoint status --cluster -w json | jq -r '.[] | select(.Status.leader == .Status.header.member_id) | .Endpoint'); done
-order=""
-for host in m1 m2 m3; do
-  address=$(ssh $host hostname -i)
-  if [ $leader = http://$address:2379 ]; then last=$host; else order="$order $host"; fi
+# Find the leader, which goes last so that leadership changes only once. It is the member whose metric `etcd_server_is_leader` is 1.
+until [ -n "$leader" ]; do
+  for host in m1 m2 m3; do
+    if curl -s http://$host:2379/metrics | grep -q '^etcd_server_is_leader 1'; then leader=$host; fi
+  done
 done
-for host in $order $last; do
-  if [ $host = $last ]; then
-    next=$(etcdctl member list | grep -v ", $last," | head -1 | cut -d, -f1)
-    etcdctl --endpoints=$leader move-leader $next
-  fi
+# Downgrade the followers one at a time. Wait until all three members are healthy after each, because stopping a second one would lose the quorum.
+for host in m1 m2 m3; do
+  if [ $host = $leader ]; then continue; fi
   ssh $host 'systemctl stop etcd && cp /opt/etcd-v{{old}}/etcd /usr/local/bin/etcd && systemctl start etcd'
   until etcdctl endpoint health --cluster; do sleep 0.5; done
 done
+# Choose one of them as the next leader. The first column of the member list is its ID.
+next=$(etcdctl member list | grep -v ", $leader," | head -1 | cut -d, -f1)
+# Transfer leadership before you stop the leader, so that writes do not wait for an election timeout.
+etcdctl --endpoints=http://$leader:2379 move-leader $next
+# Downgrade the former leader in the same way. The downgrade ends automatically when all members run {{old}}.
+ssh $leader 'systemctl stop etcd && cp /opt/etcd-v{{old}}/etcd /usr/local/bin/etcd && systemctl start etcd'
+until etcdctl endpoint health --cluster; do sleep 0.5; done

@@ -1,3 +1,4 @@
+# Verify a snapshot by restoring it into a scratch directory, and return the restore's exit code. `snapshot status` would not do, because it does not check the digest.
 cat > /usr/local/bin/check-backup <<'EOF'
 #!/bin/bash
 # restores a snapshot into a scratch directory, without affecting the running etcd
@@ -7,6 +8,7 @@ code=$?
 rm -rf "$scratch"
 exit $code
 EOF
+# The order matters: save outside the backup directory, verify, move the file in, and only then delete all but the newest {{most}}. With `set -e`, a bad snapshot stops the script before it deletes a good one.
 cat > /usr/local/bin/backup-etcd <<'EOF'
 #!/bin/bash
 set -e
@@ -18,7 +20,9 @@ check-backup /var/backups/new/$file
 mv /var/backups/new/$file $folder/$file
 ls -t $folder/*.db | tail -n +{{most}} | tail -n +2 | xargs -r rm
 EOF
+# systemd runs one script, which runs the other, so both must be executable.
 chmod +x /usr/local/bin/check-backup /usr/local/bin/backup-etcd
+# A `oneshot` service runs the script once and exits. Its output and failures go to the journal.
 cat > /etc/systemd/system/etcd-backup.service <<'EOF'
 [Unit]
 Description=Verified snapshot of etcd
@@ -28,6 +32,7 @@ After=etcd.service
 Type=oneshot
 ExecStart=/usr/local/bin/backup-etcd
 EOF
+# The timer starts the service of the same name. `OnActiveSec` triggers the first run, and `OnUnitActiveSec` each later one, counted from the previous run.
 cat > /etc/systemd/system/etcd-backup.timer <<'EOF'
 [Unit]
 Description=Snapshot of etcd every ten seconds
@@ -39,9 +44,13 @@ OnUnitActiveSec=10
 [Install]
 WantedBy=timers.target
 EOF
+# Have systemd read the two new units.
 systemctl daemon-reload
+# Enable and start the timer, not the service.
 systemctl enable --now etcd-backup.timer
-# wait until the first snapshot has been rotated out
+# Wait for the first snapshot, and note its name.
 until first=$(ls /var/backups/etcd 2> /dev/null | head -1); [ -n "$first" ]; do sleep 1; done
+# Wait until that file is deleted, which proves that the retention works.
 while [ -e /var/backups/etcd/$first ]; do sleep 1; done
+# `LAST` and `NEXT` show that the timer keeps firing.
 systemctl list-timers

@@ -2,8 +2,10 @@
   name: The answer file names the host with the slow disk
   file: {host: m1, path: /root/answer.txt, equals: "{{victim}}"}
 - id: leader
-  name: Another member is the leader
+  name: A member with a fast disk is the leader
   leader: {not: "{{victim}}"}
+  # the default reason would name the slow host
+  failed: the cluster needs a leader with a fast disk
 - id: members
   name: All three members are healthy
   healthy: {hosts: all}

@@ -1,7 +1,12 @@
+# Each minor version has its own package repository, so switch to it first. Upgrade only kubeadm for now, because a kubelet must never be newer than the API servers.
 for host in m1 m2 m3; do ssh $host 'sed -i s/v1.32/v1.33/ /etc/apt/sources.list.d/kubernetes.list && apt-get update && apt-get install -y kubeadm="1.33.1-*"'; done
+# This checks that the cluster can be upgraded, and lists the current and target version of each component.
 kubeadm upgrade plan
+# Run `apply` on the first node only. It replaces that node's static pods one at a time, and updates the cluster's configuration.
 kubeadm upgrade apply -y v1.33.1
+# The other control-plane nodes use `upgrade node`, which reads the new version from that configuration.
 for host in m2 m3; do ssh $host kubeadm upgrade node; done
+# Upgrade the kubelets last, one node at a time: drain, install, restart, uncordon. The pods of `web` move to the other nodes, and `--ignore-daemonsets` leaves the pods that belong on every node.
 for host in m1 m2 m3; do
   kubectl drain $host --ignore-daemonsets
   ssh $host 'apt-get install -y kubelet="1.33.1-*" kubectl="1.33.1-*" && systemctl daemon-reload && systemctl restart kubelet'
