@@ -128,6 +128,13 @@ const entries = {
     definition:
       "The ordered sequence of entries that Raft replicates to all members. Each entry has an index, which is its position, and the term in which a leader created it.",
   },
+  "no-op": {
+    name: "No-op entry",
+    topic: "Raft",
+    aliases: ["noop", "empty entry"],
+    definition:
+      "An empty entry that every new leader appends to its log. A leader commits entries of earlier terms only together with one of its own term, so this entry commits them without waiting for a client to write.",
+  },
   "commit-index": {
     name: "Commit index",
     topic: "Raft",

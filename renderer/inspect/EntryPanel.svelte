@@ -34,7 +34,7 @@
 {:else}
   <dl class="kv">
     <dt>{t.kind}</dt>
-    <dd>{entry.operation}</dd>
+    <dd><Term id={entry.operation === "no-op" ? "no-op" : undefined} label={entry.operation} /></dd>
     <dt>{t.key}</dt>
     <dd class="mono">
       {#if entry.key === ""}<span class="faint">{text.cluster.none}</span>{:else}{entry.key}{/if}
