@@ -8,6 +8,8 @@ import { damageActions } from "./faults.ts";
 import { paneActions } from "./panes.ts";
 import { partActions } from "./control-plane.ts";
 import { drillActions } from "./drills.ts";
+import { examAction } from "./learn.ts";
+import type { PaletteAction } from "./palette-action.ts";
 import { labActions, ownLabActions } from "./labs.ts";
 import { rewindActions } from "../rewind/actions.ts";
 import { lab, lastMessages, preferences, screen, terminals } from "../state/app.ts";
@@ -375,8 +377,10 @@ function keyActions(): Action[] {
 }
 
 /** All actions for the current state, for the command palette. */
-export function allActions(): Action[] {
-  const actions: Action[] = views.map(goAction);
+export function allActions(): PaletteAction[] {
+  const actions: PaletteAction[] = views.map((view) =>
+    view === "learn" ? { ...goAction(view), keywords: t.keywords.learn } : goAction(view),
+  );
   actions.push(healAction(), injectFaultAction(), stepAction(), ...rewindActions());
   for (const member of lab.members) actions.push(...memberMenu(member));
   for (const from of lab.members)
@@ -436,14 +440,16 @@ export function allActions(): Action[] {
     })),
     ...viewActions(),
     ...drillActions(),
+    examAction(),
     ...labActions(),
     ...ownLabActions(),
-    welcomeAction(),
-    glossaryAction(),
+    { ...welcomeAction(), keywords: t.keywords.help },
+    { ...glossaryAction(), keywords: t.keywords.help },
     { id: "settings", label: t.settings, icon: "settings", run: () => (screen.dialog = { kind: "settings" }) },
     {
       id: "shortcuts",
       label: t.shortcuts,
+      keywords: t.keywords.help,
       keys: "?",
       icon: "keyboard",
       run: () => (screen.dialog = { kind: "shortcuts" }),

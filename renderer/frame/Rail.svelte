@@ -73,6 +73,9 @@
     border-right: 1px solid var(--line);
     padding: 0 var(--s1) var(--s2);
     gap: 2px;
+    min-height: 0;
+    overflow: hidden auto;
+    scrollbar-width: none;
   }
   .mark {
     flex: none;
@@ -88,7 +91,7 @@
     align-content: center;
     gap: var(--s1);
     flex: 0 1 52px;
-    min-height: 0;
+    min-height: 36px;
     border-radius: var(--radius);
     color: var(--ink-2);
     font-size: var(--t-micro);

@@ -1,42 +1,38 @@
-<!-- The command palette: a combobox over all actions, keys, log indexes and glossary terms. -->
+<!-- The command palette: a combobox over all actions, keys, log indexes, glossary terms, lessons and drills. -->
 <script lang="ts">
-  import { untrack } from "svelte";
+  import { onMount, untrack } from "svelte";
   import { allActions } from "../actions/index.ts";
+  import { courseActions } from "../actions/learn.ts";
+  import { rankActions } from "../actions/palette-action.ts";
+  import { wordsOf } from "../derive/word-search.ts";
   import Icon from "../parts/Icon.svelte";
   import { onScreen } from "./on-screen.ts";
-  import { keys, preferences, screen } from "../state/app.ts";
+  import { keys, lab, preferences, screen } from "../state/app.ts";
   import type { Action } from "../state/screen.svelte.ts";
   import { text } from "../text/index.ts";
   import { termActions } from "../glossary/actions.ts";
+  import { learn } from "../views/learn/store.svelte.ts";
 
   const SHOWN_MAX = 60;
   const id = $props.id();
   // Read once, so that the list does not change while the user is choosing.
   const known = untrack(allActions);
-  const actions = [...known, ...onScreen(known)];
+  const listed = untrack(courseActions);
+  const actions = [
+    ...known.filter((action) => !listed.some((one) => one.id === action.id)),
+    ...onScreen([...known, ...listed]),
+  ];
+  // Lessons and drills may arrive later. They are listed last, so that no entry moves when they do.
+  const course = $derived(courseActions());
+  onMount(() => void (lab.online && learn.loadIfStale()));
   let query = $state("");
   let at = $state(0);
   let list = $state<HTMLDivElement>();
 
-  /** A label must contain all words. Labels that start with the first word rank highest. */
-  function score(label: string, words: readonly string[]): number {
-    const low = label.toLowerCase();
-    if (!words.every((word) => low.includes(word))) return 0;
-    if (low.startsWith(words[0] ?? "")) return 3;
-    return low.split(/\s+/).some((part) => part.startsWith(words[0] ?? "")) ? 2 : 1;
-  }
-
   const found = $derived.by(() => {
-    const words = query
-      .toLowerCase()
-      .split(/\s+/)
-      .filter((word) => word !== "");
+    const words = wordsOf(query);
     if (words.length === 0) return actions.slice(0, SHOWN_MAX);
-    const hits = actions
-      .map((action, order) => ({ action, order, value: score(action.label, words) }))
-      .filter((hit) => hit.value > 0)
-      .sort((a, b) => b.value - a.value || a.order - b.order)
-      .map((hit) => hit.action);
+    const hits = rankActions(actions, words);
     const index = Number(query.replace(/[,\s]/g, ""));
     if (Number.isInteger(index) && index > 0) {
       hits.unshift({
@@ -56,8 +52,8 @@
         run: () => (preferences.set("view", "keys"), (screen.selection = { kind: "key", key: row.key })),
       });
     }
-    // Definitions come last, so that Enter runs a matching command.
-    return [...hits.slice(0, SHOWN_MAX), ...termActions(query)];
+    // Definitions come after commands, so that Enter runs a matching one.
+    return [...hits.slice(0, SHOWN_MAX), ...termActions(query), ...rankActions(course, words)];
   });
 
   function close(): void {

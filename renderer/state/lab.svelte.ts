@@ -74,6 +74,7 @@ const LIVE_COMMANDS: ReadonlySet<CommandName> = new Set<CommandName>([
   "recording.keys.get",
   "recording.keys.history",
   "recording.keys.read",
+  "lessons.list",
   "view.look",
   "window.keep",
   "terminal.open",

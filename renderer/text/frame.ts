@@ -278,6 +278,12 @@ export const frameText = {
     dockBelow: "Terminals at the bottom",
     dockRight: "Terminals on the right",
     drillStart: (title: string) => `Start drill: ${title}...`,
+    lessonStart: (title: string) => `Start lesson: ${title}`,
+    lessonStarting: "A lesson is starting",
+    exam: "Take an exam...",
+    noDrills: "Drills are not available",
+    /** More words under which the palette finds an action. */
+    keywords: { help: "help", learn: "help course lessons tracks tutorial class teacher CKA" },
     drillHint: "Drill: show the next hint",
     drillLook: "Drill: check now",
     drillFinish: "Drill: finish",

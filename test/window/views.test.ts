@@ -91,6 +91,18 @@ describe.skipIf(chromiumPath === undefined)(
       await expect.poll(() => page.getByTestId("top").getAttribute("data-tone")).toBe("bad");
     });
 
+    test("killed members are red, and are active faults until they are started or healed", async () => {
+      await open();
+      const faults = page.getByTestId("faults");
+      for (const host of ["m2", "m3"]) await page.getByTestId(`kill-${host}`).click();
+      await page.getByTestId("heal").getByText("Heal 2 faults").waitFor();
+      await page.locator("[data-testid=node-m2][data-health=bad]").waitFor();
+      await faults.getByRole("button", { name: "Start again: etcd on m2 was killed" }).click();
+      await page.getByTestId("heal").getByText("Heal 1 fault").click();
+      await faults.getByText("None.").waitFor();
+      await page.locator("[data-testid=node-m3][data-health=good]").waitFor();
+    });
+
     test("a link is cut by keyboard alone, and H heals it", async () => {
       await open();
       await page.getByTestId("node-m1").focus();

@@ -1,6 +1,39 @@
-<!-- The Learn page. -->
+<!-- The Learn page: the path through the lessons and drills, and the class. -->
 <script lang="ts">
+  import { untrack } from "svelte";
   import ClassPanel from "../../classroom/ClassPanel.svelte";
+  import Segments from "../../parts/Segments.svelte";
+  import { drills, lab } from "../../state/app.ts";
+  import { text } from "../../text/index.ts";
+  import { learnText as t } from "../../text/learn.ts";
+  import PathTab from "./PathTab.svelte";
+  import { learn } from "./store.svelte.ts";
+
+  const tabs = [
+    ["path", t.tabs.path],
+    ["class", t.tabs.class],
+  ] as const;
+
+  $effect(() => {
+    void [lab.epoch, learn.changes];
+    if (!lab.online) return;
+    untrack(() => {
+      drills.follow();
+      void learn.load();
+    });
+  });
 </script>
 
-<section class="view" aria-label="Learn"><ClassPanel /></section>
+<section class="view" aria-label={text.views.learn} data-testid="learn">
+  <div class="pane-head">
+    <h1>{text.views.learn}</h1>
+    <Segments label={t.tabsLabel} choices={tabs} value={learn.tab} onchange={(tab) => (learn.tab = tab)} />
+  </div>
+  {#if learn.tab === "class"}<ClassPanel />{:else}<PathTab />{/if}
+</section>
+
+<style>
+  .pane-head {
+    gap: var(--s4);
+  }
+</style>

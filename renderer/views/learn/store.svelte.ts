@@ -1,8 +1,40 @@
 /** The state of the Learn page that outlives it. */
+import type { LessonSummary } from "../../../core/contract/lessons.ts";
+import { drills, lab } from "../../state/app.ts";
+
 class LearnStore {
   tab = $state<"path" | "class">("path");
   /** Incremented when lessons, drills or results change elsewhere in the UI, so that the page lists them again. */
   changes = $state(0);
+  lessons = $state.raw<readonly LessonSummary[]>([]);
+  /** Both lists were requested, and each has arrived or failed. */
+  loaded = $state(false);
+  /** Why the lessons could not be listed; otherwise "". */
+  failure = $state("");
+  /** The lesson whose lab is being created; otherwise "". */
+  starting = $state("");
+  #loadedChanges = -1;
+
+  /** Lists the lessons and the drills. */
+  async load(): Promise<void> {
+    this.#loadedChanges = this.changes;
+    await Promise.all([this.#loadLessons(), drills.load()]);
+    this.loaded = true;
+  }
+
+  /** For the palette, which opens too often to have every directory read each time. */
+  async loadIfStale(): Promise<void> {
+    if (this.#loadedChanges !== this.changes || this.failure !== "") await this.load();
+  }
+
+  async #loadLessons(): Promise<void> {
+    try {
+      this.lessons = (await lab.call("lessons.list", {})).lessons;
+      this.failure = "";
+    } catch (error) {
+      this.failure = error instanceof Error ? error.message : String(error);
+    }
+  }
 }
 
 export const learn = new LearnStore();

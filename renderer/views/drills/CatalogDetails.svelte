@@ -1,0 +1,89 @@
+<!-- The description of the drill that is selected in the catalog, with its seed and the button that starts it. -->
+<script lang="ts">
+  import type { DrillSummary } from "../../../core/contract/drills.ts";
+  import { SEED_MAX } from "../../../core/contract/exam.ts";
+  import { span } from "../../derive/format.ts";
+  import { drills, lab, screen } from "../../state/app.ts";
+  import { catalogText as t } from "../../text/catalog.ts";
+  import { text } from "../../text/index.ts";
+  import Markdown from "./Markdown.svelte";
+
+  const { drill }: { drill: DrillSummary } = $props();
+  let seed = $state("");
+  let starting = $state(false);
+  const number = $derived(seed.trim() === "" ? 0 : Number(seed));
+  const seedWrong = $derived(seed.trim() !== "" && !(/^\d+$/.test(seed.trim()) && number <= SEED_MAX));
+
+  function start(name: string): void {
+    starting = true;
+    drills
+      .start(name, number)
+      .catch((error: unknown) =>
+        screen.notice(text.notices.failed(t.start, error instanceof Error ? error.message : String(error))),
+      )
+      .finally(() => (starting = false));
+  }
+</script>
+
+<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
+<div class="scroll about" role="region" tabindex="0" aria-label={t.why}>
+  {#if drill.problem !== ""}<h2>{drill.title}</h2>
+    <p class="bad">{t.problem}</p>
+    <pre>{drill.problem}</pre>
+  {:else}
+    <h2>{drill.title}</h2>
+    <p class="small muted">
+      {t.levelOf(drill.level)}, {t.about(drill.minutes)}, {t.made(drill)}, {t.checksOf(drill.checks)}, {t.hintsOf(
+        drill.hints,
+      )}
+    </p>
+    <Markdown text={drill.why} />
+    <p class="small muted">{drill.writes ? t.workload : t.noWorkload} {t.ownLab}</p>
+    <p class="small">
+      {drill.best === null ? t.notTried : t.best(drill.best.points, span(drill.best.seconds * 1000), drill.attempts)}
+    </p>
+    <label class="small">
+      {t.seed}
+      <input class="field" inputmode="numeric" bind:value={seed} data-testid="drill-seed" aria-invalid={seedWrong} />
+    </label>
+    <p class="small muted" class:bad={seedWrong}>{seedWrong ? t.seedWrong : t.seedHint}</p>
+    <div class="go">
+      <button
+        class="btn main"
+        disabled={starting || seedWrong || !lab.online}
+        data-testid="drill-start"
+        onclick={() => start(drill.name)}
+      >
+        {starting ? t.starting : t.start}
+      </button>
+    </div>
+  {/if}
+</div>
+
+<style>
+  .about {
+    display: grid;
+    align-content: start;
+    gap: var(--s3);
+    padding: var(--s4);
+    border-left: 1px solid var(--line);
+    background: var(--surface);
+  }
+  .about:focus-visible {
+    box-shadow: inset 0 0 0 2px var(--accent);
+  }
+  /* Keep the button visible however long the text is. */
+  .go {
+    position: sticky;
+    bottom: calc(-1 * var(--s4));
+    margin-bottom: calc(-1 * var(--s4));
+    padding: var(--s2) 0 var(--s4);
+    background: var(--surface);
+  }
+  pre {
+    white-space: pre-wrap;
+  }
+  h2 {
+    font-size: var(--t-title);
+  }
+</style>

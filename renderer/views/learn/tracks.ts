@@ -1,0 +1,118 @@
+/** The tracks through the built-in lessons and drills. Each of those is in at least one track. */
+
+export const TRACK_IDS = ["new", "cka", "on-call"] as const;
+export type TrackId = (typeof TRACK_IDS)[number];
+
+export interface StepName {
+  readonly kind: "lesson" | "drill";
+  readonly name: string;
+}
+
+export interface Track {
+  readonly name: string;
+  readonly goal: string;
+  readonly topics: readonly { readonly title: string; readonly steps: readonly StepName[] }[];
+  /** What the exam at its end is for; absent if the track does not prepare for one. */
+  readonly exam?: string;
+}
+
+const lessons = (...names: string[]): StepName[] => names.map((name) => ({ kind: "lesson", name }));
+const drills = (...names: string[]): StepName[] => names.map((name) => ({ kind: "drill", name }));
+
+export const TRACKS: Readonly<Record<TrackId, Track>> = {
+  new: {
+    name: "New to etcd",
+    goal: "Understand Raft and etcd, and run a cluster.",
+    topics: [
+      {
+        title: "Raft",
+        steps: [
+          ...lessons("replication"),
+          ...drills("first-key"),
+          ...lessons("elections", "majority", "partition", "reads"),
+          ...drills("split-brain"),
+        ],
+      },
+      {
+        title: "etcd",
+        steps: [
+          ...lessons("revisions", "storage"),
+          ...drills("back-up-by-hand"),
+          ...lessons("membership"),
+          ...drills("learner"),
+          ...lessons("restore"),
+          ...drills("restore-one-member"),
+        ],
+      },
+      {
+        title: "Kubernetes",
+        steps: [
+          ...lessons("kubectl-apply"),
+          ...drills("read-the-registry"),
+          ...lessons("control-plane", "restore-kubernetes"),
+        ],
+      },
+      { title: "Set up a cluster", steps: drills("install-from-scratch", "playbook", "ha-from-empty", "ha-with-tls") },
+    ],
+  },
+  cka: {
+    name: "CKA",
+    goal: "Practice the control-plane tasks of the certification.",
+    topics: [
+      {
+        title: "Architecture",
+        steps: [...lessons("kubectl-apply"), ...drills("read-the-registry"), ...lessons("majority", "control-plane")],
+      },
+      {
+        title: "Troubleshooting",
+        steps: drills("pods-pending", "worker-not-ready", "apiserver-down", "broken-load-balancer"),
+      },
+      {
+        title: "Backup and restore",
+        steps: [...drills("back-up-by-hand"), ...lessons("restore", "restore-kubernetes"), ...drills("exam-restore")],
+      },
+      { title: "Security", steps: drills("user-certificate", "renew-control-planes", "encrypt-secrets") },
+      { title: "Cluster lifecycle", steps: drills("upgrade-kubernetes", "kubeadm-ha", "external-etcd") },
+    ],
+    exam: "Timed Kubernetes tasks, without hints or visible checks.",
+  },
+  "on-call": {
+    name: "On call",
+    goal: "Diagnose an outage and recover without losing data.",
+    topics: [
+      {
+        title: "Failed members",
+        steps: [
+          ...lessons("elections", "majority", "partition"),
+          ...drills("split-brain", "slow-disk"),
+          ...lessons("membership"),
+          ...drills("replace-lost-member", "bad-member", "corrupt-member"),
+        ],
+      },
+      { title: "Storage", steps: [...lessons("revisions", "storage"), ...drills("nospace", "defragment")] },
+      {
+        title: "Backup and restore",
+        steps: [
+          ...lessons("restore"),
+          ...drills("verify-a-snapshot", "scheduled-backup", "restore-three-members"),
+          ...drills("lost-quorum", "accidental-delete"),
+          ...lessons("restore-kubernetes"),
+          ...drills("stale-caches"),
+        ],
+      },
+      {
+        title: "Control plane",
+        steps: [
+          ...lessons("control-plane"),
+          ...drills("apiserver-down", "expired-certificates", "replace-control-plane"),
+        ],
+      },
+      {
+        title: "Maintenance",
+        steps: drills("rolling-upgrade", "rolling-downgrade", "rotate-encryption-key", "move-cluster"),
+      },
+      { title: "Several faults", steps: drills("chaos-day") },
+    ],
+    exam: "Timed tasks, without hints or visible checks.",
+  },
+};
