@@ -47,7 +47,7 @@ export function stopControlPlane({ controlPlane }: ClusterProfile, note = ""): S
         expect:
           controlPlane.form === "units"
             ? "No unit is `active`."
-            : "The kubelet must be running to stop the pods, and can take a minute.",
+            : "The pods have stopped. That can take a minute, and needs a running kubelet.",
         actions: onAll(controlPlane, "isStopped"),
       },
       backOut: { text: "Start them again.", actions: onAll(controlPlane, "start") },

@@ -28,7 +28,7 @@ export function serviceCommands(service: EtcdService): ServiceCommands {
       start,
       disable: stop,
       enable: start,
-      whenStopped: "The kubelet must be running to stop the pod, and can take a minute.",
+      whenStopped: "The pod has stopped. That can take a minute, and needs a running kubelet.",
       log: code("crictl logs $(crictl ps -a -q --latest --name '^etcd$')"),
     };
   }

@@ -41,7 +41,8 @@ const UNIT_FLAGS: Syntax = {
 };
 
 const ENVIRONMENT_FILE: Syntax = {
-  remove: (name) => `/^ *${variable(name)}=/d`,
+  // A line that ends with a backslash continues on the next.
+  remove: (name) => `/^ *${variable(name)}=/{:${name};/\\\\$/{N;b ${name};};d}`,
   write: (name, value) =>
     `${variable(name)}=${isPlain(String(value)) ? value : `"${String(value).replace(/[\\"$`]/g, "\\$&")}"`}`,
 };
@@ -61,7 +62,7 @@ function sed(service: EtcdService, expressions: readonly string[]): string {
   return continued("sed -i -E", ...expressions.map((expression) => `-e ${quote(expression)}`), fileOf(service));
 }
 
-/** Keeps a copy of the file in `HOST_DIRECTORY`, and prints the new settings. */
+/** Keeps a copy of the file in `HOST_DIRECTORY`. Fails if the file has no place for flags. */
 export function setSettings(service: EtcdService, settings: Settings): string {
   const syntax = SYNTAXES[service.form];
   const file = fileOf(service);
@@ -74,7 +75,7 @@ export function setSettings(service: EtcdService, settings: Settings): string {
     ...(syntax.insert === undefined
       ? // The empty line ends a last line that has no line break.
         [sed(service, removals), continued(`printf '%s\\n' ''`, ...written.map(quote), `>> ${file}`)]
-      : [sed(service, [...removals, syntax.insert(written)]), `grep -e --${entries[0]![0]} ${file}`]),
+      : [sed(service, [...removals, syntax.insert(written)]), `grep -e ${quote(written.at(-1)!)} ${file}`]),
     reload(service),
   );
 }
@@ -83,8 +84,8 @@ export function removeSwitch(service: EtcdService, name: string): string {
   return chain(sed(service, [SYNTAXES[service.form].remove(name, true)]), reload(service));
 }
 
-/** Succeeds if no line of the file turns the switch on. Comments do not count. */
+/** Succeeds if only comment lines of the file mention the switch. */
 export function lacksSwitch(service: EtcdService, name: string): string {
-  const pattern = quote(`^[^#]*${name.replaceAll("-", ".")}`);
+  const pattern = quote(`^ *([^#; ].*)?${name.replaceAll("-", ".")}`);
   return `[ -f ${fileOf(service)} ] && ! grep -Ei ${pattern} ${fileOf(service)}`;
 }

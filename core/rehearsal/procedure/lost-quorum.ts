@@ -70,7 +70,7 @@ function forceNewCluster(input: ProcedureInput, survivor: MemberProfile): Step[]
       why: "**Do not skip this.** With the flag, its next restart would remove the other members again and split the cluster.",
       actions: [on(host, etcd.stop, removeSwitch(service, FORCE))],
       verify: {
-        expect: `The flag is gone, and etcd has stopped. ${etcd.whenStopped}`,
+        expect: `The flag is gone. ${etcd.whenStopped}`,
         actions: [on(host, lacksSwitch(service, FORCE), etcd.isStopped)],
       },
       backOut: NOTHING_TO_UNDO,
@@ -110,7 +110,8 @@ function rejoin({ profile: { service } }: ProcedureInput, members: readonly Memb
       title: `Add ${member.name} as a learner`,
       why:
         "A learner does not vote, so a mistake here cannot cost the quorum. It must start without its old data. " +
-        "etcd refuses a new member for a few seconds after a change, so the loop tries again.",
+        "etcd refuses a new member for a few seconds after a change, so the loop tries again. " +
+        "If you could not reach this host earlier, do step 1 on it first.",
       actions: [
         on(survivor.host, connect(survivor), retry(listed, add)),
         on(member.host, etcd.isStopped, moveDataAside(member, BEFORE), setSettings(service, settings), etcd.enable),

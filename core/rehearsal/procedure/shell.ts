@@ -43,5 +43,5 @@ export function moveAside(path: string, to: string): string {
 
 /** Tries `command` until `isDone` succeeds, for a minute. */
 export function retry(isDone: string, command: string): string {
-  return `for try in $(seq 30); do\n  ${isDone} && break\n  ${command} || sleep 2\ndone`;
+  return `for try in $(seq 30); do\n  ${isDone} && break\n  ${command} || sleep 2\ndone &&\n${isDone}`;
 }

@@ -54,6 +54,8 @@ function restore({ profile, backup }: ProcedureInput, member: MemberProfile): st
   return chain(
     hasNoData(member),
     `mkdir -p -m 700 ${dataDir}`,
+    // etcdutl would create it for root only.
+    hasSeparateWal(member) ? `mkdir -p ${quote(posix.dirname(member.walDir))}` : "",
     `new=$(mktemp -d ${quote(posix.join(member.dataDir, "restore.XXXXXX"))})`,
     continued(
       `${restoreTool(profile)} snapshot restore ${SNAPSHOT}`,

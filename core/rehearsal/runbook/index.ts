@@ -18,8 +18,8 @@ const SITUATIONS: Readonly<Record<Scenario, string>> = {
 
 const HOW_TO_USE =
   "Paste each block into bash on the hosts named above it, as root. **The workstation** is the computer that has the " +
-  "backup; it needs no root. A block stops at its first error. Repeat a step's **Verify** blocks until they succeed " +
-  "before you go on. To back out, undo the steps in reverse order. Times were measured in the lab, and leave out " +
+  "backup; it needs no root. A block stops at its first error: **go on only if it prints `OK`**. Repeat a " +
+  "step's **Verify** blocks until they do. To back out, undo the steps in reverse order. Times were measured in the lab, and leave out " +
   "typing, your network and your disks.";
 
 export function runbookText(input: RunbookInput): string {

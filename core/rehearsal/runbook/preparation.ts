@@ -21,10 +21,10 @@ function genericNeeds({ profile, backup }: RunbookInput): string[] {
   const needs = [
     "Root access with SSH to every host below, in a way that does not depend on this cluster.",
     `On every member's host: ${tool === "etcdctl" ? "`etcdctl`" : "`etcdctl` and `etcdutl`"} ${minor}, from [etcd's releases](https://github.com/etcd-io/etcd/releases).` +
+      (isPod ? " **kubeadm does not install these.** `crictl` must work there too." : "") +
       (since === undefined
         ? ""
-        : ` The restore needs ${since} or later for \`--bump-revision\`, even if the members are older.`) +
-      (isPod ? " **kubeadm does not install them.** `crictl` must work there too." : ""),
+        : ` The restore needs ${since} or later for \`--bump-revision\`, even if the members are older.`),
     `On every member's host: free space for three copies of the database (${formatBytes(3 * backup.bytes)}).`,
     `A copy of every member's ${code(profile.service.path)}${profile.members.some(({ tls }) => tls !== null) ? " and certificates" : ""}, kept outside the cluster.`,
   ];

@@ -20,7 +20,8 @@ export interface ScenarioSection {
 const otherBackup = ({ backup }: RunbookInput): string =>
   `The commands use ${code(backupName(backup.file))}. Replace it with the backup that you want, after \`quorum-lab backup check\` has accepted it.`;
 
-const LOSES_WRITES = "**Every write since the backup is lost.** If a member still has good data, use it instead.";
+const LOSES_WRITES =
+  "**Every write since the backup is lost.** Restore only if no member has newer data that you can use.";
 const REGAIN_QUORUM =
   "**First try to start enough of the other members for a majority**, which needs none of this and loses nothing.";
 

@@ -1,12 +1,13 @@
 /** A procedure's steps as Markdown. */
 import { code, codeBlock, plain } from "../procedure/markdown.ts";
+import { chain } from "../procedure/shell.ts";
 import { type Action, type Step, WORKSTATION } from "../procedure/step.ts";
 
 export function listOf(items: readonly string[]): string {
   return items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} and ${items.at(-1)!}`;
 }
 
-/** Consecutive actions with the same commands are printed once. */
+/** Consecutive actions with the same commands are printed once. A person sees no exit status, so each says OK. */
 export function actionBlocks(actions: readonly Action[]): string[] {
   const groups: { readonly hosts: string[]; readonly commands: string }[] = [];
   for (const { host, commands } of actions) {
@@ -16,7 +17,7 @@ export function actionBlocks(actions: readonly Action[]): string[] {
   }
   return groups.flatMap(({ hosts, commands }) => {
     const names = hosts.map((host) => (host === WORKSTATION ? "the workstation" : code(host)));
-    return [`On ${hosts.length > 1 ? "each of " : ""}${listOf(names)}:`, codeBlock(commands)];
+    return [`On ${hosts.length > 1 ? "each of " : ""}${listOf(names)}:`, codeBlock(chain(commands, "echo OK"))];
   });
 }
 

@@ -1,0 +1,146 @@
+/** systemctl, the kubelet and crictl of a test host. They read its real units and manifests, and start real processes. */
+import { spawn } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { parseArgs } from "node:util";
+import { parse } from "yaml";
+import { type Service, serviceOf } from "./unit-file.ts";
+
+const MANIFESTS = "/etc/kubernetes/manifests";
+/** As in systemd, an edited unit has no effect until it is reloaded. */
+const LOADED = "/var/run/units";
+/** for each running pod, its manifest */
+const PODS = "/var/run/pods";
+/** An API server without etcd does not exit on SIGTERM for a minute. */
+const GRACE_MS = 2000;
+
+const print = (line: string): void => void process.stdout.write(`${line}\n`);
+
+function pidOf(name: string): number | undefined {
+  try {
+    const pid = Number(readFileSync(`/var/run/${name}.pid`, "utf8"));
+    return pid > 0 && existsSync(`/proc/${pid}`) ? pid : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function start(name: string, { command, environment, user }: Service): void {
+  if (pidOf(name) !== undefined) return;
+  const log = openSync(`/var/log/${name}.log`, "a");
+  const [program, ...args] = [
+    ...(user === "" ? [] : ["setpriv", "--reuid", user, "--regid", user, "--clear-groups"]),
+    ...command,
+  ];
+  const env = { PATH: process.env["PATH"], ...environment };
+  const child = spawn(program!, args, { env, cwd: "/", detached: true, stdio: ["ignore", log, log] });
+  child.unref();
+  writeFileSync(`/var/run/${name}.pid`, String(child.pid));
+}
+
+async function stop(name: string): Promise<void> {
+  const signal = (which: NodeJS.Signals): void => {
+    const pid = pidOf(name);
+    try {
+      if (pid !== undefined) process.kill(pid, which);
+    } catch {
+      // It has just exited.
+    }
+  };
+  signal("SIGTERM");
+  const timer = name.endsWith("etcd") ? undefined : setTimeout(() => signal("SIGKILL"), GRACE_MS);
+  while (pidOf(name) !== undefined) await sleep(20);
+  clearTimeout(timer);
+}
+
+async function systemctl(args: string[]): Promise<number> {
+  const flag = { type: "boolean" } as const;
+  const options = { now: flag, quiet: flag, "no-block": flag, p: { type: "string", short: "p" } } as const;
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+  const [verb, ...units] = positionals;
+  const state = (unit: string): string => (pidOf(unit) === undefined ? "inactive" : "active");
+  switch (verb) {
+    case "daemon-reload":
+      cpSync("/etc/systemd/system", LOADED, { recursive: true });
+      return 0;
+    case "is-active":
+      if (values.quiet !== true) print(units.map(state).join("\n"));
+      return units.some((unit) => state(unit) === "active") ? 0 : 3;
+    case "is-failed":
+      return 1;
+    case "show":
+      print(`${values.p}=${state(units[0]!)}`);
+      return 0;
+    case "start":
+    case "stop":
+    case "restart":
+    case "enable":
+    case "disable":
+    case "reset-failed":
+      for (const unit of units) {
+        const service = serviceOf(readFileSync(`${LOADED}/${unit}.service`, "utf8"));
+        if (verb === "stop" || verb === "restart" || (verb === "disable" && values.now === true)) await stop(unit);
+        if (verb === "start" || verb === "restart") start(unit, service);
+      }
+      return 0;
+    default:
+      throw new Error(`systemctl ${verb} has no stand-in`);
+  }
+}
+
+interface Pod {
+  readonly metadata: { readonly name: string };
+  readonly spec: { readonly containers: readonly { readonly command: readonly string[] }[] };
+}
+
+/** Like the kubelet, it runs every file that is not hidden, whatever its name. */
+function wantedPods(): Map<string, string> {
+  const commands = readdirSync(MANIFESTS)
+    .filter((file) => !file.startsWith("."))
+    .map((file) => parse(readFileSync(`${MANIFESTS}/${file}`, "utf8")) as Pod)
+    .map(({ metadata, spec }) => [metadata.name, JSON.stringify(spec.containers[0]!.command)] as const);
+  return new Map(commands);
+}
+
+async function kubelet(): Promise<never> {
+  for (; ; await sleep(200)) {
+    let wanted: Map<string, string>;
+    try {
+      wanted = wantedPods();
+    } catch (error) {
+      // A manifest can be moved while the directory is read.
+      print(String(error));
+      continue;
+    }
+    for (const name of readdirSync(PODS)) {
+      if (wanted.get(name) === readFileSync(`${PODS}/${name}`, "utf8")) continue;
+      await stop(`pod-${name}`);
+      rmSync(`${PODS}/${name}`);
+    }
+    for (const [name, text] of wanted) {
+      if (!existsSync(`${PODS}/${name}`)) writeFileSync(`${PODS}/${name}`, text);
+      const command = (JSON.parse(text) as string[]).map((word) => word.replaceAll("$$", "$"));
+      start(`pod-${name}`, { command, environment: {}, user: "" });
+    }
+  }
+}
+
+function crictl(args: string[]): number {
+  const text = { type: "string" } as const;
+  const options = { q: { type: "boolean", short: "q" }, state: text, label: text, name: text } as const;
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+  const isListed = (name: string): boolean =>
+    positionals[0] === "pods"
+      ? values.label === `component=${name}`
+      : new RegExp(values.name!).test(name) && pidOf(`pod-${name}`) !== undefined;
+  for (const name of readdirSync(PODS).filter(isListed)) print(name);
+  return 0;
+}
+
+async function main([program, ...args]: string[]): Promise<void> {
+  mkdirSync(PODS, { recursive: true });
+  if (program === "kubelet") await kubelet();
+  process.exitCode = program === "crictl" ? crictl(args) : await systemctl(args);
+}
+
+void main(process.argv.slice(2));

@@ -1,0 +1,186 @@
+/** What the runbook says, and that text from a backup stays text in it. */
+import { spawnSync } from "node:child_process";
+import { marked } from "marked";
+import { describe, expect, it } from "vitest";
+import type { Finding } from "../../core/contract/backups.ts";
+import {
+  type Distribution,
+  DISTRIBUTIONS,
+  SCENARIO_TITLES,
+  type ScenarioResult,
+  VENDORS,
+} from "../../core/contract/rehearsal.ts";
+import { type RunbookInput, runbookText } from "../../core/rehearsal/runbook/index.ts";
+import { members, ODD_NAME, runbookInput } from "./runbook-harness/inputs.ts";
+import { type Block, printedSteps } from "./runbook-harness/markdown-steps.ts";
+
+const blocksOf = (runbook: string): Block[] =>
+  Object.values(SCENARIO_TITLES)
+    .flatMap((title) => printedSteps(runbook, title))
+    .flatMap(({ actions, verify, backOut }) => [...actions, ...verify, ...backOut]);
+
+const finding = (change: Partial<Finding>): Finding => ({
+  rule: "rule",
+  status: "warning",
+  message: "",
+  evidence: [],
+  threshold: "",
+  fix: "",
+  ...change,
+});
+
+const withFindings = (input: RunbookInput, ...findings: Finding[]): RunbookInput => ({
+  ...input,
+  check: { ...input.check, findings },
+});
+
+const passed: ScenarioResult = {
+  scenario: "total-loss",
+  mode: "auto",
+  passed: true,
+  points: 100,
+  seconds: 130,
+  steps: [{ id: "restore", title: "Restore every member", seconds: 12.4, problem: "" }],
+  checks: [],
+};
+
+/** Has `text` wherever a backup or a configuration file can put it. */
+function inputWith(distribution: Distribution, text: string): RunbookInput {
+  const path = `/var/${text.replaceAll("/", "")}`;
+  const input = runbookInput(
+    {
+      distribution,
+      members: members((index) => ({
+        name: `${text}${index}`,
+        host: `h${index}${text}`,
+        dataDir: `${path}/server/db/etcd`,
+        walDir: `${path}/wal`,
+        tls: { ca: path, cert: path, key: path },
+      })),
+      service:
+        distribution === "kubeadm" ? { form: "manifest", path } : { form: "flags", path, unit: text, user: text },
+      controlPlane: { form: "units", hosts: [`h${text}`], prefix: path },
+      flags: { [text]: text },
+      sources: [text],
+      assumptions: [`# ${text}`, `1. ${text}`],
+    },
+    { name: `${text}\n\n# a`, containers: ["zip"], entry: `/backup/${text.replaceAll("/", "")}\n\`\`\`\n` },
+    { alarms: ["NOSPACE", text], encrypted: true, authEnabled: true },
+  );
+  const check = {
+    ...input.check,
+    restores: false,
+    verdict: text,
+    keep: [text],
+    findings: [finding({ message: text, fix: text })],
+  };
+  const results = [{ ...passed, passed: false, checks: [{ id: "a", name: text, passed: false, reason: "" }] }];
+  return { ...input, check, results, namespace: text, labDifferences: [`- ${text}`] };
+}
+
+describe.each(DISTRIBUTIONS)("a runbook for %s", (distribution) => {
+  const hostile = `\`${ODD_NAME} \\| ~~a~~ https://a.example www.a.example a@a.example &amp; ![a](b) ;touch y; \\`;
+  const runbook = runbookText(inputWith(distribution, hostile));
+
+  it("has the same markup whatever the names are", () => {
+    const tags = (text: string): unknown => marked.parse(text, { async: false }).match(/<[^>]*>/g);
+    expect(tags(runbook)).toEqual(tags(runbookText(inputWith(distribution, "a"))));
+    expect(blocksOf(runbook).map(({ host }) => host)).toContain(
+      distribution === "talos" ? "workstation" : `h0${hostile}`,
+    );
+  });
+
+  it.runIf(process.platform === "linux")("has valid commands, with names only inside quotes (needs bash)", () => {
+    const commands = [...new Set(blocksOf(runbook).map((block) => block.commands))].join("\n");
+    const { status, stderr } = spawnSync("bash", ["-n"], { input: commands, encoding: "utf8" });
+    expect([status, stderr]).toEqual([0, ""]);
+    expect(withoutQuoted(commands)).not.toContain("touch");
+  });
+});
+
+/** Removes single-quoted text and escaped characters, also inside "$(...)". */
+function withoutQuoted(script: string): string {
+  return script.replace(/\\.|\$'(?:\\.|[^'\\])*'|'[^']*'/gs, "");
+}
+
+describe("a rehearsal's result", () => {
+  const totalLoss = (...results: ScenarioResult[]): string =>
+    /## Total loss\n[^]*?\n## /.exec(runbookText({ ...runbookInput(), results }))![0];
+
+  it("labels times as times in the lab", () => {
+    expect(totalLoss(passed)).toMatch(/Rehearsed, and passed.*Time in the lab: 2 min 10 s\./);
+    expect(totalLoss(passed)).toMatch(/Restore every member\n\n.*Time in the lab: 12 s\./);
+  });
+
+  it("says when these commands were not what ran", () => {
+    expect(totalLoss()).toContain("**Not rehearsed.**");
+    expect(totalLoss()).not.toContain("Time in the lab");
+    expect(totalLoss({ ...passed, mode: "manual", steps: [] })).toContain(
+      "The commands below are not the ones that were run.",
+    );
+  });
+
+  it("names the step and the checks that failed, without their output", () => {
+    const text = totalLoss({
+      ...passed,
+      passed: false,
+      steps: [{ id: "restore", title: "Restore every member", seconds: 1, problem: "hunter2" }],
+      checks: [{ id: "objects", name: "The objects are back", passed: false, reason: "hunter2" }],
+    });
+    expect(text).toMatch(/The rehearsal failed.*"Restore every member".*The objects are back/);
+    expect(text).toMatch(/Start every member\n\n.*Not run in the lab/);
+    expect(text).not.toContain("hunter2");
+  });
+});
+
+describe("the runbook", () => {
+  it("has the check's errors and warnings, without their evidence", () => {
+    const text = runbookText(
+      withFindings(
+        runbookInput(),
+        finding({ status: "error", message: "It is old.", fix: "Take another.", evidence: ["hunter2"] }),
+        finding({ status: "passed", message: "It is small." }),
+      ),
+    );
+    expect(text).toContain("- **Error:** It is old. Take another.");
+    expect(text).toContain("the cluster's PKI");
+    expect(text).not.toMatch(/hunter2|It is small/);
+  });
+
+  it("prints identical commands once", () => {
+    expect(runbookText(runbookInput())).toContain(
+      "On each of `cp1`, `cp2` and `cp3`:\n\n```sh\nsystemctl restart kubelet &&\necho OK\n```",
+    );
+  });
+
+  it("stops an external control plane on its own hosts", () => {
+    const input = runbookInput({ controlPlane: { form: "static-pods", hosts: ["api1"], prefix: "/registry" } });
+    const step = printedSteps(runbookText(input), "Total loss").find(
+      ({ title }) => title === "Stop the control plane",
+    )!;
+    expect(step.actions.map(({ host }) => host)).toEqual(["api1"]);
+  });
+
+  it("restores 3.4 with etcdctl, and names the release that can bump the revision", () => {
+    const text = runbookText(runbookInput({ etcdVersion: "3.4.23" }));
+    expect(text).toContain("etcdctl snapshot restore");
+    expect(text).toContain("3.4.27 or later");
+    expect(text).not.toContain("etcdutl");
+  });
+
+  it("leaves out the scenarios that cannot occur, and says why", () => {
+    const text = runbookText(runbookInput({ members: members().slice(0, 1), controlPlane: null }));
+    expect(text.match(/^## .*/gm)).toEqual(["## Have ready", "## The cluster", "## Total loss"]);
+    expect(text).toContain("Does not apply: the cluster has one member");
+    expect(text).not.toContain("kubectl");
+  });
+
+  it.each(VENDORS)("gives the procedure of %s as not rehearsed, even if the lab passed", (distribution) => {
+    const input = withFindings(runbookInput({ distribution }), finding({ message: "Large.", fix: "etcdctl defrag" }));
+    const text = runbookText({ ...input, results: [passed] });
+    expect(text).toMatch(/## Total loss\n\n\*\*Not rehearsed\.\*\* .*\]\(https:.* A generic recovery .* passed/);
+    expect(text).not.toMatch(/etcdutl|etcdctl|systemctl \S+ etcd|manifests|Time in the lab/);
+    expect(printedSteps(text, "Total loss").length).toBeGreaterThan(2);
+    expect(text).toContain("quorum-lab backup extract snapshot.db -n legacy");
+  });
+});
