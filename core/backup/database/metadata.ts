@@ -15,6 +15,8 @@ export interface StoredMember {
   readonly id: string;
   readonly name: string;
   readonly peerUrls: readonly string[];
+  /** empty if the member has never started */
+  readonly clientUrls: readonly string[];
   readonly isLearner: boolean;
 }
 
@@ -76,11 +78,12 @@ export function readMetadata(
 function memberOf(id: string, value: Buffer): StoredMember {
   const member: unknown = JSON.parse(value.toString());
   if (!MEMBER_ID.test(id) || !isPlainObject(member)) throw new SyntaxError("not a member");
-  const { name, peerURLs, isLearner } = member;
+  const { name, peerURLs, clientURLs, isLearner } = member;
   return {
     id,
     name: typeof name === "string" ? name : "",
     peerUrls: Array.isArray(peerURLs) ? peerURLs.map(String) : [],
+    clientUrls: Array.isArray(clientURLs) ? clientURLs.map(String) : [],
     isLearner: isLearner === true,
   };
 }

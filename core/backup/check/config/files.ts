@@ -7,7 +7,13 @@ import { goError } from "../../../base/platform/errno-text.ts";
 import { expandWords, parseEnvironmentFile, parseUnit, UnitFileError } from "../../../hosts/units/unit-file.ts";
 import { BackupError } from "../../backup-error.ts";
 import { checkpoint, type Task } from "../../task.ts";
-import { commandSettings, documentSettings, environmentSettings, type Settings } from "./settings.ts";
+import {
+  commandSettings,
+  documentSettings,
+  environmentSettings,
+  type Settings,
+  type StartingUnit,
+} from "./settings.ts";
 
 const FILE_BYTES_MAX = 1024 * 1024;
 const FILES_MAX = 5000;
@@ -103,8 +109,9 @@ function unitSettings(
       const unit = parseUnit(units.get(path)!, ...dropIns.map((one) => units.get(one)!));
       // The files may have been copied from the host, so only their names are compared.
       const missing: string[] = [];
+      const onHost = (written: string): string => written.replace(/%[pN]/g, basename(path, ".service"));
       const files = unit.environmentFiles.flatMap(({ path: written, optional }) => {
-        const wanted = written.replace(/%[pN]/g, basename(path, ".service"));
+        const wanted = onHost(written);
         const named = [...others.keys()].filter((one) => basename(one) === basename(wanted));
         const isUnused = optional && INSTALLED_UNIT.test(resolve(path)) && !existsSync(wanted);
         if (named.length === 0 && !isUnused) missing.push(wanted);
@@ -115,7 +122,15 @@ function unitSettings(
       // The parser leaves the first word alone, but Debian's unit starts `$DAEMON`.
       const found = commandSettings(path, expandWords(["", ...unit.command], environment).slice(1), environment);
       if (found.length === 0) continue;
-      settings.push(...found);
+      const override = dropIns.findLast((one) => /^\s*ExecStart\s*=\s*\S/m.test(units.get(one)!));
+      const startedBy: StartingUnit = {
+        kind: "unit",
+        file: override === undefined ? basename(path) : `${basename(path)}.d/${basename(override)}`,
+        user: unit.user,
+        hasFlags: unit.command.some((word) => /^--?(initial-cluster|listen-peer-urls)(=|$)/.test(word)),
+        environmentFile: onHost(unit.environmentFiles.at(-1)?.path ?? ""),
+      };
+      settings.push(...found.map((one) => ({ ...one, startedBy })));
       for (const part of [...dropIns, ...files]) parts.add(part);
       for (const one of missing)
         problems.push(`${path}: its EnvironmentFile ${one} was not given, and may set other flags`);

@@ -14,6 +14,27 @@ export interface Settings {
   readonly flags: ReadonlyMap<string, string>;
   /** "3.5.16", from the tag of its image; "" if it is not known */
   readonly version: string;
+  /** undefined for a configuration or environment file that no given unit uses */
+  readonly startedBy?: StartingPod | StartingUnit;
+}
+
+export interface StartingPod {
+  readonly kind: "pod";
+  /** "" for a manifest */
+  readonly node: string;
+  /** the container's hostPath volumes */
+  readonly mounts: readonly { readonly mountPath: string; readonly hostPath: string }[];
+}
+
+export interface StartingUnit {
+  readonly kind: "unit";
+  /** the file with the last ExecStart, relative to the units' directory: "etcd.service.d/override.conf" */
+  readonly file: string;
+  readonly user: string;
+  /** whether ExecStart has the member's settings as flags */
+  readonly hasFlags: boolean;
+  /** its last EnvironmentFile, as a path on the host; "" if it has none */
+  readonly environmentFile: string;
 }
 
 type Environment = Readonly<Record<string, string>>;
@@ -75,7 +96,18 @@ export function podSettings(source: string, pod: unknown): Settings[] {
     const environment = listAt(container, "env").map((one) => [textAt(one, "name"), textAt(one, "value")] as const);
     const variables = program === "etcd" ? etcdVariables(Object.fromEntries(environment)) : [];
     const version = /:v?(\d+\.\d+\.\d+)[^/]*$/.exec(textAt(container, "image"))?.[1];
-    return [settingsOf(program, source, [...variables, ...flagsOf(words)], version)];
+    const startedBy = { kind: "pod", node: textAt(pod, "spec.nodeName"), mounts: mountsOf(pod, container) } as const;
+    return [{ ...settingsOf(program, source, [...variables, ...flagsOf(words)], version), startedBy }];
+  });
+}
+
+function mountsOf(pod: unknown, container: unknown): StartingPod["mounts"] {
+  return listAt(container, "volumeMounts").flatMap((mount) => {
+    const volume = listAt(pod, "spec.volumes").find((one) => textAt(one, "name") === textAt(mount, "name"));
+    const path = textAt(volume, "hostPath.path");
+    return path === ""
+      ? []
+      : { mountPath: textAt(mount, "mountPath"), hostPath: posix.join(path, textAt(mount, "subPath")) };
   });
 }
 

@@ -1,0 +1,82 @@
+/** Collects what a backup and the user's configuration files say about the cluster. */
+import { YAMLError } from "yaml";
+import { at, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
+import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
+import type { Backup } from "../backup.ts";
+import { readConfigFiles } from "../check/config/files.ts";
+import { mirrorPodSettings } from "../check/config/mirror-pods.ts";
+import type { Settings } from "../check/config/settings.ts";
+import { readEach } from "../check/context.ts";
+import type { Task } from "../task.ts";
+
+const CONTROL_PLANE = /^node-role\.kubernetes\.io\/(control-?plane|master)$/;
+
+export interface NodeFacts {
+  readonly name: string;
+  readonly addresses: readonly string[];
+  readonly isControlPlane: boolean;
+  readonly kubeletVersion: string;
+  readonly osImage: string;
+  /** the names of its labels and annotations */
+  readonly marks: readonly string[];
+}
+
+export interface Evidence {
+  readonly backup: Backup;
+  /** from the mirror pods */
+  readonly mirrored: readonly Settings[];
+  /** from --config */
+  readonly configured: readonly Settings[];
+  /** "PATH: reason" */
+  readonly configProblems: readonly string[];
+  readonly nodes: readonly NodeFacts[];
+  /** the ClusterConfiguration in the ConfigMap kubeadm-config; undefined if there is none */
+  readonly kubeadm: unknown;
+}
+
+/** @throws BackupError if one of the paths cannot be read */
+export async function collectEvidence(backup: Backup, configPaths: readonly string[], task: Task): Promise<Evidence> {
+  const { objects } = backup;
+  const config = await readConfigFiles(configPaths, task);
+  const nodes: NodeFacts[] = [];
+  for await (const { entry, object } of readEach({ objects, task }, objects.list("nodes"))) {
+    const labels = Object.keys(object.metadata.labels ?? {});
+    nodes.push({
+      name: entry.name,
+      addresses: listAt(object, "status.addresses").map((one) => textAt(one, "address")),
+      isControlPlane: labels.some((label) => CONTROL_PLANE.test(label)),
+      kubeletVersion: textAt(object, "status.nodeInfo.kubeletVersion"),
+      osImage: textAt(object, "status.nodeInfo.osImage"),
+      marks: [...labels, ...Object.keys(object.metadata.annotations ?? {})],
+    });
+  }
+  return {
+    backup,
+    mirrored: await mirrorPodSettings({ objects, task }),
+    configured: config.settings,
+    configProblems: config.problems,
+    nodes,
+    kubeadm: kubeadmConfiguration(backup),
+  };
+}
+
+function kubeadmConfiguration({ objects }: Backup): unknown {
+  const [entry] = objects.list("configmaps", { namespace: "kube-system", name: "kubeadm-config" });
+  if (entry === undefined) return undefined;
+  try {
+    return parseObjectYaml(textAt(at(objects.read(entry.record).object, "data"), "ClusterConfiguration")) ?? {};
+  } catch (error) {
+    // The ConfigMap still shows that kubeadm made the cluster.
+    if (error instanceof YAMLError) return {};
+    throw error;
+  }
+}
+
+export const etcdOf = (settings: readonly Settings[]): Settings[] =>
+  settings.filter(({ program }) => program === "etcd");
+
+/** The sentences of a profile that say where its values come from. */
+export class Provenance {
+  readonly sources = new Set<string>();
+  readonly assumptions = new Set<string>();
+}
