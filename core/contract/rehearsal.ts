@@ -3,6 +3,8 @@
  * field names are a public interface. None of them contains a secret.
  */
 
+import type { BackupSummary } from "./backups.ts";
+
 export const SCENARIOS = ["total-loss", "lost-quorum", "deleted-namespace"] as const;
 export type Scenario = (typeof SCENARIOS)[number];
 
@@ -121,4 +123,16 @@ export interface ScenarioResult {
     readonly passed: boolean;
     readonly reason: string;
   }[];
+}
+
+export interface RehearsalReport {
+  readonly passed: boolean;
+  readonly backup: BackupSummary;
+  readonly cluster: ClusterProfile;
+  /** how the lab differed from the cluster, a sentence each */
+  readonly labDifferences: readonly string[];
+  readonly scenarios: readonly ScenarioResult[];
+  readonly skipped: readonly { readonly scenario: Scenario; readonly reason: string }[];
+  /** their IDs in the library */
+  readonly keptLabs: readonly string[];
 }

@@ -1,5 +1,4 @@
 /** Collects what a backup and the user's configuration files say about the cluster. */
-import { YAMLError } from "yaml";
 import { at, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
 import type { Backup } from "../backup.ts";
@@ -65,10 +64,9 @@ function kubeadmConfiguration({ objects }: Backup): unknown {
   if (entry === undefined) return undefined;
   try {
     return parseObjectYaml(textAt(at(objects.read(entry.record).object, "data"), "ClusterConfiguration")) ?? {};
-  } catch (error) {
-    // The ConfigMap still shows that kubeadm made the cluster.
-    if (error instanceof YAMLError) return {};
-    throw error;
+  } catch {
+    // Invalid YAML still shows that kubeadm made the cluster.
+    return {};
   }
 }
 

@@ -13,6 +13,7 @@ const COMMANDS = new Map<string, () => Promise<BackupCommand>>([
   ["extract", async () => (await import("./extract.ts")).extract],
   ["diff", async () => (await import("./diff.ts")).diff],
   ["serve", async () => (await import("./serve.ts")).serve],
+  ["rehearse", async () => (await import("./rehearse.ts")).rehearse],
 ]);
 
 const COMMON_OPTIONS = {

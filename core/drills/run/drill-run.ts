@@ -3,7 +3,7 @@
  * result.
  */
 import type { Program } from "../../programs/program.ts";
-import { createLab, type Lab, type SpawnMember } from "../../lab/index.ts";
+import { createLab, type Lab, type LabOptions, type SpawnMember } from "../../lab/index.ts";
 import type { SetupStep } from "../../contract/drills.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { runScript } from "../../userland/script-runner.ts";
@@ -45,11 +45,22 @@ export interface DrillRunOptions {
   readonly onStep?: (step: SetupStep) => void;
   /** The drill is an exam task, so its shell offers no checks, hints or score. */
   readonly exam?: boolean;
+  /** For a rehearsal, whose lab and incident the drill format cannot describe. */
+  readonly ownLab?: OwnLab;
   readonly version: string;
   readonly clock: Clock;
   readonly spawnMember: SpawnMember;
   readonly etcdProgram: string;
   readonly programs: Readonly<Record<string, Program>>;
+}
+
+export interface OwnLab {
+  readonly options: Pick<LabOptions, "shape" | "realEtcd">;
+  /** Called before the drill is read and the hosts are started. */
+  beforeStart(lab: Lab): Promise<void>;
+  afterStart(inspector: LabInspector): Promise<void>;
+  /** Called in place of setup.sh. */
+  whenHealthy(lab: Lab, inspector: LabInspector): Promise<void>;
 }
 
 /** A drill's setup failed or was interrupted. */
@@ -113,6 +124,7 @@ export class DrillRun {
         kubernetes,
         ...(flavour === "kubeadm" && members === 0 && { voters: 0, spare: hosts, empty: true }),
       },
+      ...options.ownLab?.options,
       founders: members,
       version: options.version,
       clock: options.clock,
@@ -122,6 +134,7 @@ export class DrillRun {
       onCommand: (host, line, status, tookMs) => run?.onCommand(host, line, status, tookMs),
     });
     try {
+      await options.ownLab?.beforeStart(lab);
       const places = lab.hosts.map((host) => ({
         host: host.name,
         address: host.address,
@@ -302,6 +315,7 @@ export class DrillRun {
     }
     step("members");
     lab.start();
+    await this.options.ownLab?.afterStart(this.inspector);
     if (drill.members > 0 && !(await lab.waitForLeader(LEADER_MS, signal)))
       throw new DrillSetupError(drill.name, "the cluster did not elect a leader");
     await this.membersUp(signal);
@@ -323,6 +337,7 @@ export class DrillRun {
       await this.script("setup.sh", drill.setup, signal);
     }
     if (signal.aborted) throw new DrillSetupError(drill.name, "it was interrupted");
+    await this.options.ownLab?.whenHealthy(lab, this.inspector);
     step("hand-over");
     await this.startAttempt();
   }

@@ -1,0 +1,51 @@
+/** What `quorum-lab backup rehearse` prints. */
+import { plural } from "../../backup/format.ts";
+import {
+  DISTRIBUTION_NAMES,
+  isVendor,
+  SCENARIO_TITLES,
+  type ScenarioResult,
+  type StepResult,
+} from "../../contract/rehearsal.ts";
+import type { Rehearsal } from "../../rehearsal/index.ts";
+import { plainLine } from "../plain-line.ts";
+
+const linesOf = (lines: readonly string[]): string => lines.map((line) => `${plainLine(line)}\n`).join("");
+const section = (title: string, items: readonly string[]): string[] =>
+  items.length === 0 ? [] : ["", title, ...items.map((item) => `  - ${item}`)];
+
+export function profileText({ source: { profile, check }, plan }: Rehearsal): string {
+  const { distribution, etcdVersion, members, assumptions } = profile;
+  const name = DISTRIBUTION_NAMES[distribution];
+  const [nameWidth, hostWidth] = (["name", "host"] as const).map((field) =>
+    Math.max(...members.map((one) => one[field].length)),
+  );
+  return linesOf([
+    `${check.backup.file.name}: ${name}, etcd ${etcdVersion}, ${plural(members.length, "member")}`,
+    ...members.map(
+      (member, at) =>
+        `  ${member.name.padEnd(nameWidth!)}  on ${member.host.padEnd(hostWidth!)}  ${member.peerUrls[0]}  (m${at + 1} in the lab)`,
+    ),
+    ...section("Assumed (--config and --distribution replace assumptions):", assumptions),
+    ...section("Different in the lab:", plan.differences),
+    "",
+    ...(isVendor(distribution)
+      ? [`The lab tests that the data restores. The runbook has ${name}'s own procedure, which is not rehearsed.`]
+      : []),
+    "The lab holds a full copy of your data, including its Secrets. Only your user can read it.",
+  ]);
+}
+
+export function stepLine({ title, seconds, problem }: StepResult): string {
+  return linesOf([
+    `  ${problem === "" ? "ok    " : "FAILED"} ${seconds.toFixed(1).padStart(6)} s  ${title}`,
+    ...(problem === "" ? [] : [`      ${problem}`]),
+  ]);
+}
+
+export function resultText({ scenario, passed, points, seconds, checks }: ScenarioResult): string {
+  return linesOf([
+    ...checks.map(({ name, passed: ok, reason }) => `  [${ok ? "x" : " "}] ${name}: ${reason}`),
+    `${SCENARIO_TITLES[scenario]}: ${passed ? "passed" : "not passed"}, ${points} points, ${seconds.toFixed(1)} s in the lab.`,
+  ]);
+}

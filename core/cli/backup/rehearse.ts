@@ -1,0 +1,123 @@
+/** `quorum-lab backup rehearse`. */
+import { accessSync, constants, existsSync, realpathSync, statSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { BackupError } from "../../backup/backup-error.ts";
+import { readRehearsalSource } from "../../backup/rehearsal/index.ts";
+import { goError } from "../../base/platform/errno-text.ts";
+import { replaceFile } from "../../base/platform/node/replace-file.ts";
+import { DISTRIBUTIONS, type RehearsalReport, SCENARIO_TITLES, SCENARIOS } from "../../contract/rehearsal.ts";
+import { UsageError } from "../arguments.ts";
+import { realEtcdChoices } from "../real-etcd.ts";
+import type { BackupCall, BackupCommand } from "./command.ts";
+
+/** Defined by the build. */
+declare const QUORUM_LAB_VERSION: string;
+
+export const rehearse: BackupCommand = {
+  synopsis: "rehearse FILE [--config PATH...] [--etcd DIR] [--scenario NAME] [--auto] [--runbook FILE] [--keep]",
+  help: `Rehearse the recovery of your cluster in a private lab with its names, paths and data, and write a runbook.
+Exits with 0 if every scenario is passed.
+  --scenario NAME       ${SCENARIOS.join(", ")}. Default: the first; with --auto, all
+  --auto                run the runbook's commands unattended, instead of opening a shell
+  --runbook FILE        write the runbook, as Markdown
+  --config PATH...      etcd's manifest, or its unit with its environment or configuration file, as for check
+  --distribution NAME   ${DISTRIBUTIONS.join(", ")}. Default: detected
+  --etcd DIR            run the etcd, etcdctl and etcdutl in this directory, instead of the built-in ones
+  -n, --namespace NAME  the namespace that deleted-namespace deletes. Default: one of typical size
+  --keep                keep each scenario's lab in the library, instead of deleting it`,
+  options: {
+    scenario: { type: "string" },
+    auto: { type: "boolean" },
+    runbook: { type: "string" },
+    config: { type: "string", multiple: true },
+    distribution: { type: "string" },
+    etcd: { type: "string" },
+    namespace: { type: "string", short: "n" },
+    keep: { type: "boolean" },
+  },
+  async run(call) {
+    // As in `check`, the further paths of `--config a b c` arrive as positionals.
+    const [file, ...morePaths] = call.positionals;
+    const paths = call.list("config");
+    if (file === undefined || (morePaths.length > 0 && paths.length === 0))
+      throw new UsageError("rehearse takes one FILE");
+    const [scenario, distribution] = [choice(call, "scenario", SCENARIOS), choice(call, "distribution", DISTRIBUTIONS)];
+    const auto = call.flag("auto");
+    if (!auto && (call.json || process.stdin.isTTY !== true))
+      throw new UsageError(`${call.json ? "--json needs" : "without a terminal, rehearse needs"} --auto`);
+    const runbook = runbookPath(call.text("runbook"), file);
+    // Loaded here, so that `backup --help` does not load the lab.
+    const [{ Rehearsal }, { inspectRelease, playScenario }, { profileText }] = await Promise.all([
+      import("../../rehearsal/index.ts"),
+      import("./rehearse-scenario.ts"),
+      import("./rehearse-text.ts"),
+    ]);
+    const realEtcd = etcdDirectory(call, inspectRelease);
+    const source = await readRehearsalSource(await call.open(file), {
+      ...call.task,
+      configPaths: [...paths, ...morePaths],
+      distribution,
+      namespace: call.text("namespace"),
+    });
+    const rehearsal = new Rehearsal(source, realEtcd);
+    const say = async (text: string): Promise<void> => (call.json ? undefined : call.print(text));
+    if (scenario !== undefined && rehearsal.whyNot(scenario) !== "")
+      throw new BackupError("invalid", `${scenario} cannot be rehearsed: ${rehearsal.whyNot(scenario)}`);
+    await say(profileText(rehearsal));
+    const skipped: RehearsalReport["skipped"][number][] = [];
+    const keptLabs: string[] = [];
+    for (const one of scenario !== undefined ? [scenario] : auto ? SCENARIOS : SCENARIOS.slice(0, 1)) {
+      const reason = rehearsal.whyNot(one);
+      await say(`\n${SCENARIO_TITLES[one]}: ${reason === "" ? "preparing the lab" : `skipped, because ${reason}`}\n`);
+      if (reason !== "") skipped.push({ scenario: one, reason });
+      else keptLabs.push(...(await playScenario(rehearsal, one, { call, say, version: QUORUM_LAB_VERSION })));
+    }
+    if (runbook !== undefined) replaceFile(runbook, rehearsal.runbook(QUORUM_LAB_VERSION, Date.now()));
+    await say(runbook === undefined ? "" : `\nWrote the runbook to ${call.text("runbook")}.\n`);
+    const scenarios = [...rehearsal.results.values()];
+    const report: RehearsalReport = {
+      passed: scenarios.every(({ passed }) => passed),
+      backup: source.check.backup,
+      cluster: source.profile,
+      labDifferences: rehearsal.plan.differences,
+      scenarios,
+      skipped,
+      keptLabs,
+    };
+    if (call.json) await call.print(`${JSON.stringify(report, null, 2)}\n`);
+    return report.passed ? 0 : 1;
+  },
+};
+
+function choice<T extends string>(call: BackupCall, option: string, values: readonly T[]): T | undefined {
+  const given = call.text(option);
+  const found = values.find((one) => one === given?.toLowerCase());
+  if (given !== undefined && found === undefined)
+    throw new UsageError(`--${option} must be one of ${values.join(", ")}`);
+  return found;
+}
+
+function etcdDirectory<T>(call: BackupCall, inspect: (directory: string) => T): T | undefined {
+  const given = call.text("etcd");
+  const [one] = realEtcdChoices(given === undefined ? [] : [given], (message) => {
+    throw new UsageError(message);
+  });
+  if (one !== undefined && one.hosts.length > 0) throw new UsageError("--etcd takes one directory, for all members");
+  return one && inspect(one.directory);
+}
+
+/** Checked first, because a rehearsal takes minutes. @throws BackupError */
+function runbookPath(given: string | undefined, backup: string): string | undefined {
+  if (given === undefined) return undefined;
+  const refuse = (why: string): BackupError =>
+    new BackupError("invalid", `cannot write the runbook to ${given}: ${why}`);
+  const path = existsSync(given) ? realpathSync(given) : resolve(given);
+  if (existsSync(backup) && realpathSync(backup) === path) throw refuse("it is the backup");
+  if (statSync(path, { throwIfNoEntry: false })?.isFile() === false) throw refuse("it is not a regular file");
+  try {
+    accessSync(dirname(path), constants.W_OK);
+  } catch (error) {
+    throw refuse(goError(error));
+  }
+  return path;
+}

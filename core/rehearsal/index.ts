@@ -1,0 +1,2 @@
+/** The public interface of the rehearsal module. */
+export { Rehearsal } from "./rehearsal.ts";

@@ -1,0 +1,176 @@
+/** The rehearsal of one backup: makes a drill of each scenario, collects their results, and writes the runbook. */
+import { BackupError } from "../backup/backup-error.ts";
+import type { RehearsalSource } from "../backup/rehearsal/index.ts";
+import type { RealEtcdRelease } from "../contract/labs.ts";
+import type { ClusterProfile, Scenario, ScenarioResult, StepResult } from "../contract/rehearsal.ts";
+import type { Drill, DrillNeeds } from "../drills/format/drill.ts";
+import { DrillRun, type DrillRunOptions, DrillSetupError } from "../drills/run/drill-run.ts";
+import type { Report } from "../drills/run/report.ts";
+import { spaceProblem } from "../lab/library/free-space.ts";
+import { extractProgram } from "./extract-program.ts";
+import { type LabPlan, planLab } from "./lab/index.ts";
+import { procedure, whyNotApplicable } from "./procedure/index.ts";
+import type { ProcedureInput, Step } from "./procedure/step.ts";
+import { runbookText } from "./runbook/index.ts";
+import { drillNameOf, scenarioDrill } from "./scenario-drill.ts";
+import { deletedNamespace } from "./scenarios/deleted-namespace.ts";
+import { lostQuorum } from "./scenarios/lost-quorum.ts";
+import { LAB_BACKUP, type ScenarioContext, type ScenarioDefinition } from "./scenarios/scenario.ts";
+import { totalLoss } from "./scenarios/total-loss.ts";
+import { disarmAlarms, placeBackup, restoreMembers } from "./starting-state.ts";
+import { runSteps, type UnattendedOptions } from "./unattended.ts";
+
+const DEFINITIONS: Readonly<Record<Scenario, (context: ScenarioContext) => ScenarioDefinition>> = {
+  "total-loss": totalLoss,
+  "lost-quorum": lostQuorum,
+  "deleted-namespace": deletedNamespace,
+};
+
+/** A step may take three minutes, and one more for every 200 MB. */
+const STEP_MS = 180_000;
+const MS_PER_BYTE = 60_000 / 200e6;
+/** On each host: the data, the backup, and the data that is moved aside or received from the leader. */
+const COPIES_PER_MEMBER = 3;
+
+/** A scenario whose lab is ready. The caller closes `run`. */
+export interface PreparedScenario {
+  readonly run: DrillRun;
+  /** Runs the runbook's commands, and finishes the drill. @throws the signal's reason */
+  runUnattended(onStep: (step: Step, result: StepResult | undefined) => void): Promise<Report>;
+}
+
+export class Rehearsal {
+  readonly plan: LabPlan;
+  /** the latest result of each scenario */
+  readonly results = new Map<Scenario, ScenarioResult>();
+
+  /** @param realEtcd undefined: the built-in etcd @throws BackupError if no lab can run the data */
+  constructor(
+    readonly source: RehearsalSource,
+    readonly realEtcd?: RealEtcdRelease,
+  ) {
+    const { profile, check, encryptionConfig } = source;
+    this.plan = planLab({ profile, databaseBytes: check.backup.databaseBytes, realEtcd, encryptionConfig });
+  }
+
+  /** Why the scenario cannot be rehearsed with this backup; "" if it can. */
+  whyNot(scenario: Scenario): string {
+    const { namespace, profile } = this.source;
+    if (scenario === "deleted-namespace" && typeof namespace === "string") return namespace;
+    return whyNotApplicable(scenario, this.inputFor(profile));
+  }
+
+  get needs(): DrillNeeds {
+    const { voters, tls, kubernetes, flavour } = this.plan.shape;
+    return { hosts: voters, members: voters, tls, kubernetes, flavour };
+  }
+
+  /** @param lab the profile of its lab; until that exists, the user's own stands in for it */
+  drill(scenario: Scenario, lab = this.source.profile, definition = this.define(scenario, lab)): Drill {
+    const steps = procedure(scenario, this.labInput(lab));
+    return scenarioDrill({ scenario, definition, needs: this.needs, cluster: this.source.profile, lab, steps });
+  }
+
+  /** Creates the scenario's lab and causes the incident. @throws BackupError, DrillSetupError, or the signal's reason */
+  async prepare(
+    scenario: Scenario,
+    options: Omit<DrillRunOptions, "library" | "name" | "seed">,
+    signal: AbortSignal,
+  ): Promise<PreparedScenario> {
+    const { source, plan, realEtcd } = this;
+    const { databaseBytes, digest } = source.check.backup;
+    const name = drillNameOf(scenario);
+    const problem = await spaceProblem(options.folder, [databaseBytes * (1 + COPIES_PER_MEMBER * plan.shape.voters)]);
+    if (problem !== "") throw new BackupError("too-large", problem);
+    let profile!: ClusterProfile;
+    let definition!: ScenarioDefinition;
+    let unattended!: UnattendedOptions;
+    const run = await DrillRun.prepare(
+      {
+        ...options,
+        name,
+        seed: 1,
+        library: { needs: () => this.needs, read: () => this.drill(scenario, profile, definition) },
+        programs: { ...options.programs, "quorum-lab": extractProgram(options.etcdProgram, options.spawnMember) },
+        ownLab: {
+          options: { shape: plan.shape, ...(realEtcd !== undefined && { realEtcd: [realEtcd] }) },
+          beforeStart: async (lab) => {
+            profile = plan.configure(lab);
+            definition = this.define(scenario, profile);
+            unattended = { lab, clock: options.clock, timeoutMs: STEP_MS + databaseBytes * MS_PER_BYTE, signal };
+            await placeBackup(lab, source);
+            const failure = definition.startsRestored
+              ? await restoreMembers(profile, digest === "valid", unattended)
+              : "";
+            if (failure !== "") throw new DrillSetupError(name, `the backup could not be restored: ${failure}`);
+          },
+          afterStart: async (inspector) => {
+            if (definition.startsRestored && source.alarms.length > 0) await disarmAlarms(inspector, unattended);
+          },
+          whenHealthy: async (lab, inspector) => definition.strike?.(lab, inspector),
+        },
+      },
+      signal,
+    );
+    let steps: readonly StepResult[] | undefined;
+    const record = (report: Report): void => void this.results.set(scenario, resultOf(scenario, report, steps));
+    // The user can also finish with `drill finish`. Whoever called `finish` reports its error.
+    const stopListening = run.onChange(() => {
+      if (!run.isEnding) return;
+      stopListening();
+      run.finish().then(record, () => undefined);
+    });
+    return {
+      run,
+      runUnattended: async (onStep) => {
+        steps = await runSteps(procedure(scenario, this.labInput(profile)), unattended, onStep);
+        return run.finish("runbook");
+      },
+    };
+  }
+
+  runbook(version: string, now: number): string {
+    return runbookText({
+      ...this.inputFor(this.source.profile),
+      check: this.source.check,
+      results: [...this.results.values()],
+      labDifferences: this.plan.differences,
+      writtenAt: now,
+      version,
+    });
+  }
+
+  private define(scenario: Scenario, profile: ClusterProfile): ScenarioDefinition {
+    return DEFINITIONS[scenario]({ source: this.source, profile });
+  }
+
+  private inputFor(profile: ClusterProfile): ProcedureInput {
+    const { check, alarms, authEnabled, encrypted, namespace } = this.source;
+    const { file, digest, revision, databaseBytes: bytes } = check.backup;
+    return {
+      profile,
+      backup: { file, hasDigest: digest === "valid", revision, bytes, alarms, authEnabled, encrypted },
+      namespace: typeof namespace === "string" ? "" : namespace.name,
+    };
+  }
+
+  /** The lab has the database already unpacked. */
+  private labInput(profile: ClusterProfile): ProcedureInput {
+    const input = this.inputFor(profile);
+    const kind = input.backup.hasDigest ? "snapshot" : "database";
+    const file = { ...input.backup.file, name: LAB_BACKUP, kind, containers: [], entry: "" } as const;
+    return { ...input, backup: { ...input.backup, file } };
+  }
+}
+
+function resultOf(scenario: Scenario, report: Report, steps: readonly StepResult[] | undefined): ScenarioResult {
+  return {
+    scenario,
+    mode: steps === undefined ? "manual" : "auto",
+    passed: report.passed && (steps ?? []).every(({ problem }) => problem === ""),
+    points: report.points,
+    seconds: Math.round((report.endedAt - report.startedAt) / 100) / 10,
+    steps: steps ?? [],
+    checks: report.checks.map(({ id, name, passed, reason }) => ({ id, name, passed, reason })),
+  };
+}

@@ -1,0 +1,60 @@
+/** The definition of a scenario: the parts of a drill that depend on the user's backup. */
+import type { RehearsalSource } from "../../backup/rehearsal/index.ts";
+import type { ClusterProfile } from "../../contract/rehearsal.ts";
+import { Args } from "../../drills/checks/args.ts";
+import { checkKinds, type CheckSpec } from "../../drills/checks/evaluate.ts";
+import type { Verdict } from "../../drills/checks/verdict.ts";
+import type { Drill } from "../../drills/format/drill.ts";
+import type { LabInspector } from "../../drills/run/lab-inspector.ts";
+import type { Lab } from "../../lab/index.ts";
+
+/** On the first host, which also stands for the user's workstation. */
+export const LAB_BACKUP = "/root/snapshot.db";
+export const LAB_ENCRYPTION_CONFIG = "/root/encryption-config.yaml";
+
+export interface ScenarioContext {
+  readonly source: RehearsalSource;
+  /** of the lab */
+  readonly profile: ClusterProfile;
+}
+
+export interface ScenarioDefinition extends Pick<
+  Drill,
+  "minutes" | "why" | "task" | "cause" | "debrief" | "links" | "allow" | "checks"
+> {
+  /** Whether the members run on the backup's data before the incident. Otherwise they are empty. */
+  readonly startsRestored: boolean;
+  /** Causes the incident in the running cluster. */
+  readonly strike?: (lab: Lab, inspector: LabInspector) => Promise<void>;
+}
+
+/** A check of a kind that checks.yaml has. */
+export function standardCheck(id: string, name: string, kind: string, args: Record<string, unknown>): CheckSpec {
+  return { id, name, kind: checkKinds.get(kind)!, args: new Args(args), once: false };
+}
+
+export function ownCheck(id: string, name: string, evaluate: (inspector: LabInspector) => Promise<Verdict>): CheckSpec {
+  return {
+    id,
+    name,
+    kind: { name: id, takes: {}, slow: true, evaluate: (_, inspector) => evaluate(inspector as LabInspector) },
+    args: new Args({}),
+    once: false,
+  };
+}
+
+export function clusterChecks({ members, controlPlane }: ClusterProfile): CheckSpec[] {
+  const names = members.map(({ name }) => name);
+  return [
+    standardCheck("members", "Every member votes, under its own name", "members", {
+      voters: names.length,
+      learners: 0,
+      names,
+    }),
+    standardCheck("healthy", "Every member is healthy", "healthy", { hosts: "all" }),
+    standardCheck("one-cluster", "The members are one cluster", "cluster", { hosts: "all" }),
+    ...(controlPlane === null
+      ? []
+      : [standardCheck("api", "The API servers are ready", "apiserver", { hosts: "all" })]),
+  ];
+}

@@ -1,0 +1,76 @@
+/** Puts the backup into a lab that has not started yet, and restores its members from it. */
+import { constants } from "node:fs";
+import { chmod, copyFile, link, rm, writeFile } from "node:fs/promises";
+import type { RehearsalSource } from "../backup/rehearsal/index.ts";
+import { AlarmRequest_AlarmAction as Action } from "../base/proto/gen/etcdserverpb.ts";
+import type { ClusterProfile, MemberProfile } from "../contract/rehearsal.ts";
+import type { LabInspector } from "../drills/run/lab-inspector.ts";
+import type { Lab } from "../lab/index.ts";
+import { quote } from "../userland/shell/quote.ts";
+import { LAB_BACKUP, LAB_ENCRYPTION_CONFIG } from "./scenarios/scenario.ts";
+import { perform, type UnattendedOptions } from "./unattended.ts";
+
+const REQUEST_MS = 5000;
+const RETRY_MS = 200;
+
+/** The user's file is copied, not linked, so that nothing typed in the lab can change it. */
+export async function placeBackup(lab: Lab, { databasePath, encryptionConfig }: RehearsalSource): Promise<void> {
+  const { files } = lab.hosts[0]!;
+  await copyFile(databasePath, files.real(LAB_BACKUP), constants.COPYFILE_FICLONE);
+  await chmod(files.real(LAB_BACKUP), 0o600);
+  if (encryptionConfig !== undefined)
+    await writeFile(files.real(LAB_ENCRYPTION_CONFIG), encryptionConfig, { mode: 0o600 });
+}
+
+/** The revision is not bumped: this is the cluster as it was when the backup was taken. @returns why it failed, or "" */
+export async function restoreMembers(
+  profile: ClusterProfile,
+  hasDigest: boolean,
+  options: UnattendedOptions,
+): Promise<string> {
+  const [first, ...others] = options.lab.hosts.map(({ files }) => files.real(LAB_BACKUP));
+  for (const path of others) await link(first!, path).catch(() => copyFile(first!, path));
+  const problems = await Promise.all(
+    profile.members.map((member) =>
+      perform([{ host: member.host, commands: restoreCommands(profile, member, hasDigest) }], [], options),
+    ),
+  );
+  for (const path of others) await rm(path);
+  return problems.find(Boolean) ?? "";
+}
+
+function restoreCommands({ members, service }: ClusterProfile, member: MemberProfile, hasDigest: boolean): string {
+  const directories = [member.dataDir, member.walDir].filter(Boolean).map(quote).join(" ");
+  const flags = [
+    `--name=${member.name}`,
+    `--data-dir=${member.dataDir}`,
+    ...(member.walDir === "" ? [] : [`--wal-dir=${member.walDir}`]),
+    `--initial-cluster=${members.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join(",")}`,
+    `--initial-advertise-peer-urls=${member.peerUrls.join(",")}`,
+    `--skip-hash-check=${!hasDigest}`,
+  ];
+  return [
+    `rm -rf ${directories}`,
+    `etcdutl snapshot restore ${LAB_BACKUP} ${flags.map(quote).join(" ")}`,
+    ...(service.form !== "manifest" && service.user !== "" ? [`chown -R ${quote(service.user)}: ${directories}`] : []),
+  ].join("\n");
+}
+
+/** An alarm from the backup would keep the cluster from serving before the incident. Retries until there is a leader. */
+export async function disarmAlarms(
+  inspector: LabInspector,
+  { clock, timeoutMs, signal }: UnattendedOptions,
+): Promise<void> {
+  const client = inspector.client(inspector.hosts[0]!);
+  for (const deadline = clock.monotonic() + timeoutMs; !signal.aborted;) {
+    try {
+      const { alarms } = await client.alarm({ action: Action.GET }, { timeoutMs: REQUEST_MS });
+      for (const alarm of alarms)
+        await client.alarm({ ...alarm, action: Action.DEACTIVATE }, { timeoutMs: REQUEST_MS });
+      return;
+    } catch (error) {
+      if (clock.monotonic() > deadline) throw error;
+      await new Promise<void>((resolve) => clock.after(RETRY_MS, resolve));
+    }
+  }
+}
