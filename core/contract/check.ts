@@ -6,6 +6,7 @@ import { backupChecks } from "./check-backups.ts";
 import { classChecks } from "./check-classroom.ts";
 import { drillChecks } from "./check-drills.ts";
 import { lessonChecks } from "./check-lessons.ts";
+import { rehearsalChecks } from "./check-rehearsal.ts";
 import { kubernetesChecks } from "./check-kubernetes.ts";
 import { labsChecks } from "./check-labs.ts";
 import { viewChecks } from "./check-views.ts";
@@ -79,6 +80,7 @@ const checks: { readonly [K in CommandName]: (args: unknown) => Commands[K]["arg
   ...drillChecks,
   ...lessonChecks,
   ...classChecks,
+  ...rehearsalChecks,
   "member.kill": onHost,
   "member.pause": onHost,
   "member.resume": onHost,

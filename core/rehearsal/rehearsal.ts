@@ -1,4 +1,6 @@
 /** The rehearsal of one backup: makes a drill of each scenario, collects their results, and writes the runbook. */
+import { mkdir } from "node:fs/promises";
+import { join } from "node:path";
 import { BackupError } from "../backup/backup-error.ts";
 import type { RehearsalSource } from "../backup/rehearsal/index.ts";
 import type { RealEtcdRelease } from "../contract/labs.ts";
@@ -6,6 +8,7 @@ import type { ClusterProfile, Scenario, ScenarioResult, StepResult } from "../co
 import type { Drill, DrillNeeds } from "../drills/format/drill.ts";
 import { DrillRun, type DrillRunOptions, DrillSetupError } from "../drills/run/drill-run.ts";
 import type { Report } from "../drills/run/report.ts";
+import type { LabCatalog } from "../lab/index.ts";
 import { spaceProblem } from "../lab/library/free-space.ts";
 import { extractProgram } from "./extract-program.ts";
 import { type LabPlan, planLab } from "./lab/index.ts";
@@ -32,11 +35,19 @@ const MS_PER_BYTE = 60_000 / 200e6;
 /** On each host: the data, the backup, and the data that is moved aside or received from the leader. */
 const COPIES_PER_MEMBER = 3;
 
-/** A scenario whose lab is ready. The caller closes `run`. */
+export type LabSettings = Omit<DrillRunOptions, "library" | "name" | "seed" | "folder" | "otherBlocks"> & {
+  /** The lab is created in its directory, without being listed. */
+  readonly catalogue: LabCatalog;
+};
+
+/** A scenario whose lab is ready. */
 export interface PreparedScenario {
+  /** Closing it deletes the lab, unless that was kept. */
   readonly run: DrillRun;
   /** Runs the runbook's commands, and finishes the drill. @throws the signal's reason */
   runUnattended(onStep: (step: Step, result: StepResult | undefined) => void): Promise<Report>;
+  /** Stops the lab and moves it into the library. @returns its ID there */
+  keep(): Promise<string>;
 }
 
 export class Rehearsal {
@@ -72,11 +83,36 @@ export class Rehearsal {
   }
 
   /** Creates the scenario's lab and causes the incident. @throws BackupError, DrillSetupError, or the signal's reason */
-  async prepare(
+  async prepare(scenario: Scenario, options: LabSettings, signal: AbortSignal): Promise<PreparedScenario> {
+    const { catalogue } = options;
+    // Removes the copy that a killed rehearsal has left.
+    await catalogue.sweep();
+    // Not in the system's temporary directory, which may be in memory.
+    const temporary = catalogue.temporaryDirectory();
+    let removed: Promise<void> | undefined;
+    const remove = (): Promise<void> => (removed ??= temporary.remove());
+    const folder = join(temporary.path, "lab");
+    try {
+      await mkdir(folder, { mode: 0o700 });
+      const otherBlocks = catalogue.otherBlocks("rehearsal");
+      const { run, runUnattended } = await this.setUp(scenario, { ...options, folder, otherBlocks }, remove, signal);
+      const keep = async (): Promise<string> => {
+        await run.lab.close("keep");
+        return catalogue.adopt(folder, drillNameOf(scenario), this.realEtcd && [this.realEtcd]);
+      };
+      return { run, runUnattended, keep };
+    } catch (error) {
+      await remove();
+      throw error;
+    }
+  }
+
+  private async setUp(
     scenario: Scenario,
     options: Omit<DrillRunOptions, "library" | "name" | "seed">,
+    afterClose: () => Promise<void>,
     signal: AbortSignal,
-  ): Promise<PreparedScenario> {
+  ): Promise<Pick<PreparedScenario, "run" | "runUnattended">> {
     const { source, plan, realEtcd } = this;
     const { databaseBytes, digest } = source.check.backup;
     const name = drillNameOf(scenario);
@@ -108,6 +144,7 @@ export class Rehearsal {
             if (definition.startsRestored && source.alarms.length > 0) await disarmAlarms(inspector, unattended);
           },
           whenHealthy: async (lab, inspector) => definition.strike?.(lab, inspector),
+          afterClose,
         },
       },
       signal,

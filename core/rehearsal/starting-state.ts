@@ -1,6 +1,7 @@
 /** Puts the backup into a lab that has not started yet, and restores its members from it. */
 import { constants } from "node:fs";
-import { chmod, copyFile, link, rm, writeFile } from "node:fs/promises";
+import { chmod, copyFile, link, mkdir, rm, writeFile } from "node:fs/promises";
+import { dirname } from "node:path";
 import type { RehearsalSource } from "../backup/rehearsal/index.ts";
 import { AlarmRequest_AlarmAction as Action } from "../base/proto/gen/etcdserverpb.ts";
 import type { ClusterProfile, MemberProfile } from "../contract/rehearsal.ts";
@@ -18,8 +19,9 @@ export async function placeBackup(lab: Lab, { databasePath, encryptionConfig }: 
   const { files } = lab.hosts[0]!;
   await copyFile(databasePath, files.real(LAB_BACKUP), constants.COPYFILE_FICLONE);
   await chmod(files.real(LAB_BACKUP), 0o600);
-  if (encryptionConfig !== undefined)
-    await writeFile(files.real(LAB_ENCRYPTION_CONFIG), encryptionConfig, { mode: 0o600 });
+  if (encryptionConfig === undefined) return;
+  await mkdir(dirname(files.real(LAB_ENCRYPTION_CONFIG)), { recursive: true, mode: 0o700 });
+  await writeFile(files.real(LAB_ENCRYPTION_CONFIG), encryptionConfig, { mode: 0o600 });
 }
 
 /** The revision is not bumped: this is the cluster as it was when the backup was taken. @returns why it failed, or "" */

@@ -48,6 +48,7 @@ const check = {
   compacted: (revision: number) => (revision === 0 ? "never" : `at revision ${count(revision)}`),
   noKubernetes: "no objects",
   findDeleted: "Find deleted objects",
+  rehearse: "Rehearse the recovery",
 } as const;
 
 const sizeText = {

@@ -1,6 +1,4 @@
 /** Plays one scenario of `quorum-lab backup rehearse`, unattended or in this terminal. */
-import { mkdirSync } from "node:fs";
-import { join } from "node:path";
 import { BackupError } from "../../backup/backup-error.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
 import { CommandError } from "../../contract/backend.ts";
@@ -33,44 +31,35 @@ export function inspectRelease(directory: string): RealEtcdRelease {
   }
 }
 
-/** The result is in `rehearsal.results`. @returns the name of its lab, if it is kept @throws BackupError */
+/** The result is in `rehearsal.results`. @returns the ID of its lab, if it is kept @throws BackupError */
 export async function playScenario(
   rehearsal: Rehearsal,
   scenario: Scenario,
   { call, say, version }: PlayOptions,
 ): Promise<string[]> {
   const { signal } = call.task;
-  const catalogue = openCatalogue(undefined, version);
-  // Removes the copy that a killed rehearsal has left.
-  await catalogue.sweep();
-  // Not in the system's temporary directory, which may be in memory.
-  const temporary = catalogue.temporaryDirectory();
-  const folder = join(temporary.path, "lab");
-  try {
-    mkdirSync(folder, { mode: 0o700 });
-    const lab = { version, clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram() };
-    const { run, runUnattended } = await rehearsal.prepare(
-      scenario,
-      { ...lab, folder, programs: withInstalledPrograms(), otherBlocks: catalogue.otherBlocks("rehearsal") },
-      signal,
-    );
-    try {
-      if (call.flag("auto"))
-        await runUnattended((_, result) => void (result && say(stepLine(result)).catch(() => undefined)));
-      else await runInteractively(run, signal);
-      signal.throwIfAborted();
-      await say(resultText(rehearsal.results.get(scenario)!));
-      if (call.flag("keep")) await run.lab.close("keep");
-    } finally {
-      await run.close();
-    }
-    if (!call.flag("keep")) return [];
-    const name = await catalogue.adopt(folder, `rehearsal-${scenario}`, rehearsal.realEtcd && [rehearsal.realEtcd]);
-    await say(`The lab is kept, with your data. Open it with: quorum-lab --lab ${name}\n`);
-    return [name];
-  } catch (error) {
+  const lab = {
+    catalogue: openCatalogue(undefined, version),
+    version,
+    clock: nodeClock,
+    spawnMember: spawnNodeMember,
+    etcdProgram: etcdProgram(),
+    programs: withInstalledPrograms(),
+  };
+  const { run, runUnattended, keep } = await rehearsal.prepare(scenario, lab, signal).catch((error: unknown) => {
     throw error instanceof DrillSetupError ? new BackupError("invalid", error.message, { cause: error }) : error;
+  });
+  try {
+    // A failed write to standard output aborts the signal.
+    if (call.flag("auto")) await runUnattended((_, result) => void (result && say(stepLine(result)).catch(() => undefined)));
+    else await runInteractively(run, signal);
+    signal.throwIfAborted();
+    await say(resultText(rehearsal.results.get(scenario)!));
+    if (!call.flag("keep")) return [];
+    const id = await keep();
+    await say(`The lab is kept, with your data. Open it with: quorum-lab --lab ${id}\n`);
+    return [id];
   } finally {
-    await temporary.remove();
+    await run.close();
   }
 }

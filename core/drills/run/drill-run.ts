@@ -61,6 +61,7 @@ export interface OwnLab {
   afterStart(inspector: LabInspector): Promise<void>;
   /** Called in place of setup.sh. */
   whenHealthy(lab: Lab, inspector: LabInspector): Promise<void>;
+  afterClose(): Promise<void>;
 }
 
 /** A drill's setup failed or was interrupted. */
@@ -273,6 +274,7 @@ export class DrillRun {
     this.apiProbe?.close();
     this.inspector.close();
     await this.lab.close("discard");
+    await this.options.ownLab?.afterClose();
   }
 
   /** Handles the learner's report of a fault. @returns the reply; undefined if no active fault matches */

@@ -4,12 +4,14 @@
  */
 import { randomBytes } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { utimes } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { mkdtemp, rm, utimes, writeFile } from "node:fs/promises";
+import { basename, join, sep } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
+import type { RehearsalSource } from "../../backup/rehearsal/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { BackupCommands } from "../../contract/backup-commands.ts";
+import type { RehearsalSettings } from "../../contract/rehearsal-commands.ts";
 import { spaceProblem } from "../library/free-space.ts";
 import { type Action, BackupSession } from "./backup-session.ts";
 import { createLabFrom, type LabLibrary } from "./create-lab.ts";
@@ -108,6 +110,31 @@ export class BackupService {
     }
   }
 
+  /** @returns `released` is aborted when the source's database may no longer exist @throws CommandError */
+  rehearsalSource(
+    id: string,
+    { configFiles, distribution, namespace }: RehearsalSettings,
+  ): Promise<{ readonly source: RehearsalSource; readonly released: AbortSignal }> {
+    return this.run([id], async (task) => {
+      const session = this.find(id);
+      const directory = await mkdtemp(join(session.directory.path, "config-"));
+      try {
+        for (const { name, content } of configFiles) await writeFile(join(directory, name), content, "base64");
+        const configPaths = configFiles.map(({ name }) => join(directory, name));
+        const args = { id, configPaths, distribution: distribution || undefined, namespace: namespace || undefined };
+        const source = await this.reader!.call("backups.rehearsalSource", args, task);
+        // The user knows these files by their names only.
+        const inJson = JSON.stringify(directory + sep).slice(1, -1);
+        return {
+          source: JSON.parse(JSON.stringify(source).replaceAll(inJson, "")) as RehearsalSource,
+          released: session.released.signal,
+        };
+      } finally {
+        await rm(directory, { recursive: true, force: true });
+      }
+    });
+  }
+
   /** Resolves when the reader has exited and all temporary files are removed. */
   async close(): Promise<void> {
     this.closed = true;
@@ -188,6 +215,7 @@ export class BackupService {
 
   /** Ends the work on a backup that has failed or was removed, and deletes its temporary files. */
   private release(session: BackupSession): Promise<void> {
+    session.released.abort();
     const { reader } = this;
     const isNeeded = [...this.sessions.values()].some(({ state }) => state === "opening" || state === "ready");
     if (!isNeeded) this.reader = undefined;

@@ -17,6 +17,8 @@ export class BackupSession {
   state: OpenBackup["state"] | "uploading" = "uploading";
   hasEncryptionConfig = false;
   hasToken = false;
+  /** aborted when the backup is closed or has failed */
+  readonly released = new AbortController();
   private error = "";
   private opened: Promise<unknown> = Promise.resolve();
   private removed: Promise<void> | undefined;

@@ -9,6 +9,7 @@ import { checkBackup } from "../../backup/check/index.ts";
 import { diffBackups, diffObject } from "../../backup/diff/index.ts";
 import { extractObjects } from "../../backup/extract/index.ts";
 import type { ObjectStore } from "../../backup/objects/object-store.ts";
+import { readRehearsalSource } from "../../backup/rehearsal/index.ts";
 import { measureSize } from "../../backup/size/index.ts";
 import type { Task } from "../../backup/task.ts";
 import { CommandError } from "../../contract/backend.ts";
@@ -98,6 +99,8 @@ export class ReaderBackups {
       diff: diffObject(this.unchanged(old), this.unchanged(next), key),
     }),
     "backups.restoreSource": ({ id }) => restoreSourceOf(this.unchanged(id)),
+    "backups.rehearsalSource": ({ id, ...options }, task) =>
+      readRehearsalSource(this.unchanged(id), { ...options, ...task, token: this.find(id).token }),
   };
 
   execute(name: ReaderCommand, args: unknown, task: Task): unknown {

@@ -1,4 +1,5 @@
 /** The messages between the lab process and the process that reads its backups. */
+import type { RehearsalSource, SourceOptions } from "../../backup/rehearsal/index.ts";
 import type { BackupCommands } from "../../contract/backup-commands.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
 
@@ -16,6 +17,10 @@ export interface RestoreSource {
 export interface ReaderCommands extends Omit<BackupCommands, "backups.list" | "backups.cancel" | "backups.createLab"> {
   "backups.open": { args: { id: string; path: string; name: string; temporaryDirectory: string }; reply: null };
   "backups.restoreSource": { args: { id: string }; reply: RestoreSource };
+  "backups.rehearsalSource": {
+    args: { id: string } & Pick<SourceOptions, "configPaths" | "distribution" | "namespace">;
+    reply: RehearsalSource;
+  };
 }
 
 export type ReaderCommand = keyof ReaderCommands;

@@ -10,7 +10,8 @@ import type { Lab } from "../../lab/index.ts";
 
 /** On the first host, which also stands for the user's workstation. */
 export const LAB_BACKUP = "/root/snapshot.db";
-export const LAB_ENCRYPTION_CONFIG = "/root/encryption-config.yaml";
+/** Where the runbook expects it. */
+export const LAB_ENCRYPTION_CONFIG = "/root/etcd-recovery/encryption-config.yaml";
 
 export interface ScenarioContext {
   readonly source: RehearsalSource;

@@ -12,6 +12,7 @@
   import KeysDialog from "./KeysDialog.svelte";
   import ObjectsTab from "./ObjectsTab.svelte";
   import Pending from "./Pending.svelte";
+  import RehearseTab from "./rehearse/RehearseTab.svelte";
   import RestoreDialog from "./RestoreDialog.svelte";
   import SizeTab from "./SizeTab.svelte";
   import { backups, type BackupTab } from "./store.svelte.ts";
@@ -63,6 +64,8 @@
   {:else}<SizeTab report={size.value} />{/if}
 {:else if backups.tab === "objects"}
   <ObjectsTab {backup} {inspection} onkeys={showKeys} />
+{:else if backups.tab === "rehearse"}
+  {#key inspection.unlocks}<RehearseTab {id} />{/key}
 {:else}
   <CompareTab {backup} />
 {/if}

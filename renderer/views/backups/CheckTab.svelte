@@ -82,6 +82,11 @@
       <button class="btn" data-testid="backup-deleted" onclick={() => backups.showObjects({ show: "deleted" })}>
         <Icon name="search" size={14} />{t.findDeleted}
       </button>
+      {#if report.restores}
+        <button class="btn" data-testid="backup-rehearse" onclick={() => backups.showRehearsal()}>
+          <Icon name="play" size={14} />{t.rehearse}
+        </button>
+      {/if}
     </div>
   </div>
 </div>

@@ -130,6 +130,12 @@ class BackupsStore {
     inView("[data-testid=backup-rows]", (rows) => document.activeElement === document.body && rows.focus());
   }
 
+  showRehearsal(): void {
+    this.tab = "rehearse";
+    // The pressed button is removed.
+    inView("[data-testid=rehearsal-all]", (button) => document.activeElement === document.body && button.focus());
+  }
+
   /** Whether a dropped file becomes the second file of a comparison. */
   get comparing(): boolean {
     return this.tab === "compare" && this.shown?.state === "ready";

@@ -1,0 +1,66 @@
+/** Strings of the Rehearse tab. */
+import { type ClusterProfile, DISTRIBUTION_NAMES, type Scenario, type ScenarioResult } from "../../core/contract/rehearsal.ts";
+import { capitalized, plural } from "./wording.ts";
+
+const seconds = (value: number): string => `${value.toFixed(1)} s`;
+
+export const rehearsalText = {
+  planning: "Reading your cluster from the backup",
+  title: "Rehearse the recovery of this cluster",
+  about:
+    "Each scenario runs in a private lab with your members' names and paths. The lab holds a full copy of your data, including Secrets, and is deleted afterward. It connects to no address in the data.",
+  vendor: ({ distribution }: ClusterProfile) =>
+    `The lab tests that the data restores. The runbook has ${DISTRIBUTION_NAMES[distribution]}'s own procedure, which is not rehearsed.`,
+  runAll: "Run all scenarios",
+  cancel: "Cancel",
+  run: "Run",
+  runLabel: (title: string) => `Run ${title} unattended`,
+  byHand: "Do it by hand",
+  byHandLabel: (title: string) => `Do it by hand: ${title}`,
+  scenarios: {
+    "total-loss": () => "Every member has lost its data. Restore them all from the backup.",
+    "lost-quorum": () => "One member survives. Make it a cluster again, and let the others rejoin.",
+    "deleted-namespace": (namespace: string) => `The namespace ${namespace} was deleted. Bring it back without a rollback.`,
+  } satisfies Record<Scenario, (namespace: string) => string>,
+  whyNot: (reason: string) => `${capitalized(reason)}.`,
+  states: { waiting: "Waiting", preparing: "Preparing the lab", running: "Running", checking: "Checking the result" },
+  verdict: ({ passed, points }: ScenarioResult) => (passed ? "Passed" : `Not passed, ${plural(points, "point")}`),
+  details: ({ mode, seconds: time }: ScenarioResult) =>
+    `${mode === "auto" ? "Unattended" : "By hand"}, ${seconds(time)} in the lab`,
+  seconds,
+  passed: "passed",
+  failed: "failed",
+  runbook: {
+    title: "Runbook",
+    about: "One Markdown file with the commands for your own hosts. It contains no secret, and says which scenarios were rehearsed.",
+    save: "Save runbook",
+    preview: "Preview",
+  },
+  cluster: {
+    title: "Your cluster",
+    summary: ({ distribution, etcdVersion, members }: ClusterProfile) =>
+      `${DISTRIBUTION_NAMES[distribution]}, etcd ${etcdVersion}, ${plural(members.length, "member")}`,
+    on: (host: string) => `on ${host}`,
+    assumptions: "Assumed",
+    differences: (n: number) => `${plural(n, "difference")} in the lab`,
+    sources: "Where this comes from",
+    change: "Change settings...",
+  },
+  settings: {
+    title: "Rehearsal settings",
+    files: "Configuration files",
+    filesHint: "etcd's manifest, or its unit with its environment or configuration file. They replace assumptions.",
+    addFiles: "Add files...",
+    remove: (name: string) => `Remove ${name}`,
+    tooLarge: (name: string) => `${name} is too large to be a configuration file.`,
+    tooMany: (most: number) => `At most ${most} files can be used.`,
+    distribution: "Distribution",
+    detect: "Detect",
+    namespace: "Namespace to delete",
+    anyNamespace: "One of typical size",
+    etcd: "Directory of your own etcd, etcdctl and etcdutl",
+    builtIn: "The built-in etcd",
+    discards: "Applying the settings discards the results so far.",
+    apply: "Apply",
+  },
+} as const;

@@ -1,0 +1,168 @@
+<!-- Rehearses the recovery of the backup's cluster, and saves the runbook. -->
+<script lang="ts">
+  import { untrack } from "svelte";
+  import { isVendor, type Scenario } from "../../../../core/contract/rehearsal.ts";
+  import Icon from "../../../parts/Icon.svelte";
+  import { drills, lab, preferences, screen } from "../../../state/app.ts";
+  import { text } from "../../../text/index.ts";
+  import { rehearsalText as t } from "../../../text/rehearsal.ts";
+  import { save } from "../../drills/files.ts";
+  import Pending from "../Pending.svelte";
+  import ClusterFacts from "./ClusterFacts.svelte";
+  import { RehearsalState } from "./rehearsal.svelte.ts";
+  import RunbookDialog from "./RunbookDialog.svelte";
+  import ScenarioCard from "./ScenarioCard.svelte";
+  import SettingsDialog from "./SettingsDialog.svelte";
+
+  const POLL_MS = 500;
+  const { id }: { id: string } = $props();
+  const rehearsal = new RehearsalState(untrack(() => id));
+  const view = $derived(rehearsal.query.value);
+  const isRunning = $derived(rehearsal.isRunning);
+  const possible = $derived(view?.scenarios.flatMap(({ scenario, whyNot }) => (whyNot === "" ? scenario : [])) ?? []);
+  let dialog = $state<"settings" | "runbook" | null>(null);
+  const close = (): void => void (dialog = null);
+  const saveRunbook = (): void => void save(t.runbook.save, lab.call("rehearsal.runbook", { id }));
+
+  $effect(() => {
+    if (lab.online) untrack(() => void rehearsal.load());
+  });
+  $effect(() => {
+    if (!isRunning || !lab.online) return;
+    const timer = setInterval(() => rehearsal.query.busy || void rehearsal.load(), POLL_MS);
+    return () => clearInterval(timer);
+  });
+
+  function attempt(what: string, action: Promise<unknown>): void {
+    action.catch((error: unknown) =>
+      screen.notice(text.notices.failed(what, error instanceof Error ? error.message : String(error))),
+    );
+  }
+
+  async function startByHand(scenario: Scenario): Promise<void> {
+    await drills.started(lab.call("rehearsal.start", { id, scenario }));
+    preferences.set("view", "drills");
+    drills.follow();
+  }
+</script>
+
+{#if view === null}
+  <Pending query={rehearsal.query} title={t.planning} ids={[id]} onretry={() => rehearsal.load()} />
+{:else}
+  <div class="page scroll" data-testid="rehearsal">
+    <div class="columns">
+      <div class="scenarios">
+        <div class="head">
+          <h2>{t.title}</h2>
+          <button
+            class="btn"
+            class:main={!isRunning}
+            data-testid="rehearsal-all"
+            disabled={!lab.online}
+            onclick={() => (isRunning ? attempt(t.cancel, rehearsal.cancel()) : attempt(t.runAll, rehearsal.run(possible)))}
+          >
+            <Icon name={isRunning ? "stop" : "play"} size={14} />{isRunning ? t.cancel : t.runAll}
+          </button>
+          <p class="small muted">{t.about}</p>
+          {#if isVendor(view.cluster.distribution)}<p class="small warn">{t.vendor(view.cluster)}</p>{/if}
+        </div>
+        {#each view.scenarios as one (one.scenario)}
+          <ScenarioCard
+            view={one}
+            namespace={view.namespace}
+            onrun={() => attempt(t.run, rehearsal.run([one.scenario]))}
+            onhand={() => attempt(t.byHand, startByHand(one.scenario))}
+          />
+        {/each}
+      </div>
+      <div class="side">
+        <div class="box">
+          <h2>{t.runbook.title}</h2>
+          <p class="small muted">{t.runbook.about}</p>
+          <div class="buttons">
+            <button class="btn" data-testid="runbook-save" disabled={!lab.online} onclick={saveRunbook}>
+              <Icon name="save" size={14} />{t.runbook.save}
+            </button>
+            <button
+              class="btn"
+              aria-haspopup="dialog"
+              data-testid="runbook-preview"
+              disabled={!lab.online}
+              onclick={() => (dialog = "runbook")}
+            >
+              {t.runbook.preview}
+            </button>
+          </div>
+        </div>
+        <div class="box">
+          <ClusterFacts {view} />
+          <button
+            class="btn"
+            aria-haspopup="dialog"
+            data-testid="rehearsal-settings"
+            disabled={!lab.online}
+            onclick={() => (dialog = "settings")}
+          >
+            {t.cluster.change}
+          </button>
+        </div>
+      </div>
+    </div>
+  </div>
+{/if}
+{#if dialog === "settings"}<SettingsDialog {rehearsal} onclose={close} />{/if}
+{#if dialog === "runbook"}<RunbookDialog {id} onsave={saveRunbook} onclose={close} />{/if}
+
+<style>
+  .page {
+    flex: 1;
+  }
+  .columns {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 380px;
+    align-items: start;
+    gap: var(--s4);
+    max-width: 1280px;
+    margin-inline: auto;
+    padding: var(--s4);
+    overflow-wrap: anywhere;
+  }
+  @container (max-width: 860px) {
+    .columns {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+  .scenarios,
+  .side,
+  .box {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--s3);
+  }
+  .head {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: var(--s2);
+  }
+  .head h2 {
+    font-size: var(--t-title);
+  }
+  .head p {
+    grid-column: 1 / -1;
+  }
+  .box {
+    padding: var(--s3) var(--s4) var(--s4);
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    background: var(--surface);
+  }
+  .box .btn {
+    flex: 1;
+    justify-content: center;
+  }
+  .buttons {
+    display: flex;
+    gap: var(--s2);
+  }
+</style>

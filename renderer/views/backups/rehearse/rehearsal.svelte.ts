@@ -1,0 +1,49 @@
+/** The rehearsal of one open backup. The backend keeps it, so it outlasts a reload and a switch to the drill's lab. */
+import type { RehearsalSettings, RehearsalView } from "../../../../core/contract/rehearsal-commands.ts";
+import type { Scenario } from "../../../../core/contract/rehearsal.ts";
+import { lab } from "../../../state/app.ts";
+import { Query } from "../query.svelte.ts";
+
+const DEFAULTS: RehearsalSettings = { distribution: "", namespace: "", etcdDirectory: "", configFiles: [] };
+
+export class RehearsalState {
+  readonly id: string;
+  readonly query = new Query<RehearsalView>();
+
+  constructor(id: string) {
+    this.id = id;
+  }
+
+  get settings(): RehearsalSettings {
+    return this.query.value?.settings ?? DEFAULTS;
+  }
+
+  get isRunning(): boolean {
+    return this.query.value?.scenarios.some(({ state }) => state !== "idle") === true;
+  }
+
+  load(): Promise<void> {
+    const { id } = this;
+    return this.query.run(
+      async () =>
+        (await lab.call("rehearsal.now", { id })).view ??
+        (await lab.call("rehearsal.plan", { id, settings: DEFAULTS })).view,
+    );
+  }
+
+  /** If it fails, the previous plan stays. */
+  async plan(settings: RehearsalSettings): Promise<void> {
+    await lab.call("rehearsal.plan", { id: this.id, settings });
+    await this.load();
+  }
+
+  async run(scenarios: readonly Scenario[]): Promise<void> {
+    await lab.call("rehearsal.run", { id: this.id, scenarios });
+    await this.load();
+  }
+
+  async cancel(): Promise<void> {
+    await lab.call("rehearsal.cancel", { id: this.id });
+    await this.load();
+  }
+}
