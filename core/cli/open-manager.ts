@@ -73,10 +73,10 @@ export async function openManager(
   // Loaded on demand, to keep startup fast.
   const drills: TrainingBackendFactory = async (labs) =>
     (await import("./training-backend.ts")).createTrainingBackend(
-      { dist, drillsDirectory: args.drills, lab: every },
+      { dist, drillsDirectory: args.drills, lab: every, catalogue, backups: desk.backups },
       labs,
     );
-  const desk = await LabManager.begin({ catalogue, open, drills, dist }, first);
+  const desk: LabManager = await LabManager.begin({ catalogue, open, drills, dist }, first);
 
   async function applyLaterStart(later: StartOptions): Promise<string | undefined> {
     refuseChange("--labs", later.library, args.library ?? libraryDirectory());

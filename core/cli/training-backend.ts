@@ -1,10 +1,11 @@
-/** Combines the services for drills, lessons and classes into the backend that the lab manager calls. */
+/** Combines the services for drills, lessons, classes and rehearsals into the backend that the lab manager calls. */
 import { ClassService } from "../classroom/class-service.ts";
-import { isClassCommand, isLessonCommand } from "../contract/training.ts";
+import { isClassCommand, isLessonCommand, isRehearsalCommand } from "../contract/training.ts";
 import type { DrillLabOptions } from "../drills/service/drill-session.ts";
 import { createDrillManager } from "../drills/service/index.ts";
-import type { LabManagerAccess, TrainingBackend } from "../lab/index.ts";
+import type { LabCatalog, LabManagerAccess, TrainingBackend } from "../lab/index.ts";
 import { LessonService } from "../lessons/lesson-service.ts";
+import { RehearsalService, type RehearsalServiceOptions } from "../rehearsal/rehearsal-service.ts";
 import { drillLibrary, learnerRecord, lessonLibrary } from "./libraries.ts";
 
 interface TrainingOptions {
@@ -12,10 +13,12 @@ interface TrainingOptions {
   /** the directory of `--drills` */
   readonly drillsDirectory: string | undefined;
   readonly lab: DrillLabOptions;
+  readonly catalogue: LabCatalog;
+  readonly backups: RehearsalServiceOptions["backups"];
 }
 
 export function createTrainingBackend(
-  { dist, drillsDirectory, lab }: TrainingOptions,
+  { dist, drillsDirectory, lab, catalogue, backups }: TrainingOptions,
   labs: LabManagerAccess,
 ): TrainingBackend {
   const record = learnerRecord();
@@ -23,13 +26,15 @@ export function createTrainingBackend(
   const drills = createDrillManager({ library, record, lab }, labs);
   const lessons = new LessonService({ library: lessonLibrary(dist), record, lab }, labs);
   const classes = new ClassService({ drills: library, record });
+  const rehearsals = new RehearsalService({ backups, drills, lab: { ...lab, catalogue } });
   return {
     execute(name, args) {
       if (isLessonCommand(name)) return lessons.execute(name, args);
       if (isClassCommand(name)) return classes.execute(name, args);
+      if (isRehearsalCommand(name)) return rehearsals.execute(name, args);
       return drills.execute(name, args);
     },
     labOf: (id) => drills.labOf(id) ?? lessons.labOf(id),
-    close: async () => void (await Promise.all([drills.close(), lessons.close()])),
+    close: async () => void (await Promise.all([drills.close(), lessons.close(), rehearsals.close()])),
   };
 }

@@ -64,8 +64,8 @@ export class RehearsalService {
   private async plan(id: string, settings: RehearsalSettings): Promise<Planned> {
     const directory = settings.etcdDirectory;
     const [realEtcd] = inspectChoices(directory === "" ? [] : [{ directory, hosts: [] }], []);
-    const { source, released } = await this.options.backups.rehearsalSource(id, settings);
-    if (released.aborted) throw new CommandError("unknown-backup", "this backup has been closed");
+    const { source, outdated } = await this.options.backups.rehearsalSource(id, settings);
+    if (outdated.aborted) return this.plan(id, settings);
     let rehearsal: Rehearsal;
     try {
       rehearsal = new Rehearsal(source, realEtcd);
@@ -73,7 +73,7 @@ export class RehearsalService {
       throw error instanceof BackupError ? new CommandError(error.code, error.message, { cause: error }) : error;
     }
     if (this.planned.has(id)) this.forget(id);
-    else released.addEventListener("abort", () => this.forget(id));
+    else outdated.addEventListener("abort", () => this.forget(id));
     const planned = { settings, rehearsal, queue: new UnattendedQueue(rehearsal, this.options.lab) };
     this.planned.set(id, planned);
     return planned;

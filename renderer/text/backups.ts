@@ -249,7 +249,7 @@ export const backupsText = {
   failed: (task: string) => `${task} failed`,
   retry: "Try again",
   tabsLabel: "Report",
-  tabs: { check: "Check", size: "Size", objects: "Objects", compare: "Compare" },
+  tabs: { check: "Check", size: "Size", objects: "Objects", compare: "Compare", rehearse: "Rehearse" },
   restores: (restores: boolean) => (restores ? "will restore" : "will not restore"),
   damaged:
     "This file is damaged. Only what can still be read is shown: objects may be missing or outdated, and lost pages count as free.",

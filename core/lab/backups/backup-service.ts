@@ -110,13 +110,14 @@ export class BackupService {
     }
   }
 
-  /** @returns `released` is aborted when the source's database may no longer exist @throws CommandError */
+  /** @throws CommandError */
   rehearsalSource(
     id: string,
     { configFiles, distribution, namespace }: RehearsalSettings,
-  ): Promise<{ readonly source: RehearsalSource; readonly released: AbortSignal }> {
+  ): Promise<{ readonly source: RehearsalSource; readonly outdated: AbortSignal }> {
     return this.run([id], async (task) => {
       const session = this.find(id);
+      const outdated = session.outdated.signal;
       const directory = await mkdtemp(join(session.directory.path, "config-"));
       try {
         for (const { name, content } of configFiles) await writeFile(join(directory, name), content, "base64");
@@ -127,7 +128,7 @@ export class BackupService {
         const inJson = JSON.stringify(directory + sep).slice(1, -1);
         return {
           source: JSON.parse(JSON.stringify(source).replaceAll(inJson, "")) as RehearsalSource,
-          released: session.released.signal,
+          outdated,
         };
       } finally {
         await rm(directory, { recursive: true, force: true });
@@ -147,6 +148,8 @@ export class BackupService {
     await this.run([args.id], (task) => this.reader!.call("backups.unlock", args, task));
     session.hasEncryptionConfig ||= args.encryptionConfig !== null;
     session.hasToken ||= args.token !== null;
+    session.outdated.abort();
+    session.outdated = new AbortController();
     return null;
   }
 
@@ -215,7 +218,7 @@ export class BackupService {
 
   /** Ends the work on a backup that has failed or was removed, and deletes its temporary files. */
   private release(session: BackupSession): Promise<void> {
-    session.released.abort();
+    session.outdated.abort();
     const { reader } = this;
     const isNeeded = [...this.sessions.values()].some(({ state }) => state === "opening" || state === "ready");
     if (!isNeeded) this.reader = undefined;

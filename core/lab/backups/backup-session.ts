@@ -17,8 +17,8 @@ export class BackupSession {
   state: OpenBackup["state"] | "uploading" = "uploading";
   hasEncryptionConfig = false;
   hasToken = false;
-  /** aborted when the backup is closed or has failed */
-  readonly released = new AbortController();
+  /** aborted when what was read from it no longer holds: it is closed, has failed, or has other keys */
+  outdated = new AbortController();
   private error = "";
   private opened: Promise<unknown> = Promise.resolve();
   private removed: Promise<void> | undefined;

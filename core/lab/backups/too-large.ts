@@ -9,6 +9,7 @@ const ALTERNATIVES: Partial<Record<ReaderCommand, readonly [subject: string, sub
   "backups.object": ["value", "get FILE TYPE NAME -o yaml"],
   "backups.extract": ["export", "extract FILE -n NAMESPACE"],
   "backups.diff": ["comparison", "diff OLD NEW"],
+  "backups.rehearsalSource": ["rehearsal", "rehearse FILE"],
   "backups.diffObject": ["comparison", "diff OLD NEW"],
 };
 

@@ -65,7 +65,7 @@
 {:else if backups.tab === "objects"}
   <ObjectsTab {backup} {inspection} onkeys={showKeys} />
 {:else if backups.tab === "rehearse"}
-  {#key inspection.unlocks}<RehearseTab {id} />{/key}
+  <RehearseTab {id} unlocks={inspection.unlocks} />
 {:else}
   <CompareTab {backup} />
 {/if}

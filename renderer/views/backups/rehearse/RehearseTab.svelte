@@ -15,7 +15,7 @@
   import SettingsDialog from "./SettingsDialog.svelte";
 
   const POLL_MS = 500;
-  const { id }: { id: string } = $props();
+  const { id, unlocks }: { id: string; unlocks: number } = $props();
   const rehearsal = new RehearsalState(untrack(() => id));
   const view = $derived(rehearsal.query.value);
   const isRunning = $derived(rehearsal.isRunning);
@@ -25,6 +25,8 @@
   const saveRunbook = (): void => void save(t.runbook.save, lab.call("rehearsal.runbook", { id }));
 
   $effect(() => {
+    // With other keys, the backend plans the rehearsal again.
+    void unlocks;
     if (lab.online) untrack(() => void rehearsal.load());
   });
   $effect(() => {

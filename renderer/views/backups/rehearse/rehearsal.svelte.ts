@@ -27,7 +27,7 @@ export class RehearsalState {
     return this.query.run(
       async () =>
         (await lab.call("rehearsal.now", { id })).view ??
-        (await lab.call("rehearsal.plan", { id, settings: DEFAULTS })).view,
+        (await lab.call("rehearsal.plan", { id, settings: this.settings })).view,
     );
   }
 

@@ -1,0 +1,44 @@
+/** Snapshots of a user's cluster: the objects of a real one, other members, and a webhook that must never be called. */
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
+import type { SnapshotOptions, TestBackups, Write } from "../../core/backup/testing/backups.ts";
+import { membersBucket } from "../../core/backup/testing/clusters.ts";
+import { put } from "../../core/backup/testing/writes.ts";
+
+export class MockWebhook {
+  connections = 0;
+  private readonly server = createServer((socket) => (this.connections++, socket.destroy()));
+
+  /** @returns its configuration, which would reject every write that it does not answer */
+  async listen(): Promise<Write> {
+    await once(this.server.listen(0, "127.0.0.1"), "listening");
+    const everything = { apiGroups: ["*"], apiVersions: ["*"], operations: ["*"], resources: ["*"] };
+    const webhook = {
+      name: "policy.example.com",
+      clientConfig: { url: `https://127.0.0.1:${(this.server.address() as AddressInfo).port}/validate` },
+      rules: [everything],
+      failurePolicy: "Fail",
+      sideEffects: "None",
+      admissionReviewVersions: ["v1"],
+    };
+    return put("ValidatingWebhookConfiguration", "policy", { webhooks: [webhook] });
+  }
+
+  close(): void {
+    this.server.close();
+  }
+}
+
+/** @param members their names @returns the file's path */
+export async function userSnapshot(
+  files: TestBackups,
+  members: readonly string[],
+  more: readonly Write[],
+  { fixture = "plain", buckets }: { fixture?: "plain" | "encrypted"; buckets?: SnapshotOptions["buckets"] } = {},
+): Promise<string> {
+  const { database } = await files.open(files.fixture(fixture));
+  const writes = [...database.records.latest()]
+    .filter(({ deleted, leased }) => !deleted && !leased)
+    .map((record): Write => [record.key, database.value(record)]);
+  return files.snapshot([...writes, ...more], { buckets: { members: membersBucket(members), ...buckets } });
+}

@@ -1,0 +1,77 @@
+/** From a backup file to a runbook in the Backups view, with the built program. */
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import type { Locator } from "playwright-core";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { TestBackups } from "../../core/backup/testing/backups.ts";
+import { kubeadmNodes } from "../../core/backup/testing/clusters.ts";
+import { SCENARIOS } from "../../core/contract/rehearsal.ts";
+import { MockWebhook, userSnapshot } from "../rehearsal/user-cluster.ts";
+import { violationsInThemes } from "./axe.ts";
+import { chromiumPath } from "./browser.ts";
+import { ProgramWindow, programIsBuilt } from "./program-window.ts";
+
+const NAMES = ["cp-a", "cp-b", "cp-c"];
+
+describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
+  "a rehearsal in Chromium (apt-get install chromium; npm run build)",
+  { timeout: 1_200_000 },
+  () => {
+    test("goes from a kubeadm cluster's snapshot through all scenarios to the runbook", async (context) => {
+      const [files, webhook] = [new TestBackups(), new MockWebhook()];
+      const window = await ProgramWindow.open(300_000);
+      onTestFinished(async () => {
+        webhook.close();
+        await window.close().finally(() => files.close());
+      });
+      window.pictureOnFailure(context);
+      const { page } = window;
+      const part = (id: string): Locator => page.getByTestId(id);
+      const accessible = async (): Promise<void> => expect(await violationsInThemes(page)).toEqual([]);
+      const copies = (): string[] =>
+        readdirSync(join(window.base, "labs"), { recursive: true, encoding: "utf8" }).filter((path) =>
+          path.endsWith("snapshot.db"),
+        );
+      const snapshot = await userSnapshot(files, NAMES, [...kubeadmNodes(NAMES, "/mnt/etcd"), await webhook.listen()]);
+
+      await part("sentence").waitFor();
+      await window.drop(snapshot);
+      await part("backup-rehearse").press("Enter");
+      await part("rehearsal-all").and(page.locator(":focus")).waitFor();
+      expect(await part("rehearsal-cluster").textContent()).toBe("kubeadm, etcd 3.6.4, 3 members");
+
+      await part("rehearsal-settings").press("Enter");
+      await page.getByLabel("Namespace to delete").fill("nope");
+      await page.keyboard.press("Enter");
+      await page.getByText("The backup has no namespace nope").waitFor();
+      await accessible();
+      await page.getByLabel("Namespace to delete").fill("payments");
+      await page.keyboard.press("Enter");
+      await page.getByRole("dialog").waitFor({ state: "detached" });
+
+      await part("rehearsal-all").press("Enter");
+      await part("rehearsal-all").getByText("Cancel").waitFor();
+      // The backend runs it, so a reload changes nothing.
+      await page.reload();
+      for (const scenario of SCENARIOS) {
+        const card = part(`scenario-${scenario}`);
+        await card.locator("summary, [role=alert]").waitFor();
+        const text = await card.textContent();
+        expect(await card.getByRole("status").innerText(), text ?? "").toBe("Passed");
+        expect(text).toMatch(/keys equal those of the backup\s*all \d{3} keys/);
+      }
+      expect([webhook.connections, copies()]).toEqual([0, []]);
+      await part("scenario-total-loss").locator("summary").press("Enter");
+      await accessible();
+
+      await part("runbook-preview").press("Enter");
+      await part("runbook-text").getByText("--bump-revision").first().waitFor();
+      await accessible();
+      await page.keyboard.press("Escape");
+      const runbook = await window.saved(() => part("runbook-save").press("Enter"));
+      for (const text of ["cp-b=https://192.0.2.12:2380", "/mnt/etcd", "--force-new-cluster", "-n payments", "in the lab"])
+        expect(runbook).toContain(text);
+      expect(runbook).not.toMatch(/not rehearsed|127\.0\.[1-9]/i);
+    });
+  },
+);
