@@ -53,7 +53,10 @@ export class UnattendedQueue {
       await runUnattended(({ title }, result) => {
         const done = this.progressOf(scenario).steps.filter((step) => step.result !== null);
         // The next step begins in the same turn, so only the last one leaves the state at "checking".
-        update({ state: result === undefined ? "running" : "checking", steps: [...done, { title, result: result ?? null }] });
+        update({
+          state: result === undefined ? "running" : "checking",
+          steps: [...done, { title, result: result ?? null }],
+        });
       });
     } finally {
       await run.close();

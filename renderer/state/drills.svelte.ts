@@ -82,6 +82,11 @@ export class DrillsStore {
     await this.#labs.show(id, "runs");
   }
 
+  /** Like `start`, for a drill that another command starts. */
+  async started(reply: Promise<{ readonly id: string }>): Promise<void> {
+    writeTabStorage(BEGUN, (await reply).id);
+  }
+
   /** Shuts down the drill's lab. The backend moves this window to another lab, and the page reloads. */
   async leave(): Promise<void> {
     writeTabStorage(BEGUN, "");

@@ -1,5 +1,10 @@
 /** Strings of the Rehearse tab. */
-import { type ClusterProfile, DISTRIBUTION_NAMES, type Scenario, type ScenarioResult } from "../../core/contract/rehearsal.ts";
+import {
+  type ClusterProfile,
+  DISTRIBUTION_NAMES,
+  type Scenario,
+  type ScenarioResult,
+} from "../../core/contract/rehearsal.ts";
 import { capitalized, plural } from "./wording.ts";
 
 const seconds = (value: number): string => `${value.toFixed(1)} s`;
@@ -20,7 +25,8 @@ export const rehearsalText = {
   scenarios: {
     "total-loss": () => "Every member has lost its data. Restore them all from the backup.",
     "lost-quorum": () => "One member survives. Make it a cluster again, and let the others rejoin.",
-    "deleted-namespace": (namespace: string) => `The namespace ${namespace} was deleted. Bring it back without a rollback.`,
+    "deleted-namespace": (namespace: string) =>
+      `The namespace ${namespace} was deleted. Bring it back without a rollback.`,
   } satisfies Record<Scenario, (namespace: string) => string>,
   whyNot: (reason: string) => `${capitalized(reason)}.`,
   states: { waiting: "Waiting", preparing: "Preparing the lab", running: "Running", checking: "Checking the result" },
@@ -32,7 +38,8 @@ export const rehearsalText = {
   failed: "failed",
   runbook: {
     title: "Runbook",
-    about: "One Markdown file with the commands for your own hosts. It contains no secret, and says which scenarios were rehearsed.",
+    about:
+      "One Markdown file with the commands for your own hosts. It contains no secret, and says which scenarios were rehearsed.",
     save: "Save runbook",
     preview: "Preview",
   },

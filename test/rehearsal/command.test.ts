@@ -33,67 +33,85 @@ function valuesOf({ database }: Backup): Map<string, string> {
   return new Map(existing.map((record) => [record.key, database.value(record).toString("base64")]));
 }
 
-it("runs all scenarios on a systemd cluster, after each of which every member has the snapshot's objects", LONG, async () => {
-  const webhook = new MockWebhook();
-  onTestFinished(() => webhook.close());
-  const names = ["etcd1", "etcd2", "it's $three"];
-  const snapshot = await userSnapshot(files, names, [await webhook.listen()], { fixture: "encrypted" });
-  const unit = files.file("[Service]\nUser=etcd\nEnvironmentFile=/etc/etcd.env\nExecStart=/usr/bin/etcd\n", "etcd.service");
-  const environment = files.file("ETCD_NAME=etcd1\nETCD_DATA_DIR=/srv/etcd\n", "etcd.env");
-  const keys = join(FIXTURES, "encryption.yaml");
-  const { rehearse, labs, runbook } = user("systemd");
-  const flags = ["--auto", "--keep", "--json", "--runbook", runbook, "--encryption-config", keys, "-n", "payments"];
+it(
+  "runs all scenarios on a systemd cluster, after each of which every member has the snapshot's objects",
+  LONG,
+  async () => {
+    const webhook = new MockWebhook();
+    onTestFinished(() => webhook.close());
+    const names = ["etcd1", "etcd2", "it's $three"];
+    const snapshot = await userSnapshot(files, names, [await webhook.listen()], { fixture: "encrypted" });
+    const unit = files.file(
+      "[Service]\nUser=etcd\nEnvironmentFile=/etc/etcd.env\nExecStart=/usr/bin/etcd\n",
+      "etcd.service",
+    );
+    const environment = files.file("ETCD_NAME=etcd1\nETCD_DATA_DIR=/srv/etcd\n", "etcd.env");
+    const keys = join(FIXTURES, "encryption.yaml");
+    const { rehearse, labs, runbook } = user("systemd");
+    const flags = ["--auto", "--keep", "--json", "--runbook", runbook, "--encryption-config", keys, "-n", "payments"];
 
-  const { code, stdout, stderr } = await rehearse(snapshot, ...flags, "--config", unit, environment);
+    const { code, stdout, stderr } = await rehearse(snapshot, ...flags, "--config", unit, environment);
 
-  expect([code, stderr], stdout).toEqual([0, ""]);
-  const { scenarios, keptLabs } = JSON.parse(stdout) as RehearsalReport;
-  expect(scenarios.map(({ scenario, points }) => [scenario, points])).toEqual([
-    ["total-loss", 100],
-    ["lost-quorum", 100],
-    ["deleted-namespace", 100],
-  ]);
-  const encryptionConfig = readFileSync(keys, "utf8");
-  const original = await files.open(snapshot, { encryptionConfig });
-  const exportOf = (backup: Backup) => extractObjects(backup, { namespace: "payments" }, { secrets: true });
-  const exported = await exportOf(original);
-  for (const [at, lab] of keptLabs.entries()) {
-    expect(statSync(join(labs, lab)).mode & 0o077).toBe(0);
-    for (const host of ["m1", "m2", "m3"]) {
-      const restored = await files.open(join(labs, lab, "hosts", host, "srv/etcd/member/snap/db"), { encryptionConfig });
-      const [expected, actual] = [valuesOf(original), valuesOf(restored)];
-      actual.delete("/quorum-lab/written-after-the-backup");
-      if (scenarios[at]!.scenario === "deleted-namespace") {
-        // They came back through the API server, so their UIDs and status are new.
-        expect((await exportOf(restored)).yaml).toBe(exported.yaml);
-        const isNew = (key: string): boolean => key.includes("/payments/") || exported.objects.some((one) => one.key === key);
-        for (const values of [expected, actual]) for (const key of values.keys()) if (isNew(key)) values.delete(key);
+    expect([code, stderr], stdout).toEqual([0, ""]);
+    const { scenarios, keptLabs } = JSON.parse(stdout) as RehearsalReport;
+    expect(scenarios.map(({ scenario, points }) => [scenario, points])).toEqual([
+      ["total-loss", 100],
+      ["lost-quorum", 100],
+      ["deleted-namespace", 100],
+    ]);
+    const encryptionConfig = readFileSync(keys, "utf8");
+    const original = await files.open(snapshot, { encryptionConfig });
+    const exportOf = (backup: Backup) => extractObjects(backup, { namespace: "payments" }, { secrets: true });
+    const exported = await exportOf(original);
+    for (const [at, lab] of keptLabs.entries()) {
+      expect(statSync(join(labs, lab)).mode & 0o077).toBe(0);
+      for (const host of ["m1", "m2", "m3"]) {
+        const restored = await files.open(join(labs, lab, "hosts", host, "srv/etcd/member/snap/db"), {
+          encryptionConfig,
+        });
+        const [expected, actual] = [valuesOf(original), valuesOf(restored)];
+        actual.delete("/quorum-lab/written-after-the-backup");
+        if (scenarios[at]!.scenario === "deleted-namespace") {
+          // They came back through the API server, so their UIDs and status are new.
+          expect((await exportOf(restored)).yaml).toBe(exported.yaml);
+          const isNew = (key: string): boolean =>
+            key.includes("/payments/") || exported.objects.some((one) => one.key === key);
+          for (const values of [expected, actual]) for (const key of values.keys()) if (isNew(key)) values.delete(key);
+        }
+        expect(expected.size).toBeGreaterThan(250);
+        expect(actual).toEqual(expected);
       }
-      expect(expected.size).toBeGreaterThan(250);
-      expect(actual).toEqual(expected);
     }
-  }
-  expect(webhook.connections).toBe(0);
-  const text = readFileSync(runbook, "utf8");
-  for (const part of ["https://192.0.2.12:2380", "/srv/etcd", "/etc/etcd.env", "-n payments"]) expect(text).toContain(part);
-  for (const part of [/secret: (\S+)/.exec(encryptionConfig)![1]!, "127.0."]) expect(text).not.toContain(part);
-});
+    expect(webhook.connections).toBe(0);
+    const text = readFileSync(runbook, "utf8");
+    for (const part of ["https://192.0.2.12:2380", "/srv/etcd", "/etc/etcd.env", "-n payments"])
+      expect(text).toContain(part);
+    for (const part of [/secret: (\S+)/.exec(encryptionConfig)![1]!, "127.0."]) expect(text).not.toContain(part);
+  },
+);
 
-it("restores an etcd without Kubernetes that has an alarm, skips what does not apply, and leaves no copy", LONG, async () => {
-  const alarm = AlarmMember.encode(AlarmMember.create({ memberID: 160n, alarm: AlarmType.NOSPACE }));
-  const buckets = { members: membersBucket(["only"]), alarm: { [Buffer.from(alarm).toString("latin1")]: "" } };
-  const { rehearse, labs } = user("plain");
-  const { code, stdout } = await rehearse(await files.snapshot([["key", "value"]], { buckets, digest: false }), "--auto");
-  expect(code, stdout).toBe(0);
-  for (const line of [
-    "Total loss: passed, 100 points",
-    "Lost quorum: skipped, because the cluster has one member",
-    "Deleted namespace: skipped, because the backup has no Kubernetes objects",
-    "full copy of your data",
-  ])
-    expect(stdout).toContain(line);
-  expect(readdirSync(labs)).toEqual([]);
-});
+it(
+  "restores an etcd without Kubernetes that has an alarm, skips what does not apply, and leaves no copy",
+  LONG,
+  async () => {
+    const alarm = AlarmMember.encode(AlarmMember.create({ memberID: 160n, alarm: AlarmType.NOSPACE }));
+    const buckets = { members: membersBucket(["only"]), alarm: { [Buffer.from(alarm).toString("latin1")]: "" } };
+    const { rehearse, labs } = user("plain");
+    const { code, stdout } = await rehearse(
+      await files.snapshot([["key", "value"]], { buckets, digest: false }),
+      "--auto",
+    );
+    expect(code, stdout).toBe(0);
+    for (const line of [
+      "Total loss: passed, 100 points",
+      "Lost quorum: skipped, because the cluster has one member",
+      "Deleted namespace: skipped, because the backup has no Kubernetes objects",
+      "full copy of your data",
+    ])
+      expect(stdout).toContain(line);
+    expect(readdirSync(labs)).toEqual([]);
+  },
+);
 
 it("names the cause of bad input before it creates a lab", { timeout: 300_000 }, async () => {
   const { rehearse, labs } = user("errors");

@@ -47,7 +47,8 @@ async function begin(scenario: Scenario) {
     fails: (expected: Record<string, string>) =>
       expect
         .poll(
-          async () => Object.fromEntries((await run.check()).flatMap(({ id, passed, reason }) => (passed ? [] : [[id, reason]]))),
+          async () =>
+            Object.fromEntries((await run.check()).flatMap(({ id, passed, reason }) => (passed ? [] : [[id, reason]]))),
           { timeout: 120_000, interval: 500 },
         )
         .toEqual(Object.fromEntries(Object.entries(expected).map(([id, text]) => [id, expect.stringContaining(text)]))),
@@ -65,7 +66,11 @@ it("a restore under a running API server, without a bump and without restarts", 
   await type(`
     etcdutl snapshot restore /root/snapshot.db --data-dir /var/lib/restored --name cp-a --initial-cluster cp-a=${peerUrl} --initial-advertise-peer-urls ${peerUrl}
     sed -i 's#path: "\\?/var/lib/etcd"\\?$#path: /var/lib/restored#' /etc/kubernetes/manifests/etcd.yaml`);
-  await fails({ restored: "API server on m1 was running", revision: "must be above", restarts: "since before the restore" });
+  await fails({
+    restored: "API server on m1 was running",
+    revision: "must be above",
+    restarts: "since before the restore",
+  });
 });
 
 it("a namespace that is incomplete or altered, and changes to other data", LONG, async () => {
@@ -80,5 +85,7 @@ it("a namespace that is incomplete or altered, and changes to other data", LONG,
   await type("etcdctl del /registry/namespaces/shop; etcdctl del --prefix /quorum-lab/");
   await fails({ objects: ".spec.replicas", data: "of the backup's", "newer-write": "written-after-the-backup" });
   // A path names a file of the host, never one of this computer.
-  await type(`! quorum-lab backup extract ${files.fixture("plain")} -n shop 2> /tmp/said; grep -q 'no such file' /tmp/said`);
+  await type(
+    `! quorum-lab backup extract ${files.fixture("plain")} -n shop 2> /tmp/said; grep -q 'no such file' /tmp/said`,
+  );
 });

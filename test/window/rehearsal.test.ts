@@ -69,7 +69,13 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await accessible();
       await page.keyboard.press("Escape");
       const runbook = await window.saved(() => part("runbook-save").press("Enter"));
-      for (const text of ["cp-b=https://192.0.2.12:2380", "/mnt/etcd", "--force-new-cluster", "-n payments", "in the lab"])
+      for (const text of [
+        "cp-b=https://192.0.2.12:2380",
+        "/mnt/etcd",
+        "--force-new-cluster",
+        "-n payments",
+        "in the lab",
+      ])
         expect(runbook).toContain(text);
       expect(runbook).not.toMatch(/not rehearsed|127\.0\.[1-9]/i);
     });

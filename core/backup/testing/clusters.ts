@@ -21,7 +21,10 @@ export function membersBucket(members: readonly (string | JsonMap)[]): Record<st
 
 export function node(name: string, address: string, labels: JsonMap = {}, nodeInfo: JsonMap = {}): Write {
   const status = { addresses: [{ type: "InternalIP", address }], nodeInfo };
-  return [`/registry/minions/${name}`, JSON.stringify({ apiVersion: "v1", kind: "Node", metadata: { name, labels }, status })];
+  return [
+    `/registry/minions/${name}`,
+    JSON.stringify({ apiVersion: "v1", kind: "Node", metadata: { name, labels }, status }),
+  ];
 }
 
 export function mirrorPod(program: string, nodeName: string, flags: readonly string[], dataPath?: string): Write {

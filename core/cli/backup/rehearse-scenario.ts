@@ -51,7 +51,8 @@ export async function playScenario(
   });
   try {
     // A failed write to standard output aborts the signal.
-    if (call.flag("auto")) await runUnattended((_, result) => void (result && say(stepLine(result)).catch(() => undefined)));
+    if (call.flag("auto"))
+      await runUnattended((_, result) => void (result && say(stepLine(result)).catch(() => undefined)));
     else await runInteractively(run, signal);
     signal.throwIfAborted();
     await say(resultText(rehearsal.results.get(scenario)!));

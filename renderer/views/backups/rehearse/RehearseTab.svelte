@@ -61,7 +61,8 @@
             class:main={!isRunning}
             data-testid="rehearsal-all"
             disabled={!lab.online}
-            onclick={() => (isRunning ? attempt(t.cancel, rehearsal.cancel()) : attempt(t.runAll, rehearsal.run(possible)))}
+            onclick={() =>
+              isRunning ? attempt(t.cancel, rehearsal.cancel()) : attempt(t.runAll, rehearsal.run(possible))}
           >
             <Icon name={isRunning ? "stop" : "play"} size={14} />{isRunning ? t.cancel : t.runAll}
           </button>

@@ -17,7 +17,9 @@
 <Dialog title={t.title} wide {onclose}>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
   <div class="text scroll small" role="region" aria-label={t.preview} tabindex="0" data-testid="runbook-text">
-    {#if runbook.value !== null}<Markdown text={runbook.value} />{:else}<p class="bad" role="alert">{runbook.failure}</p>{/if}
+    {#if runbook.value !== null}<Markdown text={runbook.value} />{:else}<p class="bad" role="alert">
+        {runbook.failure}
+      </p>{/if}
   </div>
   <DialogFooter oncancel={onclose}><button class="btn main" onclick={onsave}>{t.save}</button></DialogFooter>
 </Dialog>

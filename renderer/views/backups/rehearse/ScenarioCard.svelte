@@ -62,7 +62,9 @@
   {:else if result !== null}
     <details open={!result.passed}>
       <summary class="small muted">{t.details(result)}</summary>
-      {#if result.steps.length > 0}{@render stepList(result.steps.map((one) => ({ title: one.title, result: one })))}{/if}
+      {#if result.steps.length > 0}{@render stepList(
+          result.steps.map((one) => ({ title: one.title, result: one })),
+        )}{/if}
       <ul class="small">
         {#each result.checks as { id, name, passed, reason } (id)}
           <li>{@render mark(passed)}<span>{name}<span class="reason muted">{reason}</span></span></li>
