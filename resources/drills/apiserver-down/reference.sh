@@ -9,7 +9,7 @@
 {{end if}}
 crictl ps -a
 {{if cause: port}}
-# The log of the newest container shows failed connections to `127.0.0.1:2380`, where the API server expects etcd.
+# A few seconds after its start, the newest container logs failed connections to `127.0.0.1:2380`, where the API server expects etcd.
 crictl logs $(crictl ps -a --name kube-apiserver -q | head -1) 2>&1 | grep -i 'failed to connect'
 # Compare the two manifests. etcd serves clients on port 2379, and 2380 is its port for peers.
 grep -e --etcd-servers -e --listen-client-urls -e --listen-peer-urls /etc/kubernetes/manifests/*.yaml
