@@ -1,0 +1,1 @@
+etcdctl put price 10
