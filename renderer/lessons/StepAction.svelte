@@ -8,9 +8,18 @@
   import { lesson } from "./store.svelte.ts";
 
   const { step, onrestart }: { step: LessonStepView; onrestart: () => void } = $props();
+  /** After this long without a result, the way to restart opens unasked. */
+  const STUCK_MS = 30_000;
+  let stuck = $state(false);
   let ran = $state(false);
   const hasButton = $derived(step.command !== "" || step.button !== "");
   const underWay = $derived(ran || step.acting || !hasButton);
+
+  $effect(() => {
+    if (!underWay) return;
+    const timer = setTimeout(() => (stuck = true), STUCK_MS);
+    return () => clearTimeout(timer);
+  });
 
   async function run(): Promise<void> {
     terminals.active = step.host;
@@ -49,7 +58,7 @@
 <p class="small {lab.connected ? 'muted' : 'warn'}" role="status">
   {offlineOr(underWay ? step.waiting || t.waiting : "")}
 </p>
-<details class="small muted">
+<details class="small muted" bind:open={stuck}>
   <summary>{t.stuck}</summary>
   {#if step.pending !== ""}<p data-testid="lesson-pending">{t.pending(step.pending)}</p>{/if}
   <p>{t.stuckHint}</p>

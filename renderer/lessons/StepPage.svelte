@@ -60,9 +60,11 @@
           <Icon name={chosen.correct ? "check" : "info"} size={14} />{chosen.correct ? t.right : t.wrong}
         </h4>
         <div class="muted"><Markdown text={step.prediction?.text ?? ""} /></div>
-        {#if !chosen.correct}<p><span class="muted">{t.yours}</span> <InlineText text={chosen.text} /></p>{/if}
-        <p><span class="muted">{t.answer}</span> <b class="strong"><InlineText text={correct.text} /></b></p>
-        {#if chosen.explanation !== ""}<Markdown text={chosen.explanation} />{/if}
+        <p><span class="muted">{t.yours}</span> <span class:strong={chosen.correct}><InlineText text={chosen.text} /></span></p>
+        {#if chosen.explanation !== ""}<div class="muted"><Markdown text={chosen.explanation} /></div>{/if}
+        {#if !chosen.correct}
+          <p><span class="muted">{t.answer}</span> <b class="strong"><InlineText text={correct.text} /></b></p>
+        {/if}
       </div>
     {/if}
     <h4 class="micro accent">{chosen === undefined ? t.result : t.why}</h4>

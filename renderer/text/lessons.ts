@@ -25,7 +25,7 @@ export const lessonText = {
   hurry: "Skip the wait",
   waiting: "Waiting for the result...",
   stuck: "Not getting anywhere?",
-  pending: (reason: string) => `This step is not complete, because ${reason}.`,
+  pending: (reason: string) => `This step is not complete yet: ${reason}.`,
   stuckHint: "If the lab is no longer as the step describes it, restart the lesson in a new lab.",
   earlier: "This is an earlier step. The lab has changed since then.",
   problem: "This lesson cannot go on",

@@ -4,7 +4,7 @@ import type { Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import type { LessonQuestion } from "../../core/contract/lessons.ts";
 import type { Lesson, Step } from "../../core/lessons/format/lesson.ts";
-import { violationsInThemes } from "./axe.ts";
+import { violations } from "./axe.ts";
 
 /** More than the lesson pane has controls and links. */
 const TABS_MAX = 40;
@@ -154,9 +154,12 @@ export class LessonPlayer {
   private async look(index: number, name: string): Promise<void> {
     expect(await this.pane.innerText()).not.toMatch(/\{\{[a-z][\w.-]*\}\}/);
     if (this.shots === undefined) return;
-    expect.soft(await violationsInThemes(this.page), `page ${index + 1}, ${name}`).toEqual([]);
+    // The view around the pane is checked once per step, because that takes much longer.
+    const within = name === "3-done" ? "html" : "[data-testid=lesson]";
     for (const colorScheme of ["dark", "light"] as const) {
       await this.page.emulateMedia({ colorScheme });
+      const rules = colorScheme === "dark" ? ["color-contrast"] : [];
+      expect.soft(await violations(this.page, { rules, within }), `${index + 1}-${name}-${colorScheme}`).toEqual([]);
       const file = `${this.lesson.name}-${String(index + 1).padStart(2, "0")}-${name}-${colorScheme}.png`;
       await this.page.screenshot({ path: join(this.shots, file), animations: "disabled" });
     }

@@ -1,20 +1,20 @@
 /**
- * The welcome page with real members: runs each tour to completion, from a one-member lab that holds user data. Each
- * tour starts a lab, so some run only with WELCOME=all. Screenshots go to test/screens. WELCOME=looks also takes
- * screenshots of every step at two sizes and checks it with axe.
+ * The welcome page with real members, from a one-member lab that holds user data, and the ways into and out of a
+ * lesson. The restore drill runs only with WELCOME=all. Screenshots go to test/screens.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { LessonLibrary } from "../../core/lessons/library.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
+import { LessonPlayer } from "./lesson-player.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
 const PATIENCE = { timeout: 60_000 };
-const everyLook = process.env["WELCOME"] === "looks";
-const everyOffer = everyLook || process.env["WELCOME"] === "all";
-const SIZES = [...(everyLook ? [{ width: 1920, height: 1080 }] : []), { width: 1280, height: 800 }];
+const everyOffer = process.env["WELCOME"] === "all";
+const lessons = new LessonLibrary(resolve("resources/lessons"));
 
 describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "a first visit in Chromium (apt-get install chromium; npm run build)",
@@ -38,30 +38,12 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     const library = (): string[] => readdirSync(join(window.base, "labs"));
 
     async function look(name: string): Promise<void> {
-      for (const size of SIZES) {
-        await page.setViewportSize(size);
-        expect(await violationsInThemes(page)).toEqual([]);
-        for (const colorScheme of ["dark", "light"] as const) {
-          await page.emulateMedia({ colorScheme });
-          await page.screenshot({
-            path: resolve(`test/screens/welcome-${name}-${size.width}-${colorScheme}.png`),
-            animations: "disabled",
-          });
-        }
+      expect(await violationsInThemes(page)).toEqual([]);
+      for (const colorScheme of ["dark", "light"] as const) {
+        await page.emulateMedia({ colorScheme });
+        const path = resolve(`test/screens/welcome-${name}-1280-${colorScheme}.png`);
+        await page.screenshot({ path, animations: "disabled" });
       }
-    }
-
-    /** Waits until this step is current, its button is enabled, and its pointer is shown. */
-    async function step(title: string): Promise<void> {
-      const due = page.locator("[aria-current=step]", { has: page.getByRole("heading", { name: title }) });
-      await due.locator("[aria-disabled=false]").waitFor();
-      await due.getByTestId("tour-pointer").waitFor();
-      if (everyLook) await look(title.toLowerCase().replace(/\W+/g, "-"));
-    }
-
-    async function enter(id = "tour-go"): Promise<void> {
-      await focused(id);
-      await page.keyboard.press("Enter");
     }
 
     /** Pastes the line, because typing it would take longer than the rest of the test. */
@@ -73,11 +55,6 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       document.activeElement.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
     }`);
       await page.keyboard.press("Enter");
-    }
-
-    async function haveTyped(host = "m1"): Promise<void> {
-      await click("tour-go");
-      await enter(`terminal-input-${host}`);
     }
 
     async function backHome(): Promise<void> {
@@ -92,8 +69,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await expect
         .poll(() => page.getByTestId("welcome").locator("li b").allInnerTexts())
         .toEqual([
+          "Start the course",
           "Watch a leader election",
-          "Write your first keys",
           "Practice a restore",
           "Start a Kubernetes control plane",
           "Inspect your own backup",
@@ -105,66 +82,52 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await shows("terminal", "started, m1");
     });
 
-    test("the leader election tour, by keyboard", async () => {
+    test("a lesson accepts the learner's own command, survives a reload and a rewind, and can be restarted and left", async () => {
+      const player = new LessonPlayer(page, lessons.read("replication"));
       await page.keyboard.press("F1");
-      await page.keyboard.type("tours\n");
-      await enter("offer-leader");
-      await step("Three members, one leader");
-      await enter();
-      await step("Kill the leader");
-      const first = (await page.getByTestId("tour-go").innerText()).replace("Kill ", "");
-      await expect.poll(() => page.getByTestId(`member-${first}`).getAttribute("data-role")).toBe("leader");
-      const pointedAt = `{
-        const { x, y, width, height } = document.querySelector("[data-testid=tour-pointer]").getBoundingClientRect();
-        document.elementFromPoint(x + width / 2, y + height / 2).closest("[data-testid]").dataset.testid;
-      }`;
-      await expect.poll(() => page.evaluate(pointedAt), PATIENCE).toBe(`kill-${first}`);
-      await look("tour");
-      await enter();
-      await step("The others elect a leader");
-      await shows("sentence", "2 of 3 members serving.");
-      await shows("tour", new RegExp(`(?!${first})m\\d won`));
-      for (const title of [
-        "See why it happened",
-        "Two of three are enough",
-        "Bring the old leader back",
-        "Nothing was lost",
-      ]) {
-        await enter();
-        await step(title);
-      }
-      await shows("sentence", "3 of 3 members serving.");
-      await enter();
+      await page.keyboard.type("welcome page\n");
+      await focused("offer-replication");
+      await page.keyboard.press("Enter");
+      await player.playStep(0);
+      await player.press("lesson-next");
+      await player.reach(1, "predict");
+      expect(await page.getByTestId("lesson-act").count()).toBe(0);
+      await player.press("lesson-choice-0");
+      await player.reach(1, "act");
+      await page.reload();
+      await player.reach(1, "act");
+      await shows("lesson", "It rejects it");
+      await look("lesson");
+
+      await click("rewind");
+      await shows("lesson", "Not available while rewound");
+      await click("go-live");
+      await click("terminal-tab-m2");
+      await type("etcdctl put hello there", "m2");
+      await player.reach(1, "done");
+      await shows("lesson-result", "Not what you predicted");
+      await page.getByTestId("way").waitFor();
+
+      await player.press("lesson-back");
+      await player.reach(0, "done");
+      await page.getByTestId("cluster").waitFor();
+      await player.press("lesson-next");
+      await player.reach(1, "done");
+      await page.getByTestId("log").waitFor();
+
+      await player.press("lesson-restart");
+      await player.reach(0, "done");
+      expect(library()).toHaveLength(1);
+      await player.press("lesson-leave");
       await backHome();
+      await page.getByTestId("cluster").waitFor();
     });
 
-    test.runIf(everyOffer)(
-      "WELCOME=all: the keys tour accepts the user's own values, survives a reload and a rewind, and can be restarted and left",
-      async () => {
-        await click("offer-keys");
-        await step("Write a key");
-        await shows("sentence", "3 of 3 members serving.");
-        await type("etcdctl put hello red");
-        await step("Change it");
-        await page.keyboard.type("et");
-        await haveTyped();
-        await step("Read it on another host");
-        await page.reload();
-        await step("Read it on another host");
-        await click("rewind");
-        await shows("tour", "Not available while rewound");
-        await click("go-live");
-        await haveTyped("m2");
-        await step("View its history, then delete it");
-        await shows("key-history", "red");
-        await haveTyped("m2");
-        await step("It is all in the Raft log");
-        await click("tour-again");
-        await step("Write a key");
-        await click("tour-leave");
-        await backHome();
-      },
-    );
+    test("the welcome page leads to the Learn page", async () => {
+      await click("welcome-learn");
+      await page.getByRole("region", { name: "Learn", exact: true }).waitFor();
+      await click("view-cluster");
+    });
 
     test("the last option opens the Backups view, and the welcome page returns with the lab's views", async () => {
       await click("offer-backups");
@@ -173,15 +136,6 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await click("view-cluster");
       await page.getByTestId("welcome").waitFor();
       expect(library()).toEqual([]);
-    });
-
-    test("the stored progress of a tour that no longer exists is ignored", async () => {
-      const progress = { tour: "snapshot", step: 1, host: "", back: { lab: "", view: "cluster", dockOpen: true } };
-      const lab = await page.evaluate<string>(`sessionStorage.getItem("quorum-lab.lab").split(" ").at(-1)`);
-      const stored = JSON.stringify(JSON.stringify({ ...progress, lab }));
-      await page.evaluate(`sessionStorage.setItem("quorum-lab.tour" + location.hash, ${stored})`);
-      await page.reload();
-      await page.getByTestId("welcome").waitFor();
     });
 
     test("the user's own lab is unchanged", async () => {
@@ -198,31 +152,9 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         .poll(() => readFileSync(join(window.base, "data/quorum-lab/window.json"), "utf8"), PATIENCE)
         .toContain('"welcome":false');
       await click("lab-menu");
-      await page.getByRole("menuitem", { name: "Welcome page and tours" }).click();
-      await focused("offer-leader");
+      await page.getByRole("menuitem", { name: "Welcome page" }).click();
+      await focused("offer-replication");
     });
-
-    test.runIf(everyOffer)(
-      "WELCOME=all: the Kubernetes tour starts a control plane in a lab that is kept",
-      async () => {
-        await click("offer-kubernetes");
-        await step("A control plane starts");
-        await shows("terminal", "Try kubectl get pods -A, crictl ps or help.");
-        await click("tour-go");
-        await step("Create a Deployment");
-        await haveTyped();
-        await step("An object is a key");
-        await shows("object-yaml", "kind: Deployment");
-        await haveTyped();
-        await step("Follow the command");
-        await shows("command-list", "kubectl scale");
-        await click("tour-go");
-        await step("The lab is yours");
-        await click("tour-go");
-        await page.locator("[data-pane=drill]").waitFor({ state: "detached" });
-        expect(library()).toEqual(["kubernetes"]);
-      },
-    );
 
     test.runIf(everyOffer)(
       "WELCOME=all: the restore drill is passed; meanwhile the welcome page's options are disabled",
@@ -232,8 +164,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         await shows("drill-pane", "Restore a single-member cluster");
         await click("welcome-open");
         await shows("welcome", "A drill is open.");
-        await page.locator("[data-testid=offer-leader][aria-disabled=true]:focus").waitFor();
-        if (everyLook) await look("in-a-drill");
+        await page.locator("[data-testid=offer-replication][aria-disabled=true]:focus").waitFor();
         await page.keyboard.press("Escape");
         await click("terminal-tab-m1");
         await type("systemctl stop kube-apiserver");

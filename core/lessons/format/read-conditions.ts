@@ -19,7 +19,8 @@ export const COMPARISON = /^(>=|<=|>|<|=|!=)? *(\d+)(?: *([+-]) *(\d+))?$/;
 
 /** A variable's value is unknown until the lesson runs, so validation uses a sample of the expected type. */
 function withSample<T>(value: T, sample: string): T {
-  return mapStrings(value, (text) => replaceVariables(text, () => sample));
+  // The inner variable of {{{{name}}.term}} is always a host.
+  return mapStrings(value, (text) => replaceVariables(text.replace(/\{{4}[\w.-]+\}\}/g, "{{m1"), () => sample));
 }
 
 export function hostProblem(value: string, { hosts }: LessonNeeds): string | undefined {

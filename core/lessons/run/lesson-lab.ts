@@ -88,6 +88,7 @@ export class LessonLab {
     await this.waitFor("the cluster", () => Object.hasOwn(raftVariables(lab.snapshot().state.members), "leader"));
     this.observe();
     await this.script("setup.sh", lesson.setup, "m1");
+    this.stop.signal.throwIfAborted();
     this.start = { at: this.clock.now(), cluster: lab.snapshot().state.members[0]!.clusterId };
     this.history.start();
   }
@@ -104,11 +105,13 @@ export class LessonLab {
         (raft) => raft !== null && raft.lead !== "" && raft.term === leader?.term && raft.applied === leader.lastIndex,
       );
     };
-    // A new cluster's last entry sets its version, some seconds after the election.
+    // A new cluster's last entry sets its version, some seconds after the election, and only while all members run.
     const hasVersion = `etcdctl endpoint status -w fields | grep -q 'StorageVersion.*"${lesson.needs.shape.etcd}'`;
     await this.waitFor("the cluster", async () => {
       steps.set(false);
-      if (!isAtRest() || (await inspector.run(running()[0]?.host ?? "m1", hasVersion)).status !== 0) return false;
+      if (!isAtRest()) return false;
+      if (running().length >= lesson.needs.members && (await inspector.run(running()[0]!.host, hasVersion)).status !== 0)
+        return false;
       steps.set(true);
       await this.waitFor("step mode", () => running().every(({ raft }) => raft?.stepping));
       const delivered = new Set<string>();

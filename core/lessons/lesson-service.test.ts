@@ -1,0 +1,129 @@
+/** Runs lessons on real members, through the lab manager as a window does. */
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { nodeClock } from "../base/platform/node/clock.ts";
+import type { WindowBackend } from "../contract/backend.ts";
+import { checkArgs } from "../contract/check.ts";
+import type { LessonView } from "../contract/lessons.ts";
+import type { CommandName, Commands } from "../contract/protocol.ts";
+import { isLessonCommand } from "../contract/training.ts";
+import { readProgress } from "../drills/progress.ts";
+import { createLab, LabCatalog, LabManager, spawnNodeMember, type TrainingBackendFactory } from "../lab/index.ts";
+import { DIST } from "../lab/testing/test-library.ts";
+import { withInstalledPrograms } from "../userland/programs.ts";
+import { exampleLesson } from "./example.ts";
+import { LessonService } from "./lesson-service.ts";
+import { LessonLibrary } from "./library.ts";
+
+const PATIENCE = { timeout: 120_000 };
+const base = mkdtempSync(join(tmpdir(), "quorum-lesson-service-"));
+const record = { file: join(base, "record.json"), learner: "Ada" };
+let manager: LabManager;
+let window: WindowBackend;
+
+function write(name: string, files: ReadonlyMap<string, string>): void {
+  mkdirSync(join(base, "lessons", name), { recursive: true });
+  for (const [file, text] of files) writeFileSync(join(base, "lessons", name, file), text);
+}
+
+function writeOneStep(name: string, settings: string, text = ""): void {
+  const front = `---\ntitle: ${name}\nquestion: Q\nminutes: 1\nneeds: { members: 1 }\n---\n`;
+  write(name, new Map([["lesson.md", `${front}## One\n\`\`\`yaml step\n${settings}\n\`\`\`\n${text}`]]));
+}
+
+const call = <K extends CommandName>(name: K, args: Commands[K]["args"]): Promise<Commands[K]["reply"]> =>
+  window.execute(name, checkArgs(name, args)) as Promise<Commands[K]["reply"]>;
+const view = async (id: string): Promise<LessonView | null> => (await call("lessons.now", { id, after: -1 })).lesson;
+const reach = (id: string, page: number, expected: object): Promise<void> =>
+  expect.poll(async () => (await view(id))?.pages[page], PATIENCE).toMatchObject(expected);
+const shown = (): string => window.snapshot().state.lab.name;
+const library = (): string[] => readdirSync(join(base, "labs"));
+
+async function start(name: string): Promise<string> {
+  const { id } = await call("lessons.start", { name });
+  await call("labs.open", { id, left: "stops" });
+  return id;
+}
+
+beforeAll(async () => {
+  const lab = {
+    ...{ version: "0", clock: nodeClock, spawnMember: spawnNodeMember },
+    ...{ etcdProgram: join(DIST, "bin", "etcd"), programs: withInstalledPrograms() },
+  };
+  const drills: TrainingBackendFactory = (labs) => {
+    const service = new LessonService({ library: new LessonLibrary(join(base, "lessons")), record, lab }, labs);
+    return Promise.resolve({
+      execute: (name, args) => (isLessonCommand(name) ? service.execute(name, args) : Promise.reject(new Error(name))),
+      labOf: (id) => service.labOf(id),
+      close: () => service.close(),
+    });
+  };
+  const catalogue = new LabCatalog({ folder: join(base, "labs"), saved: base, version: "0", now: Date.now });
+  manager = await LabManager.begin(
+    { catalogue, drills, dist: DIST, open: (folder, id) => createLab({ ...lab, folder, id, name: "own", members: 1 }) },
+    join(base, "own"),
+  );
+  window = manager.forWindow();
+});
+
+afterAll(async () => {
+  await manager.close();
+  rmSync(base, { recursive: true, force: true });
+}, PATIENCE.timeout);
+
+test("the example cannot be advanced without a prediction, and its first answer is recorded", PATIENCE, async () => {
+  write("example", exampleLesson("example"));
+  const id = await start("example");
+  await reach(id, 0, { phase: "act" });
+  await call("lessons.act", { id, page: 0 });
+  await reach(id, 0, { phase: "done" });
+  for (const page of [0, 0, 1]) await call("lessons.next", { id, page });
+  await reach(id, 1, { phase: "predict", why: "" });
+  await call("lessons.next", { id, page: 1 });
+  expect((await view(id))?.pages).toHaveLength(2);
+
+  for (const choice of [7, 0, 1]) await call("lessons.answer", { id, page: 1, choice });
+  await reach(id, 1, { phase: "act", pending: 'color is "blue"; it should be "green"', prediction: { answers: [0] } });
+  await call("keys.put", { key: btoa("color"), value: btoa("green") });
+  await reach(id, 1, { phase: "done", display: { view: "log" } });
+  await call("lessons.next", { id, page: 1 });
+  for (const choice of [0, 1]) await call("lessons.answer", { id, page: 2, choice });
+  expect(readProgress(record.file, "").lessons).toMatchObject([{ lesson: "example", questions: [{ correct: false }] }]);
+  expect((await call("lessons.list", {})).lessons).toMatchObject([{ name: "example", completed: true }]);
+
+  await call("labs.open", { id: "~1", left: "runs" });
+  expect([await view(id), library()]).toEqual([null, []]);
+  await expect(call("labs.open", { id, left: "runs" })).rejects.toThrow("this lesson is over");
+});
+
+test("a hidden script that fails is reported, and the next lesson replaces this one", PATIENCE, async () => {
+  writeOneStep("broken", "before: cat /missing; echo unreachable");
+  const id = await start("broken");
+  await expect
+    .poll(async () => (await view(id))?.problem, PATIENCE)
+    .toBe("before exited with code 1\ncat: /missing: No such file or directory");
+  const next = await call("lessons.start", { name: "broken" });
+  await call("lessons.leave", { id });
+  expect([shown(), (await view(next.id))?.name, library().length]).toEqual(["own", "broken", 1]);
+  await call("lessons.leave", next);
+  expect(library()).toEqual([]);
+});
+
+test("a lab that is kept opens from the library, with its data", PATIENCE, async () => {
+  writeOneStep("kept", "before: etcdctl put a b\nremember: { a: { run: etcdctl get a --print-value-only } }", "{{a}}");
+  const id = await start("kept");
+  await reach(id, 0, { phase: "done", text: "b" });
+  const kept = await call("lessons.keep", { id });
+  await call("labs.open", { ...kept, left: "runs" });
+  expect([shown(), library()]).toEqual(["kept", ["kept"]]);
+  await expect
+    .poll(() => call("keys.get", { key: btoa("a"), revision: 0 }), PATIENCE)
+    .toMatchObject({ found: { value: btoa("b") } });
+});
+
+test("a path is not the name of a lesson", async () => {
+  writeOneStep("present", "");
+  await expect(call("lessons.start", { name: join(base, "lessons/present") })).rejects.toThrow("there is no lesson");
+});
