@@ -12,28 +12,6 @@ const TABS_MAX = 40;
 const choiceOf = ({ choices }: LessonQuestion, correct: boolean): string =>
   `lesson-choice-${choices.findIndex((choice) => choice.correct === correct)}`;
 
-/** Starts a lesson with the backend's command, and shows its lab. */
-export async function openLesson(page: Page, name: string): Promise<void> {
-  await page.getByTestId("welcome").or(page.getByTestId("lesson")).waitFor();
-  if (await page.getByTestId("lesson").isVisible()) await page.getByTestId("lesson-leave").click();
-  await page.getByTestId("welcome").waitFor();
-  await page.evaluate(`new Promise((resolve, reject) => {
-    const socket = new WebSocket("ws://" + location.host + "/contract", ["quorum-lab", "token." + location.hash.slice(1)]);
-    const send = (id, name, args) => socket.send(JSON.stringify({ type: "command", id, name, args }));
-    socket.onopen = () => {
-      send(1, "window.keep", { settings: '{"version":1,"drillWidth":360}' });
-      send(2, "lessons.start", { name: "${name}" });
-    };
-    socket.onmessage = ({ data }) => {
-      const { id, ok, value, error } = JSON.parse(data);
-      if (id !== 2) return;
-      if (ok) resolve(sessionStorage.setItem("quorum-lab.lab", location.hash + " " + value.id));
-      else reject(new Error(error.message));
-    };
-  })`);
-  await page.reload();
-}
-
 export class LessonPlayer {
   private readonly pane: Locator;
 
@@ -44,6 +22,19 @@ export class LessonPlayer {
     private readonly shots?: string,
   ) {
     this.pane = page.locator(`[data-lesson="${lesson.name}"]`);
+  }
+
+  /** Starts the lesson from the last page of the one before it, or else from the command palette. */
+  async start(): Promise<void> {
+    const { page, lesson } = this;
+    await page.getByTestId("sentence").waitFor();
+    if (await page.getByTestId("lesson-following").getByText(lesson.title).isVisible()) {
+      await this.tabTo("lesson-following");
+      return page.keyboard.press("Enter");
+    }
+    await page.keyboard.press("F1");
+    await page.getByTestId("palette").getByRole("combobox").fill(lesson.title);
+    await page.getByTestId("palette").getByRole("option").filter({ hasText: /lesson/i, has: page.getByText(lesson.title) }).click();
   }
 
   /** Every second prediction is wrong, and so is the first answer to the first question. */

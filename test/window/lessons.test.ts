@@ -2,16 +2,17 @@
  * Plays every built-in lesson to its end, on real members and in one app. LESSONS=name,name selects lessons.
  * LESSON_SHOTS=DIR saves screenshots of every step in both themes, and checks each with axe.
  */
+import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { readProgress } from "../../core/drills/progress.ts";
 import { LessonLibrary } from "../../core/lessons/library.ts";
 import { chromiumPath } from "./browser.ts";
-import { LessonPlayer, openLesson } from "./lesson-player.ts";
+import { LessonPlayer } from "./lesson-player.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
 const library = new LessonLibrary(resolve("resources/lessons"));
-const names = process.env["LESSONS"]?.split(",") ?? library.names();
+const names = process.env["LESSONS"]?.split(",") ?? library.readAll().lessons.map(({ name }) => name);
 
 describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "the lessons in Chromium (apt-get install chromium; npm run build)",
@@ -27,13 +28,22 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
 
     test.each(names)("%s is played to its end, and recorded", async (name) => {
       const lesson = library.read(name);
-      await openLesson(window.page, name);
-      await new LessonPlayer(window.page, lesson, process.env["LESSON_SHOTS"]).play();
+      const player = new LessonPlayer(window.page, lesson, process.env["LESSON_SHOTS"]);
+      await player.start();
+      await player.play();
       const { lessons } = readProgress(join(window.base, "data/quorum-lab/drills.json"), "");
       expect(lessons?.at(-1)).toMatchObject({
         lesson: name,
         questions: lesson.questions.map(({ id }, number) => ({ id, correct: number > 0 })),
       });
+    });
+
+    test.runIf(process.env["LESSONS"] === undefined)("the lab of the last lesson can be kept", async () => {
+      const lesson = library.read(names.at(-1)!);
+      await new LessonPlayer(window.page, lesson).press("lesson-keep");
+      await window.page.getByTestId("lab-menu").getByText(lesson.title).waitFor();
+      await window.page.getByTestId("sentence").getByText(/(\d) of \1 members? serving/).waitFor();
+      expect(readdirSync(join(window.base, "labs"))).toEqual([expect.stringMatching(/^[a-z]/)]);
     });
   },
 );
