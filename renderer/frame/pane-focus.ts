@@ -26,11 +26,9 @@ export function focusNextPane(step: 1 | -1): void {
   focus(panes.at(at < 0 ? 0 : (at + step) % panes.length));
 }
 
-/** How long to wait for a view's code to load. */
-const COMING_MS = 5000;
-
 /**
  * Calls `then` with an element of the view that was just opened, once it exists and the palette has restored the focus.
+ * However long the view takes to load, the wait ends only when the user does something else.
  */
 export function inView(part: string, then: (element: HTMLElement) => void): void {
   const main = document.querySelector("main");
@@ -42,9 +40,12 @@ export function inView(part: string, then: (element: HTMLElement) => void): void
   };
   requestAnimationFrame(() => {
     if (look()) return;
-    const watch = new MutationObserver(() => look() && watch.disconnect());
+    const waiting = new AbortController();
+    const watch = new MutationObserver(() => look() && waiting.abort());
     watch.observe(main, { childList: true, subtree: true });
-    setTimeout(() => watch.disconnect(), COMING_MS);
+    waiting.signal.addEventListener("abort", () => watch.disconnect());
+    for (const input of ["keydown", "pointerdown"])
+      addEventListener(input, () => waiting.abort(), { capture: true, signal: waiting.signal });
   });
 }
 
