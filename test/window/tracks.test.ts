@@ -22,7 +22,7 @@ describe("the tracks", () => {
   // The Learn page lists whatever is in no track as added by a teacher.
   test("name every built-in lesson and drill, and nothing else", () => {
     expect(named("drill")).toEqual(builtIn("drill").sort());
-    expect(named("lesson")).toEqual(LESSONS.toSorted());
+    expect(named("lesson")).toEqual([...new Set([...LESSONS, ...builtIn("lesson")])].sort());
   });
 
   test("have no step twice", () => {
