@@ -251,7 +251,7 @@ export const frameText = {
     filterLog: "Filter a member's log",
     put: "Put a key...",
     theme: (name: string) => `Theme: ${name}`,
-    welcome: "Welcome page and tours",
+    welcome: "Welcome page",
     settings: "Settings...",
     shortcuts: "Keyboard shortcuts...",
     page: (host: string) => `Open the member page of ${host}`,
