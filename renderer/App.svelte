@@ -3,6 +3,7 @@
 -->
 <script lang="ts">
   import { onMount, untrack } from "svelte";
+  import { startLessonAfterDrill } from "./actions/drills.ts";
   import Banner from "./frame/Banner.svelte";
   import Dock from "./frame/Dock.svelte";
   import DropFile from "./frame/DropFile.svelte";
@@ -14,7 +15,7 @@
   import TimeStrip from "./frame/TimeStrip.svelte";
   import TopBar from "./frame/TopBar.svelte";
   import { handleShortcut } from "./shortcuts.ts";
-  import { dialogPart, drillPart, prefetchComponents, viewParts, welcomePart } from "./lazy.ts";
+  import { dialogPart, drillPart, examBarPart, prefetchComponents, viewParts, welcomePart } from "./lazy.ts";
   import Palette from "./overlay/Palette.svelte";
   import Lazy from "./parts/Lazy.svelte";
   import Splitter from "./parts/Splitter.svelte";
@@ -26,7 +27,8 @@
   import { listenToHelpMenu } from "./glossary/actions.ts";
   import Tooltip from "./glossary/Tooltip.svelte";
 
-  const view = $derived(preferences.get("view"));
+  const { showsTerminal, inExamTask } = $derived(drills);
+  const view = $derived(inExamTask ? "drills" : preferences.get("view"));
   const stale = $derived(!lab.online && lab.past === null && lab.state !== null);
   const past = $derived(lab.past !== null);
   /** The view needs data that the recording does not contain. */
@@ -38,38 +40,51 @@
   let width = $state(1280);
   let height = $state(800);
   const { alone } = preferences;
-  /** One view without navigation: in a separate window, or in presenter mode. */
-  const singleView = $derived(alone !== null || screen.presenting);
-  /** The drill pane is beside the view, unless the view shows the debrief. */
-  const drillPane = $derived(
-    !drills.shown || alone !== null || (view === "drills" && drills.drill?.phase === "over")
-      ? "hidden"
-      : preferences.get("drillSide"),
+  /** One view without navigation: in a separate window, in presenter mode, or in an exam. */
+  const singleView = $derived(alone !== null || screen.presenting || inExamTask);
+  /** A debrief, or an exam's task list or result, is not about the lab that the window shows. */
+  const debrief = $derived(
+    view === "drills" && !drills.isWorking && (drills.drill?.phase === "over" || drills.exam !== null),
   );
+  const drillPane = $derived.by(() => {
+    if (!drills.shown || alone !== null || debrief) return "hidden";
+    const side = preferences.get("drillSide");
+    return side === "hidden" && view === "drills" ? "left" : side;
+  });
+  const widthPreference = $derived(showsTerminal ? "taskWidth" : "drillWidth");
   /** The welcome page and its tours take the drill pane's place. Presenter mode shows the page only on request. */
   const showsWelcome = $derived(
     alone === null &&
+      !inExamTask &&
+      (!debrief || welcome.asked > 0) &&
       welcome.shown !== "nothing" &&
       (!screen.presenting || welcome.shown === "tour" || welcome.asked > 0),
   );
   const taskPane = $derived(showsWelcome ? "left" : drillPane);
   /** With the task pane open, a narrow window has space for the selection, but not for events and faults. */
   const narrow = $derived(taskPane !== "hidden" && width < (showsWelcome ? 1500 : 1200));
-  const selectionOnly = $derived(singleView || narrow || !aboutLab || preferences.get("inspector") === "hidden");
+  const selectionOnly = $derived(
+    singleView || showsTerminal || debrief || narrow || !aboutLab || preferences.get("inspector") === "hidden",
+  );
   const inspector = $derived.by(() => {
     const preferred = preferences.get("inspector");
     if (!selectionOnly) return preferred;
-    if (screen.selection === null) return "hidden";
+    if (screen.selection === null || inExamTask) return "hidden";
     return preferred === "left" ? "left" : "right";
   });
-  const timeStrip = $derived(past || (!singleView && aboutLab));
+  const timeStrip = $derived(past || (!singleView && !showsTerminal && !debrief && aboutLab));
+  const dock = $derived.by(() => {
+    if (showsTerminal) return "fill";
+    return alone !== null || debrief || (!aboutLab && !terminals.open) ? "none" : preferences.get("dockSide");
+  });
+  const drillHost = $derived(drills.shown ? drills.drill?.host : undefined);
   const panes = $derived(
     arrange(
       {
         inspector,
         drill: taskPane,
-        drillWidth: preferences.get("drillWidth"),
-        dock: alone !== null || (!aboutLab && !terminals.open) ? "none" : preferences.get("dockSide"),
+        drillWidth: preferences.get(widthPreference),
+        dock,
         dockOpen: terminals.open,
         sideWidth: preferences.get("sideWidth"),
         dockHeight: preferences.get("dockHeight"),
@@ -117,8 +132,18 @@
     if (lab.present?.lab.id?.startsWith("drill~") === true) drills.follow();
   });
   $effect(() => {
-    const host = drills.shown ? drills.drill?.host : undefined;
-    if (host !== undefined) untrack(() => terminals.active === "" && (terminals.active = host));
+    if (drillHost === undefined) return;
+    untrack(() => {
+      if (terminals.active === "") terminals.active = drillHost;
+      if (showsTerminal) terminals.focusSoon();
+    });
+  });
+  // A link in a terminal may have chosen another view, but the exam's task list is in the Drills view.
+  $effect(() => {
+    if (inExamTask && preferences.get("view") !== "drills") preferences.set("view", "drills");
+  });
+  $effect(() => {
+    if (lab.online) untrack(startLessonAfterDrill);
   });
 
   // Save preferences that changed while the backend was unreachable, or that only the browser has stored.
@@ -159,7 +184,7 @@
 
 <div class="frame" class:single-view={singleView} class:time-strip={timeStrip} class:past>
   {#if !singleView}<Rail />{/if}
-  <TopBar />
+  {#if inExamTask}<header data-pane="exam"><Lazy load={examBarPart} /></header>{:else}<TopBar />{/if}
   {#if timeStrip}<TimeStrip />{/if}
   <div
     class="work"
@@ -179,7 +204,7 @@
     {/if}
     {#if taskPane !== "hidden"}
       <section
-        class="drill {taskPane}"
+        class="drill at-{taskPane}"
         data-pane="drill"
         aria-label={showsWelcome ? text.actions.welcome : text.side.drill}
         class:stale
@@ -191,7 +216,7 @@
           min={DRILL_MIN}
           max={panes.drillMax}
           edge={taskPane === "left" ? "end" : "start"}
-          onchange={(value) => preferences.set("drillWidth", value)}
+          onchange={(value) => preferences.set(widthPreference, value)}
         />
         <Lazy load={showsWelcome ? welcomePart : drillPart} />
       </section>
@@ -250,10 +275,10 @@
     min-height: 0;
     background: var(--surface);
   }
-  .drill.left {
+  .drill.at-left {
     border-right: 1px solid var(--line);
   }
-  .drill.right {
+  .drill.at-right {
     border-left: 1px solid var(--line);
   }
   main {

@@ -26,6 +26,7 @@ export const viewParts = Object.fromEntries(
 
 /** Shown beside any view while a drill is open. */
 export const drillPart: Load = part(() => import("./views/drills/DrillPane.svelte"));
+export const examBarPart: Load = part(() => import("./views/drills/ExamBar.svelte"));
 export const welcomePart: Load = part(() => import("./welcome/WelcomePane.svelte"));
 export const dialogPart: Load = part(() => import("./overlay/Dialogs.svelte"));
 export const detailsPart: Load = part(() => import("./inspect/Details.svelte"));

@@ -1,10 +1,11 @@
 /** Global keyboard shortcuts. Single-key shortcuts are ignored while a text field has the focus. */
 import { injectFaultAction, healAction, messageAction } from "./actions/index.ts";
+import { toggleDrillCluster } from "./actions/drills.ts";
 import { TEXT_FIELDS } from "./frame/key-label.ts";
 import { focusNextPane, focusView } from "./frame/pane-focus.ts";
 import { linksAction, presentAction } from "./actions/panes.ts";
 import { rewindAction } from "./rewind/actions.ts";
-import { preferences, screen, terminals } from "./state/app.ts";
+import { drills, preferences, screen, terminals } from "./state/app.ts";
 import { views } from "./views/index.ts";
 
 function takesText(target: EventTarget | null): boolean {
@@ -20,22 +21,17 @@ export function handleShortcut(event: KeyboardEvent): void {
     run();
   };
   if (event.ctrlKey && (event.code === "Backquote" || event.key === "`")) return take(() => terminals.toggle());
+  const overlaid = screen.dialog !== null || screen.paletteOpen || screen.menu !== null;
+  if (event.key === "F6" && !overlaid) return take(() => focusNextPane(event.shiftKey ? -1 : 1));
+  if (event.ctrlKey && event.shiftKey && event.code === "KeyF") return take(() => terminals.openSearch());
+  // All other shortcuts lead to views and actions that an exam does not have.
+  if (drills.inExamTask) return;
   if (event.key === "F1" || (modified && !event.shiftKey && event.key.toLowerCase() === "k" && !inTerminal)) {
     return take(() => (screen.paletteOpen = !screen.paletteOpen));
   }
-  if (event.key === "F6" && screen.dialog === null && !screen.paletteOpen && screen.menu === null)
-    return take(() => focusNextPane(event.shiftKey ? -1 : 1));
-  if (event.ctrlKey && event.shiftKey && event.code === "KeyF") return take(() => terminals.openSearch());
+  if (event.key === "F2" && drills.isWorking && !overlaid) return take(toggleDrillCluster);
   if (event.ctrlKey && event.shiftKey && event.code === "KeyO") return take(() => linksAction().run());
-  if (
-    modified ||
-    event.altKey ||
-    takesText(event.target) ||
-    screen.dialog !== null ||
-    screen.paletteOpen ||
-    screen.menu !== null
-  )
-    return;
+  if (modified || event.altKey || takesText(event.target) || overlaid) return;
   const view = views[Number(event.key) - 1];
   if (view !== undefined) {
     return take(() => {

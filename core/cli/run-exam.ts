@@ -1,12 +1,15 @@
 /** quorum-lab exam: the tasks of an exam one after the other, in this terminal. */
 import { randomInt } from "node:crypto";
-import { userInfo } from "node:os";
-import { Exam, saveAttempt } from "../drills/index.ts";
+import { accessSync, constants, existsSync, statSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { createExam } from "../drills/exam/draw.ts";
+import { examReport, missedSolutions } from "../drills/exam/exam-report.ts";
+import { type Exam, saveAttempt } from "../drills/index.ts";
+import { saveExam } from "../drills/progress.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
-import type { ExamView } from "../contract/exam.ts";
+import type { ReportFormat } from "../contract/drills.ts";
 import type { ExamArguments } from "./exam-arguments.ts";
-import { progressFile } from "./directories.ts";
-import { drillLibrary } from "./libraries.ts";
+import { drillLibrary, learnerRecord } from "./libraries.ts";
 import { runInteractively, runSolutionScript, reportingErrors, SEEDS, withDrill } from "./run-drill.ts";
 
 /** @returns 0 if the exam is passed */
@@ -16,10 +19,12 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
     if (solution === undefined && process.stdin.isTTY !== true)
       throw new RangeError("an exam needs a terminal; to run one without, use --solution reference");
     const library = drillLibrary(args.library);
-    const exam = new Exam(library.readAll().drills, { ...args.wish, seed: args.wish.seed || randomInt(1, SEEDS) });
+    if (args.report !== undefined) checkWritable(args.report);
+    const record = solution === undefined ? learnerRecord() : undefined;
+    const exam = createExam(library, { ...args.wish, seed: args.wish.seed || randomInt(1, SEEDS) });
     const say = (text: string): void => void (json || process.stdout.write(text));
     say(
-      `Exam: ${exam.minutes} minutes (seed ${exam.wish.seed}). The clock runs while a task is open. Scores are shown at the end.\n`,
+      `Exam: ${exam.minutes} minutes (seed ${exam.settings.seed}, code ${exam.code}). The clock runs while a task is open. Scores are shown at the end.\n`,
     );
     for (const [at, { name, title, seed }] of exam.tasks.entries()) {
       if (exam.isOver) break;
@@ -28,9 +33,9 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
         `\nTask ${at + 1} of ${tasks.length} (weight ${tasks[at]!.weight}%): ${title}. ${Math.ceil(leftMs / 60_000)} minutes left. Preparing the lab.\n`,
       );
       await withDrill({ library, name, seed, version, exam: true }, signal, async (drill) => {
-        let endedAt: number | undefined;
-        drill.onChange(() => void (drill.isEnding && (endedAt ??= nodeClock.now())));
+        drill.onChange(() => void (drill.isEnding && exam.pause(nodeClock.now())));
         const timer = nodeClock.after(exam.begin(name, drill.startedAt), () => {
+          exam.submit();
           say("\r\nTime is up.\r\n");
           // The code below awaits the result, and sees any error.
           drill.finish().catch(() => undefined);
@@ -40,17 +45,34 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
             ? runInteractively(drill, signal)
             : runSolutionScript(drill, { solution, json }, signal)
         ).finally(() => timer.cancel());
-        exam.end(endedAt ?? nodeClock.now(), report);
-        if (report !== undefined && solution === undefined) saveAttempt(progressFile(), userInfo().username, report);
+        exam.grade(name, report ?? "interrupted");
+        if (report !== undefined && record !== undefined) saveAttempt(record.file, record.learner, report);
       });
       if (signal.aborted) return 130;
     }
-    process.stdout.write(json ? `${JSON.stringify(exam.view)}\n` : sheet(exam.view));
+    say(`\n${missedSolutions(exam, library)}`.trimEnd());
+    process.stdout.write(json ? `${JSON.stringify(exam.view)}\n` : `\n${sheet(exam)}`);
+    if (args.report !== undefined) writeFileSync(args.report, examReport(exam, library, formatOf(args.report)));
+    if (record !== undefined) saveExam(record, exam.result(nodeClock.now()));
     return exam.view.result?.passed === true ? 0 : 1;
   });
 }
 
-function sheet({ tasks, result, passMark }: ExamView): string {
+/** A wrong path must be reported before the exam, not after it. @throws RangeError */
+function checkWritable(file: string): void {
+  try {
+    if (existsSync(file) && statSync(file).isDirectory()) throw new Error("it is a directory");
+    accessSync(existsSync(file) ? file : dirname(file), constants.W_OK);
+  } catch (error) {
+    throw new RangeError(`cannot write the report to ${file}: ${(error as Error).message}`, { cause: error });
+  }
+}
+
+function formatOf(file: string): ReportFormat {
+  return /\.json$/i.test(file) ? "json" : /\.html?$/i.test(file) ? "html" : "markdown";
+}
+
+function sheet({ view: { tasks, result, passMark } }: Exam): string {
   const rows = tasks.flatMap(({ title, weight, mark }) => [
     `${String(mark!.points).padStart(3)} of 100, weight ${String(weight).padStart(2)}%  ${title}`,
     ...mark!.missed.map((line) => `      [ ] ${line}`),

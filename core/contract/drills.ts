@@ -2,13 +2,12 @@
  * The protocol between the UI and the drill service (core/drills): the list of drills, the running drill and its
  * report.
  */
+import type { DrillTopic } from "./drill-topics.ts";
 import type { ExamSettings, ExamView } from "./exam.ts";
 
-export type DrillFlavour = "systemd" | "kubeadm";
+export { DRILL_TOPICS, type DrillTopic } from "./drill-topics.ts";
 
-export const DRILL_TOPICS = ["set-up", "backup", "troubleshooting", "security", "maintenance"] as const;
-/** "" means no topic; for an exam, all topics */
-export type DrillTopic = (typeof DRILL_TOPICS)[number] | "";
+export type DrillFlavour = "systemd" | "kubeadm";
 
 /**
  * Where downtime is measured: at the Kubernetes API if the drill starts with one, otherwise on the workload's writes to
@@ -38,6 +37,8 @@ export interface DrillSummary {
   readonly topic: DrillTopic;
   /** the drill can be an exam task */
   readonly examined: boolean;
+  /** its lab runs Kubernetes */
+  readonly kubernetes?: boolean;
   readonly hosts: number;
   /** number of hosts that form the initial cluster */
   readonly members: number;
@@ -69,6 +70,8 @@ export interface DrillCheck {
   readonly reason: string;
   /** wall ms when it first passed; null if it never did */
   readonly greenAt: number | null;
+  /** the result would give the cause away, so `passed` and `reason` say nothing */
+  readonly hidden?: true;
 }
 
 /** Live figures, available without querying etcd. */
@@ -110,6 +113,12 @@ export interface DrillView {
   /** null: no downtime is measured */
   readonly service: DrillService | null;
   readonly checks: readonly DrillCheck[];
+  /** how many checks pass, including hidden ones; 0 in an exam */
+  readonly passing: number;
+  /** the cause is hidden */
+  readonly concealed: boolean;
+  /** Markdown: the cause, after the learner has revealed it ("" if the drill does not say); otherwise null */
+  readonly revealed: string | null;
   /** hints taken, as Markdown */
   readonly hints: readonly string[];
   readonly hintsLeft: number;
@@ -147,8 +156,18 @@ export interface DrillFault {
   readonly mendedAt: number | null;
 }
 
+/** What a debrief teaches, whether or not the drill was attempted. All text is Markdown, and may be empty. */
+export interface DrillLesson {
+  /** what was wrong with this seed */
+  readonly cause: string;
+  readonly debrief: string;
+  /** the worked solution */
+  readonly steps: readonly { readonly explanation: string; readonly commands: string }[];
+}
+
 /** The debrief. */
-export interface DrillReport {
+export interface DrillReport extends DrillLesson {
+  readonly gaveUp: boolean;
   readonly passed: boolean;
   readonly points: number;
   /** score breakdown, one line per item */
@@ -177,16 +196,24 @@ export interface DrillReport {
   /** only for a chaos day; otherwise empty */
   readonly faults: readonly DrillFault[];
   readonly commands: number;
+  /** the learner's commands, with their exit codes */
+  readonly typed: readonly { readonly host: string; readonly line: string; readonly status: number }[];
   readonly dangers: readonly DrillDanger[];
   readonly hints: number;
   readonly timeline: readonly DrillLine[];
-  /** Markdown */
-  readonly debrief: string;
   readonly links: readonly string[];
   /** tempting mistakes and their consequences */
   readonly wrongWays: readonly { readonly title: string; readonly costs: string }[];
   /** why the attempt could not be written to the learner's record; "" if it was written */
   readonly notKept: string;
+}
+
+export interface ExamDebrief {
+  /** Markdown */
+  readonly task: string;
+  readonly lesson: DrillLesson;
+  /** null if the task was not started */
+  readonly report: DrillReport | null;
 }
 
 export type ReportFormat = "markdown" | "html" | "json";
@@ -208,17 +235,28 @@ export interface DrillCommands {
    */
   "drill.start": { args: { name: string; seed: number }; reply: { id: string } };
   "drill.hint": { args: Record<string, never>; reply: { hint: string | null } };
+  /** Shows what a troubleshooting drill hides, at the cost of a hint. */
+  "drill.reveal": { args: Record<string, never>; reply: null };
   /** Evaluates every check now. */
   "drill.check": { args: Record<string, never>; reply: null };
   /** Submits the drill. Replies when the final evaluation has started. */
   "drill.finish": { args: Record<string, never>; reply: null };
-  /** Closes the drill's lab in any phase. Windows that show it return to their previous lab. */
+  /** Like `drill.finish`, without waiting for checks that are about to pass. */
+  "drill.giveUp": { args: Record<string, never>; reply: null };
+  /**
+   * Closes the drill's lab in any phase. Windows that show it return to their previous lab. The lab of an open exam
+   * task keeps running, and `drill.start` returns to it.
+   */
   "drill.leave": { args: Record<string, never>; reply: null };
-  /** Restarts the same drill. Seed 0 picks a new random seed. */
-  "drill.again": { args: { seed: number }; reply: { id: string } };
+  /** Replaces the drill with a new attempt at it, or at the drill `name`. Seed 0 picks a new random seed. */
+  "drill.again": { args: { seed: number; name?: string | undefined }; reply: { id: string } };
   /** Creates an exam. During an exam, `drill.start` starts one of its tasks, without checks, hints or a debrief. */
   "drill.exam": { args: ExamSettings; reply: null };
-  /** Submits the exam, or dismisses one that is already over. */
+  "drill.exam.flag": { args: { name: string; flagged: boolean }; reply: null };
+  /** Submits the exam, or dismisses one that is already over. Started tasks are graded as they are. */
   "drill.exam.end": { args: Record<string, never>; reply: null };
+  /** Available when the exam is over. */
+  "drill.exam.debrief": { args: { name: string }; reply: ExamDebrief };
+  /** Exports the debrief of the drill, or of the exam. */
   "drill.export": { args: { format: ReportFormat }; reply: DrillFile };
 }

@@ -190,7 +190,8 @@ export type Change =
       readonly firstIndex: number;
       readonly durableIndex: number;
     }
-  | { readonly type: "timeline"; readonly events: readonly TimelineEvent[] }
+  /** new events; with `replaces`, the whole timeline */
+  | { readonly type: "timeline"; readonly events: readonly TimelineEvent[]; readonly replaces?: true }
   | {
       readonly type: "messages";
       readonly marks: readonly MessageMark[];

@@ -285,7 +285,7 @@ const changes: { readonly [K in RecordedChange["type"]]: Shape } = {
     firstIndex: amount,
     durableIndex: amount,
   }),
-  timeline: fields({ events: list(event, MANY) }),
+  timeline: fields({ events: list(event, MANY), replaces: ifThere(truth) }),
   messages: fields({ marks: list(mark, MANY), unsampled: amount }),
   services: fields({ services }),
   terminals: fields({ terminals }),

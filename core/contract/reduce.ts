@@ -79,8 +79,10 @@ export function reduce(state: LabState, change: Change): LabState {
       return { ...state, mail: change.mail };
     case "log":
       return { ...state, logs: withLog(state.logs, change) };
-    case "timeline":
-      return { ...state, timeline: [...state.timeline, ...change.events].slice(-TIMELINE_WINDOW) };
+    case "timeline": {
+      const kept = change.replaces === true ? [] : state.timeline;
+      return { ...state, timeline: [...kept, ...change.events].slice(-TIMELINE_WINDOW) };
+    }
     case "services":
       return { ...state, services: change.services };
     case "terminals":

@@ -2,8 +2,8 @@
 import { CommandError } from "../contract/backend.ts";
 import type { BackupCommands } from "../contract/backup-commands.ts";
 import type { CommandName, Commands } from "../contract/protocol.ts";
-import type { DrillCommands } from "../contract/drills.ts";
 import type { LabsCommands } from "../contract/labs.ts";
+import { isTrainingCommand, type TrainingCommands } from "../contract/training.ts";
 import { UnitError } from "../userland/world.ts";
 import type { DataDir } from "./disk/data-dir.ts";
 import type { LabFaults } from "./faults/lab-faults.ts";
@@ -37,13 +37,19 @@ export interface CommandContext {
 }
 
 /** The transport handles `window.keep`. */
-type OwnCommand = Exclude<CommandName, keyof LabsCommands | keyof BackupCommands | keyof DrillCommands | "window.keep">;
+type OwnCommand = Exclude<
+  CommandName,
+  keyof LabsCommands | keyof BackupCommands | keyof TrainingCommands | "window.keep"
+>;
 type Handlers = {
   readonly [K in OwnCommand]: (
     lab: CommandContext,
     args: Commands[K]["args"],
   ) => Commands[K]["reply"] | Promise<Commands[K]["reply"]>;
 };
+
+/** While a drill hides its faults, all other fault commands are refused: what they inject would be hidden too. */
+const ALWAYS_ALLOWED: readonly CommandName[] = ["fault.power", "fault.pace", "fault.undo", "fault.heal"];
 
 const done = (_: unknown): null => null;
 
@@ -71,8 +77,12 @@ const handlers: Handlers = {
   "step.set": (lab, { on }) => done(lab.faults.step(on)),
   "step.settle": (lab, { letters, fate }) => done(lab.mail.settle(letters, fate)),
   "step.ticks": (lab, { host, count }) => done(lab.faults.ticks(host, count)),
-  "fault.undo": (lab, { id }) => done(lab.faults.undo(id)),
-  "fault.heal": (lab) => done(lab.faults.heal()),
+  "fault.undo": (lab, { id }) => {
+    lab.faults.checkAllowed("undo", id);
+    return done(lab.faults.undo(id));
+  },
+  "fault.heal": ({ faults, seen }) =>
+    done(seen.concealment.isActive ? faults.list().map(({ id }) => faults.undo(id)) : faults.heal()),
   "keys.list": (lab, args) => lab.keys.list(args, lab.pastKeys.knownSize),
   "keys.get": (lab, args) => lab.keys.get(args),
   "keys.history": (lab, args) => lab.keys.history(args),
@@ -103,10 +113,16 @@ const handlers: Handlers = {
   "kubernetes.objects": (lab, args) => lab.registry.objects.objects(args),
   "kubernetes.object": (lab, args) => lab.registry.objects.object(args),
   "kubernetes.certificates": (lab, { host }) => ({ certificates: certificateMap(lab.hosts.machine(host).files) }),
-  "kubernetes.trace": (lab) => lab.registry.trace(),
+  "kubernetes.trace": ({ registry, seen }) => {
+    const trace = registry.trace();
+    return { ...trace, requests: trace.requests.filter(({ at }) => at >= seen.concealment.since) };
+  },
   "kubernetes.follow": (lab, args) => lab.registry.follow(args),
   "lease.revoke": async (lab, { lease }) => done(await lab.keys.revokeLease(lease)),
-  "request.way": (lab, { index, term }) => ({ way: lab.seen.ways.of(index, term) }),
+  "request.way": ({ seen }, { index, term }) => {
+    const way = seen.ways.of(index, term);
+    return { way: way && seen.concealment.trace(way) };
+  },
   "recording.keys.list": (lab, args) => lab.pastKeys.list(args),
   "recording.keys.get": (lab, args) => lab.pastKeys.get(args),
   "recording.keys.history": (lab, args) => lab.pastKeys.history(args),
@@ -142,8 +158,9 @@ function isOwn(name: CommandName): name is OwnCommand {
 
 /** @throws CommandError */
 export async function executeCommand(lab: CommandContext, name: CommandName, args: unknown): Promise<unknown> {
-  if (name.startsWith("drill")) throw new CommandError("no-drills", "drills are not available in a standalone lab");
+  if (isTrainingCommand(name)) throw new CommandError("no-drills", "drills are not available in a standalone lab");
   if (!isOwn(name)) throw new CommandError("no-library", "the lab library is not available in a standalone lab");
+  if (name.startsWith("fault.") && !ALWAYS_ALLOWED.includes(name)) lab.seen.concealment.checkAllowed();
   try {
     return await (handlers[name] as (lab: CommandContext, args: unknown) => unknown)(lab, args);
   } catch (error) {

@@ -48,7 +48,12 @@ export interface FaultControl {
   kill(host: string): void;
   pause(host: string): void;
   resume(host: string): void;
+  /** the faults that the user may see */
   list(): readonly FaultRow[];
+  /** all faults, including those that a drill hides; for tools that measure their effects */
+  active(): readonly FaultRow[];
+  /** throws if a drill does not allow this subcommand of `fault`, with this first argument */
+  checkAllowed(subcommand: string, id?: string): void;
   /** @returns "" or a remark. A fault that cannot be undone stays in the list */
   undo(id: string): string;
   /** removes a file fault from the list without restoring the files */

@@ -1,7 +1,9 @@
 /** Drill actions for the command palette. */
 import { act, offlineOr } from "./act.ts";
-import { drills, lab, preferences, screen } from "../state/app.ts";
+import { focusView } from "../frame/pane-focus.ts";
+import { drills, lab, preferences, screen, terminals } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";
+import { drillActionsText } from "../text/drill-actions.ts";
 import { text } from "../text/index.ts";
 
 const t = text.actions;
@@ -9,6 +11,29 @@ const t = text.actions;
 /** Shows the dialog that creates an exam. @param code an exam code to fill in */
 export function openExamDialog(code = ""): void {
   screen.dialog = { kind: "exam", code };
+}
+
+/** Switches between a drill's full-height terminal and its cluster. From any other view, returns to the terminal. */
+export function toggleDrillCluster(): void {
+  drills.showsCluster = drills.showsTerminal;
+  preferences.set("view", "drills");
+  if (drills.showsCluster) {
+    // A closed dock takes the focused terminal with it.
+    if (!terminals.open) focusView();
+    return;
+  }
+  // The inspector would take the terminal's width.
+  screen.selection = null;
+  terminals.focusSoon();
+}
+
+/** Starts the lesson that the learner chose in a debrief, if there is one. */
+export function startLessonAfterDrill(): void {
+  const name = drills.takeLesson();
+  if (name === "") return;
+  import("../lessons/start.ts")
+    .then(({ startLesson }) => startLesson(name))
+    .catch((error: unknown) => screen.notice(error instanceof Error ? error.message : String(error)));
 }
 
 /** Returns the actions on the running drill or, without one, an action per drill that selects it in the Drills view. */
@@ -50,6 +75,22 @@ export function drillActions(): Action[] {
         run: () => void (preferences.set("view", "drills"), (drills.leaving = true)),
       },
     );
+    if (drills.isWorking)
+      actions.push({
+        id: "drill-cluster",
+        label: drills.showsTerminal ? drillActionsText.cluster : drillActionsText.terminal,
+        keys: "F2",
+        icon: "terminal",
+        run: toggleDrillCluster,
+      });
+    if (drill.concealed && drills.exam === null)
+      actions.push({
+        id: "drill-reveal",
+        label: drillActionsText.reveal(drill.hintCosts),
+        icon: "hint",
+        blocked,
+        run: () => act(drillActionsText.reveal(drill.hintCosts), "drill.reveal", {}),
+      });
     if (shown) {
       actions.push(
         { id: "drill-left", label: t.drillLeft, icon: "panes", run: () => preferences.set("drillSide", "left") },

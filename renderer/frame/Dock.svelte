@@ -15,8 +15,8 @@
     readonly stale: boolean;
     readonly size: number;
     readonly max: number;
-    /** "main": the dock has its own window. */
-    readonly at: "bottom" | "right" | "main";
+    /** "main": the dock has its own window. "fill": it is a drill's workspace. */
+    readonly at: "bottom" | "right" | "fill" | "main";
   }
   const { stale, size, max, at: where }: Props = $props();
   const open = $derived(where === "main" || terminals.open);
@@ -32,7 +32,12 @@
   const led = $derived(lab.standing !== null && lab.standing.leader !== null);
   $effect(() => {
     if (!open || !known || terminals.ready) return;
-    const wait = terminals.failures > 0 ? Math.min(AGAIN_MS_MAX, 500 * 2 ** terminals.failures) : led ? 0 : LOAD_MS_MAX;
+    const wait =
+      terminals.failures > 0
+        ? Math.min(AGAIN_MS_MAX, 500 * 2 ** terminals.failures)
+        : led || where === "fill"
+          ? 0
+          : LOAD_MS_MAX;
     const timer = setTimeout(() => requestAnimationFrame(() => setTimeout(() => void terminals.load())), wait);
     return () => clearTimeout(timer);
   });
@@ -117,7 +122,7 @@
       >
         <Icon name="search" size={14} />
       </button>{/if}
-    {#if where !== "main"}
+    {#if where !== "main" && where !== "fill"}
       <button
         class="btn quiet"
         aria-expanded={open}

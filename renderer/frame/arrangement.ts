@@ -5,7 +5,8 @@ export interface Panes {
   /** The position of the drill pane; absent if no drill is open. */
   readonly drill?: "left" | "right" | "hidden";
   readonly drillWidth?: number;
-  readonly dock: "bottom" | "right" | "none";
+  /** "fill": at the bottom, with all the height that the view does not need. */
+  readonly dock: "bottom" | "right" | "fill" | "none";
   readonly dockOpen: boolean;
   readonly sideWidth: number;
   /** 0: choose a height that suits the window. */
@@ -21,7 +22,7 @@ export interface Arrangement {
   /** Sizes in px, limited to the available space. */
   readonly side: number;
   readonly dock: number;
-  readonly dockAt: "bottom" | "right" | "none";
+  readonly dockAt: Panes["dock"];
   readonly dockMax: number;
   readonly sideMax: number;
   readonly drill: number;
@@ -96,7 +97,7 @@ function arrangeRest(
   if (beside) {
     columns.push(`${dock}px`);
     rows[0]?.push("dock");
-  } else if (dockAt === "bottom") rows.push(["dock"]);
+  } else if (dockAt !== "none") rows.push(["dock"]);
   if (panes.inspector === "right") {
     columns.push(`${side}px`);
     for (const row of rows) row.push("side");
@@ -108,7 +109,7 @@ function arrangeRest(
   return {
     rowsOfAreas,
     columns: columns.join(" "),
-    rows: `auto minmax(0, 1fr)${dockAt === "bottom" ? ` ${dock}px` : ""}`,
+    rows: `auto ${dockAt === "fill" ? "auto " : ""}minmax(0, 1fr)${dockAt === "bottom" ? ` ${dock}px` : ""}`,
     areas: rowsOfAreas.map((row) => `"${row.join(" ")}"`).join(" "),
     side,
     dock,

@@ -6,6 +6,7 @@ const PANES = [
   "[data-pane=drill]",
   "[data-pane=details]",
   "[data-pane=terminals]",
+  "[data-pane=exam]",
   "[data-pane=time]",
   "[data-pane=views]",
 ] as const;

@@ -6,12 +6,15 @@ import type { DrillSummary, DrillView } from "../../core/contract/drills.ts";
 import type { ExamView } from "../../core/contract/exam.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { LabsStore } from "./labs.svelte.ts";
+import type { Preferences } from "./preferences.svelte.ts";
 import { writeTabStorage, readTabStorage } from "./tab-storage.ts";
 
 /** Tab storage key: the drill that this window started, and switches to once it is ready. */
 const BEGUN = "quorum-lab.drill";
 /** Tab storage key: the lab that was displayed before the drill. */
 const BEFORE = "quorum-lab.before-drill";
+/** Tab storage key: the lesson to start once this window has left the drill. */
+const LESSON = "quorum-lab.lesson-after-drill";
 const RETRY_MS = 1000;
 
 export class DrillsStore {
@@ -28,17 +31,34 @@ export class DrillsStore {
   chosen = $state("");
   /** The user asked to leave the drill, and has yet to confirm. */
   leaving = $state(false);
+  /** The Drills view shows the open drill's cluster instead of a full-height terminal. */
+  showsCluster = $state(false);
+  readonly #preferences: Preferences;
   readonly #lab: LabStore;
   readonly #labs: LabsStore;
   /** This window shows the drill's lab. */
   readonly shown: boolean = $derived.by(
     () => this.drill !== null && this.drill !== undefined && this.#lab.present?.lab.id === this.drill.id,
   );
+  /** This is the main window, and its user is working on the drill. */
+  readonly isWorking: boolean = $derived.by(
+    () =>
+      this.shown &&
+      this.#preferences.alone === null &&
+      (this.drill?.phase === "open" || this.drill?.phase === "ending"),
+  );
+  /** An exam task has only its text and its terminals. */
+  readonly inExamTask: boolean = $derived.by(() => this.isWorking && this.exam !== null);
+  /** The terminal takes the place of the view. */
+  readonly showsTerminal: boolean = $derived.by(
+    () => this.inExamTask || (this.isWorking && !this.showsCluster && this.#preferences.get("view") === "drills"),
+  );
   #version = -1;
   #following = false;
   #entering = false;
 
-  constructor(lab: LabStore, labs: LabsStore) {
+  constructor(lab: LabStore, labs: LabsStore, preferences: Preferences) {
+    this.#preferences = preferences;
     this.#lab = lab;
     this.#labs = labs;
     if (readTabStorage(BEGUN) !== "") this.follow();
@@ -73,12 +93,17 @@ export class DrillsStore {
   async start(name: string, seed: number): Promise<void> {
     const { id } = await this.#lab.call("drill.start", { name, seed });
     writeTabStorage(BEGUN, id);
+    this.follow();
+    // An exam task that is resumed is ready at once.
+    await this.#enterIfReady();
   }
 
   /** Switches to the drill's lab, which reloads the page like any switch of labs. */
   async enter(id: string): Promise<void> {
     writeTabStorage(BEGUN, "");
     if (!this.shown) writeTabStorage(BEFORE, this.#lab.present?.lab.id ?? "");
+    this.#preferences.set("view", "drills");
+    await this.#preferences.saved();
     await this.#labs.show(id, "runs");
   }
 
@@ -93,9 +118,30 @@ export class DrillsStore {
     await this.#move(() => this.#lab.call("drill.leave", {}));
   }
 
-  async again(seed: number): Promise<void> {
+  /** Submits the exam task, which is graded in the background. */
+  submitTask(): Promise<void> {
+    return this.#move(() => this.#lab.call("drill.finish", {}));
+  }
+
+  /** Leaves the drill. Leaving reloads the page, so `takeLesson` returns the lesson afterwards. */
+  async leaveForLesson(name: string): Promise<void> {
     await this.#move(async () => {
-      const { id } = await this.#lab.call("drill.again", { seed });
+      await this.#lab.call("drill.leave", {});
+      writeTabStorage(LESSON, name);
+    });
+  }
+
+  /** @returns "" if no lesson is waiting to be started */
+  takeLesson(): string {
+    const name = readTabStorage(LESSON);
+    writeTabStorage(LESSON, "");
+    return name;
+  }
+
+  /** @param name another drill to start instead of this one */
+  async again(seed: number, name?: string): Promise<void> {
+    await this.#move(async () => {
+      const { id } = await this.#lab.call("drill.again", { seed, name });
       writeTabStorage(BEGUN, id);
     });
   }
@@ -106,21 +152,23 @@ export class DrillsStore {
     await this.#labs.move(() => go().then(() => readTabStorage(BEFORE)));
   }
 
+  async #enterIfReady(): Promise<void> {
+    const { drill } = this;
+    if (drill?.phase !== "open" || readTabStorage(BEGUN) !== drill.id || this.shown || this.#entering) return;
+    this.#entering = true;
+    await this.enter(drill.id).finally(() => (this.#entering = false));
+  }
+
   async #ask(): Promise<void> {
     for (;;) {
       try {
         const { version, drill, exam } = await this.#lab.call("drill.now", { after: this.#version });
-        const over = drill?.phase === "over" && this.drill?.phase !== "over";
+        const over = (drill?.phase === "over" && this.drill?.phase !== "over") || (exam === null && this.exam !== null);
         this.#version = version;
         this.drill = drill;
         this.exam = exam;
         if (over) void this.load();
-        // An exam task has no debrief to stay for.
-        if (over && exam !== null) await this.leave();
-        if (drill?.phase === "open" && readTabStorage(BEGUN) === drill.id && !this.shown && !this.#entering) {
-          this.#entering = true;
-          await this.enter(drill.id).finally(() => (this.#entering = false));
-        }
+        await this.#enterIfReady();
       } catch (error) {
         if (["no-drills", "unknown-command", "recorded"].includes(String((error as { code?: unknown }).code))) {
           this.absent = true;

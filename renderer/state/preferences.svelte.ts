@@ -26,6 +26,8 @@ interface Remembered {
   inspector: "left" | "right" | "hidden";
   drillSide: "left" | "right" | "hidden";
   drillWidth: number;
+  /** The width of the task beside a drill's full-height terminal. */
+  taskWidth: number;
   terminalSize: number;
   /** The welcome page opens automatically, because it has never been closed. */
   welcome: boolean;
@@ -51,6 +53,7 @@ const defaults: Remembered = {
   inspector: "right",
   drillSide: "left",
   drillWidth: 304,
+  taskWidth: 420,
   terminalSize: 12,
   welcome: true,
   track: "new",

@@ -2,14 +2,16 @@
 import type { LinkResolver } from "../terminal/link-resolver.ts";
 import type { TerminalLink } from "../terminal/links-in-line.ts";
 import type { TerminalSession } from "../terminal/terminal-session.ts";
+import type { DrillsStore } from "./drills.svelte.ts";
 import type { LabStore } from "./lab.svelte.ts";
 import type { Preferences } from "./preferences.svelte.ts";
 
 /** Shortcuts that the UI handles even while a terminal has the focus. */
-function isWindowKey(event: KeyboardEvent): boolean {
+function isWindowKey(event: KeyboardEvent, inDrill: boolean): boolean {
   return (
     (event.ctrlKey && (event.code === "Backquote" || event.key === "`")) ||
     event.key === "F1" ||
+    (event.key === "F2" && inDrill) ||
     event.key === "F6" ||
     (event.ctrlKey && event.shiftKey && (event.code === "KeyF" || event.code === "KeyO"))
   );
@@ -30,12 +32,14 @@ export class Terminals {
   #besideBackups = $state(false);
   readonly #lab: LabStore;
   readonly #preferences: Preferences;
+  readonly #drills: DrillsStore;
   readonly #links: LinkResolver;
   readonly #sessions = new Map<string, TerminalSession>();
   #Session: typeof TerminalSession | undefined;
   #loading: Promise<void> | undefined;
 
-  constructor(lab: LabStore, preferences: Preferences, links: LinkResolver) {
+  constructor(lab: LabStore, preferences: Preferences, drills: DrillsStore, links: LinkResolver) {
+    this.#drills = drills;
     this.#lab = lab;
     this.#preferences = preferences;
     this.#links = links;
@@ -49,10 +53,12 @@ export class Terminals {
 
   /** Whether the dock is open. The Backups view starts without it, because a host cannot read the user's files. */
   get open(): boolean {
+    if (this.#drills.showsTerminal) return true;
     return this.#preferences.get("view") === "backups" ? this.#besideBackups : this.#preferences.get("dockOpen");
   }
 
   #setOpen(open: boolean): void {
+    if (this.#drills.showsTerminal) return;
     if (this.#preferences.get("view") === "backups") this.#besideBackups = open;
     else this.#preferences.set("dockOpen", open);
   }
@@ -88,7 +94,13 @@ export class Terminals {
     if (this.#Session === undefined) throw new Error("the terminal's code has not been loaded");
     let session = this.#sessions.get(host);
     if (session === undefined) {
-      session = new this.#Session(this.#lab, host, this.#fontSize, { claims: isWindowKey }, this.#links);
+      session = new this.#Session(
+        this.#lab,
+        host,
+        this.#fontSize,
+        { claims: (event) => isWindowKey(event, this.#drills.isWorking) },
+        this.#links,
+      );
       this.#sessions.set(host, session);
     }
     return session;
@@ -107,9 +119,8 @@ export class Terminals {
   }
 
   toggle(): void {
-    const open = !this.open;
-    this.#setOpen(open);
-    if (open) this.focusSoon();
+    this.#setOpen(!this.open);
+    if (this.open) this.focusSoon();
   }
 
   openSearch(): void {

@@ -97,6 +97,7 @@ export const dialogsText = {
       ["M", "Inspect the last Raft message and its outcome (or click a message in flight)"],
       ["I", "Isolate or rejoin the focused member (or drag it away and back)"],
       ["Ctrl `", "Show or hide the terminal"],
+      ["F2", "In a drill: switch between the full-height terminal and the cluster, also from a terminal"],
       ["Ctrl Shift F", "Search in the terminal"],
       ["Ctrl Shift O", "Go to a member, key, revision or entry shown in the terminal (or click it)"],
       ["P", "Presenter mode: large text, keystrokes and a spotlight; Escape exits"],

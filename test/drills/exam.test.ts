@@ -1,7 +1,10 @@
 /** Tests `quorum-lab exam` with real members. Task selection and scoring are tested in core/drills/exam. */
 import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
-import { describe, expect, it } from "vitest";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { examCode } from "../../core/contract/exam-code.ts";
 import { library, program } from "./verify-solution.ts";
 
 const exam = (...args: string[]): string => {
@@ -16,11 +19,19 @@ const exam = (...args: string[]): string => {
   return `${stdout}${stderr}(status ${status})`;
 };
 
+const PASSED =
+  /Task 1 of 1 \(weight 100%\): Read, write and delete keys[^]*\n100 of 100, weight 100% {2}Read, write and delete keys\n\nPassed: 100% \(pass mark: 66%\)\.\n\(status 0\)$/;
+
 describe.skipIf(!existsSync(program))("an exam (npm run build)", { timeout: 180_000 }, () => {
-  it("is passed by the reference solutions", () => {
-    expect(exam("--level", "1", "--topic", "set-up", "--solution", "reference")).toMatch(
-      /Task 1 of 1 \(weight 100%\): Read, write and delete keys[^]*\n100 of 100, weight 100% {2}Read, write and delete keys\n\nPassed: 100% \(pass mark: 66%\)\.\n\(status 0\)$/,
+  it("is taken by its code, passed by the reference solutions, and saved with a debrief for each task", () => {
+    const base = mkdtempSync(join(tmpdir(), "quorum-exam-"));
+    onTestFinished(() => rmSync(base, { recursive: true }));
+    const code = examCode({ tasks: 1, level: 1, topic: "set-up", seed: 4 });
+    const file = join(base, "exam.md");
+    expect(exam("--code", code.toLowerCase(), "--solution", "reference", "--report", file)).toMatch(
+      new RegExp(`seed 4, code ${code}[^]*${PASSED.source}`),
     );
+    expect(readFileSync(file, "utf8")).toMatch(/^# Exam [^]*\n## Task 1: Read[^]*\n### Worked solution\n/);
   });
 
   it("rejects invalid options with a reason", () => {
@@ -28,6 +39,12 @@ describe.skipIf(!existsSync(program))("an exam (npm run build)", { timeout: 180_
       "no drill on security has a level of 1 or below\n(status 1)",
     );
     expect(exam("--topic", "cooking")).toContain("--topic must be one of set-up, backup");
+    expect(exam("--level", "1", "--kubernetes", "--solution", "reference")).toContain(
+      "no Kubernetes drill has a level",
+    );
+    expect(exam("--code", "ABCDE-FGHJK")).toContain("ABCDE-FGHJK is not a valid exam code");
+    expect(exam("--code", "ABCDE-FGHJK", "--seed", "1")).toContain("--seed cannot be combined with --code");
+    expect(exam("--solution", "reference", "--report", library.folder)).toMatch(/^cannot write the report to /);
     expect(exam()).toMatch(/^an exam needs a terminal/);
   });
 });

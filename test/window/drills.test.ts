@@ -6,13 +6,16 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { examCode } from "../../core/contract/exam-code.ts";
 import { violationsInThemes } from "./axe.ts";
 import { chromiumPath } from "./browser.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
+/** Long enough that an exam does not run out of time on a slow computer. */
+const MINUTES = 20;
 const TEXT = (front: string, task: string): string => `---
 ${front}
-minutes: 1
+minutes: ${MINUTES}
 needs: {hosts: 1, members: 1}
 ---
 ## Why
@@ -22,6 +25,8 @@ ${task}
 ## Hints
 1. Type \`first\`.
 2. Type \`second\`.
+## Cause
+Nobody had done it.
 ## Debrief
 It was short.
 ## Links
@@ -32,11 +37,11 @@ const WRONG = "# title: to do nothing\n# fails: done because /./\n# costs: nothi
 const DRILLS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "one-key": {
     "drill.md": TEXT(
-      "title: One key\nlevel: 1\nwrites: 20\nvars:\n  value: {word: 6}",
+      "title: One key\nlevel: 1\ntopic: troubleshooting\nwrites: 20\nvars:\n  value: {word: 6}",
       "| key | value |\n|---|---|\n| `color` | `{{value}}` |",
     ),
     "checks.yaml": '- id: done\n  name: The key has its value\n  key: {key: color, value: "{{value}}"}\n',
-    "reference.sh": "etcdctl put color {{value}}\n",
+    "reference.sh": "# Write the key.\netcdctl put color {{value}}\n",
     "wrong-1.sh": WRONG,
   },
   "one-scale": {
@@ -70,6 +75,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     beforeEach((context) => window.pictureOnFailure(context));
 
     const violations = (): Promise<string[]> => violationsInThemes(page);
+    const focused = (id: string): Promise<unknown> =>
+      page.waitForFunction(`document.activeElement.dataset.testid === "${id}"`);
+    const terminalShows = (text: string | RegExp): Promise<void> =>
+      page.getByTestId("terminal").getByText(text).first().waitFor();
     const state = (id: string, name: string, value: string) =>
       page.locator(`[data-testid="${id}"][data-${name}="${value}"]`);
     const press = async (...keys: string[]): Promise<void> => {
@@ -84,7 +93,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       }
       throw new Error(`ten stops do not lead to ${id}`);
     };
-    const toPane = async (pane: "drill" | "terminals"): Promise<void> => {
+    const toPane = async (pane: "drill" | "terminals" | "exam"): Promise<void> => {
       for (let panes = 0; panes < 7 && (await page.evaluate("document.activeElement.dataset.pane")) !== pane; panes++)
         await press("F6");
     };
@@ -122,6 +131,26 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await pane.getByText("seed 7").waitFor();
       const value = await pane.locator("td").nth(1).innerText();
       await state("check-done", "passed", "false").waitFor();
+      await focused("terminal-input-m1");
+      await page.keyboard.type("fault list; echo size $(tput lines) $(tput cols)\n");
+      await terminalShows("not available while the drill hides its faults");
+      await terminalShows(/size \d+ \d+/);
+      const [, rows, columns] = /size (\d+) (\d+)/.exec(await page.getByTestId("terminal").innerText())!;
+      expect([page.viewportSize()?.height ?? 800, Number(rows) >= 24, Number(columns) >= 80]).toEqual([
+        800,
+        true,
+        true,
+      ]);
+      await press("F2");
+      await page.getByTestId("faults").waitFor();
+      expect(await violations()).toEqual([]);
+      await press("F2");
+      await page.getByTestId("faults").waitFor({ state: "detached" });
+      await focused("terminal-input-m1");
+      await pane.getByRole("button", { name: "Move the drill pane right" }).click();
+      expect(await page.evaluate("getComputedStyle(document.querySelector('[data-pane=drill]')).textAlign")).toBe(
+        "start",
+      );
       await toPane("drill");
       await tabTo("drill-hint");
       await press("Enter");
@@ -135,10 +164,14 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       const debrief = page.getByTestId("debrief");
       await debrief.getByText("Passed: 95 of 100 points").waitFor();
       await debrief.getByText("No acknowledged write was lost.").waitFor();
+      await debrief.getByText("Nobody had done it.").waitFor();
+      await page.getByTestId("debrief-solution").getByText("Write the key.").waitFor();
+      await page.getByTestId("debrief-typed").getByText(`etcdctl put color ${value}`).waitFor();
+      await debrief.getByRole("button", { name: "Next drill: One scale" }).waitFor();
       await page.getByTestId("debrief-timeline").getByText(`etcdctl put color ${value}`).waitFor();
       expect(await violations()).toEqual([]);
       for (const [format, expected] of [
-        ["markdown", "# One key"],
+        ["markdown", "## Worked solution\n\nWrite the key."],
         ["html", "<!doctype html>"],
         ["json", '"points": 95'],
       ] as const) {
@@ -203,29 +236,77 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("drill-one-scale").getByText("100 points").waitFor();
     });
 
-    test("an exam has one clock, no checks or hints, and a score at the end", async () => {
+    test("revealing the cause costs a hint, and giving up shows the solution and counts as an attempt", async () => {
+      await begin("one-key", "8");
+      await toPane("drill");
+      await tabTo("drill-reveal");
+      await press("Enter");
+      await page.getByTestId("drill-cause").getByText("Nobody had done it.").waitFor();
+      await tabTo("drill-give-up");
+      await press("Enter");
+      await tabTo("drill-leave-go");
+      await press("Enter");
+      const debrief = page.getByTestId("debrief");
+      await debrief.getByText("You gave up.").waitFor();
+      await debrief.getByText("1 hint: minus 5 points").waitFor();
+      await page.getByTestId("debrief-solution").getByText("Write the key.").waitFor();
+      expect(await violations()).toEqual([]);
+      await page.getByTestId("drill-leave").click();
+      await page.getByTestId("drill-leave-go").click();
+      await page.getByTestId("drill-one-key").click();
+      await page.getByText("2 attempts").waitFor();
+    });
+
+    test("an exam from a code: a flagged task is resumed as it was left, and each task has a debrief", async () => {
+      const code = examCode({ tasks: 2, level: 2, topic: "", seed: 9 });
       await page.getByTestId("exam-wish").click();
       await page.getByText("2 drills to choose from.").waitFor();
+      await page.getByLabel("Kubernetes only").check();
+      await page.getByText("1 drill to choose from.").waitFor();
+      await page.getByLabel("Code or seed").fill(code.slice(1));
+      await page.getByText("This is not a valid exam code").waitFor();
       expect(await violations()).toEqual([]);
-      await page.getByTestId("exam-draw").click();
-      await page.getByTestId("exam").getByText("02:00 left").waitFor();
+      await page.getByLabel("Code or seed").fill(code.toLowerCase());
+      await press("Enter");
+      await page
+        .getByTestId("exam")
+        .getByText(`${MINUTES * 2}:00 left`)
+        .waitFor();
+      expect(await page.getByTestId("exam-code").innerText()).toBe(code);
       await page.getByTestId("exam-begin-one-key").click();
-      const pane = page.getByTestId("drill-pane");
-      const value = await pane.locator("td").nth(1).innerText();
-      await type(`etcdctl put color ${value}; drill check`);
-      await page.getByTestId("terminal").getByText("check is not available in an exam").first().waitFor();
-      expect([await page.getByTestId("drill-hint").count(), await page.getByTestId("check-done").count()]).toEqual([
-        0, 0,
-      ]);
+      const value = await page.getByTestId("drill-pane").locator("td").nth(1).innerText();
+      await focused("terminal-input-m1");
+      await page.keyboard.type(`answer=${value}; drill check\n`);
+      await terminalShows("check is not available in an exam");
+      for (const id of ["drill-hint", "drill-reveal", "check-done", "view-cluster", "top", "drill-cluster"])
+        expect(await page.getByTestId(id).count(), id).toBe(0);
       expect(await violations()).toEqual([]);
+      await toPane("exam");
+      await tabTo("exam-flag-one-key");
+      await press("Enter");
+      await tabTo("exam-tasks");
+      await press("Enter");
+      await page.getByTestId("exam").getByRole("button", { name: "Flag: One key", pressed: true }).waitFor();
+      expect(await violations()).toEqual([]);
+      await page.getByRole("button", { name: "Resume: One key" }).press("Enter");
+      await terminalShows("check is not available in an exam");
+      await focused("terminal-input-m1");
+      await page.keyboard.type("etcdctl put color $answer && echo stored-$?\n");
+      await terminalShows("stored-0");
       await page.getByTestId("drill-finish").click();
       await page.getByTestId("drill-finish").click();
-      await page.getByTestId("exam").getByText("submitted").waitFor();
+      await page.getByTestId("exam").getByText("submitted", { exact: true }).waitFor();
       await page.getByTestId("exam-hand-in").click();
       await page.getByText("1 task would get no points.").waitFor();
       await page.getByTestId("exam-hand-in").click();
       await page.getByTestId("exam-result").getByText("Not passed: 33%").waitFor();
       expect(await violations()).toEqual([]);
+      expect(await window.saved(() => page.getByTestId("export-html").click())).toContain("<h2>Task 2: One scale</h2>");
+      await page.getByTestId("exam-debrief-one-scale").press("Enter");
+      await page.getByTestId("debrief-solution").getByText("kubectl scale deployment shop").waitFor();
+      expect(await violations()).toEqual([]);
+      await tabTo("exam-back");
+      await press("Enter");
       await page.getByTestId("exam-close").click();
       await page.getByTestId("drills-list").waitFor();
     });

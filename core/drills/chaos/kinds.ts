@@ -111,7 +111,7 @@ function fromFaultList(
 ): InjectedFault {
   const left = (): string[] =>
     lab.faults
-      .list()
+      .active()
       .map((row) => row.id)
       .filter((id) => ids.includes(id));
   return {
@@ -150,10 +150,10 @@ const cut: Injector = async ({ host }, context) => {
 
 const isolatedLeader: Injector = async (_planned, context) => {
   const leader = await leaderOf(context);
-  const before = new Set(context.lab.faults.list().map((row) => row.id));
+  const before = new Set(context.lab.faults.active().map((row) => row.id));
   context.lab.faults.isolate(leader);
   const ids = context.lab.faults
-    .list()
+    .active()
     .map((row) => row.id)
     .filter((id) => !before.has(id));
   return fromFaultList(`the leader ${leader} was isolated from the other members`, [leader], ids, context);

@@ -1,68 +1,108 @@
 /** Tests an exam's task selection, time limit and scoring. */
-import { describe, expect, it } from "vitest";
-import { type CheckOutcome, score } from "../run/score.ts";
-import { Exam } from "./exam.ts";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, it } from "vitest";
+import { parseExamCode } from "../../contract/exam-code.ts";
+import type { ExamSettings } from "../../contract/exam.ts";
+import { DrillLibrary } from "../format/library.ts";
+import type { Report } from "../run/report.ts";
+import { score } from "../run/score.ts";
+import { check, report } from "../testing/samples.ts";
+import { createExam, drawTasks } from "./draw.ts";
+import { type Candidate, Exam } from "./exam.ts";
 
-const drill = (name: string, level: number, topic: "backup" | "security") => ({
+const drill = (name: string, level: number, topic: "backup" | "security"): Candidate => ({
   name,
   title: name,
   level,
   minutes: 10,
   topic,
   chaos: undefined,
+  kubernetes: name === "b",
 });
 const DRILLS = [drill("a", 1, "backup"), drill("b", 3, "backup"), drill("c", 5, "backup"), drill("d", 2, "security")];
-const checks = (...green: boolean[]): CheckOutcome[] =>
-  green.map((passed, at) => ({ id: `c${at}`, name: `c${at}`, passed, reason: "why", greenAt: undefined }));
-const outcome = (before: boolean[], after: boolean[]) => {
-  const seen = { atHandover: checks(...before), checks: checks(...after), dangers: [] };
-  return { ...seen, ...score({ ...seen, hints: 0, allow: [], wrongReports: 0 }) };
+const SETTINGS: ExamSettings = { tasks: 5, level: 3, topic: "backup", seed: 7 };
+const checks = (green: boolean[]): Report["checks"] => green.map((passed, at) => check(`c${at}`, passed));
+const outcome = (before: boolean[], after: boolean[]): Report => {
+  const seen = { atHandover: checks(before), checks: checks(after), dangers: [] };
+  return { ...report, ...seen, ...score({ ...seen, hints: 0, allow: [], wrongReports: 0 }) };
 };
-const two = (): Exam => new Exam(DRILLS, { tasks: 5, level: 3, topic: "backup", seed: 7 });
+const two = (): Exam => new Exam(drawTasks(DRILLS, SETTINGS), SETTINGS);
 
 describe("an exam", () => {
-  it("takes drills of the topic up to the level, the easiest first, and the same again for its seed", () => {
+  it("takes drills of the topic up to the level, the easiest first", () => {
     expect(two().view.tasks.map(({ name, weight }) => [name, weight])).toEqual([
       ["a", 25],
       ["b", 75],
     ]);
-    expect(two().tasks).toEqual(two().tasks);
-    const drawn = [1, 2, 3, 4, 5, 6].map(
-      (seed) => new Exam(DRILLS, { tasks: 1, level: 5, topic: "", seed }).tasks[0]!.name,
-    );
-    expect(new Set(drawn).size).toBeGreaterThan(1);
-    expect(() => new Exam(DRILLS, { tasks: 1, level: 1, topic: "security", seed: 1 })).toThrow(
-      "no drill on security has a level of 1 or below",
-    );
+    expect(drawTasks(DRILLS, { ...SETTINGS, kubernetes: true }).map(({ name }) => name)).toEqual(["b"]);
   });
 
-  it("tells no mark before its end, gives partial marks, and none for what was green already", () => {
+  it("gives a seed the same tasks as earlier releases did", () => {
+    const drawn = [1, 2, 3].map((seed) =>
+      drawTasks(DRILLS, { tasks: 2, level: 5, topic: "", seed }).map((task) => `${task.name} ${task.seed}`),
+    );
+    expect(drawn).toEqual([
+      ["b 82431", "c 153953"],
+      ["d 298310", "b 570873"],
+      ["a 471613", "d 455932"],
+    ]);
+  });
+
+  it("shows no mark before its end, gives partial marks, and none for what passed at the start", () => {
     const exam = two();
     exam.begin("b", 0);
-    exam.end(60_000, outcome([true, false, false], [true, true, false]));
+    exam.pause(60_000);
+    exam.grade("b", outcome([true, false, false], [true, true, false]));
     expect(exam.view).toMatchObject({
       leftMs: 19 * 60_000,
       result: null,
       tasks: [{ done: false }, { done: true, mark: null }],
     });
-    expect(exam.waiting("b")).toBeUndefined();
     exam.begin("a", 500_000);
-    exam.end(500_000, outcome([true, false], [true, false]));
+    exam.pause(500_000);
+    exam.grade("a", outcome([true, false], [true, false]));
     expect(exam.view).toMatchObject({
       result: { points: 38, passed: false },
-      tasks: [{ mark: { points: 0 } }, { mark: { points: 50, missed: ["c2: why"] } }],
+      tasks: [{ mark: { points: 0 } }, { mark: { points: 50, missed: ["c2: so"] } }],
     });
   });
 
-  it("is over when the one clock has run down, whatever is left", () => {
+  it("is over when the clock has run down and the started tasks are graded", () => {
     const exam = two();
     expect(exam.begin("b", 1000)).toBe(20 * 60_000);
-    exam.end(1000 + 20 * 60_000, outcome([false], [true]));
-    expect(exam.waiting("a")).toBeUndefined();
+    exam.pause(1000 + 20 * 60_000);
+    expect(exam.view).toMatchObject({ closed: true, result: null });
+    exam.grade("b", outcome([false], [true]));
     expect(exam.view).toMatchObject({
       leftMs: 0,
       result: { points: 75, passed: true },
       tasks: [{ mark: { missed: ["not started"] } }, {}],
     });
+  });
+});
+
+describe("an exam code", () => {
+  const base = mkdtempSync(join(tmpdir(), "quorum-exam-"));
+  afterAll(() => rmSync(base, { recursive: true }));
+  const directory = (name: string, drills: readonly string[]): string => {
+    for (const one of drills) cpSync("resources/drills/first-key", join(base, name, one), { recursive: true });
+    return join(base, name);
+  };
+  const [builtIn, added] = [directory("built-in", ["a", "c", "e"]), directory("class", ["b", "d"])];
+  const [plain, withClass] = [new DrillLibrary(builtIn), new DrillLibrary(builtIn, () => [added])];
+  const settings: ExamSettings = { tasks: 2, level: 5, topic: "", seed: 11 };
+
+  it("gives the same tasks with and without the drills of a class", () => {
+    const { code, tasks } = createExam(plain, settings);
+    expect(createExam(withClass, parseExamCode(code)!)).toMatchObject({ code, tasks });
+    expect(createExam(withClass, settings)).toMatchObject({ code, tasks });
+  });
+
+  it("that was drawn from a class's drills works with that class, and is refused without it", () => {
+    const { code, tasks } = createExam(new DrillLibrary(added), settings);
+    expect(createExam(withClass, parseExamCode(code)!)).toMatchObject({ code, tasks });
+    expect(() => createExam(plain, parseExamCode(code)!)).toThrow("this exam code was created with different drills");
   });
 });

@@ -1,82 +1,90 @@
 /**
- * An exam: several drills under one time limit, attempted once each in any order, and scored at the end. Pure: the
- * caller passes in the times.
+ * An exam: several drills under one time limit, in any order, and scored at the end. A task can be left and resumed
+ * until it is submitted. Pure: the caller passes in the times.
  */
-import { seededRandom } from "../../base/platform/random.ts";
-import type { ExamView, ExamSettings } from "../../contract/exam.ts";
+import { examCode } from "../../contract/exam-code.ts";
+import type { ExamSettings, ExamTaskView, ExamView } from "../../contract/exam.ts";
 import type { Drill } from "../format/drill.ts";
+import type { ExamResult } from "../progress.ts";
 import type { Report } from "../run/report.ts";
 
 /** As in the CKA. */
 const PASS_MARK = 66;
-const SEEDS = 1_000_000;
 
-type Candidate = Pick<Drill, "name" | "title" | "level" | "minutes" | "topic" | "chaos">;
-type Outcome = Pick<Report, "points" | "checks" | "dangers">;
+export type ExamTask = Pick<Drill, "name" | "title" | "level" | "minutes" | "seed">;
+export type Candidate = Pick<Drill, "name" | "title" | "level" | "minutes" | "topic" | "chaos" | "kubernetes">;
+type Mark = NonNullable<ExamTaskView["mark"]>;
 
-export interface ExamTask extends Candidate {
-  readonly seed: number;
-}
+const NOT_STARTED: Mark = { points: 0, missed: ["not started"] };
 
 export class Exam {
-  readonly tasks: readonly ExamTask[];
-  /** For each finished task: its points (0 to 100) and what was missed. */
-  private readonly marks = new Map<string, { readonly points: number; readonly missed: readonly string[] }>();
-  private open: { readonly name: string; readonly since: number } | undefined;
+  readonly code: string;
+  readonly minutes: number;
+  private readonly states = new Map<string, ExamTaskView["state"]>();
+  private readonly marks = new Map<string, Mark>();
+  private readonly reports = new Map<string, Report>();
+  private readonly flags = new Set<string>();
+  /** When the clock was started; undefined while it is paused. */
+  private runsSince: number | undefined;
   private leftMs: number;
   private submitted = false;
 
-  /** @throws RangeError if no drill matches the requested topic and level */
   constructor(
-    drills: readonly Candidate[],
-    readonly wish: ExamSettings,
+    readonly tasks: readonly ExamTask[],
+    readonly settings: ExamSettings,
   ) {
-    const random = seededRandom(wish.seed);
-    // a chaos drill has its own schedule, so it cannot be an exam task
-    const left = drills.filter(
-      ({ level, topic, chaos }) =>
-        chaos === undefined && level <= wish.level && (wish.topic === "" || topic === wish.topic),
-    );
-    if (left.length === 0)
-      throw new RangeError(
-        `no drill ${wish.topic === "" ? "" : `on ${wish.topic} `}has a level of ${wish.level} or below`,
-      );
-    const drawn = Array.from(
-      { length: Math.min(wish.tasks, left.length) },
-      () => left.splice(random.below(left.length), 1)[0]!,
-    );
-    this.tasks = drawn.sort((a, b) => a.level - b.level).map((drill) => ({ ...drill, seed: 1 + random.below(SEEDS) }));
+    this.code = examCode(settings);
+    this.minutes = tasks.reduce((sum, { minutes }) => sum + minutes, 0);
     this.leftMs = this.minutes * 60_000;
   }
 
-  get minutes(): number {
-    return this.tasks.reduce((sum, { minutes }) => sum + minutes, 0);
+  /** No task can be started or resumed any more. */
+  get isClosed(): boolean {
+    return (
+      this.submitted || this.leftMs <= 0 || this.tasks.every(({ name }) => /grading|done/.test(this.stateOf(name)))
+    );
   }
 
   get isOver(): boolean {
-    return this.open === undefined && (this.submitted || this.leftMs <= 0 || this.marks.size === this.tasks.length);
+    return this.isClosed && [...this.states.values()].every((state) => state === "done");
   }
 
-  /** @returns undefined if the drill is not a task of this exam, or has already been attempted */
-  waiting(name: string): ExamTask | undefined {
-    return this.isOver || this.marks.has(name) ? undefined : this.tasks.find((task) => task.name === name);
+  stateOf(name: string): ExamTaskView["state"] {
+    return this.states.get(name) ?? "new";
   }
 
-  /** Starts the timer when the attempt starts, so setup time is not counted. @returns the remaining time in ms */
+  reportOf(name: string): Report | undefined {
+    return this.reports.get(name);
+  }
+
+  /** Starts the clock when a task's lab is ready, so setup time is not counted. @returns the remaining time in ms */
   begin(name: string, now: number): number {
-    this.open = { name, since: now };
+    this.pause(now);
+    this.states.set(name, "started");
+    this.runsSince = now;
     return this.leftMs;
   }
 
-  /**
-   * @param now when the learner stopped working
-   * @param outcome undefined if the task was abandoned
-   */
-  end(now: number, outcome: Outcome | undefined): void {
-    if (this.open === undefined) return;
-    this.leftMs -= now - this.open.since;
-    this.marks.set(this.open.name, outcome === undefined ? { points: 0, missed: ["abandoned"] } : markOf(outcome));
-    this.open = undefined;
+  pause(now: number): void {
+    this.leftMs -= now - (this.runsSince ?? now);
+    this.runsSince = undefined;
+  }
+
+  flag(name: string, flagged: boolean): void {
+    if (flagged) this.flags.add(name);
+    else this.flags.delete(name);
+  }
+
+  /** The task's final checks have begun. */
+  submitTask(name: string): void {
+    this.states.set(name, "grading");
+  }
+
+  /** @param outcome the report of the attempt, or why there is none */
+  grade(name: string, outcome: Report | string): void {
+    this.states.set(name, "done");
+    this.marks.set(name, typeof outcome === "string" ? { points: 0, missed: [outcome] } : markOf(outcome));
+    if (typeof outcome !== "string") this.reports.set(name, outcome);
   }
 
   submit(): void {
@@ -84,32 +92,48 @@ export class Exam {
   }
 
   get view(): ExamView {
-    const { isOver } = this;
-    const all = this.tasks.reduce((sum, { level }) => sum + level, 0);
-    const points = Math.round(
-      this.tasks.reduce((sum, { name, level }) => sum + (this.marks.get(name)?.points ?? 0) * level, 0) / all,
-    );
+    const { isOver, points } = this;
     return {
-      seed: this.wish.seed,
+      seed: this.settings.seed,
+      code: this.code,
       minutes: this.minutes,
       leftMs: Math.max(0, this.leftMs),
-      runsSince: this.open?.since ?? null,
+      runsSince: this.runsSince ?? null,
       tasks: this.tasks.map(({ name, title, level, minutes }) => ({
         name,
         title,
         minutes,
-        weight: Math.round((100 * level) / all),
+        weight: Math.round((100 * level) / this.levels),
+        state: this.stateOf(name),
         done: this.marks.has(name),
-        mark: isOver ? (this.marks.get(name) ?? { points: 0, missed: ["not started"] }) : null,
+        flagged: this.flags.has(name),
+        mark: isOver ? (this.marks.get(name) ?? NOT_STARTED) : null,
       })),
+      closed: this.isClosed,
       passMark: PASS_MARK,
       result: isOver ? { points, passed: points >= PASS_MARK } : null,
     };
   }
+
+  /** The entry for the learner's record. */
+  result(at: number): ExamResult {
+    const { code, points } = this;
+    const tasks = this.tasks.map(({ name }) => ({ drill: name, points: this.marks.get(name)?.points ?? 0 }));
+    return { code, at, passed: points >= PASS_MARK, points, tasks };
+  }
+
+  private get levels(): number {
+    return this.tasks.reduce((sum, { level }) => sum + level, 0);
+  }
+
+  private get points(): number {
+    const weighted = this.tasks.reduce((sum, { name, level }) => sum + (this.marks.get(name)?.points ?? 0) * level, 0);
+    return Math.round(weighted / this.levels);
+  }
 }
 
 /** A task's score is the score of its attempt. */
-function markOf({ points, checks, dangers }: Outcome): { points: number; missed: string[] } {
+function markOf({ points, checks, dangers }: Report): Mark {
   const failed = checks.filter(({ passed }) => !passed).map(({ name, reason }) => `${name}: ${reason}`);
   return { points, missed: [...failed, ...dangers.filter(({ counts }) => counts).map(({ text }) => text)] };
 }

@@ -1,6 +1,6 @@
 /** Renders a drill's debrief as Markdown or self-contained HTML. The JSON format is the report itself. Pure. */
 import { SERVICE_NAMES } from "./availability.ts";
-import { escapeHtml, htmlPage } from "./html.ts";
+import { type Block, documentToHtml, documentToMarkdown, section } from "./document.ts";
 import type { Report, TimelineLine } from "./report.ts";
 
 /** "+01:23.4" after the start. */
@@ -10,7 +10,7 @@ function offset(at: number, start: number): string {
   return `+${String(minutes).padStart(2, "0")}:${((ms % 60_000) / 1000).toFixed(1).padStart(4, "0")}`;
 }
 
-function duration(ms: number): string {
+export function duration(ms: number): string {
   return ms >= 60_000
     ? `${Math.floor(ms / 60_000)} min ${Math.round((ms % 60_000) / 1000)} s`
     : `${(ms / 1000).toFixed(1)} s`;
@@ -78,99 +78,73 @@ function lostNames(names: readonly string[], lost: number): string {
   return `Lost: ${names.slice(0, 20).join(", ")}${lost > 20 ? ` and ${lost - 20} more` : ""}.`;
 }
 
-export function toMarkdown(report: Report): string {
-  const out = [
-    `# ${report.title}`,
-    "",
-    `Drill \`${report.drill}\`, ${report.passed ? "passed" : "not passed"}.`,
-    "",
-    "| | |",
-    "|---|---|",
+/** What a debrief teaches, whether or not the drill was attempted. */
+export function lessonBlocks({ cause, debrief, steps }: Pick<Report, "cause" | "debrief" | "steps">): Block[] {
+  return [
+    ...section("Cause", { kind: "markdown", text: cause }),
+    ...section("Debrief", { kind: "markdown", text: debrief }),
+    ...section(
+      "Worked solution",
+      ...steps.flatMap(({ explanation, commands }): Block[] => [
+        { kind: "markdown", text: explanation },
+        { kind: "code", text: commands },
+      ]),
+    ),
   ];
-  for (const [name, value] of rows(report)) out.push(`| ${name} | ${value} |`);
-  out.push("", ...report.account.map((line) => `- ${line}`), "", "## Checks", "");
-  for (const check of report.checks) out.push(`- [${check.passed ? "x" : " "}] ${check.name}: ${check.reason}`);
-  const lost = report.rpo === undefined ? "" : lostNames(report.rpo.names, report.rpo.lost);
-  if (lost !== "") out.push("", lost);
-  if (faultRows(report).length > 0) {
-    out.push("", "## Faults", "", `| ${FAULT_HEAD.join(" | ")} |`, `|${FAULT_HEAD.map(() => "---|").join("")}`);
-    for (const row of faultRows(report)) out.push(`| ${row.join(" | ")} |`);
-  }
-  if (report.dangers.length > 0) {
-    out.push("", "## Dangerous actions", "");
-    for (const danger of report.dangers)
-      out.push(
-        `- ${offset(danger.at, report.startedAt)} ${danger.text}.${danger.counts ? "" : " This is expected in this drill."} ${danger.words}`,
-      );
-  }
-  out.push("", "## What happened", "", "```");
-  for (const line of report.timeline)
-    out.push(
-      `${offset(line.at, report.startedAt)} ${MARKS[line.kind]} ${line.host === "" ? "" : `${line.host}: `}${line.text.replaceAll("\n", "\n         ")}`,
-    );
-  out.push("```", "", "## Debrief", "", report.debrief, "", "## Common mistakes", "");
-  for (const way of report.wrongWays) out.push(`- Misconception: "${way.title}." ${way.costs}`);
-  out.push("", "## Further reading", "", ...report.links.map((link) => `- ${link}`), "");
-  return out.join("\n");
 }
 
-/** Renders the Markdown subset that drills use: paragraphs, lists, bold text, code and bare links. */
-function prose(text: string): string {
-  const inline = (line: string): string =>
-    escapeHtml(line)
-      .replace(/`([^`]+)`/g, "<code>$1</code>")
-      .replace(/\*\*([^*]+)\*\*/g, "<b>$1</b>")
-      .replace(/https?:\/\/[^\s)&]+/g, '<a href="$&">$&</a>');
-  return text
-    .split(/\n{2,}/)
-    .map((part) => {
-      if (part.startsWith("```")) return `<pre>${escapeHtml(part.replace(/^```.*\n?|\n?```$/g, ""))}</pre>`;
-      if (/^[-*] /.test(part))
-        return `<ul>${part
-          .split(/^[-*] /m)
-          .slice(1)
-          .map((item) => `<li>${inline(item.trim())}</li>`)
-          .join("")}</ul>`;
-      return `<p>${inline(part)}</p>`;
-    })
-    .join("\n");
+function nextStep({ passed, drill, next }: Report): string {
+  if (!passed) return `Try again with another seed: \`quorum-lab drill run ${drill}\``;
+  return next === undefined ? "" : `${next.title}: \`quorum-lab drill run ${next.name}\``;
 }
 
-export function toHtml(report: Report): string {
-  const check = report.checks
-    .map(
-      (one) =>
-        `<tr><td>${one.passed ? "✓ passed" : "○ failed"}</td><td>${escapeHtml(one.name)}</td><td>${escapeHtml(one.reason)}</td></tr>`,
-    )
-    .join("\n");
-  const timeline = report.timeline
-    .map(
-      (one) =>
-        `<tr class="line ${one.kind}"><td>${offset(one.at, report.startedAt)}</td><td>${one.kind}</td><td>${escapeHtml(one.host)}</td><td>${escapeHtml(one.text)}</td></tr>`,
-    )
-    .join("\n");
-  const dangers = report.dangers
-    .map(
-      (one) =>
-        `<li><b>${escapeHtml(one.text)}.</b> ${one.counts ? "" : "This is expected in this drill. "}${escapeHtml(one.words)}</li>`,
-    )
-    .join("");
-  const lost = report.rpo === undefined ? "" : lostNames(report.rpo.names, report.rpo.lost);
-  const faults = faultRows(report)
-    .map((row) => `<tr>${row.map((cell) => `<td>${escapeHtml(cell)}</td>`).join("")}</tr>`)
-    .join("");
-  const body = `<table>${rows(report)
-    .map(([name, value]) => `<tr><th>${escapeHtml(name)}</th><td>${escapeHtml(value)}</td></tr>`)
-    .join("")}</table>
-<ul>${report.account.map((line) => `<li>${escapeHtml(line)}</li>`).join("")}</ul>
-<h2>Checks</h2><table>${check}</table>${lost === "" ? "" : `<p>${escapeHtml(lost)}</p>`}
-${faults === "" ? "" : `<h2>Faults</h2><table><tr>${FAULT_HEAD.map((name) => `<th>${name}</th>`).join("")}</tr>${faults}</table>`}
-${dangers === "" ? "" : `<h2>Dangerous actions</h2><ul>${dangers}</ul>`}
-<h2>What happened</h2><table>${timeline}</table>
-<h2>Debrief</h2>
-${prose(report.debrief)}
-<h2>Common mistakes</h2><ul>${report.wrongWays.map((way) => `<li>Misconception: <q>${escapeHtml(way.title)}.</q> ${escapeHtml(way.costs)}</li>`).join("")}</ul>
-<h2>Further reading</h2>
-${prose(report.links.map((link) => `- ${link}`).join("\n"))}`;
-  return htmlPage(report.title, body);
+/** The lesson comes first, and the event log last. */
+export function debriefBlocks(report: Report): Block[] {
+  const since = (at: number): string => offset(at, report.startedAt);
+  const commands = report.commands.map(
+    ({ host, line, status }) => `${host}# ${line}${status === 0 ? "" : `   (exit ${status})`}`,
+  );
+  const events = report.timeline.map(
+    ({ at, kind, host, text }) =>
+      `${since(at)} ${MARKS[kind]} ${host === "" ? "" : `${host}: `}${text.replaceAll("\n", "\n         ")}`,
+  );
+  return [
+    {
+      kind: "markdown",
+      text: `Drill \`${report.drill}\`, ${report.passed ? "passed" : "not passed"}.${report.gaveUp === true ? " You gave up." : ""}`,
+    },
+    { kind: "table", rows: rows(report) },
+    ...lessonBlocks(report),
+    ...section("Your commands", { kind: "code", text: commands.join("\n") }),
+    ...section("Next step", { kind: "markdown", text: nextStep(report) }),
+    ...section(
+      "Checks",
+      {
+        kind: "checks",
+        items: report.checks.map(({ passed, name, reason }) => ({ passed, text: `${name}: ${reason}` })),
+      },
+      { kind: "text", text: report.rpo === undefined ? "" : lostNames(report.rpo.names, report.rpo.lost) },
+    ),
+    ...section("Score", { kind: "list", items: report.account }),
+    ...section("Faults", { kind: "table", head: FAULT_HEAD, rows: faultRows(report) }),
+    ...section("Dangerous actions", {
+      kind: "list",
+      items: report.dangers.map(
+        ({ at, text, counts, words }) =>
+          `${since(at)} ${text}.${counts ? "" : " This is expected in this drill."} ${words}`,
+      ),
+    }),
+    ...section("Common mistakes", {
+      kind: "list",
+      items: report.wrongWays.map(({ title, costs }) => `Misconception: "${title}." ${costs}`),
+    }),
+    ...section("Further reading", { kind: "markdown", text: report.links.map((link) => `- ${link}`).join("\n") }),
+    ...section("What happened", { kind: "code", text: events.join("\n") }),
+  ];
 }
+
+export const toMarkdown = (report: Report): string =>
+  documentToMarkdown({ title: report.title, blocks: debriefBlocks(report) });
+
+export const toHtml = (report: Report): string =>
+  documentToHtml({ title: report.title, blocks: debriefBlocks(report) });

@@ -11,12 +11,14 @@ const USAGE = `drill: work on the current drill
   drill task      Show the task
   drill check     Run all checks now
   drill hint      Show the next hint (costs ${HINT_COSTS} points)
+  drill reveal    Show the cause, the faults and all check results, if they are hidden (costs ${HINT_COSTS} points)
   drill score     Show acknowledged writes, downtime, commands and dangerous actions (${DANGER_COSTS} points each)
   drill found WHAT [HOST]
                   Report a fault in a chaos drill. A wrong report costs ${WRONG_REPORT_COSTS} points.
                   Another team fixes network and disk faults as soon as you report them.
                   WHAT is one of: ${FAULT_REPORT_NAMES.join(", ")}
   drill finish    Submit the drill and show the debrief
+  drill give-up   End the attempt at once and show the debrief, with the solution
 `;
 
 /** @param current returns the lab's drill, once it exists */
@@ -28,7 +30,7 @@ export function drillProgram(current: () => DrillRun | undefined): Program {
       io.stderr.write("drill: no drill is running in this lab\n");
       return 1;
     }
-    if (run.isExam && ["check", "hint", "score"].includes(verb)) {
+    if (run.isExam && ["check", "hint", "reveal", "score", "give-up"].includes(verb)) {
       io.stderr.write(`drill: ${verb} is not available in an exam; submit the task with drill finish\n`);
       return 1;
     }
@@ -55,8 +57,7 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
       return 0;
     case "check": {
       if (run.state === "open") await run.check();
-      for (const check of run.checks)
-        io.stdout.write(`${check.passed ? "[x]" : "[ ]"} ${check.name}: ${check.reason}\n`);
+      io.stdout.write(checksText(run));
       return run.checks.every((check) => check.passed) ? 0 : 1;
     }
     case "hint": {
@@ -68,6 +69,16 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
       io.stdout.write(`Hint ${run.hints.length} of ${run.drill.hints.length}: ${hint}\n`);
       return 0;
     }
+    case "reveal": {
+      if (!run.isConcealed && !run.isRevealed) {
+        io.stderr.write("drill: nothing is hidden\n");
+        return 1;
+      }
+      run.reveal();
+      const faults = run.lab.faults.list().map(({ text }) => `Active fault: ${text}\n`);
+      io.stdout.write(`${run.drill.cause === "" ? "" : `${run.drill.cause}\n\n`}${faults.join("")}${checksText(run)}`);
+      return 0;
+    }
     case "score": {
       const { acknowledged, longestMs, totalMs, commands, dangers } = run.figures;
       if (run.drill.writes > 0)
@@ -75,7 +86,7 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
           `${acknowledged} writes acknowledged; downtime ${(totalMs / 1000).toFixed(1)} s in total, longest outage ${(longestMs / 1000).toFixed(1)} s\n`,
         );
       io.stdout.write(
-        `${commands} commands, ${dangers === 0 ? "none dangerous" : `${dangers} dangerous`}; ${run.hints.length} hints\n`,
+        `${commands} commands, ${dangers === 0 ? "none dangerous" : `${dangers} dangerous`}; ${run.hints.length + Number(run.isRevealed)} hints\n`,
       );
       return 0;
     }
@@ -92,9 +103,27 @@ async function asked(run: DrillRun, verb: string, io: ProgramIo): Promise<number
       await run.finish();
       return 0;
     }
+    case "give-up": {
+      if (run.state !== "open") return 1;
+      await run.giveUp();
+      io.stdout.write("The attempt is over.\n");
+      return 0;
+    }
     default:
       return undefined;
   }
+}
+
+function checksText({ visibleChecks, checks }: DrillRun): string {
+  const lines = visibleChecks.map(
+    ({ hidden, passed, name, reason }) =>
+      `[${hidden ? "?" : passed ? "x" : " "}] ${name}${reason === "" ? "" : `: ${reason}`}\n`,
+  );
+  if (visibleChecks.some(({ hidden }) => hidden))
+    lines.push(
+      `${checks.filter(({ passed }) => passed).length} of ${checks.length} checks pass. Only those that you have fixed are shown; drill reveal shows all results.\n`,
+    );
+  return lines.join("");
 }
 
 export function taskText(run: DrillRun): string {

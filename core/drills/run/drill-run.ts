@@ -5,6 +5,7 @@
 import type { Program } from "../../programs/program.ts";
 import { createLab, type Lab, type LabOptions, type SpawnMember } from "../../lab/index.ts";
 import type { SetupStep } from "../../contract/drills.ts";
+import { nextDrill } from "../../contract/next-drill.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import { runScript } from "../../userland/script-runner.ts";
 import type { ShellTerminal } from "../../userland/terminal.ts";
@@ -14,18 +15,19 @@ import { planChaos } from "../chaos/plan.ts";
 import type { AccessControl } from "../checks/access-control.ts";
 import { ledgerKeys } from "../checks/queries.ts";
 import { type Drill, hasKubernetesApi, type Solution } from "../format/drill.ts";
-import type { DrillSource } from "../format/library.ts";
+import { DrillLibrary, type DrillSource } from "../format/library.ts";
 import { ApiProbe } from "./api-probe.ts";
-import { type Availability, downtime, type Outage } from "./availability.ts";
+import { type Availability, downtime } from "./availability.ts";
+import { buildReport, TIMELINE_MAX } from "./build-report.ts";
 import { CheckMonitor } from "./check-monitor.ts";
-import { DANGER_EXPLANATIONS } from "./dangers.ts";
+import { concealChecks, faultSubcommands, hidesCause, type VisibleCheck } from "./concealing.ts";
 import { drillProgram } from "./drill-program.ts";
 import { clientOf } from "./host-client.ts";
 import { LabInspector } from "./lab-inspector.ts";
 import { Ledger } from "./ledger.ts";
 import { MemberHistory } from "./member-history.ts";
 import type { CommandLine, Report, TimelineLine } from "./report.ts";
-import { type CheckOutcome, score } from "./score.ts";
+import type { CheckOutcome } from "./score.ts";
 import { DrillMonitor } from "./drill-monitor.ts";
 import { Writer } from "./writer.ts";
 import { PLAIN_SHAPE, defaultEtcd } from "../../contract/labs.ts";
@@ -35,6 +37,8 @@ export interface DrillRunOptions {
   readonly library: DrillSource;
   readonly name: string;
   readonly seed: number;
+  /** Whether to hide the cause until the end. Absent: in exam tasks, and in troubleshooting and chaos drills. */
+  readonly conceal?: boolean;
   /** A new directory for the lab. */
   readonly folder: string;
   /** The ID by which the UI refers to the lab; absent if no UI shows it. */
@@ -79,7 +83,7 @@ const LEADER_MS = 180_000;
 const SETUP_MS = 600_000;
 /** How long the final evaluation waits for failing checks to pass. */
 const SETTLE_MS = 15_000;
-const TIMELINE_MAX = 400;
+const REVEALED = "The cause was revealed.";
 /** How many times the setup tries a request. */
 const TRIES_MAX = 20;
 
@@ -183,7 +187,7 @@ export class DrillRun {
       onOutcome: ({ name, passed, reason }, changed) => {
         if (changed)
           this.note(options.clock.now(), "check", "", `${passed ? "passes" : "no longer passes"}: ${name} (${reason})`);
-        for (const listener of this.listeners) listener();
+        this.notify();
       },
     });
     this.drillMonitor = new DrillMonitor({
@@ -202,7 +206,19 @@ export class DrillRun {
     return this.handover.at;
   }
   get hints(): readonly string[] {
-    return this.hintsTaken.map((hint) => hint.text);
+    return this.hintsTaken.map((hint) => hint.text).filter((text) => text !== REVEALED);
+  }
+  /** The cause is hidden now. */
+  get isConcealed(): boolean {
+    return this.lab.seen.concealment.isActive;
+  }
+  /** The learner has asked for the cause. */
+  get isRevealed(): boolean {
+    return this.hintsTaken.some(({ text }) => text === REVEALED);
+  }
+  /** The checks as the learner may see them. */
+  get visibleChecks(): readonly VisibleCheck[] {
+    return this.isConcealed ? concealChecks(this.drill, this.atHandover, this.checks) : this.checks;
   }
   /** The results of the latest evaluations. */
   get checks(): readonly CheckOutcome[] {
@@ -225,7 +241,7 @@ export class DrillRun {
     return this.ending !== undefined;
   }
 
-  /** Notifies after each evaluation of a check, and when `finish` is called. @returns a function that unsubscribes */
+  /** Notifies after each evaluation of a check and each hint, and when `finish` is called. @returns a function that unsubscribes */
   onChange(listener: () => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
@@ -242,12 +258,16 @@ export class DrillRun {
 
   /** The next hint; undefined when there is none left. */
   hint(): string | undefined {
-    const text = this.drill.hints[this.hintsTaken.length];
-    if (text === undefined) return undefined;
-    const at = this.options.clock.now();
-    this.hintsTaken.push({ at, text });
-    this.note(at, "hint", "", text);
+    const text = this.drill.hints[this.hints.length];
+    if (text !== undefined) this.countHint(text);
     return text;
+  }
+
+  /** Shows what is hidden, at the cost of a hint. Does nothing in an exam, or if nothing is hidden. */
+  reveal(): void {
+    if (!this.isConcealed || this.isExam || this.isEnding) return;
+    this.lab.seen.concealment.end();
+    this.countHint(REVEALED);
   }
 
   /** Runs a script in a shell on the learner's host. @returns the last exit code */
@@ -257,11 +277,12 @@ export class DrillRun {
 
   /** Finishes the attempt: waits briefly for components that are still starting, then runs the final checks. */
   finish(solution = ""): Promise<Report> {
-    if (this.ending === undefined) {
-      this.ending = this.end(solution);
-      for (const listener of this.listeners) listener();
-    }
-    return this.ending;
+    return this.endOnce(solution, false);
+  }
+
+  /** Like `finish`, without the wait. */
+  giveUp(): Promise<Report> {
+    return this.endOnce("", true);
   }
 
   async close(): Promise<void> {
@@ -411,6 +432,8 @@ export class DrillRun {
     this.atHandover = await this.check();
     // checks of a broken cluster wait for their timeouts, which must not count toward the learner's time
     this.handover.at = this.options.clock.now();
+    if (this.options.conceal ?? (this.isExam || hidesCause(this.drill)))
+      this.lab.seen.concealment.begin(faultSubcommands(this.drill));
     this.phase = "open";
     this.note(this.handover.at, "drill", "", "the drill started");
     this.apiProbe?.start(this.lab.hosts.slice(0, this.drill.members));
@@ -449,30 +472,73 @@ export class DrillRun {
     this.drillMonitor.observe();
   }
 
-  private async end(solution: string): Promise<Report> {
+  private countHint(text: string): void {
+    const at = this.options.clock.now();
+    this.hintsTaken.push({ at, text });
+    this.note(at, "hint", "", text);
+    this.notify();
+  }
+
+  private endOnce(solution: string, gaveUp: boolean): Promise<Report> {
+    if (this.ending === undefined) {
+      this.ending = this.end(solution, gaveUp);
+      this.notify();
+    }
+    return this.ending;
+  }
+
+  private notify(): void {
+    for (const listener of this.listeners) listener();
+  }
+
+  private async end(solution: string, gaveUp: boolean): Promise<Report> {
     this.monitor.pause();
     await this.day?.stop();
     await this.drillMonitor.refresh();
-    const deadline = this.options.clock.monotonic() + SETTLE_MS;
-    // give a member that has just started time to become ready; the workload continues, so that the end of an outage is
-    // recorded
-    let checks = await this.check();
-    while (checks.some((check) => !check.passed) && this.options.clock.monotonic() < deadline) {
-      await this.pause(500);
-      await this.day?.poll();
-      checks = await this.check();
-    }
-    await this.drillMonitor.refresh();
+    if (!gaveUp) await this.settle();
     await this.writer?.stop();
     await this.apiProbe?.finish();
-    checks = await this.check();
+    const checks = await this.check();
     this.phase = "over";
     this.monitor.close();
     this.drillMonitor.stop();
     this.history.stop();
     const endedAt = this.options.clock.now();
-    this.note(endedAt, "drill", "", "the drill finished");
-    return this.account(solution, checks, endedAt, await this.presentKeys());
+    this.note(endedAt, "drill", "", gaveUp ? "the drill was given up" : "the drill finished");
+    const present = await this.presentKeys();
+    this.lab.seen.concealment.end();
+    const { day } = this;
+    return buildReport(this.drill, {
+      solution,
+      ...(gaveUp && { gaveUp }),
+      startedAt: this.handover.at,
+      endedAt,
+      atHandover: this.atHandover,
+      checks,
+      faults: day && { planned: day.state.planned, stories: day.stories, wrongReports: day.wrongReports },
+      commands: this.commands,
+      hints: this.hintsTaken,
+      next: this.next(),
+      ledger: this.ledger,
+      availability: this.availability,
+      present,
+      dangers: this.drillMonitor.dangers,
+      notes: this.notes,
+      events: this.lab.snapshot().state.timeline,
+    });
+  }
+
+  /**
+   * Gives a member that has just started time to become ready. The workload continues, so that the end of an outage is
+   * recorded.
+   */
+  private async settle(): Promise<void> {
+    const deadline = this.options.clock.monotonic() + SETTLE_MS;
+    while ((await this.check()).some((check) => !check.passed) && this.options.clock.monotonic() < deadline) {
+      await this.pause(500);
+      await this.day?.poll();
+    }
+    await this.drillMonitor.refresh();
   }
 
   /** Undefined if no member responds. */
@@ -485,93 +551,10 @@ export class DrillRun {
     }
   }
 
-  private account(
-    solution: string,
-    checks: readonly CheckOutcome[],
-    endedAt: number,
-    present: ReadonlyMap<string, string> | undefined,
-  ): Report {
-    const { drill, ledger, availability } = this;
-    const { passed, points, account } = score({
-      atHandover: this.atHandover,
-      checks,
-      hints: this.hintsTaken.length,
-      dangers: this.drillMonitor.dangers,
-      allow: drill.allow,
-      wrongReports: this.day?.wrongReports ?? 0,
-    });
-    const lost = present === undefined ? [] : Ledger.lost(ledger.acknowledged(), present);
-    const outages = availability.outages(this.handover.at);
-    const clusters: Record<string, number> = {};
-    for (const write of ledger.acknowledged()) clusters[write.cluster] = (clusters[write.cluster] ?? 0) + 1;
-    const hasWrites = drill.writes > 0;
-    // lost writes are expected if the drill's `writes` checks pass or, if it has none, if the whole drill passes
-    const demanded = checks.filter(({ id }) =>
-      drill.checks.some((check) => check.id === id && check.kind.name === "writes"),
-    );
-    const expected = lost.length > 0 && (demanded.length > 0 ? demanded.every((check) => check.passed) : passed);
-    return {
-      drill: drill.name,
-      title: drill.title,
-      level: drill.level,
-      seed: drill.seed,
-      solution,
-      passed,
-      points,
-      account,
-      startedAt: this.handover.at,
-      endedAt,
-      atHandover: this.atHandover,
-      checks,
-      rpo: hasWrites
-        ? {
-            acknowledged: ledger.acknowledged().length,
-            lost: lost.length,
-            names: lost.map((write) => write.key),
-            known: present !== undefined,
-            expected,
-          }
-        : undefined,
-      rto:
-        hasWrites || this.apiProbe !== undefined
-          ? { ...downtime(availability, this.handover.at, endedAt), outages, service: availability.service }
-          : undefined,
-      faults:
-        this.day === undefined
-          ? undefined
-          : { planned: this.day.state.planned, stories: this.day.stories, wrongReports: this.day.wrongReports },
-      clusters,
-      commands: this.commands,
-      dangers: this.drillMonitor.dangers.map((danger) => ({
-        ...danger,
-        counts: !drill.allow.includes(danger.name),
-        words: DANGER_EXPLANATIONS[danger.name],
-      })),
-      hints: this.hintsTaken,
-      timeline: this.timeline(outages, endedAt),
-      allow: drill.allow,
-      debrief: drill.debrief,
-      links: drill.links,
-      wrongWays: drill.solutions.filter((one) => !one.correct).map(({ title, costs }) => ({ title, costs })),
-    };
-  }
-
-  private timeline(outages: readonly Outage[], endedAt: number): TimelineLine[] {
-    const [down, up] =
-      this.apiProbe === undefined
-        ? ["writes begin to fail", "writes are acknowledged again"]
-        : ["the Kubernetes API is unavailable", "the Kubernetes API is available again"];
-    const seen = this.lab
-      .snapshot()
-      .state.timeline.filter((event) => event.at >= this.handover.at && event.at <= endedAt && event.kind !== "command")
-      .map((event): TimelineLine => ({ at: event.at, kind: "lab", host: event.host, text: event.text }));
-    const gaps = outages.flatMap(({ from, to, error }): TimelineLine[] => [
-      { at: from, kind: "outage", host: "", text: `${down}: ${error}` },
-      ...(to === undefined
-        ? []
-        : [{ at: to, kind: "outage" as const, host: "", text: `${up} after ${((to - from) / 1000).toFixed(1)} s` }]),
-    ]);
-    return [...this.notes, ...seen, ...gaps].sort((a, b) => a.at - b.at).slice(0, TIMELINE_MAX);
+  private next(): Report["next"] {
+    const { library } = this.options;
+    const next = library instanceof DrillLibrary ? nextDrill(library.readAll().drills, this.drill) : undefined;
+    return next && { name: next.name, title: next.title };
   }
 
   private note(at: number, kind: TimelineLine["kind"], host: string, text: string): void {

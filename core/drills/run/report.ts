@@ -1,6 +1,6 @@
 /** The report of a finished attempt: the data behind the debrief, and its JSON format. */
 import type { FaultRecord } from "../chaos/day.ts";
-import type { DangerName } from "../format/drill.ts";
+import type { DangerName, SolutionStep } from "../format/drill.ts";
 import type { DrillService } from "../../contract/drills.ts";
 import type { Outage } from "./availability.ts";
 import type { Danger } from "./dangers.ts";
@@ -25,8 +25,12 @@ export interface Report {
   readonly title: string;
   readonly level: number;
   readonly seed: number;
+  /** Markdown */
+  readonly task: string;
   /** The name of the solution script; "" for an interactive attempt. */
   readonly solution: string;
+  /** Present if the learner gave up. */
+  readonly gaveUp?: true;
   readonly passed: boolean;
   readonly points: number;
   readonly account: readonly string[];
@@ -65,6 +69,12 @@ export interface Report {
   readonly hints: readonly { readonly at: number; readonly text: string }[];
   readonly timeline: readonly TimelineLine[];
   readonly allow: readonly DangerName[];
+  /** Markdown: what was wrong with this seed; "" if the drill does not say */
+  readonly cause: string;
+  /** The worked solution. */
+  readonly steps: readonly SolutionStep[];
+  /** The drill to do next; undefined if there is none. */
+  readonly next?: { readonly name: string; readonly title: string } | undefined;
   readonly debrief: string;
   readonly links: readonly string[];
   /** The drill's wrong solutions: each misconception and its consequences. */

@@ -1,5 +1,5 @@
 /**
- * Serves the UI's drill commands: the drill list, one running drill at a time in its own lab, its debrief, and the
+ * Serves the UI's drill commands: the drill list, one running drill or exam at a time, its debrief, and the
  * learner's record. The UI long-polls for changes: it sends the version that it has, and gets a reply when the version
  * changes.
  */
@@ -11,7 +11,10 @@ import { type Progress, ProgressError, readProgress, type RecordFile } from "../
 import { toHtml, toMarkdown } from "../run/debrief.ts";
 import { type DrillLabOptions, DrillSession, type DrillSessionOptions, type Prepare } from "./drill-session.ts";
 import { brokenSummary, summaryOf } from "./views.ts";
-import { Exam } from "../exam/exam.ts";
+import { ExamSession } from "./exam-session.ts";
+import { createExam, ownDrillNames } from "../exam/draw.ts";
+import { examReport } from "../exam/exam-report.ts";
+import { byDifficulty } from "../../contract/next-drill.ts";
 
 export interface DrillManagerOptions {
   readonly library: DrillLibrary;
@@ -37,7 +40,7 @@ type Reply<K extends keyof DrillCommands> = DrillCommands[K]["reply"];
 export class DrillManager {
   private session: DrillSession | undefined;
   private generated: GeneratedDrill | undefined;
-  private exam: Exam | undefined;
+  private exam: ExamSession | undefined;
   private count = 0;
   private version = 1;
   /** The serialized state of the current version, so that the version changes only when the state does. */
@@ -66,12 +69,17 @@ export class DrillManager {
         this.changed();
         return { hint } satisfies Reply<"drill.hint">;
       }
+      case "drill.reveal":
+        if (this.exam !== undefined) throw new CommandError("failed", "an exam does not reveal causes");
+        this.openRun.reveal();
+        return null;
       case "drill.check":
         await this.openRun.check();
         return null;
-      case "drill.finish": {
+      case "drill.finish":
+      case "drill.giveUp": {
         // the session receives the result or the error through its own listener
-        this.openRun.finish().catch(() => undefined);
+        (name === "drill.finish" ? this.openRun.finish() : this.openRun.giveUp()).catch(() => undefined);
         return null;
       }
       case "drill.leave":
@@ -80,25 +88,28 @@ export class DrillManager {
           return null;
         });
       case "drill.again": {
-        const { seed } = args as Args<"drill.again">;
+        const { seed, name: other } = args as Args<"drill.again">;
         return this.inTurn(async () => {
           const { name: again } = this.present.view;
+          if (other !== undefined) this.checkKnown(other);
           await this.leave();
-          return this.begin(again, seed, this.generated);
+          return this.begin(other ?? again, seed, other === undefined ? this.generated : undefined);
         });
       }
       case "drill.exam":
-        return this.inTurn(() => Promise.resolve(this.drawExam(args as Args<"drill.exam">)));
+        return this.inTurn(() => this.drawExam(args as Args<"drill.exam">));
+      case "drill.exam.flag": {
+        const { name: task, flagged } = args as Args<"drill.exam.flag">;
+        this.presentExam.flag(task, flagged);
+        return null;
+      }
       case "drill.exam.end":
         return this.inTurn(async () => {
-          if (this.exam === undefined) return null;
-          const wasOver = this.exam.isOver;
-          await this.leave();
-          if (wasOver) this.exam = undefined;
-          else this.exam.submit();
-          this.changed();
+          await (this.exam?.isOver === true ? this.dismissExam() : this.exam?.submit());
           return null;
         });
+      case "drill.exam.debrief":
+        return this.presentExam.debrief((args as Args<"drill.exam.debrief">).name);
       case "drill.export":
         return this.export((args as Args<"drill.export">).format);
     }
@@ -107,25 +118,35 @@ export class DrillManager {
   /** @throws CommandError */
   start(name: string, seed: number, generated?: GeneratedDrill): Promise<Reply<"drill.start">> {
     return this.inTurn(() => {
-      if (this.session !== undefined)
-        throw new CommandError("drill-running", `the drill "${this.session.view.title}" is still open; leave it first`);
-      return Promise.resolve(this.begin(name, seed, generated));
+      this.checkIdle();
+      return this.begin(name, seed, generated);
     });
   }
 
   labOf(id: string): Lab | undefined {
-    return this.session?.id === id ? this.session.run?.lab : undefined;
+    return this.current?.id === id ? this.current.run?.lab : undefined;
   }
 
   async close(): Promise<void> {
     await this.queue.catch(() => undefined);
     await this.leave();
+    await this.dismissExam();
     this.wake();
   }
 
+  /** The drill, or the exam task that the learner is working on. */
+  private get current(): DrillSession | undefined {
+    return this.session ?? this.exam?.current;
+  }
+
   private get present(): DrillSession {
-    if (this.session === undefined) throw new CommandError("no-drill", "no drill is running");
-    return this.session;
+    if (this.current === undefined) throw new CommandError("no-drill", "no drill is running");
+    return this.current;
+  }
+
+  private get presentExam(): ExamSession {
+    if (this.exam === undefined) throw new CommandError("no-drill", "no exam is in progress");
+    return this.exam;
   }
 
   /** @throws CommandError "no-drill" */
@@ -136,14 +157,30 @@ export class DrillManager {
     return run;
   }
 
-  private drawExam(wish: Args<"drill.exam">): null {
-    if (this.session !== undefined)
-      throw new CommandError("drill-running", `the drill "${this.session.view.title}" is still open; leave it first`);
+  private checkIdle(): void {
+    if (this.current !== undefined)
+      throw new CommandError("drill-running", `the drill "${this.current.view.title}" is still open; leave it first`);
+  }
+
+  private checkKnown(name: string): void {
+    if (!this.options.library.names().includes(name))
+      throw new CommandError("unknown-drill", `there is no drill named ${name}`);
+  }
+
+  private async drawExam(settings: Args<"drill.exam">): Promise<null> {
+    const { library, record, lab, drawSeed } = this.options;
+    this.checkIdle();
     if (this.exam?.isOver === false) throw new CommandError("drill-running", "an exam is in progress; submit it first");
     try {
-      this.exam = new Exam(this.options.library.readAll().drills, {
-        ...wish,
-        seed: wish.seed || this.options.drawSeed(),
+      const exam = createExam(library, { ...settings, seed: settings.seed || drawSeed() });
+      await this.dismissExam();
+      this.exam = new ExamSession(exam, {
+        library,
+        record,
+        clock: lab.clock,
+        createSession: (name, seed, onChange) => this.createSession({ name, seed, kind: "exam", onChange }),
+        vacate: (id) => this.labs.vacate(id),
+        onChange: () => this.changed(),
       });
     } catch (error) {
       throw error instanceof RangeError ? new CommandError("bad-argument", error.message, { cause: error }) : error;
@@ -152,36 +189,42 @@ export class DrillManager {
     return null;
   }
 
-  private begin(name: string, seed: number, generated: GeneratedDrill | undefined): Reply<"drill.start"> {
-    const { library, lab, record, prepare, drawSeed } = this.options;
-    if (generated === undefined && !library.names().includes(name))
-      throw new CommandError("unknown-drill", `there is no drill named ${name}`);
-    if (this.exam?.isOver === true) this.exam = undefined;
-    const task = this.exam?.waiting(name);
-    if (this.exam !== undefined && task === undefined)
-      throw new CommandError("drill-running", `an exam is in progress, and ${name} is not one of its remaining tasks`);
-    const id = `drill~${++this.count}`;
-    this.session = new DrillSession({
-      id,
+  private async dismissExam(): Promise<void> {
+    await this.exam?.close();
+    this.exam = undefined;
+    this.changed();
+  }
+
+  private async begin(name: string, seed: number, generated: GeneratedDrill | undefined): Promise<{ id: string }> {
+    if (generated === undefined) this.checkKnown(name);
+    if (this.exam?.isOver === false) {
+      if (generated !== undefined) throw new CommandError("drill-running", "an exam is in progress; submit it first");
+      return { id: this.exam.open(name) };
+    }
+    await this.dismissExam();
+    this.session = this.createSession({
       name,
-      seed: task?.seed ?? (seed === 0 ? drawSeed() : seed),
-      exam: this.exam,
-      library,
-      lab,
-      otherBlocks: this.labs.takenBlocks(),
-      prepare,
-      record,
-      ...(generated !== undefined && { ...generated, record: undefined }),
+      seed: seed === 0 ? this.options.drawSeed() : seed,
+      kind: "drill",
+      ...(generated !== undefined && { ...generated, kind: "generated", record: undefined }),
       onChange: () => this.changed(),
     });
     this.generated = generated;
     this.changed();
-    return { id };
+    return { id: this.session.id };
+  }
+
+  private createSession(
+    own: Pick<DrillSessionOptions, "name" | "seed" | "kind" | "onChange"> & Partial<DrillSessionOptions>,
+  ): DrillSession {
+    const { library, lab, record, prepare } = this.options;
+    const otherBlocks = this.labs.takenBlocks();
+    return new DrillSession({ id: `drill~${++this.count}`, library, lab, otherBlocks, prepare, record, ...own });
   }
 
   private async leave(): Promise<void> {
     const { session } = this;
-    if (session === undefined) return;
+    if (session === undefined) return this.exam?.leave();
     this.labs.vacate(session.id);
     await session.close();
     this.session = undefined;
@@ -192,11 +235,12 @@ export class DrillManager {
     const { library } = this.options;
     const progress = this.progress();
     const { drills: valid, invalid } = library.readAll();
+    const own = ownDrillNames(library);
     const drills = [
-      ...valid.map((drill) => summaryOf(drill, progress)),
+      ...valid.map((drill) => summaryOf(drill, progress, own.has(drill.name))),
       ...invalid.map(({ name, problem }) => brokenSummary(name, problem)),
     ];
-    drills.sort((a, b) => a.level - b.level || a.minutes - b.minutes || (a.name < b.name ? -1 : 1));
+    drills.sort(byDifficulty);
     return { drills, learner: progress.learner };
   }
 
@@ -211,7 +255,13 @@ export class DrillManager {
   }
 
   private export(format: Args<"drill.export">["format"]): DrillFile {
-    const { report } = this.present;
+    if (this.exam !== undefined) {
+      const { exam, isOver } = this.exam;
+      if (!isOver) throw new CommandError("no-drill", "the exam is not over yet");
+      const text = examReport(exam, this.options.library, format);
+      return { name: `exam-${exam.code}.${EXTENSIONS[format]}`, type: TYPES[format], text };
+    }
+    const report = this.present.result?.report;
     if (report === undefined) throw new CommandError("no-drill", "the drill is not over yet");
     const text =
       format === "html"
@@ -234,11 +284,11 @@ export class DrillManager {
         this.waiting.add(done);
       });
     }
-    return { version: this.version, drill: this.session?.view ?? null, exam: this.exam?.view ?? null };
+    return { version: this.version, drill: this.current?.view ?? null, exam: this.exam?.view ?? null };
   }
 
   private changed(): void {
-    const text = JSON.stringify([this.session?.view, this.exam?.view]);
+    const text = JSON.stringify([this.current?.view, this.exam?.view]);
     if (text === this.lastState) return;
     this.lastState = text;
     this.version++;

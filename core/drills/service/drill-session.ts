@@ -13,8 +13,6 @@ import type { DrillRun, DrillRunOptions } from "../run/drill-run.ts";
 import type { Report } from "../run/report.ts";
 import { DANGER_COSTS, HINT_COSTS } from "../run/score.ts";
 import { checkOf, figuresOf, reportOf, serviceOf } from "./views.ts";
-import type { Timer } from "../../base/platform/clock.ts";
-import type { Exam } from "../exam/exam.ts";
 
 /** The part of `DrillRun` that the manager uses. */
 export type ActiveRun = Pick<
@@ -25,12 +23,17 @@ export type ActiveRun = Pick<
   | "startedAt"
   | "hints"
   | "checks"
+  | "visibleChecks"
+  | "isConcealed"
+  | "isRevealed"
   | "figures"
   | "isEnding"
   | "onChange"
   | "check"
   | "hint"
+  | "reveal"
   | "finish"
+  | "giveUp"
   | "close"
 >;
 export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise<ActiveRun>;
@@ -38,7 +41,7 @@ export type Prepare = (options: DrillRunOptions, signal: AbortSignal) => Promise
 /** The lab options that all drills share. */
 export type DrillLabOptions = Omit<
   DrillRunOptions,
-  "library" | "name" | "seed" | "folder" | "labId" | "otherBlocks" | "onStep" | "exam"
+  "library" | "name" | "seed" | "folder" | "labId" | "otherBlocks" | "onStep" | "exam" | "conceal"
 >;
 
 export interface DrillSessionOptions {
@@ -49,11 +52,17 @@ export interface DrillSessionOptions {
   readonly lab: DrillLabOptions;
   readonly otherBlocks: ReadonlySet<number>;
   readonly prepare: Prepare;
-  /** The exam that this drill is a task of. */
-  readonly exam: Exam | undefined;
+  /** An exam task shows no check results, hints or debrief. A generated drill hides nothing. */
+  readonly kind: "drill" | "exam" | "generated";
   /** the learner's record; undefined if the attempt is not recorded */
   readonly record: RecordFile | undefined;
   readonly onChange: () => void;
+}
+
+interface Result {
+  readonly report: Report;
+  /** why the attempt could not be written to the learner's record; "" if it was written */
+  readonly notKept: string;
 }
 
 const NO_FIGURES = { acknowledged: 0, longestMs: 0, totalMs: 0, downSince: null, commands: 0, dangers: 0 };
@@ -67,11 +76,8 @@ export class DrillSession {
   private phase: DrillPhase = "set-up";
   private problem = "";
   private current: ActiveRun | undefined;
-  private result: { readonly report: Report; readonly notKept: string } | undefined;
+  private outcome: Result | undefined;
   private readonly beginning: Promise<void>;
-  /** In an exam, submits the task when the time is up. */
-  private timer: Timer | undefined;
-  private endedAt: number | undefined;
   private closing: Promise<void> | undefined;
 
   /** @throws DrillFormatError if the drill is invalid, before anything is created */
@@ -88,14 +94,15 @@ export class DrillSession {
   get run(): ActiveRun | undefined {
     return this.current;
   }
-  get report(): Report | undefined {
-    return this.options.exam === undefined ? this.result?.report : undefined;
+  /** Undefined until the attempt is over. */
+  get result(): Result | undefined {
+    return this.outcome;
   }
 
   get view(): DrillView {
     const { drill, current: run } = this;
     const hints = run?.hints ?? [];
-    const secret = this.options.exam !== undefined;
+    const secret = this.options.kind === "exam";
     return {
       id: this.options.id,
       name: drill.name,
@@ -116,12 +123,15 @@ export class DrillSession {
       checks:
         run === undefined || secret
           ? drill.checks.map(({ id, name }) => ({ id, name, passed: false, reason: "", greenAt: null }))
-          : run.checks.map(checkOf),
+          : run.visibleChecks.map(checkOf),
+      passing: run === undefined || secret ? 0 : run.checks.filter(({ passed }) => passed).length,
+      concealed: run?.isConcealed === true,
+      revealed: run?.isRevealed === true ? drill.cause : null,
       hints,
       hintsLeft: secret ? 0 : drill.hints.length - hints.length,
       hintCosts: HINT_COSTS,
       dangerCosts: DANGER_COSTS,
-      figures: run === undefined ? NO_FIGURES : figuresOf(run),
+      figures: run === undefined || secret ? NO_FIGURES : figuresOf(run),
       report: this.result === undefined || secret ? null : reportOf(this.result.report, this.result.notKept),
     };
   }
@@ -133,23 +143,31 @@ export class DrillSession {
   }
 
   private async begin(): Promise<void> {
-    const { name, seed, library, lab, otherBlocks, prepare, onChange, id, exam } = this.options;
+    const { name, seed, library, lab, otherBlocks, prepare, onChange, id, kind } = this.options;
     const onStep = (step: SetupStep): void => {
       this.steps.push({ step, at: lab.clock.now() });
       onChange();
     };
     try {
       const run = await prepare(
-        { ...lab, library, name, seed, folder: this.folder, labId: id, otherBlocks, onStep, exam: exam !== undefined },
+        {
+          ...lab,
+          library,
+          name,
+          seed,
+          folder: this.folder,
+          labId: id,
+          otherBlocks,
+          onStep,
+          exam: kind === "exam",
+          ...(kind === "generated" && { conceal: false }),
+        },
         this.stop.signal,
       );
       this.current = run;
       this.drill = run.drill;
       if (this.stop.signal.aborted) return;
       this.phase = "open";
-      // `onRunChange` handles the result or the error
-      if (exam !== undefined)
-        this.timer = lab.clock.after(exam.begin(name, run.startedAt), () => void run.finish().catch(() => undefined));
       run.onChange(() => this.onRunChange(run));
       this.onRunChange(run);
     } catch (error) {
@@ -164,7 +182,6 @@ export class DrillSession {
     // `drill finish` may have been typed in a shell
     if (run.isEnding && this.phase === "open") {
       this.phase = "ending";
-      this.endedAt = this.options.lab.clock.now();
       run.finish().then(
         (report) => this.over(report),
         (error: unknown) => {
@@ -187,8 +204,7 @@ export class DrillSession {
     } catch (error) {
       notKept = error instanceof Error ? error.message : String(error);
     }
-    this.result = { report, notKept };
-    this.options.exam?.end(this.endedAt!, report);
+    this.outcome = { report, notKept };
     this.phase = "over";
     this.options.onChange();
   }
@@ -196,8 +212,6 @@ export class DrillSession {
   private async end(): Promise<void> {
     this.stop.abort("SIGTERM");
     await this.beginning;
-    this.timer?.cancel();
-    this.options.exam?.end(this.endedAt ?? this.options.lab.clock.now(), undefined);
     await this.current?.close();
     rmSync(this.folder, { recursive: true, force: true });
   }

@@ -2,14 +2,15 @@
 import type { DrillCheck, DrillFigures, DrillReport, DrillService, DrillSummary } from "../../contract/drills.ts";
 import { type Drill, hasKubernetesApi } from "../format/drill.ts";
 import { best, type Progress } from "../progress.ts";
+import type { VisibleCheck } from "../run/concealing.ts";
 import type { DrillRun } from "../run/drill-run.ts";
 import type { Report } from "../run/report.ts";
-import type { CheckOutcome } from "../run/score.ts";
 
 /** The maximum number of lost keys to send. The count of lost writes is not capped. */
 const NAMES_MAX = 50;
 
-export function summaryOf(drill: Drill, progress: Progress): DrillSummary {
+/** @param isDrawn whether new exams draw from the directory of this drill */
+export function summaryOf(drill: Drill, progress: Progress, isDrawn = true): DrillSummary {
   const top = best(progress, drill.name);
   return {
     name: drill.name,
@@ -18,7 +19,8 @@ export function summaryOf(drill: Drill, progress: Progress): DrillSummary {
     minutes: drill.minutes,
     flavour: drill.flavour,
     topic: drill.topic,
-    examined: drill.chaos === undefined,
+    examined: isDrawn && drill.chaos === undefined,
+    kubernetes: drill.kubernetes,
     hosts: drill.hosts,
     members: drill.members,
     writes: drill.writes > 0,
@@ -58,8 +60,8 @@ export function serviceOf(drill: Drill): DrillService | null {
   return hasKubernetesApi(drill) ? "kubernetes" : drill.writes > 0 ? "etcd" : null;
 }
 
-export function checkOf({ id, name, passed, reason, greenAt }: CheckOutcome): DrillCheck {
-  return { id, name, passed, reason, greenAt: greenAt ?? null };
+export function checkOf({ id, name, passed, reason, greenAt, hidden }: VisibleCheck): DrillCheck {
+  return { id, name, passed, reason, greenAt: greenAt ?? null, ...(hidden && { hidden }) };
 }
 
 export function figuresOf(run: Pick<DrillRun, "figures" | "availability" | "startedAt">): DrillFigures {
@@ -71,6 +73,7 @@ export function figuresOf(run: Pick<DrillRun, "figures" | "availability" | "star
 export function reportOf(report: Report, notKept: string): DrillReport {
   const { rpo, rto } = report;
   return {
+    gaveUp: report.gaveUp === true,
     passed: report.passed,
     points: report.points,
     account: report.account,
@@ -94,9 +97,12 @@ export function reportOf(report: Report, notKept: string): DrillReport {
       mendedAt: mendedAt ?? null,
     })),
     commands: report.commands.length,
+    typed: report.commands.map(({ host, line, status }) => ({ host, line, status })),
     dangers: report.dangers.map(({ at, host, text, words, counts }) => ({ at, host, text, words, counts })),
     hints: report.hints.length,
     timeline: report.timeline,
+    cause: report.cause,
+    steps: report.steps,
     debrief: report.debrief,
     links: report.links,
     wrongWays: report.wrongWays,

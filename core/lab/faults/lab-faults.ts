@@ -4,6 +4,7 @@
  */
 import type { BitLocation, FaultControl } from "../../userland/world.ts";
 import type { ChangeFeed } from "../observation/change-feed.ts";
+import type { Concealment } from "../observation/concealment.ts";
 import type { TimelineNote } from "../observation/observation.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { isSevere } from "../../contract/fault-severity.ts";
@@ -32,6 +33,7 @@ export interface FaultParts {
   machine(host: string): SimulatedHost;
   readonly mail: StepMode;
   readonly feed: ChangeFeed;
+  readonly concealment: Concealment;
   note(what: TimelineNote): void;
   /** called when a fault has modified a host's files */
   filesChanged(): void;
@@ -63,13 +65,25 @@ export class LabFaults implements FaultControl {
     parts.feed.setFaults(this.board.list());
   }
 
+  /** The faults that the user may see. */
   list(): readonly ActiveFault[] {
+    return this.active().filter((fault) => this.parts.concealment.shows(fault));
+  }
+
+  /** All faults, including those that a drill hides. */
+  active(): readonly ActiveFault[] {
     return this.board.list();
+  }
+
+  /** A hidden fault gets the same error as one that does not exist. @throws CommandError */
+  checkAllowed(subcommand: string, id?: string): void {
+    if (subcommand !== "undo" || !this.list().some((fault) => fault.id === id))
+      this.parts.concealment.checkAllowed(subcommand);
   }
 
   /** The faults to store in state.json. File faults have their own file, and a reboot is temporary. */
   lasting(): StoredFault[] {
-    const lasting = this.list().filter((fault) => !this.files.has(fault.id) && !this.reboots.has(fault));
+    const lasting = this.active().filter((fault) => !this.files.has(fault.id) && !this.reboots.has(fault));
     return lasting.map(({ kind, host, to, amount, since }) => ({ kind, host, to, amount, since }));
   }
 
@@ -91,7 +105,7 @@ export class LabFaults implements FaultControl {
 
   /** Call after the hosts have booted, so that dmesg shows the disk faults again. */
   logDiskErrors(): void {
-    for (const { kind, host } of this.list()) {
+    for (const { kind, host } of this.active()) {
       const entry = isHostFault(kind) ? hostFaults[kind] : undefined;
       if (entry?.does === "disk")
         for (const line of entry.kernel ?? []) logKernelMessage(this.parts.machine(host).journal, line);
@@ -102,7 +116,7 @@ export class LabFaults implements FaultControl {
   deletedInUse(): string[] {
     const isInUse = ({ id, host }: ActiveFault): boolean =>
       this.inUse.get(id) !== undefined && this.inUse.get(id) === this.parts.machine(host).member.pid;
-    return this.list().flatMap((fault) => (this.reinstated.has(fault.id) || isInUse(fault) ? [fault.id] : []));
+    return this.active().flatMap((fault) => (this.reinstated.has(fault.id) || isInUse(fault) ? [fault.id] : []));
   }
 
   /** Puts a deleted data directory back until `deleteAgain`. @returns its host; undefined if it was not put back */

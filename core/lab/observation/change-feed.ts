@@ -61,6 +61,7 @@ export class ChangeFeed {
   private seq = 0;
   private readonly listeners = new Set<(frame: ChangesFrame) => void>();
   private recorder: ((frame: ChangesFrame) => void) | undefined;
+  private filter: ((change: Change) => Change[]) | undefined;
   private timer: Timer | undefined;
   private timerAt = Infinity;
   private flushedAt = -Infinity;
@@ -227,6 +228,12 @@ export class ChangeFeed {
     this.tell();
   }
 
+  /** Sends `changes` as they are, and passes all later ones through `filter`. */
+  restate(changes: readonly Change[], filter?: (change: Change) => Change[]): void {
+    this.filter = filter;
+    this.send(changes);
+  }
+
   private tell(): void {
     this.timer?.cancel();
     this.timer = undefined;
@@ -237,6 +244,10 @@ export class ChangeFeed {
     // changes that are not due yet stay pending
     const next = Math.min(this.memberPace.dueAt, this.markPace.dueAt);
     if (next !== Infinity) this.arm(next - now);
+    this.send(this.filter === undefined ? changes : changes.flatMap(this.filter));
+  }
+
+  private send(changes: readonly Change[]): void {
     if (changes.length === 0) return;
     for (const change of changes) this.current = reduce(this.current, change);
     this.seq++;

@@ -10,6 +10,7 @@ import { MeterHistory } from "../member-page/meter-history.ts";
 import { deflateQuickly } from "../recording/deflate.ts";
 import { Recorder } from "../recording/recorder.ts";
 import { ChangeFeed } from "./change-feed.ts";
+import { Concealment } from "./concealment.ts";
 import { RaftRequestTraces } from "./request-traces.ts";
 import { type LabNames, Timeline } from "./timeline.ts";
 
@@ -28,6 +29,7 @@ export class Observation {
   readonly ways = new RaftRequestTraces();
   /** records the last minutes */
   readonly recorder: Recorder;
+  readonly concealment: Concealment;
   private readonly meters = new Map<string, MeterHistory>();
 
   constructor(
@@ -44,6 +46,7 @@ export class Observation {
       deflate: deflateQuickly,
     });
     this.feed.record((frame) => this.recorder.take(frame));
+    this.concealment = new Concealment(clock, this.feed, this.timeline, this.recorder);
   }
 
   note(event: TimelineNote): void {
@@ -64,7 +67,7 @@ export class Observation {
   /** The data that the UI gets on request rather than as changes, which a recording must include separately. */
   private answers(): RecordedReplies {
     return {
-      ways: this.ways.latest(TRACES_RECORDED),
+      ways: this.ways.latest(TRACES_RECORDED).map((trace) => this.concealment.trace(trace)),
       samples: Object.fromEntries(
         [...this.meters].map(([host, history]) => [host, history.list().slice(-SAMPLES_RECORDED)]),
       ),

@@ -60,6 +60,10 @@ export class Timeline {
     this.add({ at: record.at, host, kind, term: record.term, text, tone, what: record.what, peer: record.peer ?? "" });
   }
 
+  renumbered(events: readonly TimelineEvent[]): TimelineEvent[] {
+    return events.map((event) => ({ ...event, id: this.nextId++ }));
+  }
+
   add(event: Omit<TimelineEvent, "id">): void {
     this.tell({ id: this.nextId++, ...event });
   }

@@ -131,6 +131,11 @@ export class Recorder {
   /** Stops recording and discards everything. */
   stop(): void {
     this.stopped = true;
+    this.restart();
+  }
+
+  /** Discards what has been recorded so far. */
+  restart(): void {
     this.kept.length = 0;
     this.bytes = 0;
   }

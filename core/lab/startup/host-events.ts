@@ -42,7 +42,7 @@ export function routeHostEvents(parts: EventTargets): HostListener {
       seen.note({ host, kind: "process", text, tone, what: down ? "down" : "up" });
       faults.processTurned(host, state === "paused");
       // send the faults now, so that the member cannot use a cut link before its hello is answered
-      if (state === "starting" && faults.list().length > 0) faults.tell();
+      if (state === "starting" && faults.active().length > 0) faults.tell();
     },
   };
 }

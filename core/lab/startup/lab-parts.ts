@@ -155,6 +155,7 @@ function makeBreakable(
     machine: (host) => hosts.machine(host),
     mail,
     feed: seen.feed,
+    concealment: seen.concealment,
     note: (what) => seen.note(what),
     faultsChanged,
     filesChanged() {

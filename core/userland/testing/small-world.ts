@@ -180,6 +180,8 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
       pause: (on) => void calls.push(`pause ${on}`),
       resume: (on) => void calls.push(`resume ${on}`),
       list: () => [...faults.values()],
+      active: () => [...faults.values()],
+      checkAllowed: () => undefined,
       undo: (id) => {
         if (!faults.delete(id)) throw new Error(`no fault is called ${id}`);
         return "";

@@ -5,18 +5,26 @@
   import Icon from "../../parts/Icon.svelte";
   import { drillsText } from "../../text/drills.ts";
 
-  const { checks, from }: { checks: readonly DrillCheck[]; from: number } = $props();
+  interface Props {
+    readonly checks: readonly DrillCheck[];
+    readonly from: number;
+    /** The attempt is over, so a check that does not pass has failed. */
+    readonly final?: boolean;
+  }
+  const { checks, from, final = false }: Props = $props();
   const t = drillsText.pane;
 </script>
 
 <ul data-testid="drill-checks">
   {#each checks as check (check.id)}
-    <li class:passed={check.passed} data-testid="check-{check.id}" data-passed={check.passed}>
-      <Icon name={check.passed ? "check" : "circle"} />
+    {@const failed = final && !check.passed}
+    <li class:passed={check.passed} class:failed data-testid="check-{check.id}" data-passed={check.passed}>
+      <Icon name={check.passed ? "check" : failed ? "close" : check.hidden ? "more" : "circle"} />
       <div>
-        <div>
+        <div class="name">
           {check.name}<span class="unseen">
-            : {check.passed ? t.greenAt(check.greenAt === null ? "" : span(check.greenAt - from)) : t.open}
+            : {#if check.passed}{t.greenAt(check.greenAt === null ? "" : span(check.greenAt - from))}
+            {:else}{failed ? t.failed : check.hidden ? t.hidden : t.open}{/if}
           </span>
         </div>
         {#if check.reason !== ""}<div class="small muted">{check.reason}</div>{/if}
@@ -28,7 +36,7 @@
 <style>
   ul {
     display: grid;
-    gap: var(--s3);
+    gap: var(--s2);
   }
   li {
     display: grid;
@@ -41,5 +49,9 @@
   }
   li.passed :global(svg) {
     color: var(--good);
+  }
+  li.failed :global(svg),
+  li.failed .name {
+    color: var(--bad);
   }
 </style>

@@ -1,30 +1,33 @@
-<!-- Asks for confirmation to leave a drill. Its lab shuts down, and an unfinished attempt is not scored. -->
+<!-- Asks for confirmation to give up an open drill, or to leave one that is over. -->
 <script lang="ts">
-  import { drills, lab, screen } from "../../state/app.ts";
-  import { text } from "../../text/index.ts";
+  import { drills, lab, preferences } from "../../state/app.ts";
   import { drillsText } from "../../text/drills.ts";
+  import { attempt } from "./attempt.ts";
 
   const t = drillsText.pane;
   let busy = $state(false);
-  const over = $derived(drills.drill?.phase === "over");
+  const over = $derived(drills.drill?.phase !== "open");
 
-  function go(): void {
+  async function go(leaves: boolean): Promise<void> {
     busy = true;
-    drills
-      .leave()
-      .catch((error: unknown) =>
-        screen.notice(text.notices.failed(t.leave, error instanceof Error ? error.message : String(error))),
-      )
-      .finally(() => {
-        busy = false;
-        drills.leaving = false;
-      });
+    if (leaves) await attempt(t.leave, drills.leave());
+    else {
+      preferences.set("view", "drills");
+      await attempt(t.giveUp, lab.call("drill.giveUp", {}));
+    }
+    busy = false;
+    drills.leaving = false;
   }
 </script>
 
 <div class="ask" role="group" aria-label={t.leave} data-testid="drill-leave-ask">
-  <p class="small" role="status">{busy ? t.leaving : over ? t.leaveAsk : t.giveUpAsk}</p>
-  <button class="btn quiet" disabled={busy} onclick={() => (drills.leaving = false)}>
+  <p class="small" role="status">{over ? (busy ? t.leaving : t.leaveAsk) : t.giveUpAsk}</p>
+  <button
+    class="btn quiet"
+    disabled={busy}
+    {@attach (button) => button.focus()}
+    onclick={() => (drills.leaving = false)}
+  >
     {over ? t.stayOver : t.stay}
   </button>
   <button
@@ -33,10 +36,15 @@
     class:main={over}
     disabled={busy || !lab.online}
     data-testid="drill-leave-go"
-    onclick={go}
+    onclick={() => go(over)}
   >
     {over ? t.leaveGo : t.giveUpGo}
   </button>
+  {#if !over}
+    <button class="btn quiet" disabled={busy || !lab.online} data-testid="drill-discard" onclick={() => go(true)}>
+      {t.discard}
+    </button>
+  {/if}
 </div>
 
 <style>

@@ -5,6 +5,8 @@
   import Icon from "../../parts/Icon.svelte";
   import { drills, lab, preferences, screen } from "../../state/app.ts";
   import { drillsText } from "../../text/drills.ts";
+  import { examText } from "../../text/exam.ts";
+  import { attempt } from "./attempt.ts";
   import Checks from "./Checks.svelte";
   import ConfirmLeave from "./ConfirmLeave.svelte";
   import Markdown from "./Markdown.svelte";
@@ -12,9 +14,10 @@
   const t = drillsText.pane;
   const f = drillsText.figures;
   const drill = $derived(drills.drill);
-  const green = $derived(drill?.checks.filter((one) => one.passed).length ?? 0);
+  const green = $derived(drill?.passing ?? 0);
   const all = $derived(drill?.checks.length ?? 0);
-  const side = $derived(preferences.get("drillSide"));
+  const side = $derived(preferences.get("drillSide") === "right" ? "right" : "left");
+  const inDrillsView = $derived(preferences.get("view") === "drills");
   const inExam = $derived(drills.exam !== null);
   let asking = $state(false);
   let hints: HTMLElement | undefined = $state();
@@ -26,11 +29,18 @@
     hintsShown = taken;
   });
 
+  /** The button that revealed the cause is gone, so the cause takes the focus, unless a terminal has it. */
+  function showCause(cause: HTMLElement): void {
+    cause.scrollIntoView({ block: "nearest" });
+    if (document.activeElement === document.body) cause.focus();
+  }
+
   function finish(): void {
     if (green < all && !asking) asking = true;
     else {
       asking = false;
-      act(t.finish, "drill.finish", {});
+      if (inExam) void attempt(examText.finish, drills.submitTask());
+      else act(t.finish, "drill.finish", {});
     }
   }
 </script>
@@ -40,15 +50,15 @@
     <div class="pane-head">
       <h2>{drill.title}</h2>
       <span class="grow"></span>
-      {#if side !== "hidden"}
-        <button
-          class="btn quiet icon"
-          aria-label={side === "left" ? t.toRight : t.toLeft}
-          title={side === "left" ? t.toRight : t.toLeft}
-          onclick={() => preferences.set("drillSide", side === "left" ? "right" : "left")}
-        >
-          <Icon name="panes" size={14} />
-        </button>
+      <button
+        class="btn quiet icon"
+        aria-label={side === "left" ? t.toRight : t.toLeft}
+        title={side === "left" ? t.toRight : t.toLeft}
+        onclick={() => preferences.set("drillSide", side === "left" ? "right" : "left")}
+      >
+        <Icon name="panes" size={14} />
+      </button>
+      {#if !inDrillsView}
         <button
           class="btn quiet icon"
           aria-label={t.hide}
@@ -61,21 +71,19 @@
     </div>
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <div class="scroll body" role="region" tabindex="0" aria-label={t.task}>
-      <p class="small muted">
-        {#if inExam}{drillsText.exam.left(span(drills.examLeftMs(screen.now)))}{:else}{t.time(
-            span((drill.report?.endedAt ?? screen.now) - drill.startedAt),
-            drill.minutes,
-          )}, {t.seed(drill.seed)}{/if}
-      </p>
+      {#if !inExam}<p class="small muted">
+          {t.time(span((drill.report?.endedAt ?? screen.now) - drill.startedAt), drill.minutes)}, {t.seed(drill.seed)}
+        </p>{/if}
       <Markdown text={drill.task} />
       {#if inExam}
-        <h3>{drillsText.exam.marked}</h3>
+        <h3>{examText.marked}</h3>
         <ul class="hints small">
           {#each drill.checks as check (check.id)}<li>{check.name}</li>{/each}
         </ul>
       {:else}
         <h3>{t.checks} <span class="faint small">{t.green(green, all)}</span></h3>
-        <Checks checks={drill.checks} from={drill.startedAt} />
+        <Checks checks={drill.checks} from={drill.startedAt} final={drill.phase === "over"} />
+        {#if drill.concealed}<p class="small muted" data-testid="drill-concealed">{t.concealed}</p>{/if}
         <span class="unseen" role="status">{t.green(green, all)}</span>
       {/if}
       {#if drill.phase === "open" && green === all}<p class="good small">{t.allGreen}</p>{/if}
@@ -85,8 +93,14 @@
           {#each drill.hints as hint, at (at)}<li><Markdown text={hint} /></li>{/each}
         </ol>
       {/if}
-      <!-- The Drills view already shows these figures above the cluster. -->
-      {#if preferences.get("view") !== "drills"}<p class="small muted">
+      {#if drill.revealed !== null}
+        <h3>{t.cause}</h3>
+        <div data-testid="drill-cause" tabindex="-1" {@attach showCause}>
+          <Markdown text={drill.revealed || t.revealed} />
+        </div>
+      {/if}
+      <!-- The Drills view already shows these figures. -->
+      {#if !inDrillsView}<p class="small muted">
           {f.brief(drill.figures.commands, drill.figures.dangers)}{#if drill.writes}; {count(
               drill.figures.acknowledged,
             )}
@@ -101,21 +115,21 @@
       {#if drills.leaving}<ConfirmLeave />
       {:else if drill.phase === "ending"}<p class="small" role="status">{t.ending}</p>
       {:else if inExam}
-        {#if asking}<p class="small">{drillsText.exam.noWayBack}</p>{/if}
+        {#if asking}<p class="small" role="alert">{examText.noWayBack}</p>{/if}
         <button
           class="btn main"
           disabled={!lab.online || drill.phase !== "open"}
           data-testid="drill-finish"
           onclick={finish}
         >
-          {drillsText.exam.finish}
+          {examText.finish}
         </button>
       {:else if drill.phase === "over"}
         <p class="strong">{t.over(drill.report?.passed ?? false, drill.report?.points ?? 0)}</p>
         <button class="btn main" onclick={() => preferences.set("view", "drills")}>{t.debrief}</button>
         <button class="btn quiet" onclick={() => (drills.leaving = true)}>{t.leave}</button>
       {:else}
-        {#if asking}<p class="small">{t.finishAnyway(all - green)}</p>{/if}
+        {#if asking}<p class="small" role="alert">{t.finishAnyway(all - green)}</p>{/if}
         <button
           class="btn"
           disabled={!lab.online || drill.hintsLeft === 0}
@@ -128,10 +142,23 @@
             )}
             <span class="muted">{t.costs(drill.hintCosts)}</span>{/if}
         </button>
+        {#if drill.concealed}
+          <button
+            class="btn"
+            disabled={!lab.online}
+            data-testid="drill-reveal"
+            onclick={() => act(t.reveal, "drill.reveal", {})}
+          >
+            {t.reveal} <span class="muted">{t.costs(drill.hintCosts)}</span>
+          </button>
+        {/if}
+        <span class="break"></span>
         <button class="btn quiet" disabled={!lab.online} onclick={() => act(t.look, "drill.check", {})}>
           {t.look}
         </button>
-        <button class="btn quiet" onclick={() => (drills.leaving = true)}>{t.giveUp}</button>
+        <button class="btn quiet" data-testid="drill-give-up" onclick={() => (drills.leaving = true)}>
+          {t.giveUp}
+        </button>
         <button class="btn main" disabled={!lab.online} data-testid="drill-finish" onclick={finish}>{t.finish}</button>
       {/if}
     </footer>
@@ -179,6 +206,10 @@
     padding: var(--s3) var(--s4);
     border-top: 1px solid var(--line);
     flex: none;
+  }
+  .break {
+    flex: 1 1 100%;
+    margin-top: calc(-1 * var(--s2));
   }
   footer p {
     flex: 1 1 100%;

@@ -7,10 +7,10 @@
   import Dialog from "../../parts/Dialog.svelte";
   import Segments from "../../parts/Segments.svelte";
   import { drills, lab, preferences } from "../../state/app.ts";
-  import { drillsText } from "../../text/drills.ts";
+  import { topicNames } from "../../text/catalog.ts";
+  import { examText as t } from "../../text/exam.ts";
 
-  const { code = "", onclose }: { code?: string; onclose: () => void } = $props();
-  const t = drillsText.exam;
+  const { code, onclose }: { code: string; onclose: () => void } = $props();
   const numbers = (...all: number[]) =>
     all
       .filter((one, at) => all.indexOf(one) === at)
@@ -30,14 +30,14 @@
   // Ten digits or more are a mistyped code rather than a seed.
   const seed = $derived(/^\d{0,9}$/.test(typed.trim()) ? Number(typed) : undefined);
   const wrong = $derived(fromCode === undefined && seed === undefined);
-  const settings = $derived(fromCode ?? { ...chosen, seed: seed ?? 0 });
+  const settings = $derived(fromCode === undefined ? { ...chosen, seed: seed ?? 0 } : { fingerprint: 0, ...fromCode });
   const fitting = $derived(
     drills.all.filter(
-      ({ examined, level, topic, flavour }) =>
+      ({ examined, level, topic, kubernetes }) =>
         examined &&
         level <= settings.level &&
         (settings.topic === "" || topic === settings.topic) &&
-        (settings.kubernetes !== true || flavour === "kubeadm"),
+        (settings.kubernetes !== true || kubernetes === true),
     ).length,
   );
   const blocked = $derived(wrong || !lab.online || (fromCode === undefined && fitting === 0));
@@ -80,7 +80,8 @@
         id="exam-topic"
         bind:value={() => settings.topic, (topic) => (chosen = { ...chosen, topic })}
       >
-        {#each ["", ...DRILL_TOPICS] as const as one (one)}<option value={one}>{t.topics[one]}</option>{/each}
+        <option value="">{t.allTopics}</option>
+        {#each DRILL_TOPICS as one (one)}<option value={one}>{topicNames[one]}</option>{/each}
       </select>
       <label class="option">
         <input
@@ -128,6 +129,9 @@
     margin: 0;
     padding: 0;
     border: 0;
+  }
+  fieldset:disabled {
+    opacity: 0.7;
   }
   .option,
   .settings p {

@@ -1,72 +1,50 @@
-<!-- An exam between its tasks: the remaining time, the task list and, at the end, the scores. -->
+<!-- An exam between its tasks: the remaining time and the task list. -->
 <script lang="ts">
-  import type { ExamView } from "../../../core/contract/exam.ts";
+  import { EXAM_LABS_MAX, type ExamView } from "../../../core/contract/exam.ts";
   import { act } from "../../actions/act.ts";
   import { span } from "../../derive/format.ts";
-  import Icon from "../../parts/Icon.svelte";
-  import { drills, lab, screen } from "../../state/app.ts";
-  import { drillsText } from "../../text/drills.ts";
-  import { text } from "../../text/index.ts";
+  import { drills, lab } from "../../state/app.ts";
+  import { examText as t } from "../../text/exam.ts";
+  import { attempt } from "./attempt.ts";
+  import FlagButton from "./FlagButton.svelte";
+  import Page from "./Page.svelte";
 
   const { exam }: { exam: ExamView } = $props();
-  const t = drillsText.exam;
-  const left = $derived(exam.tasks.filter(({ done }) => !done).length);
+  const unopened = $derived(exam.tasks.filter(({ state }) => state === "new").length);
+  const isFull = $derived(exam.tasks.filter(({ done }) => !done).length - unopened >= EXAM_LABS_MAX);
   let asking = $state(false);
-
-  function begin(name: string): void {
-    drills
-      .start(name, 0)
-      .catch((error: unknown) =>
-        screen.notice(text.notices.failed(t.begin, error instanceof Error ? error.message : String(error))),
-      );
-  }
 </script>
 
-<!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<div class="scroll page" role="region" tabindex="0" aria-label={t.title} data-testid="exam">
-  {#if exam.result === null}
-    <h2>{t.left(span(exam.leftMs))}</h2>
-    <p class="muted">{t.rules(exam.passMark)}</p>
-  {:else}
-    <h2 class:good={exam.result.passed} data-testid="exam-result">
-      {t.result(exam.result.passed, exam.result.points)}
-    </h2>
-    <p class="muted">{t.summary(exam.passMark, span(exam.minutes * 60_000 - exam.leftMs), exam.minutes, exam.seed)}</p>
-  {/if}
+<Page label={t.title} testid="exam">
+  <h2>{t.title}: {t.left(span(exam.leftMs))}</h2>
+  <p class="muted">{t.rules(exam.passMark)} {t.labs(EXAM_LABS_MAX)}</p>
+  <p>{t.codeIs}: <b class="mono" data-testid="exam-code">{exam.code}</b> <span class="muted">{t.codeUse}</span></p>
   <ol>
-    {#each exam.tasks as task (task.name)}
+    {#each exam.tasks as task, at (task.name)}
+      {@const verb = task.state === "new" ? t.begin : t.resume}
       <li>
-        <span class="mark" class:good={task.mark?.points === 100}>
-          <Icon name={(task.mark === null ? task.done : task.mark.points === 100) ? "check" : "circle"} />
-        </span>
+        <span class="muted">{at + 1}.</span>
         <span class="grow">
           {task.title} <span class="weight small muted nowrap">{t.weight(task.weight, task.minutes)}</span>
-          {#each task.mark?.missed ?? [] as line, at (at)}<span class="missed small muted">{line}</span>{/each}
         </span>
-        {#if task.mark !== null}<b class="nowrap">{t.points(task.mark.points)}</b>
-        {:else if task.done}<span class="small muted">{t.done}</span>
-        {:else}<button
-            class="btn"
-            disabled={!lab.online}
-            aria-label="{t.begin}: {task.title}"
+        <span class="small muted">{t.states[task.state]}</span>
+        {#if !exam.closed && (task.state === "new" || task.state === "started")}
+          <FlagButton {task} />
+          <button
+            class="btn go"
+            disabled={!lab.online || (isFull && task.state === "new")}
+            aria-label="{verb}: {task.title}"
             data-testid="exam-begin-{task.name}"
-            onclick={() => begin(task.name)}
+            onclick={() => attempt(verb, drills.start(task.name, 0))}
           >
-            {t.begin}
-          </button>{/if}
+            {verb}
+          </button>
+        {/if}
       </li>
     {/each}
   </ol>
   <div class="buttons">
-    {#if exam.result !== null}<button
-        class="btn main"
-        disabled={!lab.online}
-        data-testid="exam-close"
-        onclick={() => act(t.close, "drill.exam.end", {})}
-      >
-        {t.close}
-      </button>
-    {:else}
+    {#if !exam.closed}
       <button
         class="btn"
         class:danger={asking}
@@ -76,57 +54,31 @@
       >
         {t.handIn}
       </button>
-      <span class="small" role="status">{asking ? t.handInAnyway(left) : ""}</span>
     {/if}
+    <span role="status">
+      {#if exam.closed}{t.grading}{:else if asking}{t.handInAnyway(unopened)}
+      {:else if isFull && unopened > 0}{t.full(EXAM_LABS_MAX)}{/if}
+    </span>
   </div>
-</div>
+</Page>
 
 <style>
-  .page {
-    flex: 1;
-    display: grid;
-    align-content: start;
-    gap: var(--s3);
-    padding: var(--s1) var(--s4) var(--s6);
-  }
-  .page > * {
-    max-width: 720px;
-    min-width: 0;
-  }
-  .page:focus-visible {
-    box-shadow: inset 0 0 0 2px var(--accent);
-  }
-  h2 {
-    font-size: var(--t-figure);
-    line-height: 28px;
+  ol {
+    max-width: 760px;
   }
   li {
     display: flex;
-    align-items: start;
+    align-items: center;
     gap: var(--s2);
-    padding: var(--s2) 0;
+    min-height: 44px;
+    padding: var(--s1) 0;
     border-top: 1px solid var(--line);
-    line-height: 26px;
-  }
-  .mark {
-    color: var(--ink-3);
-    padding-top: 5px;
-    line-height: 0;
-  }
-  .mark.good {
-    color: var(--good);
   }
   .weight {
     margin-left: var(--s2);
   }
-  .missed {
-    display: block;
-    line-height: 18px;
-    overflow-wrap: anywhere;
-  }
-  .buttons {
-    display: flex;
-    align-items: center;
-    gap: var(--s2);
+  .go {
+    min-width: 72px;
+    justify-content: center;
   }
 </style>

@@ -4,8 +4,8 @@
   import { span } from "../../derive/format.ts";
   import Icon from "../../parts/Icon.svelte";
   import { drills, lab, screen } from "../../state/app.ts";
-  import { text } from "../../text/index.ts";
   import { drillsText } from "../../text/drills.ts";
+  import { attempt } from "./attempt.ts";
 
   const { drill }: { drill: DrillView } = $props();
   const t = drillsText.setUp;
@@ -14,11 +14,7 @@
 
   function go(what: string, action: () => Promise<void>): void {
     busy = true;
-    action()
-      .catch((error: unknown) =>
-        screen.notice(text.notices.failed(what, error instanceof Error ? error.message : String(error))),
-      )
-      .finally(() => (busy = false));
+    void attempt(what, action()).then(() => (busy = false));
   }
 </script>
 

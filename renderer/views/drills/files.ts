@@ -1,4 +1,4 @@
-/** Downloads debriefs. */
+/** Downloads debriefs and exam results. */
 import type { DrillFile, ReportFormat } from "../../../core/contract/drills.ts";
 import { download } from "../../rewind/save.ts";
 import { lab, screen } from "../../state/app.ts";

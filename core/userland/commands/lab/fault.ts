@@ -69,6 +69,7 @@ function perform(
   oneWay: boolean,
 ): string | undefined | Promise<string> {
   const faults = world.faults;
+  faults.checkAllowed(verb, args[0]);
   const host = (at: number): string => named(world, args[at]);
   if (isLinkFault(verb)) return link(faults, verb, host(0), host(1), args[2], oneWay);
   const ofHost = hostFaultKinds.find((kind) => hostFaults[kind].verb === verb);

@@ -29,7 +29,7 @@ let numbers = 0;
 
 /** All of the lab. A rule is gone as soon as its faults are: `fault heal` and the window undo them, too. */
 export function rulesIn(desk: FaultControl): readonly LinkRule[] {
-  const known = new Set(desk.list().map(({ id }) => id));
+  const known = new Set(desk.active().map(({ id }) => id));
   return (tables.get(desk) ?? []).filter(({ faults }) => faults.some((id) => known.has(id)));
 }
 
@@ -62,7 +62,7 @@ export function removeRules({ world }: ShellControl, gone: readonly LinkRule[]):
   const left = rulesIn(desk).filter(({ number }) => !gone.some((rule) => rule.number === number));
   const held = new Set(left.flatMap(({ faults }) => faults));
   const ids = new Set(gone.flatMap(({ faults }) => faults));
-  for (const { id } of desk.list()) if (ids.has(id) && !held.has(id)) desk.undo(id);
+  for (const { id } of desk.active()) if (ids.has(id) && !held.has(id)) desk.undo(id);
   tables.set(desk, left);
 }
 

@@ -8,7 +8,7 @@ type Place = Pick<ShellControl, "host" | "world">;
 
 /** @returns undefined where it is not in force */
 const amountOf = ({ world }: Place, id: string): number | undefined =>
-  world.faults.list().find((fault) => fault.id === id)?.amount;
+  world.faults.active().find((fault) => fault.id === id)?.amount;
 
 /** ms that the host's time of day is ahead */
 export const skewOf = (place: Place): number => amountOf(place, `clock-skew:${place.host.name}`) ?? 0;

@@ -1,0 +1,64 @@
+/** Draws an exam's tasks, so that the same code gives the same tasks on every computer. */
+import { crc32 } from "node:zlib";
+import { seededRandom } from "../../base/platform/random.ts";
+import { EXAM_FINGERPRINTS, type ExamSettings } from "../../contract/exam.ts";
+import { DrillLibrary } from "../format/library.ts";
+import { type Candidate, Exam, type ExamTask } from "./exam.ts";
+
+const SEEDS = 1_000_000;
+
+/** The built-in drills, or those of `--drills`, without the drills that classes have added. */
+export function ownDrillNames(library: DrillLibrary): ReadonlySet<string> {
+  return new Set(new DrillLibrary(library.folder).names());
+}
+
+/** @throws RangeError if no drill matches, or if the installed drills do not give the tasks of the code */
+export function createExam(library: DrillLibrary, settings: ExamSettings): Exam {
+  const own = ownDrillNames(library);
+  const { drills } = library.readAll();
+  const { fingerprint } = settings;
+  const tasks = drawTasks(
+    drills.filter(({ name }) => own.has(name)),
+    settings,
+  );
+  if (fingerprint === undefined || fingerprint === 0) {
+    if (tasks.length === 0) throw new RangeError(noMatch(settings));
+    return new Exam(tasks, { ...settings, fingerprint: fingerprint ?? fingerprintOf(tasks) });
+  }
+  // a teacher may have drawn from a directory that learners have as a class, or from both kinds of drills
+  const others = [drills.filter(({ name }) => !own.has(name)), drills].map((pool) => drawTasks(pool, settings));
+  const same = [tasks, ...others].find((drawn) => drawn.length > 0 && fingerprintOf(drawn) === fingerprint);
+  if (same === undefined)
+    throw new RangeError(
+      "this exam code was created with different drills; use the same release of Quorum Lab and the same class file as its author",
+    );
+  return new Exam(same, settings);
+}
+
+/** The easiest task comes first. Changing this function changes the exam of every seed and code. */
+export function drawTasks(drills: readonly Candidate[], settings: ExamSettings): ExamTask[] {
+  const random = seededRandom(settings.seed);
+  // a chaos drill has its own schedule, so it cannot be an exam task
+  const left = drills.filter(
+    ({ level, topic, chaos, kubernetes }) =>
+      chaos === undefined &&
+      level <= settings.level &&
+      (settings.topic === "" || topic === settings.topic) &&
+      (settings.kubernetes !== true || kubernetes),
+  );
+  const drawn = Array.from(
+    { length: Math.min(settings.tasks, left.length) },
+    () => left.splice(random.below(left.length), 1)[0]!,
+  );
+  return drawn
+    .sort((a, b) => a.level - b.level)
+    .map(({ name, title, level, minutes }) => ({ name, title, level, minutes, seed: 1 + random.below(SEEDS) }));
+}
+
+function fingerprintOf(tasks: readonly ExamTask[]): number {
+  return 1 + (crc32(tasks.map(({ name, seed }) => `${name} ${seed}`).join("\n")) % (EXAM_FINGERPRINTS - 1));
+}
+
+function noMatch({ topic, level, kubernetes }: ExamSettings): string {
+  return `no ${kubernetes === true ? "Kubernetes " : ""}drill ${topic === "" ? "" : `on ${topic} `}has a level of ${level} or below`;
+}

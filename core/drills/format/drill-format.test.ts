@@ -1,0 +1,131 @@
+/** Tests how a drill's directory is read, and its variables. */
+import { describe, expect, it } from "vitest";
+import { readBytes, readDuration } from "../checks/args.ts";
+import { checkKinds } from "../checks/evaluate.ts";
+import { CHECKS, DRILL, files, problemsOf, WRONG } from "../testing/samples.ts";
+import { readDrill } from "./read-drill.ts";
+import { draw, readVariables, substitute } from "./variables.ts";
+
+describe("a drill's folder", () => {
+  it("is read with its seed's values everywhere", () => {
+    const { drill, problems } = readDrill(files(), 1);
+    expect(problems).toEqual([]);
+    const { victim, other } = drill!.values;
+    expect([victim, other].sort()).toEqual(["m2", "m3"]);
+    expect(drill!.task).toBe(`Do something on ${victim} at http://127.0.1.${victim!.slice(1)}:2380.`);
+    expect(drill!.hints).toEqual(["One.", "Two\n   lines."]);
+    expect(drill!.checks[0]!.args.text("value")).toBe(victim);
+    expect(drill!.solutions.map((one) => one.name)).toEqual(["reference", "wrong-1"]);
+    expect(readDrill(files(), 1).drill).toEqual(drill);
+  });
+
+  it.each([
+    [{ "reference.sh": undefined }, "reference.sh:0: is missing"],
+    [{ "wrong-1.sh": undefined }, "wrong-1.sh:0: is missing: a drill needs at least one plausible wrong solution"],
+    [{ "checks.yaml": undefined }, "checks.yaml:0: is missing"],
+    [
+      { "notes.txt": "" },
+      "notes.txt:0: is not a drill file; expected drill.md, checks.yaml, before.sh, setup.sh, reference.sh, correct-1.sh, wrong-1.sh, ...",
+    ],
+    [{ "drill.md": DRILL.replace("level: 2", "level: 9") }, "drill.md:1: level must be an integer from 1 to 5"],
+    [
+      { "drill.md": DRILL.replace("## Links", "## Lnks") },
+      "drill.md:19: unknown section Lnks; the sections are Why, Task, Hints, Debrief, Links, Cause",
+    ],
+    [
+      { "drill.md": DRILL.replace("{{victim}} at", "{{victm}} at") },
+      "drill.md:12: {{victm}} is undefined: it is neither in vars nor a built-in variable",
+    ],
+    [
+      { "drill.md": DRILL.replace("title", "titel") },
+      "drill.md:1: front matter has no field titel; its fields are title, level, topic, minutes, flavour, needs, host, writes, allow, keep, vars, chaos",
+    ],
+    [
+      { "checks.yaml": CHECKS.replace("value", "valeu") },
+      "checks.yaml:1: check good: key has no argument valeu; it takes key, value, matches, absent, revision-at-least, leased",
+    ],
+    [
+      { "checks.yaml": CHECKS.replace("key: {", "kee: {") },
+      `checks.yaml:1: check good: unknown kind kee; the kinds are ${[...checkKinds.keys()].join(", ")}`,
+    ],
+    [
+      { "checks.yaml": `${CHECKS}- id: good\n  name: Again\n  leader: {is: m9}\n` },
+      "checks.yaml:4: check good: duplicate id",
+    ],
+    [
+      { "checks.yaml": `${CHECKS}- id: lead\n  name: Again\n  leader: {is: m9}\n` },
+      "checks.yaml:4: check lead: leader: is must be one of m1, m2, m3",
+    ],
+    [
+      { "checks.yaml": `${CHECKS}- id: kept\n  name: Kept\n  writes: {before: snapshot}\n` },
+      "checks.yaml:0: check kept refers to the mark snapshot, which setup.sh does not set; add: drill mark snapshot",
+    ],
+    [
+      { "wrong-1.sh": WRONG.replace("good because", "god because") },
+      "wrong-1.sh:1: fails refers to the check god, which is not in checks.yaml",
+    ],
+    [
+      { "wrong-1.sh": "# title: x\n# fails: good because /[/\n# costs: y\n" },
+      "wrong-1.sh:1: /[/ is not a valid regular expression: Invalid regular expression: /[/: Unterminated character class",
+    ],
+    [
+      { "drill.md": DRILL.replace("level: 2", "level: 2\nflavour: docker") },
+      "drill.md:1: unknown flavour docker; expected systemd or kubeadm",
+    ],
+    [
+      { "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {host: 3}") },
+      "drill.md:1: needs has no field host; its fields are hosts, members, tls, kubernetes",
+    ],
+    [
+      { "drill.md": DRILL.replace("level: 2", "level: 2\nchaos: {kinds: [fire]}") },
+      "drill.md:1: chaos: kinds must be a list of killed, cut, isolated-leader, slow-disk, nospace, corrupt, wrong-flag, expired-certificate, deleted-data, bad-member",
+    ],
+    [
+      {
+        "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {members: 1}\nchaos: {}").replaceAll(
+          "[m2, m3]",
+          "[m1, m2]",
+        ),
+      },
+      "drill.md:1: chaos requires at least three members: a smaller cluster tolerates no failure",
+    ],
+    [
+      { "checks.yaml": CHECKS.replace(/key: \{.*/, "object: {host: m1, kind: pods, name: a}") },
+      "checks.yaml:1: check good: object requires an API server; set needs: {kubernetes: true}",
+    ],
+    [{ "checks.yaml": CHECKS.replace("It is good", "*good") }, "checks.yaml:1: yaml: unknown anchor 'good' referenced"],
+    [{ "drill.md": DRILL.replace("A drill", "*drill") }, "drill.md:1: yaml: unknown anchor 'drill' referenced"],
+    [
+      { "checks.yaml": CHECKS.replace(/key: \{.*/, "chaos: {fixed: true}") },
+      "checks.yaml:1: check good: chaos requires a chaos entry in the front matter",
+    ],
+  ])("says what is wrong in it: %#", (changes, message) => {
+    expect(problemsOf(changes)).toContain(message);
+  });
+});
+
+describe("variables", () => {
+  const table = readVariables(
+    { n: { from: 3, to: 5 }, w: { word: 6 }, c: ["a", "b", "c"], d: { of: ["a", "b", "c"], except: ["c"] } },
+    (_name, message) => expect.unreachable(message),
+  );
+  it("are the same for one seed and differ between seeds", () => {
+    expect(draw(table, 7)).toEqual(draw(table, 7));
+    const many = Array.from({ length: 40 }, (_, seed) => draw(table, seed));
+    for (const values of many) {
+      expect(["3", "4", "5"]).toContain(values.n);
+      expect(values.w).toMatch(/^[a-z]{6}$/);
+      expect(values.c).not.toBe(values.d);
+    }
+    expect(new Set(many.map((values) => values.w)).size).toBeGreaterThan(30);
+  });
+  it("tell which name has no value, and where", () => {
+    const unknown: [string, number][] = [];
+    expect(substitute("a\n{{x}} {{y}}", { x: "1" }, (name, line) => unknown.push([name, line]))).toBe("a\n1 {{y}}");
+    expect(unknown).toEqual([["y", 2]]);
+  });
+  it("read sizes and times", () => {
+    expect([readBytes("20MB"), readBytes("1KiB"), readBytes("x")]).toEqual([20e6, 1024, undefined]);
+    expect([readDuration("500ms"), readDuration("30d"), readDuration("5")]).toEqual([500, 2_592_000_000, undefined]);
+  });
+});

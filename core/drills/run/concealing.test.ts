@@ -1,0 +1,35 @@
+/** Tests what a drill hides, and what it must keep available. */
+import { describe, expect, it } from "vitest";
+import { DrillLibrary } from "../format/library.ts";
+import { check } from "../testing/samples.ts";
+import { concealChecks, faultSubcommands, hidesCause } from "./concealing.ts";
+
+const { drills } = new DrillLibrary("resources/drills").readAll();
+
+describe("the built-in drills", () => {
+  it("need no hidden subcommand of `fault`, except for healing the partition of split-brain", () => {
+    const needed = drills.flatMap((drill) => faultSubcommands(drill).map((one) => `${drill.name}: ${one}`));
+    expect(needed).toEqual(["split-brain: heal"]);
+  });
+
+  it("hide every fault that their setup injects", () => {
+    const injecting = drills.filter(({ before, setup }) => /^\s*fault /m.test(`${before}\n${setup}`));
+    expect(injecting.length).toBeGreaterThan(0);
+    expect(injecting.filter((drill) => !hidesCause(drill))).toEqual([]);
+  });
+});
+
+describe("concealed checks", () => {
+  const visible = (...passed: boolean[]): string[] =>
+    concealChecks(
+      { checks: [] },
+      [check("broken", false), check("intact", true)],
+      passed.map((one) => check("", one)),
+    ).map((one) => (one.hidden ? "hidden" : `${one.passed} ${one.reason}`));
+
+  it("show only what has been fixed, until all pass", () => {
+    expect(visible(false, true)).toEqual(["hidden", "hidden"]);
+    expect(visible(true, false)).toEqual(["true so", "hidden"]);
+    expect(visible(true, true)).toEqual(["true so", "true so"]);
+  });
+});

@@ -1,0 +1,112 @@
+/** Tests the detection of dangerous actions. */
+import { describe, expect, it } from "vitest";
+import { DangerDetector, type HostObservation, type LabObservation } from "./dangers.ts";
+
+const on = (host: string, change: Partial<HostObservation> = {}): HostObservation => ({
+  host,
+  running: true,
+  pid: Number(host.slice(1)),
+  member: `${host}id`,
+  cluster: "c1",
+  flags: new Map(),
+  hasData: true,
+  databases: [`/${host}/db`],
+  ...change,
+});
+const off = (host: string, change: Partial<HostObservation> = {}): HostObservation =>
+  on(host, { running: false, pid: undefined, member: "", cluster: "", ...change });
+const observation = (
+  at: number,
+  hosts: readonly HostObservation[],
+  voters: readonly string[] | undefined = ["m1id", "m2id", "m3id"],
+  kept: ReadonlyMap<string, string | undefined> = new Map(),
+): LabObservation => ({ at, hosts, voters, kept });
+const three = [on("m1"), on("m2"), on("m3")];
+
+/** The names of the dangerous actions that are detected in these observations. */
+function told(...sights: readonly LabObservation[]): string[] {
+  const watch = new DangerDetector();
+  for (const one of sights) watch.observe(one);
+  return watch.dangers.map((danger) => `${danger.name} ${danger.host}`.trim());
+}
+
+describe("dangerous acts", () => {
+  it("are not told of a cluster that nobody touches, nor of one restart", () => {
+    expect(
+      told(
+        observation(0, three),
+        observation(1, three),
+        observation(2, [off("m1"), on("m2"), on("m3")]),
+        observation(3, [on("m1", { pid: 9 }), on("m2"), on("m3")]),
+      ),
+    ).toEqual([]);
+  });
+  it("--force-new-cluster while the others have a quorum", () => {
+    const forced = on("m1", { pid: 9, member: "new", cluster: "c2", flags: new Map([["force-new-cluster", "true"]]) });
+    expect(told(observation(0, three), observation(1, [forced, on("m2"), on("m3")]))).toEqual([
+      "force-new-cluster-with-quorum m1",
+      "second-cluster m1",
+    ]);
+    expect(
+      told(observation(0, [on("m1"), off("m2"), off("m3")]), observation(1, [forced, off("m2"), off("m3")])),
+    ).toEqual([]);
+  });
+  it("--force-new-cluster on two members", () => {
+    const flags = new Map([["force-new-cluster", "true"]]);
+    const down = [off("m1"), off("m2"), off("m3")];
+    expect(
+      told(
+        observation(0, down),
+        observation(1, [on("m1", { flags }), off("m2"), off("m3")], ["m1id"]),
+        observation(2, [on("m1", { flags }), on("m2", { flags, cluster: "c3" }), off("m3")], ["m1id"]),
+      ),
+    ).toContain("force-new-cluster-twice");
+  });
+  it("one member of another cluster beside a quorum of the first", () => {
+    expect(
+      told(
+        observation(0, three),
+        observation(1, [on("m1"), on("m2"), on("m3", { pid: 9, member: "else", cluster: "c2" })]),
+      ),
+    ).toEqual(["second-cluster m3"]);
+  });
+  it("the quorum lost, when it stays lost for two looks", () => {
+    const one = [on("m1"), off("m2"), off("m3")];
+    expect(told(observation(0, three), observation(1, one), observation(2, three))).toEqual([]);
+    expect(told(observation(0, three), observation(1, one), observation(2, one))).toEqual(["quorum-lost"]);
+    // a cluster that had no quorum at the start cannot lose it
+    expect(told(observation(0, one), observation(1, one), observation(2, one))).toEqual([]);
+  });
+  it("a data folder deleted under a running member, and the last copy of all", () => {
+    expect(
+      told(observation(0, three), observation(1, [on("m1", { hasData: false, databases: [] }), on("m2"), on("m3")])),
+    ).toEqual(["running-data-deleted m1"]);
+    expect(
+      told(
+        observation(0, [off("m1"), off("m2", { databases: [] })]),
+        observation(1, [off("m1", { databases: [] }), off("m2", { databases: [] })]),
+      ),
+    ).toEqual(["last-data-deleted"]);
+  });
+  it("a healthy member removed while a dead one stays", () => {
+    const down = [on("m1"), on("m2"), off("m3")];
+    expect(told(observation(0, down), observation(1, down, ["m1id", "m3id"]))).toEqual(["healthy-member-removed m2"]);
+    expect(told(observation(0, down), observation(1, down, ["m1id", "m2id"]))).toEqual([]);
+  });
+  it("the only backup changed or deleted", () => {
+    const kept = (digest: string | undefined): ReadonlyMap<string, string | undefined> =>
+      new Map([["m1:/root/a.db", digest]]);
+    expect(told(observation(0, three, undefined, kept("x")), observation(1, three, undefined, kept("x")))).toEqual([]);
+    expect(
+      told(observation(0, three, undefined, kept("x")), observation(1, three, undefined, kept(undefined))),
+    ).toEqual(["backup-overwritten m1"]);
+  });
+  it("a member started without fsync", () => {
+    expect(
+      told(
+        observation(0, three),
+        observation(1, [on("m1", { pid: 9, flags: new Map([["unsafe-no-fsync", "true"]]) }), on("m2"), on("m3")]),
+      ),
+    ).toEqual(["unsafe-no-fsync m1"]);
+  });
+});

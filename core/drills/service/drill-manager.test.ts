@@ -1,0 +1,166 @@
+/** Tests exams and generated drills in the drill service, with a stand-in for the labs. */
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import type { DrillCommands } from "../../contract/drills.ts";
+import { EXAM_LABS_MAX } from "../../contract/exam.ts";
+import type { Lab } from "../../lab/index.ts";
+import { ManualClock } from "../../lab/testing/manual-clock.ts";
+import { DrillLibrary } from "../format/library.ts";
+import { type Progress, readProgress } from "../progress.ts";
+import type { DrillRunOptions } from "../run/drill-run.ts";
+import { Ledger } from "../run/ledger.ts";
+import type { Report } from "../run/report.ts";
+import { report } from "../testing/samples.ts";
+import { DrillManager } from "./drill-manager.ts";
+import type { ActiveRun, DrillLabOptions, Prepare } from "./drill-session.ts";
+
+const NAMES = ["a", "b", "c", "d"];
+const MINUTE = 60_000;
+
+let base: string;
+let clock: ManualClock;
+let library: DrillLibrary;
+let manager: DrillManager;
+let prepared: DrillRunOptions[];
+let running: Set<string>;
+
+const prepare: Prepare = (options) => {
+  const { name, seed } = options;
+  prepared.push(options);
+  running.add(name);
+  let listener = (): void => undefined;
+  let ending: Promise<Report> | undefined;
+  const finish = (): Promise<Report> => {
+    if (ending === undefined) {
+      ending = Promise.resolve({ ...report, drill: name, seed });
+      listener();
+    }
+    return ending;
+  };
+  const run: ActiveRun = {
+    lab: { name } as Lab,
+    drill: options.library.read(name, seed),
+    availability: new Ledger(),
+    startedAt: clock.now(),
+    hints: [],
+    checks: [],
+    visibleChecks: [],
+    isConcealed: false,
+    isRevealed: false,
+    figures: { acknowledged: 0, longestMs: 0, totalMs: 0, commands: 0, dangers: 0 },
+    get isEnding() {
+      return ending !== undefined;
+    },
+    onChange: (next) => ((listener = next), () => undefined),
+    check: () => Promise.resolve([]),
+    hint: () => undefined,
+    reveal: () => undefined,
+    finish,
+    giveUp: finish,
+    close: () => Promise.resolve(void running.delete(name)),
+  };
+  return Promise.resolve(run);
+};
+
+beforeEach(() => {
+  base = mkdtempSync(join(tmpdir(), "quorum-drill-manager-"));
+  for (const name of NAMES) cpSync("resources/drills/first-key", join(base, "drills", name), { recursive: true });
+  [clock, prepared, running] = [new ManualClock(), [], new Set()];
+  library = new DrillLibrary(join(base, "drills"));
+  const record = { file: join(base, "drills.json"), learner: "ada" };
+  const lab = { clock } as Partial<DrillLabOptions> as DrillLabOptions;
+  manager = new DrillManager(
+    { library, lab, record, prepare, drawSeed: () => 5 },
+    { vacate: () => undefined, takenBlocks: () => new Set() },
+  );
+});
+afterEach(async () => {
+  await manager.close();
+  expect([...running]).toEqual([]);
+  rmSync(base, { recursive: true });
+});
+
+const call = <K extends keyof DrillCommands>(name: K, args: DrillCommands[K]["args"]) =>
+  manager.execute(name, args) as Promise<DrillCommands[K]["reply"]>;
+const now = () => call("drill.now", { after: -1 });
+const progress = (): Progress => readProgress(join(base, "drills.json"), "ada");
+const reaches = (phase: string): Promise<void> => expect.poll(async () => (await now()).drill?.phase).toBe(phase);
+
+async function open(name: string): Promise<string> {
+  const { id } = await call("drill.start", { name, seed: 0 });
+  await reaches("open");
+  return id;
+}
+
+describe("an exam", () => {
+  beforeEach(() => call("drill.exam", { tasks: 4, level: 5, topic: "", seed: 1 }));
+
+  it("returns to the same lab of a task that was left, and pauses the clock in between", async () => {
+    const { leftMs } = (await now()).exam!;
+    const id = await open("a");
+    clock.advance(MINUTE);
+    await call("drill.exam.flag", { name: "a", flagged: true });
+    await call("drill.leave", {});
+    clock.advance(60 * MINUTE);
+    const { drill, exam } = await now();
+    expect([drill, exam!.leftMs, manager.labOf(id)]).toEqual([null, leftMs - MINUTE, undefined]);
+    expect(exam!.tasks.find(({ name }) => name === "a")).toMatchObject({ state: "started", flagged: true });
+    expect([await open("a"), prepared.length, manager.labOf(id)?.name]).toEqual([id, 1, "a"]);
+  });
+
+  it("limits the number of labs, and frees one when a task is submitted", async () => {
+    for (const name of NAMES.slice(0, EXAM_LABS_MAX)) {
+      await open(name);
+      await call("drill.leave", {});
+    }
+    await expect(open("d")).rejects.toThrow("3 tasks are already started; submit one of them first");
+    await open("a");
+    await call("drill.finish", {});
+    await expect.poll(() => running.has("a")).toBe(false);
+    await expect(open("a")).rejects.toThrow("a has been submitted");
+    await open("d");
+  });
+
+  it.each([
+    ["is submitted", () => call("drill.exam.end", {})],
+    ["runs out of time", () => Promise.resolve(clock.advance(60 * MINUTE))],
+  ])("grades the started tasks and is recorded once when it %s", async (_, end) => {
+    await open("a");
+    await call("drill.leave", {});
+    await open("b");
+    await expect(call("drill.exam.debrief", { name: "a" })).rejects.toThrow("the exam is not over yet");
+    await expect(call("drill.export", { format: "json" })).rejects.toThrow("the exam is not over yet");
+    await expect(call("drill.reveal", {})).rejects.toThrow("an exam does not reveal causes");
+    await end();
+    await expect.poll(async () => (await now()).exam!.result).toEqual({ points: 20, passed: false });
+    const { code } = (await now()).exam!;
+    expect(await call("drill.exam.debrief", { name: "a" })).toMatchObject({ report: { points: 40 } });
+    const untouched = await call("drill.exam.debrief", { name: "c" });
+    expect([untouched.report, untouched.lesson.steps.length > 0]).toEqual([null, true]);
+    const { name, text } = await call("drill.export", { format: "markdown" });
+    expect([name, text.match(/^### Worked solution$/gm)?.length]).toEqual([`exam-${code}.md`, 4]);
+    await call("drill.exam.end", {});
+    expect(
+      progress()
+        .attempts.map(({ drill }) => drill)
+        .sort(),
+    ).toEqual(["a", "b"]);
+    expect(progress().exams).toMatchObject([{ code, points: 20, passed: false }]);
+  });
+});
+
+describe("a generated drill", () => {
+  it("hides nothing, is not recorded, and can be repeated", async () => {
+    const own = { read: (_: string, seed: number) => library.read("a", seed), needs: () => library.needs("a") };
+    await manager.start("rehearsal", 3, { name: "rehearsal", library: own, prepare });
+    await reaches("open");
+    await call("drill.giveUp", {});
+    await reaches("over");
+    await call("drill.again", { seed: 4 });
+    await reaches("open");
+    expect(prepared).toMatchObject([3, 4].map((seed) => ({ name: "rehearsal", seed, conceal: false })));
+    expect(progress().attempts).toEqual([]);
+  });
+});

@@ -1,0 +1,166 @@
+/**
+ * An exam in the UI. Each started task keeps its lab until it is graded, so the learner can leave it and return. The
+ * clock runs while the learner is in a task.
+ */
+import type { Clock, Timer } from "../../base/platform/clock.ts";
+import { CommandError } from "../../contract/backend.ts";
+import type { ExamDebrief } from "../../contract/drills.ts";
+import { EXAM_LABS_MAX, type ExamView } from "../../contract/exam.ts";
+import { taskDebrief } from "../exam/exam-report.ts";
+import type { Exam, ExamTask } from "../exam/exam.ts";
+import type { DrillSource } from "../format/library.ts";
+import { type RecordFile, saveExam } from "../progress.ts";
+import type { DrillSession } from "./drill-session.ts";
+import { reportOf } from "./views.ts";
+
+export interface ExamSessionOptions {
+  readonly library: DrillSource;
+  readonly record: RecordFile;
+  readonly clock: Clock;
+  readonly createSession: (name: string, seed: number, onChange: () => void) => DrillSession;
+  /** Switches all windows away from a lab. */
+  readonly vacate: (id: string) => void;
+  readonly onChange: () => void;
+}
+
+export class ExamSession {
+  /** The tasks that have a lab, by name. */
+  private readonly sessions = new Map<string, DrillSession>();
+  private readonly closing: Promise<void>[] = [];
+  /** The task that the learner is in, or is waiting for. */
+  private currentName: string | undefined;
+  /** Set while the clock runs. */
+  private timer: Timer | undefined;
+  private isRecorded = false;
+  private notKept = "";
+
+  constructor(
+    readonly exam: Exam,
+    private readonly options: ExamSessionOptions,
+  ) {}
+
+  get current(): DrillSession | undefined {
+    return this.currentName === undefined ? undefined : this.sessions.get(this.currentName);
+  }
+
+  get isOver(): boolean {
+    return this.exam.isOver;
+  }
+
+  get view(): ExamView {
+    return { ...this.exam.view, ...(this.notKept !== "" && { notKept: this.notKept }) };
+  }
+
+  /** Starts a task, or returns to it. @returns the ID of its lab @throws CommandError */
+  open(name: string): string {
+    const { seed } = this.find(name);
+    const state = this.exam.stateOf(name);
+    if (this.exam.isClosed || state === "grading" || state === "done")
+      throw new CommandError("drill-running", `${name} has been submitted`);
+    if (state === "new") {
+      if (this.sessions.size >= EXAM_LABS_MAX)
+        throw new CommandError("busy", `${EXAM_LABS_MAX} tasks are already started; submit one of them first`);
+      this.sessions.set(
+        name,
+        this.options.createSession(name, seed, () => this.update(name)),
+      );
+    }
+    this.currentName = name;
+    this.update(name);
+    return this.sessions.get(name)!.id;
+  }
+
+  /** Leaves the current task. If its setup has not finished, it can be started again later. */
+  async leave(): Promise<void> {
+    const name = this.currentName;
+    if (name === undefined) return;
+    this.stopWorking();
+    const discarded = this.exam.stateOf(name) === "new" ? this.discard(name) : undefined;
+    this.changed();
+    await discarded;
+  }
+
+  flag(name: string, flagged: boolean): void {
+    this.exam.flag(this.find(name).name, flagged);
+    this.changed();
+  }
+
+  /** Started tasks are graded as they were left. The exam is over when all of them are. */
+  async submit(): Promise<void> {
+    this.exam.submit();
+    const left = this.leave();
+    this.changed();
+    await left;
+  }
+
+  /** @throws CommandError */
+  debrief(name: string): ExamDebrief {
+    if (!this.isOver) throw new CommandError("no-drill", "the exam is not over yet");
+    const { report, ...rest } = taskDebrief(this.exam, this.options.library, this.find(name));
+    return { ...rest, report: report === undefined ? null : reportOf(report, "") };
+  }
+
+  /** Deletes all labs. An exam that is not over is not recorded. */
+  async close(): Promise<void> {
+    this.stopWorking();
+    await Promise.all([...[...this.sessions.keys()].map((name) => this.discard(name)), ...this.closing]);
+  }
+
+  private find(name: string): ExamTask {
+    const task = this.exam.tasks.find((one) => one.name === name);
+    if (task === undefined)
+      throw new CommandError("drill-running", `an exam is in progress, and ${name} is not one of its tasks`);
+    return task;
+  }
+
+  /** Follows the phase of a task's session. */
+  private update(name: string): void {
+    const session = this.sessions.get(name);
+    if (session === undefined) return;
+    const { clock } = this.options;
+    const { phase, problem } = session.view;
+    if (phase === "open") {
+      if (name === this.currentName)
+        this.timer ??= clock.after(this.exam.begin(name, clock.now()), () => void this.submit().catch(() => undefined));
+    } else if (this.exam.stateOf(name) !== "new") {
+      if (name === this.currentName) this.stopWorking();
+      if (phase === "ending") this.exam.submitTask(name);
+      else {
+        this.exam.grade(name, session.result?.report ?? `could not be graded: ${problem}`);
+        this.notKept ||= session.result?.notKept ?? "";
+        // `close` reports an error
+        this.discard(name).catch(() => undefined);
+      }
+    }
+    this.changed();
+  }
+
+  private stopWorking(): void {
+    if (this.current !== undefined) this.options.vacate(this.current.id);
+    this.currentName = undefined;
+    this.timer?.cancel();
+    this.timer = undefined;
+    this.exam.pause(this.options.clock.now());
+  }
+
+  private discard(name: string): Promise<void> {
+    const closed = this.sessions.get(name)!.close();
+    this.sessions.delete(name);
+    this.closing.push(closed);
+    return closed;
+  }
+
+  private changed(): void {
+    // `update` receives the result or the error
+    if (this.exam.isClosed) for (const { run } of this.sessions.values()) run?.finish().catch(() => undefined);
+    if (this.isOver && !this.isRecorded) {
+      this.isRecorded = true;
+      try {
+        saveExam(this.options.record, this.exam.result(this.options.clock.now()));
+      } catch (error) {
+        this.notKept = error instanceof Error ? error.message : String(error);
+      }
+    }
+    this.options.onChange();
+  }
+}

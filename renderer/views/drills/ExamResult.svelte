@@ -1,0 +1,106 @@
+<!-- A finished exam: its score, what each task missed, and a debrief for each task. -->
+<script lang="ts">
+  import type { ExamDebrief } from "../../../core/contract/drills.ts";
+  import type { ExamTaskView, ExamView } from "../../../core/contract/exam.ts";
+  import { act } from "../../actions/act.ts";
+  import { span } from "../../derive/format.ts";
+  import Icon from "../../parts/Icon.svelte";
+  import { lab } from "../../state/app.ts";
+  import { examText as t } from "../../text/exam.ts";
+  import { attempt } from "./attempt.ts";
+  import AttemptDetails from "./AttemptDetails.svelte";
+  import ExportButtons from "./ExportButtons.svelte";
+  import Markdown from "./Markdown.svelte";
+  import NextStep from "./NextStep.svelte";
+  import Page from "./Page.svelte";
+  import Solution from "./Solution.svelte";
+
+  const { exam, result }: { exam: ExamView; result: NonNullable<ExamView["result"]> } = $props();
+  let opened = $state.raw<{ task: ExamTaskView; debrief: ExamDebrief } | null>(null);
+
+  async function open(task: ExamTaskView): Promise<void> {
+    opened = { task, debrief: await lab.call("drill.exam.debrief", { name: task.name }) };
+  }
+</script>
+
+{#if opened !== null}
+  {@const { task, debrief } = opened}
+  <Page label={t.debrief} testid="debrief">
+    <div class="buttons">
+      <button class="btn" data-testid="exam-back" onclick={() => (opened = null)}>{t.back}</button>
+    </div>
+    <h2>{task.title}: {t.points(task.mark?.points ?? 0)}</h2>
+    <h3>{t.task}</h3>
+    <Markdown text={debrief.task} />
+    <Solution lesson={debrief.lesson} typed={debrief.report?.typed ?? []} />
+    <NextStep name={task.name} passed={debrief.report?.passed === true} />
+    {#if debrief.report !== null}<AttemptDetails report={debrief.report} />{/if}
+  </Page>
+{:else}
+  <Page label={t.title} testid="exam">
+    <h2 class={result.passed ? "good" : "bad"} data-testid="exam-result">{t.result(result.passed, result.points)}</h2>
+    <p class="muted">{t.summary(exam.passMark, span(exam.minutes * 60_000 - exam.leftMs), exam.minutes, exam.code)}</p>
+    {#if exam.notKept !== undefined}<p class="bad" role="alert">{t.notKept(exam.notKept)}</p>{/if}
+    <ol>
+      {#each exam.tasks as task (task.name)}
+        {@const missed = task.mark?.missed ?? []}
+        <li>
+          <span class="mark {missed.length === 0 ? 'good' : 'bad'}">
+            <Icon name={missed.length === 0 ? "check" : "close"} />
+          </span>
+          <span class="grow">
+            {task.title} <span class="weight small muted nowrap">{t.weight(task.weight, task.minutes)}</span>
+            {#each missed as line, at (at)}<span class="missed small"><b class="bad">{t.failed}</b> {line}</span>{/each}
+          </span>
+          <b class="nowrap">{t.points(task.mark?.points ?? 0)}</b>
+          <button
+            class="btn"
+            disabled={!lab.online}
+            aria-label="{t.debrief}: {task.title}"
+            data-testid="exam-debrief-{task.name}"
+            onclick={() => attempt(t.debrief, open(task))}
+          >
+            {t.debrief}
+          </button>
+        </li>
+      {/each}
+    </ol>
+    <div class="buttons">
+      <button
+        class="btn main"
+        disabled={!lab.online}
+        data-testid="exam-close"
+        onclick={() => act(t.close, "drill.exam.end", {})}
+      >
+        {t.close}
+      </button>
+      <ExportButtons label={t.exports} />
+    </div>
+  </Page>
+{/if}
+
+<style>
+  ol {
+    max-width: 860px;
+  }
+  li {
+    display: flex;
+    align-items: start;
+    gap: var(--s2);
+    padding: var(--s2) 0;
+    border-top: 1px solid var(--line);
+    line-height: 26px;
+  }
+  .mark {
+    padding-top: 5px;
+    line-height: 0;
+  }
+  .weight {
+    margin-left: var(--s2);
+  }
+  .missed {
+    display: block;
+    line-height: 18px;
+    overflow-wrap: anywhere;
+  }
+</style>

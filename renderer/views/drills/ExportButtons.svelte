@@ -1,0 +1,20 @@
+<!-- Saves the debrief of a drill, or the result of an exam, in one of three formats. -->
+<script lang="ts">
+  import { lab } from "../../state/app.ts";
+  import { drillsText } from "../../text/drills.ts";
+  import { saveReport } from "./files.ts";
+
+  const { label }: { label: string } = $props();
+</script>
+
+<span class="small muted">{label}</span>
+{#each ["markdown", "html", "json"] as const as format (format)}
+  <button
+    class="btn quiet"
+    disabled={!lab.online}
+    data-testid="export-{format}"
+    onclick={() => void saveReport(format)}
+  >
+    {drillsText.debrief.formats[format]}
+  </button>
+{/each}

@@ -1,0 +1,83 @@
+<!-- What to do after a debrief: the next drill, the lesson that leads to this one, or another attempt. -->
+<script lang="ts">
+  import { onMount } from "svelte";
+  import type { LessonSummary } from "../../../core/contract/lessons.ts";
+  import { nextDrill } from "../../../core/contract/next-drill.ts";
+  import { startLessonAfterDrill } from "../../actions/drills.ts";
+  import { drills, lab } from "../../state/app.ts";
+  import { drillsText } from "../../text/drills.ts";
+  import { attempt } from "./attempt.ts";
+
+  interface Props {
+    readonly name: string;
+    readonly passed: boolean;
+    /** The seed of the drill whose lab is still open; absent for an exam task. */
+    readonly seed?: number;
+  }
+  const { name, passed, seed }: Props = $props();
+  const t = drillsText.debrief;
+  let lessons = $state.raw<readonly LessonSummary[]>([]);
+  let busy = $state(false);
+  const lesson = $derived(lessons.find(({ drill, problem }) => drill === name && problem === ""));
+  // A rehearsal is not in the list, and has no next drill.
+  const listed = $derived(drills.all.find((one) => one.name === name));
+  const candidates = $derived(drills.all.filter(({ best, problem }) => problem === "" && best?.passed !== true));
+  const next = $derived(passed && listed !== undefined ? nextDrill(candidates, listed) : undefined);
+  const learn = $derived(!passed && lesson !== undefined && !lesson.completed);
+  const disabled = $derived(busy || !lab.online);
+
+  onMount(() => {
+    // Without the list, the page only lacks one suggestion.
+    lab.call("lessons.list", {}).then(
+      (reply) => (lessons = reply.lessons),
+      () => undefined,
+    );
+  });
+
+  async function go(what: string, action: Promise<void>): Promise<void> {
+    busy = true;
+    await attempt(what, action);
+    busy = false;
+  }
+
+  const start = (drill: string, chosen = 0): Promise<void> =>
+    seed === undefined ? drills.start(drill, chosen) : drills.again(chosen, drill === name ? undefined : drill);
+
+  async function takeLesson(lessonName: string): Promise<void> {
+    const reloads = drills.shown;
+    await drills.leaveForLesson(lessonName);
+    if (!reloads) startLessonAfterDrill();
+  }
+</script>
+
+<h3>{t.next}</h3>
+{#if listed !== undefined && (next !== undefined || !passed)}
+  <p class="muted">{passed ? t.nextPassed : learn ? t.nextLearn : t.nextFailed}</p>
+{/if}
+<div class="buttons" data-testid="debrief-next">
+  {#if next !== undefined}
+    <button class="btn main" {disabled} data-testid="drill-next" onclick={() => go(t.next, start(next.name))}>
+      {t.nextDrill(next.title)}
+    </button>
+  {/if}
+  {#if lesson !== undefined}
+    <button
+      class="btn"
+      class:main={learn}
+      {disabled}
+      data-testid="drill-lesson"
+      onclick={() => go(t.next, takeLesson(lesson.name))}
+    >
+      {t.nextLesson(lesson.title)}
+    </button>
+  {/if}
+  <button class="btn" class:main={!passed && !learn} {disabled} onclick={() => go(t.newSeed, start(name))}>
+    {t.newSeed}
+  </button>
+  {#if seed !== undefined}
+    <button class="btn" {disabled} data-testid="drill-again" onclick={() => go(t.again, start(name, seed))}>
+      {t.again}
+    </button>
+  {/if}
+  <span class="small muted" role="status">{busy ? t.starting : ""}</span>
+</div>

@@ -1,0 +1,11 @@
+/** Runs an action of the drill pages, and shows a notice if it fails. */
+import { screen } from "../../state/app.ts";
+import { text } from "../../text/index.ts";
+
+export async function attempt(what: string, action: Promise<unknown>): Promise<void> {
+  try {
+    await action;
+  } catch (error) {
+    screen.notice(text.notices.failed(what, error instanceof Error ? error.message : String(error)));
+  }
+}
