@@ -61,6 +61,7 @@ const DIRECTORIES = [
   "/var/backups",
   "/var/lib",
   "/var/log",
+  "/etc/bash_completion.d",
   "/etc/cron.d",
   "/etc/default",
   "/etc/kubernetes",

@@ -24,7 +24,7 @@ function user(name: string) {
     labs: join(home, "quorum-lab", "labs"),
     runbook: join(home, "runbook.md"),
     rehearse: (...args: string[]) =>
-      outcomeOf(ownProgram("quorum-lab"), ["backup", "rehearse", ...args], { env, timeoutMs: LONG.timeout }),
+      outcomeOf(ownProgram("quorum-lab"), ["backup", "rehearse", ...args], { env, limitMs: LONG.timeout }),
   };
 }
 

@@ -22,6 +22,8 @@ export function unitService({ configured }: Evidence, notes: Provenance): EtcdSe
   const unit = /^(\w[\w@.:-]*?)\.service(\.d\/|$)/.exec(file)?.[1] ?? "etcd";
   const user = /^\w[\w.-]*$/.test(started.startedBy.user) ? started.startedBy.user.replace(/^root$/, "") : "";
   const [yaml, environment] = [started.flags.get("config-file"), environmentFile].map(absolutePath);
+  if (yaml?.endsWith(".json") === true)
+    notes.assumptions.add(`${yaml} has one setting on each line, as YAML. If it is JSON, edit it by hand.`);
   if (yaml !== undefined) return { form: "yaml", path: yaml, unit, user };
   if (environment !== undefined && !hasFlags) return { form: "environment", path: environment, unit, user };
   // A copy of the unit does not show which of systemd's directories it came from.

@@ -113,7 +113,7 @@ function runbookPath(given: string | undefined, backup: string): string | undefi
     new BackupError("invalid", `cannot write the runbook to ${given}: ${why}`);
   const path = existsSync(given) ? realpathSync(given) : resolve(given);
   if (existsSync(backup) && realpathSync(backup) === path) throw refuse("it is the backup");
-  if (statSync(path, { throwIfNoEntry: false })?.isFile() === false) throw refuse("it is not a regular file");
+  if (existsSync(path) && !statSync(path).isFile()) throw refuse("it is not a regular file");
   try {
     accessSync(dirname(path), constants.W_OK);
   } catch (error) {
