@@ -6,6 +6,7 @@ import { exportLab } from "../lab/export/index.ts";
 import { createLab, type LabCatalog, spawnNodeMember } from "../lab/index.ts";
 import { hasLab } from "../lab/library/lab-file.ts";
 import { quote } from "../userland/shell/quote.ts";
+import { warnOfBackupCopy } from "./backup-copy-warning.ts";
 import { etcdProgram } from "./directories.ts";
 import type { LabRequest } from "./lab-arguments.ts";
 import { plainLine } from "./plain-line.ts";
@@ -20,6 +21,7 @@ export async function runExport(
   const path = resolveLabDirectory(lab, catalogue);
   // Throws the error that lists the available labs.
   if (!hasLab(path)) catalogue.find(lab);
+  warnOfBackupCopy(path, "the export");
   const scratch = catalogue.temporaryDirectory();
   const parts = { clock: nodeClock, spawnMember: spawnNodeMember, etcdProgram: etcdProgram(), programs: {} };
   const result = await exportLab({

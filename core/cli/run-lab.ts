@@ -5,6 +5,7 @@ import { CommandError } from "../contract/backend.ts";
 import type { LabShape, RealEtcdRelease } from "../contract/labs.ts";
 import { LabCatalog, type LabEntry, LabDirectoryError } from "../lab/index.ts";
 import { ARCHIVE_EXTENSION } from "../lab/library/archive.ts";
+import { warnOfBackupCopy } from "./backup-copy-warning.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
 import { libraryDirectory, realEtcdChoicesDirectory, savedLabsDirectory } from "./directories.ts";
@@ -66,6 +67,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
       return;
     }
     case "clone": {
+      warnOfBackupCopy(catalogue.folderOf(catalogue.find(request.lab)), "the clone");
       const id = await catalogue.clone(catalogue.find(request.lab), request.name, signal);
       say(`${request.name} is a copy of ${request.lab}. Start it: quorum-lab --lab ${id}`);
       noteCopy(request.lab);
@@ -83,6 +85,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
       return;
     }
     case "save": {
+      warnOfBackupCopy(catalogue.folderOf(catalogue.find(request.lab)), "the saved file");
       const { path, bytes } = await catalogue.save(
         catalogue.find(request.lab),
         request.file === undefined ? undefined : resolve(request.file),
@@ -104,6 +107,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
         .import(resolve(request.file), request.name, { signal, onProgress: line.update })
         .finally(() => line.end());
       say(`${name} is in your library. Start it: quorum-lab --lab ${id}`);
+      warnOfBackupCopy(catalogue.folderOf(id));
     }
   }
 }
@@ -138,7 +142,7 @@ function table(labs: readonly LabEntry[]): string[] {
 }
 
 function shapeWords(
-  { voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes }: LabShape,
+  { voters, learners, spare, tls, auth, etcd, flags, flavour, kubernetes, rehearsal }: LabShape,
   real: readonly RealEtcdRelease[] = [],
 ): string {
   const counted = (count: number, one: string): string[] =>
@@ -151,6 +155,7 @@ function shapeWords(
     ...(real.length > 0 ? [realEtcdWords(real)] : etcd === "3.6" ? ["etcd 3.6"] : []),
     ...(flags === "3.4" ? ["etcd 3.4 flags"] : []),
     ...(flavour === "kubeadm" ? ["kubeadm"] : kubernetes ? ["Kubernetes"] : []),
+    ...(rehearsal === true ? ["full copy of a backup"] : []),
   ].join(", ");
 }
 

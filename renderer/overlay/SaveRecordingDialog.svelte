@@ -39,11 +39,13 @@
     ...(shown === null ? [] : [["around", `${t.around} ${clock(shown)}`] as const]),
   ];
 
+  const holdsBackup = untrack(() => "rehearsal" in (lab.present?.lab ?? {}));
+
   let part = $state<Part>("whole");
   let note = $state("");
-  let withoutTerminals = $state(false);
-  let withoutKeys = $state(false);
-  let withoutValues = $state(false);
+  let withoutTerminals = $state(holdsBackup);
+  let withoutKeys = $state(holdsBackup);
+  let withoutValues = $state(holdsBackup);
   let failure = $state("");
   const chosen = $derived(parts[part]);
 
@@ -98,6 +100,7 @@
         <input type="checkbox" bind:checked={withoutKeys} data-testid="leave-keys" /><span>{t.leaveKeys}</span>
       </label>
     </fieldset>
+    {#if holdsBackup}<p class="small warn">{text.labs.backupCopy.recording}</p>{/if}
     <p class="small {failure === '' ? 'muted' : 'bad'}" role="status">
       {#if failure !== ""}{failure}{:else if rewind.saving !== null}{t.saving(
           rewind.saving.done,

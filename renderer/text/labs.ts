@@ -2,6 +2,9 @@
 import type { FlagStyle, Flavour, LabShape, LabSummary, LabTemplate } from "../../core/contract/labs.ts";
 import { plural } from "./wording.ts";
 
+const holdsBackup = (name: string): string =>
+  `${name} holds a full copy of the data in a backup, including its Secrets.`;
+
 export const labsText = {
   title: "Labs",
   menu: (name: string) => `Lab ${name}: switch, create or save`,
@@ -27,6 +30,12 @@ export const labsText = {
   oldFlags: "3.4 flags",
   kubernetes: "Kubernetes",
   kubeadm: "kubeadm",
+  backupCopy: {
+    badge: "backup data",
+    about: holdsBackup,
+    recording:
+      "This lab holds a full copy of the data in a backup. A recording can show its keys, values and object names, and other users of this computer may be able to read the file.",
+  },
   unreadable: "unreadable",
   stateOf: (lab: LabSummary) =>
     lab.shown
@@ -106,8 +115,14 @@ export const labsText = {
     "Copies all hosts with their files, data, certificates, history and faults. The clone gets new addresses and keeps the cluster ID and member IDs.",
   cloneGo: "Clone",
   cloning: "Copying the lab's files...",
-  stopFirst: (name: string) =>
-    `${name} is running. Its members are stopped for a consistent copy and then restarted, so clients will see downtime.`,
+  copyWarnings: ({ name, shape, state }: LabSummary, copy: "clone" | "file") => [
+    ...(shape?.rehearsal === true ? [`${holdsBackup(name)} So will the ${copy}: protect it like the backup.`] : []),
+    ...(state === "running"
+      ? [
+          `${name} is running. Its members are stopped for a consistent copy and then restarted, so clients will see downtime.`,
+        ]
+      : []),
+  ],
   renameTitle: (name: string) => `Rename ${name}`,
   renameHint: "The lab directory and the hosts keep their names.",
   renameGo: "Rename",

@@ -39,7 +39,7 @@ export async function createLabFrom(
   const problem = await spaceProblem(catalogue.folder, [source.bytes]);
   if (problem !== "") throw new CommandError("too-large", problem);
   // With mTLS, other users of this computer cannot read the backup's Secrets through the member's port.
-  const shape = { ...PLAIN_SHAPE, voters: 1, tls: true, etcd };
+  const shape = { ...PLAIN_SHAPE, voters: 1, tls: true, etcd, rehearsal: true as const };
   const id = await catalogue.createPrepared(labNameFor(fileName), shape, async (directory) => {
     // Opening the lab creates its host, whose address the restored member needs.
     const lab = await open(directory, "restore");

@@ -1,5 +1,5 @@
 /** Exports a lab's etcd cluster and its data for real etcd. The lab may be open or closed, and is not changed. */
-import { mkdir, readdir, rm, rmdir, writeFile } from "node:fs/promises";
+import { chmod, mkdir, readdir, rm, rmdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { CommandError } from "../../contract/backend.ts";
 import type { Lab } from "../lab.ts";
@@ -50,7 +50,9 @@ export async function exportLab(options: ExportOptions): Promise<ExportResult> {
     throw new CommandError("unknown-host", `no host ${options.host} in this lab: ${names.join(", ")}`);
   const isNew = await createDirectory(directory);
   const written = new Set(["snapshot.db"]);
+  const isPrivate = file.shape?.rehearsal === true;
   try {
+    if (isPrivate) await chmod(directory, 0o700);
     const hosts = await hostsOf(options, file);
     const sources = hosts.filter(({ host }) => host === (options.host ?? host));
     const snapshot = await snapshotLab(sources, scratch, join(directory, "snapshot.db"), signal);
@@ -60,7 +62,7 @@ export async function exportLab(options: ExportOptions): Promise<ExportResult> {
       const path = join(directory, name);
       written.add(name.split("/")[0]!);
       await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-      await writeFile(path, text, { flag: "wx", mode: name in secrets ? 0o600 : 0o644 });
+      await writeFile(path, text, { flag: "wx", mode: isPrivate || name in secrets ? 0o600 : 0o644 });
     }
     signal.throwIfAborted();
     return { plan, host: snapshot.source.host, start };

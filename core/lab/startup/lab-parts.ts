@@ -15,6 +15,7 @@ import { LabFaults } from "../faults/lab-faults.ts";
 import { StepMode } from "../faults/step-mode.ts";
 import { Keys } from "../keys/keys.ts";
 import { LabTerminals } from "../lab-terminals.ts";
+import { backupNotices } from "./backup-notices.ts";
 import { ClusterBootstrap } from "./cluster-bootstrap.ts";
 import { MemberLogs } from "../member-page/member-logs.ts";
 import { ViewSubscriptions } from "../observation/view-subscriptions.ts";
@@ -70,7 +71,7 @@ export function assemble(options: LabOptions, folder: LabDirectory): LabParts {
       world: () => world,
     });
   const hosts = move?.isNone === false ? fileFaults.whileReaddressing(furnish) : furnish([]);
-  const watched = watch(options, file.name, hosts);
+  const watched = watch(options, folder, hosts);
   const { seen } = watched;
   const { mail, faults } = makeBreakable(options, watched, fileFaults, () => keeper.changed());
   const keeper: StateKeeper = new StateKeeper({ folder: options.folder, clock, hosts, faults, move });
@@ -88,7 +89,7 @@ export function assemble(options: LabOptions, folder: LabDirectory): LabParts {
   services.tellSoon();
   const terminals = new LabTerminals(world, seen.feed);
   const bootstrap = bootstrapOf(options, folder, watched, readers.keys, world);
-  const notices = realEtcdNotices(hosts.all, options.realEtcd);
+  const notices = [...backupNotices(shape, options.published), ...realEtcdNotices(hosts.all, options.realEtcd)];
   for (const text of notices) seen.note({ host: "", kind: "note", text, tone: "warn" });
   const realMembers = pollRealMembers(options, hosts, readers.keys);
   return {
@@ -108,8 +109,15 @@ export function assemble(options: LabOptions, folder: LabDirectory): LabParts {
   };
 }
 
-function watch({ id, folder, version, clock }: LabOptions, name: string, hosts: LabHosts): Watched {
-  const lab = { ...(id !== undefined && { id }), name, folder, version, startedAt: clock.now() };
+function watch({ id, folder, version, clock }: LabOptions, { file, shape }: LabDirectory, hosts: LabHosts): Watched {
+  const lab = {
+    ...(id !== undefined && { id }),
+    name: file.name,
+    folder,
+    version,
+    startedAt: clock.now(),
+    ...(shape.rehearsal && { rehearsal: true as const }),
+  };
   const seen = new Observation(
     clock,
     {

@@ -7,8 +7,8 @@
 
   interface Props {
     readonly hint: string;
-    /** A highlighted consequence of the operation; "" if there is none. */
-    readonly warning?: string;
+    /** Highlighted consequences of the operation. */
+    readonly warnings?: readonly string[];
     readonly go: string;
     readonly doing: string;
     readonly danger?: boolean;
@@ -24,7 +24,7 @@
   }
   const {
     hint,
-    warning = "",
+    warnings = [],
     go,
     doing,
     danger = false,
@@ -45,7 +45,7 @@
 
 <form onsubmit={send}>
   {@render children?.()}
-  {#if warning !== ""}<p class="small warn">{warning}</p>{/if}
+  {#each warnings as warning (warning)}<p class="small warn">{warning}</p>{/each}
   <p class="small {attempt.failure === '' ? 'muted' : 'bad'}" role="status">
     {attempt.busy ? doing : attempt.failure === "" ? hint : attempt.failure}
   </p>

@@ -90,7 +90,9 @@
           {#if item.shape === null}<span class="bad cut" title={item.problem}>{t.unreadable}</span>
           {:else}
             <span class="muted cut">{t.shapeOf(item.shape)}</span>
-            {#if item.shape.tls}<span class="badge">{t.tls}</span>{/if}
+            {#if item.shape.rehearsal}<span class="badge warn" title={t.backupCopy.about(item.name)}>
+                {t.backupCopy.badge}
+              </span>{:else if item.shape.tls}<span class="badge">{t.tls}</span>{/if}
             {#if item.shape.auth}<span class="badge">{t.auth}</span>{/if}
             {#if item.realEtcd?.[0] !== undefined}<span class="badge" title={item.realEtcd[0].directory}>
                 {t.real.badge(item.realEtcd[0].version)}
@@ -110,6 +112,7 @@
     </VirtualList>
   {:else if labs.failure === ""}<p class="muted none" role="status">{t.loading}</p>{/if}
 </div>
+{#if selected?.shape?.rehearsal}<p class="small warn where">{t.backupCopy.about(selected.name)}</p>{/if}
 <p class="small muted where">{t.where(labs.folder)}</p>
 <footer>
   <button

@@ -21,7 +21,7 @@
 
 <LabForm
   hint={nameProblem(name) !== "" && name !== "" ? nameProblem(name) : kind === "clone" ? t.cloneHint : t.renameHint}
-  warning={kind === "clone" && running ? t.stopFirst(about.name) : ""}
+  warnings={kind === "clone" ? t.copyWarnings(about, "clone") : []}
   go={kind === "clone" ? t.cloneGo : t.renameGo}
   doing={t.cloning}
   ready={nameProblem(name) === "" && (kind === "clone" || name !== about.name)}

@@ -18,7 +18,7 @@
 
 <LabForm
   hint={t.saveHint(labs.saved)}
-  warning={running ? t.stopFirst(about.name) : ""}
+  warnings={t.copyWarnings(about, "file")}
   go={t.saveGo}
   doing={t.saving}
   ready

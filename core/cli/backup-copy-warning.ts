@@ -1,0 +1,12 @@
+/** Warns before the data of a lab that was made from a backup is copied to another place. */
+import { readLabFile } from "../lab/library/lab-file.ts";
+import { plainLine } from "./plain-line.ts";
+
+/** @param copy what will hold the data too: "the clone" @throws LabDirectoryError */
+export function warnOfBackupCopy(folder: string, copy?: string): void {
+  const file = readLabFile(folder);
+  if (file?.shape?.rehearsal !== true) return;
+  const too = copy === undefined ? "" : `, and so will ${copy}: protect it like the backup`;
+  const warning = `${file.name} holds a full copy of the data in a backup, including its Secrets${too}`;
+  process.stderr.write(`quorum-lab: warning: ${plainLine(warning)}\n`);
+}
