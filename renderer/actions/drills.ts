@@ -3,7 +3,7 @@ import { act, offlineOr } from "./act.ts";
 import { focusView } from "../frame/pane-focus.ts";
 import { drills, lab, preferences, screen, terminals } from "../state/app.ts";
 import type { Action } from "../state/screen.svelte.ts";
-import { drillActionsText } from "../text/drill-actions.ts";
+import { drillFrameText } from "../text/drill-frame.ts";
 import { text } from "../text/index.ts";
 
 const t = text.actions;
@@ -78,7 +78,7 @@ export function drillActions(): Action[] {
     if (drills.isWorking)
       actions.push({
         id: "drill-cluster",
-        label: drills.showsTerminal ? drillActionsText.cluster : drillActionsText.terminal,
+        label: drills.showsTerminal ? drillFrameText.cluster : drillFrameText.terminal,
         keys: "F2",
         icon: "terminal",
         run: toggleDrillCluster,
@@ -86,10 +86,10 @@ export function drillActions(): Action[] {
     if (drill.concealed && drills.exam === null)
       actions.push({
         id: "drill-reveal",
-        label: drillActionsText.reveal(drill.hintCosts),
+        label: drillFrameText.reveal(drill.hintCosts),
         icon: "hint",
         blocked,
-        run: () => act(drillActionsText.reveal(drill.hintCosts), "drill.reveal", {}),
+        run: () => act(drillFrameText.reveal(drill.hintCosts), "drill.reveal", {}),
       });
     if (shown) {
       actions.push(

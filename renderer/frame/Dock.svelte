@@ -3,8 +3,8 @@
   import { untrack } from "svelte";
   import Icon from "../parts/Icon.svelte";
   import Splitter from "../parts/Splitter.svelte";
-  import { shapeOf, termClass, memberLabel } from "../derive/member-display.ts";
-  import type { MemberView } from "../../core/contract/state.ts";
+  import { memberLabel } from "../derive/member-display.ts";
+  import { healthOf } from "../derive/member-health.ts";
   import { lab, preferences, terminals } from "../state/app.ts";
   import { DOCK_MIN } from "./arrangement.ts";
   import PastPane from "../terminal/PastPane.svelte";
@@ -41,13 +41,6 @@
     const timer = setTimeout(() => requestAnimationFrame(() => setTimeout(() => void terminals.load())), wait);
     return () => clearTimeout(timer);
   });
-
-  function dotOf(member: MemberView): string {
-    const shape = shapeOf(member);
-    if (shape === "down") return "bad";
-    if (shape === "paused") return "warn";
-    return member.raft === null ? "faint" : `${termClass(member.raft.term)} led`;
-  }
 
   function choose(host: string): void {
     terminals.show(host);
@@ -105,7 +98,7 @@
           data-testid="terminal-tab-{member.host}"
           onclick={() => choose(member.host)}
         >
-          <span class="dot {dotOf(member)}"></span>{member.host}
+          <span class="dot {healthOf(member, lab.standing).tone}"></span>{member.host}
         </button>
       {/each}
     </div>
@@ -218,9 +211,6 @@
   .dot {
     width: 6px;
     height: 6px;
-  }
-  .dot.led {
-    color: var(--tc-line);
   }
   .btn {
     height: 24px;

@@ -4,6 +4,7 @@
   import Lazy from "../parts/Lazy.svelte";
   import Splitter from "../parts/Splitter.svelte";
   import { lab, preferences, screen } from "../state/app.ts";
+  import { drillFrameText } from "../text/drill-frame.ts";
   import { text } from "../text/index.ts";
   import { SIDE_MIN } from "./arrangement.ts";
   import ActiveFaults from "./ActiveFaults.svelte";
@@ -24,6 +25,7 @@
   const besideTimeline = $derived(preferences.get("view") === "timeline");
   /** The selection needs the space of the recent events. */
   const tall = $derived(besideTimeline || selection?.kind === "key" || selection?.kind === "difference");
+  const concealed = $derived(lab.state?.lab.concealed === true);
   const member = $derived(selection?.kind === "member" ? lab.member(selection.host) : undefined);
 </script>
 
@@ -45,7 +47,9 @@
     <CauseHint />
   {/if}
   {#if !tall && !selectionOnly}<RecentEvents />{/if}
-  {#if !selectionOnly}<ActiveFaults />{/if}
+  <!-- While a drill hides its faults, the list has only the learner's own. -->
+  {#if !selectionOnly && (!concealed || lab.faults.length > 0)}<ActiveFaults />{/if}
+  {#if !selectionOnly && concealed}<p class="concealed muted small" data-testid="faults-hidden">{drillFrameText.concealed}</p>{/if}
 </aside>
 
 <style>
@@ -71,6 +75,10 @@
   .details.tall {
     flex: 1 1 0;
     max-height: none;
+  }
+  .concealed {
+    padding: var(--s3) var(--s4);
+    border-top: 1px solid var(--line);
   }
   .stale > :global(:not(.splitter)) {
     filter: grayscale(1) opacity(0.62);

@@ -48,7 +48,7 @@ export const drillsText = {
     cause: "Cause",
     revealed: "The faults, the events and all check results are now shown.",
     concealed:
-      "To keep the cause hidden, only the checks that you have fixed are ticked. Faults and error details are hidden too.",
+      "The results would give the cause away, so a check is marked only once you have fixed it.",
     hidden: "result hidden",
     failed: "failed",
     look: "Check now",

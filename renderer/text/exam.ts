@@ -23,7 +23,7 @@ export const examText = {
     `You can leave a task and return to it: its cluster keeps running, with your files and terminals. To limit memory use, at most ${most} tasks can be started and not yet submitted.`,
   full: (most: number) => `${most} tasks are running. Another can be started once one is submitted and graded.`,
   codeIs: "Exam code",
-  codeUse: "Everyone who enters it gets the same tasks.",
+  codeUse: "(everyone who enters it gets the same tasks)",
   weight: (weight: number, minutes: number) => `${weight}%, about ${minutes} min`,
   begin: "Start",
   resume: "Resume",

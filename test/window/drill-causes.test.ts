@@ -73,7 +73,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         await page.getByTestId("drill-start").click();
         // the cluster comes with the task, the checks, the events and the faults
         await page.getByTestId("drill-cluster").click();
-        await page.getByTestId("faults").waitFor();
+        await page.getByTestId("faults-hidden").waitFor();
         if (symptom !== undefined) await shows(symptom);
         expect(await screen()).not.toMatch(cause);
         for (const id of ["heal", "drill-cause"]) expect(await page.getByTestId(id).count()).toBe(0);

@@ -75,8 +75,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     beforeEach((context) => window.pictureOnFailure(context));
 
     const violations = (): Promise<string[]> => violationsInThemes(page);
-    const focused = (id: string): Promise<unknown> =>
-      page.waitForFunction(`document.activeElement.dataset.testid === "${id}"`);
+    const focused = (id: string): Promise<void> => page.locator(`[data-testid="${id}"]:focus`).waitFor({ state: "attached" });
     const terminalShows = (text: string | RegExp): Promise<void> =>
       page.getByTestId("terminal").getByText(text).first().waitFor();
     const state = (id: string, name: string, value: string) =>
@@ -132,20 +131,20 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       const value = await pane.locator("td").nth(1).innerText();
       await state("check-done", "passed", "false").waitFor();
       await focused("terminal-input-m1");
-      await page.keyboard.type("fault list; echo size $(tput lines) $(tput cols)\n");
+      await page.keyboard.type("fault list; echo columns=$(tput cols)\n");
       await terminalShows("not available while the drill hides its faults");
-      await terminalShows(/size \d+ \d+/);
-      const [, rows, columns] = /size (\d+) (\d+)/.exec(await page.getByTestId("terminal").innerText())!;
-      expect([page.viewportSize()?.height ?? 800, Number(rows) >= 24, Number(columns) >= 80]).toEqual([
-        800,
-        true,
-        true,
-      ]);
+      await terminalShows(/columns=\d+/);
+      const [, columns] = /columns=(\d+)/.exec(await page.getByTestId("terminal").innerText())!;
+      expect(Number(columns)).toBeGreaterThanOrEqual(80);
+      const rows = (): Promise<number> => page.locator(".xterm-rows > div").count();
+      await expect.poll(rows, { timeout: 60_000 }).toBeGreaterThanOrEqual(24);
       await press("F2");
-      await page.getByTestId("faults").waitFor();
+      await page.getByTestId("faults-hidden").waitFor();
+      // the user's own dock height applies again
+      await expect.poll(rows, { timeout: 60_000 }).toBeLessThan(24);
       expect(await violations()).toEqual([]);
       await press("F2");
-      await page.getByTestId("faults").waitFor({ state: "detached" });
+      await page.getByTestId("faults-hidden").waitFor({ state: "detached" });
       await focused("terminal-input-m1");
       await pane.getByRole("button", { name: "Move the drill pane right" }).click();
       expect(await page.evaluate("getComputedStyle(document.querySelector('[data-pane=drill]')).textAlign")).toBe(

@@ -111,6 +111,7 @@
     justify-self: start;
   }
   .two {
+    margin-top: var(--s2);
     display: grid;
     grid-template-columns: repeat(auto-fit, minmax(220px, 1fr));
     gap: var(--s4);

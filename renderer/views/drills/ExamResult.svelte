@@ -26,10 +26,10 @@
 {#if opened !== null}
   {@const { task, debrief } = opened}
   <Page label={t.debrief} testid="debrief">
+    <h2>{task.title}: {t.points(task.mark?.points ?? 0)}</h2>
     <div class="buttons">
       <button class="btn" data-testid="exam-back" onclick={() => (opened = null)}>{t.back}</button>
     </div>
-    <h2>{task.title}: {t.points(task.mark?.points ?? 0)}</h2>
     <h3>{t.task}</h3>
     <Markdown text={debrief.task} />
     <Solution lesson={debrief.lesson} typed={debrief.report?.typed ?? []} />

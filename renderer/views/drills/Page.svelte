@@ -1,11 +1,14 @@
-<!-- A scrolling page of the Drills view. It takes the focus if the element that had it is gone. -->
+<!-- A scrolling page of the Drills view. Its heading takes the focus if the element that had it is gone. -->
 <script lang="ts">
   import type { Snippet } from "svelte";
 
   const { label, testid, children }: { label: string; testid: string; children: Snippet } = $props();
 
   function takeLostFocus(page: HTMLElement): void {
-    if (document.activeElement === document.body) page.focus();
+    const heading = page.querySelector("h2");
+    if (heading === null || document.activeElement !== document.body) return;
+    heading.tabIndex = -1;
+    heading.focus();
   }
 </script>
 
@@ -32,6 +35,7 @@
   .page > :global(h2) {
     font-size: var(--t-figure);
     line-height: 28px;
+    box-shadow: none;
   }
   .page > :global(h3) {
     margin-top: var(--s2);

@@ -1,0 +1,8 @@
+/** Strings about an open drill in the palette and the inspector. Unlike `drills.ts`, they are in the initial load. */
+
+export const drillFrameText = {
+  cluster: "Drill: show the cluster",
+  terminal: "Drill: show the full-height terminal",
+  reveal: (points: number) => `Drill: reveal the cause (costs ${points} points)`,
+  concealed: "The drill hides its faults, and the events that would give the cause away.",
+} as const;
