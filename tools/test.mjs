@@ -102,6 +102,7 @@ const parts = {
   },
   member: files("member", ["test/member", "test/released", "test/hostile", "test/crash"], 2),
   peers: files("peers", ["test/peers", "test/kube", "test/backup", "test/live"], 2),
+  rehearsal: files("rehearsal", ["test/rehearsal"], 1),
   shell: files("shell", ["test/shell"], 2, SMOKE),
   packages: files("packages", ["test/packages"], 1),
   platforms: files("platforms", ["test/platforms"], 2),
@@ -142,7 +143,7 @@ const suites = {
   },
   /** Two lanes run the parts that mostly wait for processes, longest first. A third fills the gaps with computing. */
   async rest() {
-    const long = ["peers", "window", "shell", "member", "platforms"];
+    const long = ["peers", "window", "shell", "member", "rehearsal", "platforms"];
     const short = ["drills", "packages", "electron"];
     const computing = ["simulation", "slow-unit", "fuzz", "raft"];
     const waiting = () => lane(long).then(() => Promise.all([lane(short, computing), lane(short, computing)]));

@@ -8,6 +8,8 @@
   const AT_SLASHES = /(?<=\w\/)/;
   /** marked's token type includes extension tokens, so checking `type` does not narrow it. */
   const of = <T extends Token>(token: Token): T => token as T;
+  /** Headings have no anchors here, so such a link is shown as its text. */
+  const isAnchor = (token: Token): boolean => token.type === "link" && of<Tokens.Link>(token).href.startsWith("#");
 </script>
 
 {#snippet inline(tokens: readonly Token[] = [])}
@@ -20,7 +22,7 @@
       </em>{:else if token.type === "link" && of<Tokens.Link>(token).href.startsWith("https://")}<Link
         url={of<Tokens.Link>(token).href}
         text={of<Tokens.Link>(token).text}
-      />{:else if token.type === "text" || token.type === "escape"}{of<Tokens.Text>(token)
+      />{:else if token.type === "text" || token.type === "escape" || isAnchor(token)}{of<Tokens.Text>(token)
         .text}{:else}{token.raw}{/if}{/each}
 {/snippet}
 {#snippet table({ header, rows }: Tokens.Table)}
@@ -50,6 +52,7 @@
     {#if token.type === "paragraph" || token.type === "text"}<p>{@render inline(token.tokens)}</p>
     {:else if token.type === "heading"}<p class="strong">{@render inline(token.tokens)}</p>
     {:else if token.type === "code"}<pre>{of<Tokens.Code>(token).text}</pre>
+    {:else if token.type === "blockquote"}<blockquote>{@render all(of<Tokens.Blockquote>(token).tokens)}</blockquote>
     {:else if token.type === "table"}{@render table(of<Tokens.Table>(token))}
     {:else if token.type === "list"}{@render list(of<Tokens.List>(token))}
     {:else if token.type !== "space"}<p>{token.raw}</p>{/if}
@@ -76,6 +79,13 @@
   }
   ul {
     list-style: disc;
+  }
+  blockquote {
+    display: grid;
+    gap: var(--s2);
+    margin: 0;
+    padding-left: var(--s3);
+    border-left: 2px solid var(--line-strong);
   }
   table {
     border-collapse: collapse;

@@ -14,7 +14,7 @@
   void runbook.run(async () => (await lab.call("rehearsal.runbook", { id: untrack(() => id) })).text);
 </script>
 
-<Dialog title={t.title} wide {onclose}>
+<Dialog title={t.title} broad {onclose}>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
   <div class="text scroll small" role="region" aria-label={t.preview} tabindex="0" data-testid="runbook-text">
     {#if runbook.value !== null}<Markdown text={runbook.value} />{:else}<p class="bad" role="alert">
