@@ -37,8 +37,8 @@ const command = (...args: string[]) => outcomeOf(ownProgram("quorum-lab"), [...a
 let read: string;
 
 beforeAll(async () => {
-  const folder = catalog.unlisted("rehearsal", plan.shape);
-  const lab = await openLab(folder);
+  const folder = at("first");
+  const lab = await openLab(folder, { shape: plan.shape });
   try {
     const member = plan.configure(lab).members[0]!;
     await startAndWait(lab, false);
@@ -52,9 +52,10 @@ beforeAll(async () => {
 }, SLOW.timeout);
 afterAll(() => files.close());
 
-it("remembers the real etcd of a lab that is kept", async () => {
+it("remembers the real etcd of a lab that is kept", SLOW, async () => {
   const release = { directory: at("etcd"), hosts: [], version: "3.6.17" };
-  const id = catalog.adopt(catalog.unlisted("rehearsal", plan.shape), "Production", [release]);
+  await (await openLab(at("second"), { shape: plan.shape })).close();
+  const id = catalog.adopt(at("second"), "Production", [release]);
   expect((await catalog.list(() => false)).find((lab) => lab.id === id)).toMatchObject({
     name: "Production (2)",
     realEtcd: [release],

@@ -202,7 +202,7 @@ export class LabCatalog {
   }
 
   /**
-   * Lists a lab that has been closed in a directory from `unlisted`, or inside one from `temporaryDirectory`.
+   * Lists a lab that has been closed in a subdirectory of a `temporaryDirectory`.
    * @param wanted its name; a number is appended if that is in use
    * @param releases the real etcd that it ran
    * @returns its ID

@@ -1,8 +1,8 @@
 /**
  * Makes a new lab resemble the user's cluster.
  *
- * Open the lab with the plan's shape, in a directory from `LabCatalog.unlisted`, and call `configure` before `start`. To
- * keep it, close it and pass its directory and its real etcd to `LabCatalog.adopt`.
+ * Open the lab with the plan's shape, in a subdirectory of `LabCatalog.temporaryDirectory`, and call `configure` before
+ * `start`. To keep it, close it and pass its directory and its real etcd to `LabCatalog.adopt`.
  */
 import { BackupError } from "../../backup/backup-error.ts";
 import { ETCD_RELEASES, minorOf } from "../../base/platform/etcd-versions.ts";

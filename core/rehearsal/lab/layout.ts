@@ -16,7 +16,7 @@ export interface MemberLayout extends Pick<MemberProfile, "name" | "dataDir" | "
   readonly tls: TlsFiles;
 }
 
-export interface Layout {
+interface Layout {
   readonly service: EtcdService;
   readonly members: readonly MemberLayout[];
 }

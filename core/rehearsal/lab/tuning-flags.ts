@@ -4,7 +4,7 @@
  */
 import { parseDurationNs } from "../../programs/go/duration.ts";
 
-export type FlagValue = string | number | boolean;
+type FlagValue = string | number | boolean;
 type Kind = "number" | "boolean" | "duration" | "metrics";
 
 interface TuningFlag {
@@ -66,7 +66,7 @@ const ELECTION_MS_MAX = 50_000;
 
 const bare = (name: string): string => name.replace(/^experimental-/, "");
 
-export interface Tuning {
+interface Tuning {
   readonly flags: Readonly<Record<string, string>>;
   readonly differences: readonly string[];
 }

@@ -7,7 +7,7 @@ import { fileValue } from "./tuning-flags.ts";
 /** etcd's flags, by name without dashes */
 export type Settings = Readonly<Record<string, string>>;
 /** texts by host path */
-export type Files = Readonly<Record<string, string>>;
+type Files = Readonly<Record<string, string>>;
 
 const ETCD = "/usr/local/bin/etcd";
 const PLAIN = /^[\w@+=:,./-]*$/;
