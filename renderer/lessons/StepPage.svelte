@@ -53,6 +53,7 @@
   </div>
 {:else if step.phase === "done" && (step.why !== "" || hasAction)}
   <div class="part" data-testid="lesson-result" {@attach reveal}>
+    {#if chosen === undefined && step.instruction !== ""}<div class="muted"><Markdown text={step.instruction} /></div>{/if}
     {#if step.command !== ""}<p class="muted"><code>{step.command}</code></p>{/if}
     {#if chosen !== undefined && correct !== undefined}
       <div class="verdict" class:predicted={chosen.correct}>

@@ -156,19 +156,6 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await focused("offer-replication");
     });
 
-    test.runIf(everyOffer)("WELCOME=all: the last page of a lesson starts its drill", async () => {
-      const player = new LessonPlayer(page, lessons.read("replication"));
-      await player.start();
-      await player.play();
-      await player.press("lesson-drill");
-      await shows("drill-pane", "Read, write and delete keys");
-      expect(library()).toEqual([]);
-      await page.keyboard.press("F1");
-      await page.keyboard.type("leave drill\n");
-      await page.getByRole("dialog").getByRole("button", { name: /^Leave/ }).click();
-      await backHome();
-    });
-
     test.runIf(everyOffer)(
       "WELCOME=all: the restore drill is passed; meanwhile the welcome page's options are disabled",
       async () => {
@@ -188,7 +175,19 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         await shows("drill-pane", "7 of 7");
         await click("drill-finish");
         await shows("debrief", /^Passed/);
+        await click("drill-leave");
+        await click("drill-leave-go");
+        await backHome();
       },
     );
+
+    test.runIf(everyOffer)("WELCOME=all: the last page of a lesson starts its drill", async () => {
+      const player = new LessonPlayer(page, lessons.read("replication"));
+      await player.start();
+      await player.play();
+      await player.press("lesson-drill");
+      await shows("drill-pane", "Read, write and delete keys");
+      expect(library()).toEqual([]);
+    });
   },
 );
