@@ -84,6 +84,6 @@
     color: var(--bad);
   }
   .explanation {
-    padding: 0 var(--s2) var(--s2) calc(20px + 2 * var(--s2));
+    padding: var(--s1) var(--s2) var(--s2) calc(20px + 2 * var(--s2));
   }
 </style>

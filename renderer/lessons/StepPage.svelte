@@ -53,7 +53,9 @@
   </div>
 {:else if step.phase === "done" && (step.why !== "" || hasAction)}
   <div class="part" data-testid="lesson-result" {@attach reveal}>
-    {#if chosen === undefined && step.instruction !== ""}<div class="muted"><Markdown text={step.instruction} /></div>{/if}
+    {#if chosen === undefined && step.instruction !== ""}<div class="muted">
+        <Markdown text={step.instruction} />
+      </div>{/if}
     {#if step.command !== ""}<p class="muted"><code>{step.command}</code></p>{/if}
     {#if chosen !== undefined && correct !== undefined}
       <div class="verdict" class:predicted={chosen.correct}>
@@ -61,7 +63,10 @@
           <Icon name={chosen.correct ? "check" : "info"} size={14} />{chosen.correct ? t.right : t.wrong}
         </h4>
         <div class="muted"><Markdown text={step.prediction?.text ?? ""} /></div>
-        <p><span class="muted">{t.yours}</span> <span class:strong={chosen.correct}><InlineText text={chosen.text} /></span></p>
+        <p>
+          <span class="muted">{t.yours}</span>
+          <span class:strong={chosen.correct}><InlineText text={chosen.text} /></span>
+        </p>
         {#if chosen.explanation !== ""}<div class="muted"><Markdown text={chosen.explanation} /></div>{/if}
         {#if !chosen.correct}
           <p><span class="muted">{t.answer}</span> <b class="strong"><InlineText text={correct.text} /></b></p>

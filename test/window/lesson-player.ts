@@ -34,7 +34,11 @@ export class LessonPlayer {
     }
     await page.keyboard.press("F1");
     await page.getByTestId("palette").getByRole("combobox").fill(lesson.title);
-    await page.getByTestId("palette").getByRole("option").filter({ hasText: /lesson/i, has: page.getByText(lesson.title) }).click();
+    await page
+      .getByTestId("palette")
+      .getByRole("option")
+      .filter({ hasText: /lesson/i, has: page.getByText(lesson.title) })
+      .click();
   }
 
   /** Every second prediction is wrong, and so is the first answer to the first question. */

@@ -42,7 +42,10 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       const lesson = library.read(names.at(-1)!);
       await new LessonPlayer(window.page, lesson).press("lesson-keep");
       await window.page.getByTestId("lab-menu").getByText(lesson.title).waitFor();
-      await window.page.getByTestId("sentence").getByText(/(\d) of \1 members? serving/).waitFor();
+      await window.page
+        .getByTestId("sentence")
+        .getByText(/(\d) of \1 members? serving/)
+        .waitFor();
       expect(readdirSync(join(window.base, "labs"))).toEqual([expect.stringMatching(/^[a-z]/)]);
     });
   },

@@ -110,7 +110,10 @@ export class LessonLab {
     await this.waitFor("the cluster", async () => {
       steps.set(false);
       if (!isAtRest()) return false;
-      if (running().length >= lesson.needs.members && (await inspector.run(running()[0]!.host, hasVersion)).status !== 0)
+      if (
+        running().length >= lesson.needs.members &&
+        (await inspector.run(running()[0]!.host, hasVersion)).status !== 0
+      )
         return false;
       steps.set(true);
       await this.waitFor("step mode", () => running().every(({ raft }) => raft?.stepping));
