@@ -159,7 +159,6 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     test.runIf(everyOffer)(
       "WELCOME=all: the restore drill is passed; meanwhile the welcome page's options are disabled",
       async () => {
-        await click("welcome-open");
         await click("offer-restore");
         await shows("drill-pane", "Restore a single-member cluster");
         await click("welcome-open");
