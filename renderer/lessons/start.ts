@@ -59,7 +59,7 @@ export function keepLessonLab(): Promise<void> {
 export function leaveForDrill(name: string): Promise<void> {
   return labs.move(async () => {
     // First, so that the lesson stays open if the drill cannot start.
-    await drills.start(name, 0);
+    await drills.started(lab.call("drill.start", { name, seed: 0 }));
     await lab.call("lessons.leave", { id: welcome.lesson });
     return restoreOrigin("drills");
   });

@@ -1,1 +1,2 @@
-etcdctl put price 10
+# An election on a busy computer can make the first attempt time out.
+until etcdctl put price 10; do sleep 1; done
