@@ -284,7 +284,7 @@ const may = {
     "base/proto",
   ],
   lessons: ["drills", "lab", "hosts", "contract", "userland", "programs", "base/platform"],
-  classroom: ["lessons", "drills", "lab", "contract", "base/platform"],
+  classroom: ["lessons", "drills", "lab", "userland", "contract", "base/platform"],
   rehearsal: [
     "backup",
     "drills",

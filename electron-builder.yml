@@ -46,6 +46,11 @@ fileAssociations:
     description: Recording of a lab
     mimeType: application/x-quorum-lab-recording
     role: Viewer
+  - ext: qclass
+    name: Quorum Lab class
+    description: Lessons, drills and labs of a class
+    mimeType: application/x-quorum-lab-class
+    role: Viewer
 toolsets:
   # The runtime that needs no libfuse2.
   appimage: 1.0.3

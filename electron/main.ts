@@ -85,11 +85,16 @@ async function mayStart(savedLab: string): Promise<boolean> {
 
 async function showFile(path: string, options: StartOptions): Promise<void> {
   const kind = await kindOfFile(path);
-  if (kind === undefined) throw new Error(`${path} is not an etcd backup, a saved lab or a recording`);
+  if (kind === undefined) throw new Error(`${path} is not an etcd backup, a saved lab, a recording or a class`);
   if (kind === "recording") show(await openRecordingFile(path));
   else if (kind === "backup") {
     const labs = await labManager(options);
     show(labs, `?backup=${labs.backups.openInPlace(path)}`);
+  } else if (kind === "class") {
+    // Unlike a saved lab, a class needs no confirmation: nothing in it runs until the user starts it.
+    const { classStore, ownMaterial } = await import("../core/cli/libraries.ts");
+    const { added } = await classStore().add(path, ownMaterial(options, dist));
+    show(await labManager(options), `?class=${added.name}`);
   } else if (await mayStart(path)) {
     const labs = await labManager(options);
     show(labs, `?lab=${await labs.takeSavedLab(path)}`);
@@ -122,7 +127,13 @@ async function handleLaunch({ argv, cwd }: Launch): Promise<void> {
   const given = readOptions(argv, app.isPackaged ? 1 : 2);
   const absolute = (path: string | undefined): string | undefined =>
     path === undefined ? undefined : resolve(cwd, path);
-  const options: StartOptions = { ...given, cwd, library: absolute(given.library), drills: absolute(given.drills) };
+  const options: StartOptions = {
+    ...given,
+    cwd,
+    library: absolute(given.library),
+    drills: absolute(given.drills),
+    lessons: absolute(given.lessons),
+  };
   const files = [...given.files, ...pendingFiles.splice(0)];
   const named = await opened?.applyLaterStart(options);
   if (named !== undefined) show(await labManager(options), `?lab=${named}`);

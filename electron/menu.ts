@@ -29,7 +29,7 @@ export function setMenu(onOpen: (paths: readonly string[]) => void): void {
   });
   const file: MenuItemConstructorOptions[] = [
     {
-      ...openItem("openFile", "&Open...", "Open a backup, a saved lab or a recording"),
+      ...openItem("openFile", "&Open...", "Open a backup, a saved lab, a recording or a class"),
       ...(mac && { accelerator: "Cmd+O" }),
     },
     openItem("openDirectory", "Open &Data Directory...", "Open an etcd data directory"),

@@ -13,17 +13,19 @@ export interface AppOptions {
   readonly library: string | undefined;
   /** A directory of drills. Default: the bundled drills. */
   readonly drills: string | undefined;
+  /** A directory of lessons, which are added to the bundled ones. */
+  readonly lessons: string | undefined;
   readonly members: number;
   /** Ports of the user's computer that are forwarded into the lab (`--publish`). */
   readonly published: readonly PublishedPort[];
-  /** Backups, saved labs and recordings to open. */
+  /** Backups, saved labs, recordings and classes to open. */
   readonly files: readonly string[];
 }
 
 const DEFAULT_MEMBERS = 3;
 const TOOLS = new Set(["etcd", "etcdctl", "etcdutl"]);
 const WINDOW_VERBS = new Set(["start", "open"]);
-const TERMINAL_VERBS = new Set(["sh", "lab", "drill", "exam", "backup", "check"]);
+const TERMINAL_VERBS = new Set(["sh", "lab", "drill", "lesson", "class", "exam", "backup", "check"]);
 const TERMINAL_OPTION = /^(?:-h|-c|--help|--version|--browser|--no-open|--port(?:=.*)?)$/;
 
 /** Some desktop environments pass a file as a URL. */
@@ -69,6 +71,7 @@ export function readOptions(argv: readonly string[], own: number): AppOptions {
     library: valueOf("--labs"),
     published,
     drills: valueOf("--drills"),
+    lessons: valueOf("--lessons"),
     files: [...valuesOf("--open").flatMap((file) => file ?? []), ...named].map(pathOf),
     members: Number.isInteger(members) && members >= 1 && members <= 9 ? members : DEFAULT_MEMBERS,
   };

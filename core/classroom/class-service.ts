@@ -1,38 +1,117 @@
 /** Serves the UI's classroom commands. */
 import { CommandError } from "../contract/backend.ts";
-import type { ClassCommands } from "../contract/classroom.ts";
+import type { ClassCommands, OverviewFormat } from "../contract/classroom.ts";
 import type { DrillFile } from "../contract/drills.ts";
-import type { DrillLibrary } from "../drills/index.ts";
-import { parseProgress, ProgressError, readProgress, type RecordFile } from "../drills/progress.ts";
+import type { Material } from "../drills/format/material.ts";
+import { type Progress, ProgressError, readProgress, type RecordFile } from "../drills/progress.ts";
+import type { ClassStore, OwnMaterial } from "./class-store.ts";
+import { chosenName, exportResults } from "./learner.ts";
+import { ClassError, plain } from "./manifest.ts";
 import { overview } from "./overview.ts";
+import { readResults, UNPACKED_BYTES_MAX } from "./results-file.ts";
+import { learnersOf } from "./roster.ts";
+import { outcomesOf, summarize } from "./summary.ts";
+import { Uploads } from "./uploads.ts";
 
-const TYPES = { markdown: "text/markdown", json: "application/json", csv: "text/csv" } as const;
-const EXTENSIONS = { markdown: "md", json: "json", csv: "csv" } as const;
+const TYPES = { markdown: "text/markdown", html: "text/html", json: "application/json", csv: "text/csv" } as const;
+const EXTENSIONS = { markdown: "md", html: "html", json: "json", csv: "csv" } as const;
+const RECORDS_MAX = 2000;
 
 export interface ClassServiceOptions {
-  readonly drills: DrillLibrary;
+  readonly store: ClassStore;
+  readonly own: OwnMaterial;
+  readonly drills: Material;
+  readonly lessons: Material;
   readonly record: RecordFile;
+  readonly now: () => number;
 }
 
-export class ClassService {
-  constructor(private readonly options: ClassServiceOptions) {}
+type Args<K extends keyof ClassCommands> = ClassCommands[K]["args"];
+type Reply<K extends keyof ClassCommands> = ClassCommands[K]["reply"];
 
+export class ClassService {
+  private readonly uploads: Uploads;
+  /** By their JSON, so that a file counts once however often it is dropped. */
+  private collected = new Map<string, Progress>();
+
+  constructor(private readonly options: ClassServiceOptions) {
+    this.uploads = new Uploads(options.store);
+  }
+
+  /** @throws CommandError */
   async execute(name: keyof ClassCommands, args: unknown): Promise<unknown> {
     try {
-      switch (name) {
-        case "class.overview":
-          return this.overview(args as ClassCommands[typeof name]["args"]);
-      }
+      return await this.perform(name, args);
     } catch (error) {
-      throw error instanceof ProgressError ? new CommandError("failed", error.message, { cause: error }) : error;
+      const isExpected =
+        error instanceof ProgressError || error instanceof ClassError || (error instanceof Error && "syscall" in error);
+      throw isExpected ? new CommandError("failed", error.message, { cause: error }) : error;
     }
   }
 
-  private overview({ format, records }: ClassCommands["class.overview"]["args"]): DrillFile {
-    const { drills, record } = this.options;
-    const mine = readProgress(record.file, record.learner);
-    const others = records.map((text, at) => parseProgress(text, `record ${at + 1}`));
-    const text = overview([...(mine.attempts.length > 0 ? [mine] : []), ...others], drills.names(), format);
-    return { name: `drills-overview.${EXTENSIONS[format]}`, type: TYPES[format], text };
+  close(): void {
+    this.uploads.close();
+  }
+
+  private async perform(name: keyof ClassCommands, args: unknown): Promise<Reply<keyof ClassCommands>> {
+    const { store, own, record, drills, lessons, now } = this.options;
+    switch (name) {
+      case "class.learner":
+        return this.learner();
+      case "class.export":
+        return exportResults(record, (args as Args<typeof name>).learner, now());
+      case "class.list":
+        return { classes: store.list(own) };
+      case "class.upload": {
+        const { upload, data } = args as Args<typeof name>;
+        return { upload: await this.uploads.append(upload, Buffer.from(data, "base64")) };
+      }
+      case "class.add":
+        return this.uploads.finish((args as Args<typeof name>).upload, (path) => store.add(path, own));
+      case "class.remove":
+        store.remove((args as Args<typeof name>).name);
+        return null;
+      case "class.collect":
+        return this.collect(args as Args<typeof name>);
+      case "class.clear":
+        this.collected.clear();
+        return null;
+      case "class.summary":
+        return summarize(learnersOf(this.records()), { drill: drills.names(), lesson: lessons.names() });
+      case "class.overview":
+        return this.overview((args as Args<typeof name>).format);
+    }
+  }
+
+  private learner(): Reply<"class.learner"> {
+    const { record } = this.options;
+    const progress = readProgress(record.file, record.learner);
+    return {
+      learner: chosenName(record),
+      lessons: outcomesOf(progress, "lesson").size,
+      drills: outcomesOf(progress, "drill").size,
+      exams: outcomesOf(progress, "exam").size,
+    };
+  }
+
+  private async collect({ file, data }: Args<"class.collect">): Promise<Reply<"class.collect">> {
+    const { records, problems } = await readResults(Buffer.from(data, "base64"), file);
+    const all = new Map([...this.collected, ...records.map((one) => [JSON.stringify(one), one] as const)]);
+    const chars = [...all.keys()].reduce((sum, text) => sum + text.length, 0);
+    if (all.size > RECORDS_MAX || chars > UNPACKED_BYTES_MAX)
+      return { problems: [`${plain(file)} was not added: the overview would have too many results`] };
+    this.collected = all;
+    return { problems };
+  }
+
+  /** By name, because the order in which a system passes dropped files is arbitrary. */
+  private records(): Progress[] {
+    return [...this.collected.values()].sort((a, b) => a.learner.localeCompare(b.learner));
+  }
+
+  private overview(format: OverviewFormat): DrillFile {
+    const { drills, lessons } = this.options;
+    const text = overview(this.records(), drills.names(), format, lessons.names());
+    return { name: `class-overview.${EXTENSIONS[format]}`, type: TYPES[format], text };
   }
 }

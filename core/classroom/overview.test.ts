@@ -1,11 +1,8 @@
 /** Tests the overview of learners' records in each format. */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { marked } from "marked";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { describe, expect, it } from "vitest";
 import { overview } from "./overview.ts";
-import { type Progress, readProgress, readRecords } from "../drills/progress.ts";
+import type { Progress } from "../drills/progress.ts";
 
 const record = (learner: string, drill = "first-key"): Progress => ({
   version: 1,
@@ -16,6 +13,17 @@ const record = (learner: string, drill = "first-key"): Progress => ({
 });
 
 describe("an overview", () => {
+  it("of old records is what 0.2.0 wrote", () => {
+    const all = [record("Zoë"), record("Zoë")];
+    expect(overview(all, [], "markdown")).toBe(
+      `# Drills: an overview\n\n| learner | first-key | passed |\n|---|---:|---:|\n${"| Zoë | 100 | 1 |\n".repeat(2)}`,
+    );
+    expect(overview(all, [], "csv")).toBe(
+      `learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s\n${"Zoë,first-key,1,yes,100,2,0,,,\n".repeat(2)}`,
+    );
+    expect(JSON.parse(overview(all, [], "json"))).toEqual(all);
+  });
+
   it("counts a drill that it does not know in every format", () => {
     const all = [record("ada", "our-own")];
     expect(overview(all, ["first-key"], "markdown")).toContain(
@@ -43,30 +51,5 @@ describe("an overview", () => {
     ["Anne-Marie", "Anne-Marie"],
   ])("writes the name %j to CSV so that it is not a formula", (name, cell) => {
     expect(overview([record(name)], [], "csv").split("\n")[1]).toBe(`${cell},first-key,1,yes,100,2,0,,,`);
-  });
-});
-
-describe("a learner's record file", () => {
-  const fileWith = (content: string | Buffer): string => {
-    const directory = mkdtempSync(join(tmpdir(), "quorum-records-"));
-    onTestFinished(() => rmSync(directory, { recursive: true }));
-    writeFileSync(join(directory, "drills.json"), content);
-    return join(directory, "drills.json");
-  };
-
-  it.each(["utf8", "utf16le"] as const)("is read with a byte order mark in %s", (encoding) => {
-    const file = fileWith(Buffer.from(`\uFEFF${JSON.stringify(record("ada"))}`, encoding));
-    expect(readProgress(file, "")).toEqual(record("ada"));
-    expect(readRecords(file)).toEqual([record("ada")]);
-  });
-
-  it("may be an overview that was saved as JSON", () => {
-    const all = [record("ada"), record("bob\u009b")];
-    expect(readRecords(fileWith(overview(all, [], "json")))).toEqual(all);
-  });
-
-  it("is an error for a teacher if it is missing or empty", () => {
-    expect(() => readRecords(fileWith(""))).toThrow("drills.json is empty");
-    expect(() => readRecords(`${fileWith("")}x`)).toThrow("drills.jsonx does not exist");
   });
 });

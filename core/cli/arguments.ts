@@ -2,6 +2,13 @@
 import { parseArgs } from "node:util";
 import { type PublishedPort, readPublishedPort } from "../lab/published-ports.ts";
 import { LAB_OPTIONS, LAB_USAGE, labArguments, type LabArguments } from "./lab-arguments.ts";
+import {
+  CLASS_USAGE,
+  classArguments,
+  type ClassArguments,
+  type LessonArguments,
+  lessonArguments,
+} from "./class-arguments.ts";
 import { EXAM_OPTIONS, EXAM_USAGE, examArguments, type ExamArguments } from "./exam-arguments.ts";
 
 export interface ShArguments {
@@ -23,6 +30,8 @@ export interface ServeArguments {
   readonly members: number;
   /** A directory of drills. Undefined: the built-in drills. */
   readonly drills: string | undefined;
+  /** A directory of lessons, which are added to the built-in ones. */
+  readonly lessons?: string | undefined;
   /** 0: any */
   readonly port: number;
   readonly open: boolean;
@@ -30,7 +39,7 @@ export interface ServeArguments {
   readonly published: readonly PublishedPort[];
 }
 
-/** Opens a recording in the UI without a cluster, or a backup next to a lab. */
+/** Opens a recording in the UI without a cluster, or a backup or a class next to a lab. */
 export interface OpenArguments extends Omit<ServeArguments, "command"> {
   readonly command: "open";
   readonly file: string;
@@ -41,7 +50,7 @@ export type DrillVerb = (typeof DRILL_VERBS)[number];
 export interface DrillArguments {
   readonly command: "drill";
   readonly verb: DrillVerb;
-  /** drills for lint, show and run; files for overview */
+  /** drills for new, lint, show and run; files for overview */
   readonly names: readonly string[];
   /** A directory of drills. Undefined: the built-in drills. */
   readonly library: string | undefined;
@@ -59,6 +68,8 @@ export type Arguments =
   | ServeArguments
   | OpenArguments
   | DrillArguments
+  | ClassArguments
+  | LessonArguments
   | LabArguments
   /** Its subcommands have options of their own; see backup/index.ts. */
   | { readonly command: "backup"; readonly argv: readonly string[] }
@@ -76,12 +87,12 @@ export class UsageError extends Error {
 
 export const USAGE = `quorum-lab: learn, practice and rehearse etcd operations on a simulated cluster
 
-  quorum-lab [start] [--port N] [--lab DIR|NAME] [--members N] [--drills DIR] [--no-open] [--browser]
+  quorum-lab [start] [--port N] [--lab DIR|NAME] [--members N] [--drills DIR] [--lessons DIR] [--no-open] [--browser]
       Start a lab and open it in a browser. Ctrl-C stops all its processes.
       --publish [ADDRESS:]PORT:HOST:HOSTPORT makes a port of a lab host reachable from other computers,
       for example 12379:m1:2379. Can be repeated.
   quorum-lab open FILE [--port N] [--no-open]
-      Open an etcd backup in the Backups view, or a recording. Same as start --open FILE.
+      Open an etcd backup in the Backups view, a recording or a class. Same as start --open FILE.
   quorum-lab sh [--lab DIR|NAME] [--members N] [--host m1] (FILE | -c 'LINE')
       Run a script on a host of a temporary lab, or of the lab given by --lab. FILE can be - for standard input.
 ${LAB_USAGE}  quorum-lab drill list [--json]
@@ -90,11 +101,12 @@ ${LAB_USAGE}  quorum-lab drill list [--json]
       Print a drill's task without starting it.
   quorum-lab drill run NAME [--seed N] [--solution reference|correct-1|wrong-1|FILE] [--report FILE] [--json]
       Run a drill in its own lab, interactively or with a solution script. Exits with 0 if it is passed.
-  quorum-lab drill lint [NAME...]
-      Validate a drill directory.
+  quorum-lab drill new NAME, drill lint [NAME...], lesson new NAME, lesson lint [NAME...]
+      Write a working example to drills/NAME or lessons/NAME, or validate. --drills DIR replaces the built-in
+      drills, and --lessons DIR adds lessons.
   quorum-lab drill progress [--json], drill overview FILE... [--report FILE]
-      Show your progress, or summarize the progress files of several learners.
-${EXAM_USAGE}  quorum-lab backup check|size|get|extract|diff|serve FILE ...
+      Show your progress, or summarize the results of several learners.
+${EXAM_USAGE}${CLASS_USAGE}  quorum-lab backup check|size|get|extract|diff|serve FILE ...
       Check your own etcd backup, see what fills it, and get objects back from it. See quorum-lab backup --help.
   quorum-lab check --endpoints URLS [--cacert FILE --cert FILE --key FILE] [--cluster] [--json]
       Check your own running etcd cluster, without changing its data. See quorum-lab check --help.
@@ -111,6 +123,8 @@ const OPTIONS = {
   port: text,
   line: { ...text, short: "c" },
   drills: text,
+  lessons: text,
+  name: text,
   solution: text,
   seed: text,
   report: text,
@@ -152,6 +166,8 @@ export function readArguments(argv: readonly string[]): Arguments {
   const published = (values.publish ?? []).map(publishedPort);
   if (published.length > 0 && (verb !== "start" || values.open !== undefined))
     throw new UsageError("--publish applies only to quorum-lab start");
+  if (verb === "class") return classArguments(rest, values, fail);
+  if (values.name !== undefined) fail("--name applies only to quorum-lab class export");
   if (verb === "lab") return labArguments(rest, values, { fail, count: wholeNumber });
   for (const name of Object.keys(LAB_OPTIONS))
     if (name !== "labs" && name in values) fail(`--${name} applies only to quorum-lab lab`);
@@ -174,8 +190,10 @@ export function readArguments(argv: readonly string[]): Arguments {
     };
   }
   if (verb === "drill") return drillArguments(rest, values);
+  if (verb === "lesson") return lessonArguments(rest, values, fail);
   const port = wholeNumber("port", values.port, 0, 0, 65535);
-  const served = { lab, library, members, drills: values.drills, port, open: values["no-open"] !== true, published };
+  const { drills, lessons } = values;
+  const served = { lab, library, members, drills, lessons, port, open: values["no-open"] !== true, published };
   const files =
     verb === "open"
       ? rest
@@ -184,7 +202,8 @@ export function readArguments(argv: readonly string[]): Arguments {
         : undefined;
   if (files !== undefined) {
     const [file] = files;
-    if (file === undefined || files.length > 1) throw new UsageError("open takes the FILE of a backup or a recording");
+    if (file === undefined || files.length > 1)
+      throw new UsageError("open takes the FILE of a backup, a recording or a class");
     return { command: "open", file, ...served };
   }
   if (verb !== "start" || rest.length > 0) throw new UsageError(`unknown command ${[verb, ...rest].join(" ")}`);
@@ -203,18 +222,18 @@ function fail(message: string): never {
   throw new UsageError(message);
 }
 
-const DRILL_VERBS = ["list", "show", "run", "lint", "progress", "overview"] as const;
+const DRILL_VERBS = ["list", "show", "run", "new", "lint", "progress", "overview"] as const;
 
 function drillArguments(words: readonly string[], values: Values): DrillArguments {
   const [given = "list", ...names] = words;
   const verb = DRILL_VERBS.find((one) => one === given);
   if (verb === undefined) throw new UsageError(`drill takes one of ${DRILL_VERBS.join(", ")}`);
-  if ((verb === "run" || verb === "show") && names.length !== 1)
+  if ((verb === "run" || verb === "show" || verb === "new") && names.length !== 1)
     throw new UsageError(`drill ${verb} takes the name of one drill`);
   if ((verb === "list" || verb === "progress") && names.length > 0)
     throw new UsageError(`drill ${verb} takes no names`);
   if (verb === "overview" && names.length === 0)
-    throw new UsageError("drill overview takes the progress files of learners, such as drills.json");
+    throw new UsageError("drill overview takes the files that learners have exported");
   const seed = values.seed === undefined ? undefined : wholeNumber("seed", values.seed, 1, 0, 4_294_967_295);
   return {
     command: "drill",

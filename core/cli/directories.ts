@@ -55,6 +55,11 @@ export function progressFile(): string {
   return join(userDataDirectory(), "drills.json");
 }
 
+/** The classes that the user has added. */
+export function classesDirectory(): string {
+  return join(userDataDirectory(), "classes");
+}
+
 /** The user's UI preferences. */
 export function windowSettings(): UiSettingsFile {
   const settings = new UiSettingsFile(join(userDataDirectory(), "window.json"));

@@ -49,6 +49,10 @@ async function run(): Promise<number> {
       return (await import("./run-exam.ts")).runExam(args, version, stop.signal);
     case "drill":
       return (await import("./run-drill.ts")).runDrill(args, version, stop.signal);
+    case "class":
+      return (await import("./run-class.ts")).runClass(args, version, stop.signal);
+    case "lesson":
+      return (await import("./run-authoring.ts")).runLesson(args);
     case "open":
       return (await import("./open-file.ts")).openFile(args, version, stop.signal);
     case "serve":

@@ -1,4 +1,4 @@
-/** quorum-lab open FILE: serves a backup or a recording in the UI, until interrupted. */
+/** quorum-lab open FILE: serves a backup, a recording or a class in the UI, until interrupted. */
 import { once } from "node:events";
 import { resolve } from "node:path";
 import { RecordingError } from "../contract/recording-pack.ts";
@@ -14,9 +14,17 @@ import { plainLine } from "./plain-line.ts";
 export async function openFile(args: OpenArguments, version: string, signal: AbortSignal): Promise<number> {
   const kind = await kindOfFile(args.file);
   if (kind === "recording") return serveRecording(args, signal);
-  if (kind === "backup") return (await import("./serve-app.ts")).serveApp(args, version, signal, resolve(args.file));
+  if (kind === "backup")
+    return (await import("./serve-app.ts")).serveApp(args, version, signal, { backup: resolve(args.file) });
+  if (kind === "class") {
+    const { addClass, reportingClassErrors } = await import("./run-class.ts");
+    return reportingClassErrors(async () => {
+      const name = await addClass(args.file, args);
+      return (await import("./serve-app.ts")).serveApp(args, version, signal, { class: name });
+    });
+  }
   const hint = kind === "saved lab" ? ". For a saved lab, use quorum-lab lab open FILE" : "";
-  process.stderr.write(`quorum-lab: ${plainLine(args.file)} is not an etcd backup or a recording${hint}\n`);
+  process.stderr.write(`quorum-lab: ${plainLine(args.file)} is not an etcd backup, a recording or a class${hint}\n`);
   return 1;
 }
 

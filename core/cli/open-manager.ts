@@ -23,7 +23,10 @@ export interface ManagerParts {
 }
 
 /** The options of one start of the program. */
-export interface StartOptions extends Pick<ServeArguments, "lab" | "library" | "members" | "drills" | "published"> {
+export interface StartOptions extends Pick<
+  ServeArguments,
+  "lab" | "library" | "members" | "drills" | "lessons" | "published"
+> {
   /** what a relative `lab` is relative to; default: this process's working directory */
   readonly cwd?: string;
 }
@@ -73,7 +76,14 @@ export async function openManager(
   // Loaded on demand, to keep startup fast.
   const drills: TrainingBackendFactory = async (labs) =>
     (await import("./training-backend.ts")).createTrainingBackend(
-      { dist, drillsDirectory: args.drills, lab: every, catalogue, backups: desk.backups },
+      {
+        dist,
+        drillsDirectory: args.drills,
+        lessonsDirectory: args.lessons,
+        lab: every,
+        catalogue,
+        backups: desk.backups,
+      },
       labs,
     );
   const desk: LabManager = await LabManager.begin({ catalogue, open, drills, dist }, first);
@@ -81,6 +91,7 @@ export async function openManager(
   async function applyLaterStart(later: StartOptions): Promise<string | undefined> {
     refuseChange("--labs", later.library, args.library ?? libraryDirectory());
     refuseChange("--drills", later.drills, args.drills ?? join(dist, "drills"));
+    refuseChange("--lessons", later.lessons, args.lessons ?? join(dist, "lessons"));
     if (later.lab === undefined && later.published.length === 0) return undefined;
     const directory = directoryOf(later);
     const published = requested.get(directory)?.published ?? [];

@@ -11,10 +11,8 @@ import {
   type DrillRunOptions,
   DrillSetupError,
   saveAttempt,
-  problemLine,
   ProgressError,
   readProgress,
-  readRecords,
   type Report,
   SOLUTION_NAME,
   solutionOf,
@@ -23,6 +21,7 @@ import {
   toMarkdown,
 } from "../drills/index.ts";
 import { overview } from "../classroom/overview.ts";
+import { readResultFiles } from "../classroom/results-file.ts";
 import { spawnNodeMember } from "../lab/index.ts";
 import { decodeText } from "../base/platform/decode-text.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
@@ -31,7 +30,8 @@ import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
 import { TerminalSession } from "../userland/terminal-session.ts";
 import type { DrillArguments } from "./arguments.ts";
 import { progressFile, etcdProgram } from "./directories.ts";
-import { drillLibrary } from "./libraries.ts";
+import { drillLibrary, lessonLibrary } from "./libraries.ts";
+import { lint, newDrill } from "./run-authoring.ts";
 
 export const SEEDS = 1_000_000;
 
@@ -62,8 +62,10 @@ function perform(args: DrillArguments, version: string, signal: AbortSignal): Pr
   switch (args.verb) {
     case "list":
       return list(library, args.json);
+    case "new":
+      return newDrill(args.names[0]!, args.library);
     case "lint":
-      return lint(library, args.names);
+      return lint("drill", library, args.names);
     case "show": {
       const drill = library.read(args.names[0]!, args.seed ?? 1);
       process.stdout.write(
@@ -122,29 +124,16 @@ function list(library: DrillLibrary, json: boolean): number {
   return code;
 }
 
-function lint(library: DrillLibrary, names: readonly string[]): number {
-  let count = 0;
-  const all = names.length > 0 ? names : library.names();
-  for (const name of all) {
-    for (const problem of library.lint(name)) {
-      count++;
-      process.stdout.write(`${problemLine(name, problem)}\n`);
-    }
-  }
-  const sound = all.length === 1 ? "1 drill is" : `${all.length} drills are`;
-  process.stdout.write(count === 0 ? `${sound} valid\n` : `${count} ${count === 1 ? "problem" : "problems"}\n`);
-  return count === 0 ? 0 : 1;
-}
-
-function writeOverview(library: DrillLibrary, args: DrillArguments): number {
-  const text = overview(
-    args.names.flatMap(readRecords),
-    library.names(),
-    args.json ? "json" : formatOf(args.report ?? ""),
-  );
+/** A file that cannot be read is named, and the others still count. @returns 1 if there is such a file */
+async function writeOverview(library: DrillLibrary, args: DrillArguments): Promise<number> {
+  const { records, problems } = await readResultFiles(args.names);
+  for (const problem of problems) process.stderr.write(`${problem}\n`);
+  if (records.length === 0 && problems.length > 0) return 1;
+  const format = args.json ? "json" : formatOf(args.report ?? "");
+  const text = overview(records, library.names(), format, lessonLibrary(undefined).names());
   if (args.report === undefined) process.stdout.write(text);
   else writeFileSync(args.report, text);
-  return 0;
+  return problems.length === 0 ? 0 : 1;
 }
 
 function formatOf(file: string): "markdown" | "csv" | "html" | "json" {

@@ -7,12 +7,12 @@ import { etcdProgram, uiDirectory, windowSettings } from "./directories.ts";
 import { openBrowser } from "./open-browser.ts";
 import { openManager } from "./open-manager.ts";
 
-/** @param backup the path of a backup that the UI shows first @returns 0, or 1 if an internal error occurred */
+/** @param first what the UI shows first: the path of a backup, or the name of a class @returns 0, or 1 if an internal error occurred */
 export async function serveApp(
   args: Omit<ServeArguments, "command">,
   version: string,
   signal: AbortSignal,
-  backup?: string,
+  first: { readonly backup?: string; readonly class?: string } = {},
 ): Promise<number> {
   const { desk } = await openManager(args, version, {
     etcdProgram: etcdProgram(),
@@ -37,7 +37,8 @@ export async function serveApp(
     });
     try {
       const url = new URL(served.url);
-      if (backup !== undefined) url.searchParams.set("backup", desk.backups.openInPlace(backup));
+      if (first.backup !== undefined) url.searchParams.set("backup", desk.backups.openInPlace(first.backup));
+      if (first.class !== undefined) url.searchParams.set("class", first.class);
       process.stdout.write(`Quorum Lab: ${url.href}\n`);
       for (const host of lab.hosts) process.stdout.write(`${host.name}\t${host.outsideUrl}\n`);
       for (const { at, leadsTo } of lab.published) process.stdout.write(`${leadsTo}\tpublished at ${at}\n`);

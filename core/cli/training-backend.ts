@@ -6,26 +6,36 @@ import { createDrillManager } from "../drills/service/index.ts";
 import type { LabCatalog, LabManagerAccess, TrainingBackend } from "../lab/index.ts";
 import { LessonService } from "../lessons/lesson-service.ts";
 import { RehearsalService, type RehearsalServiceOptions } from "../rehearsal/rehearsal-service.ts";
-import { drillLibrary, learnerRecord, lessonLibrary } from "./libraries.ts";
+import { classStore, drillLibrary, learnerRecord, lessonLibrary, ownMaterial } from "./libraries.ts";
 
 interface TrainingOptions {
   readonly dist: string;
   /** the directory of `--drills` */
   readonly drillsDirectory: string | undefined;
+  /** the directory of `--lessons` */
+  readonly lessonsDirectory: string | undefined;
   readonly lab: DrillLabOptions;
   readonly catalogue: LabCatalog;
   readonly backups: RehearsalServiceOptions["backups"];
 }
 
 export function createTrainingBackend(
-  { dist, drillsDirectory, lab, catalogue, backups }: TrainingOptions,
+  { dist, drillsDirectory, lessonsDirectory, lab, catalogue, backups }: TrainingOptions,
   labs: LabManagerAccess,
 ): TrainingBackend {
   const record = learnerRecord();
   const library = drillLibrary(drillsDirectory, dist);
   const drills = createDrillManager({ library, record, lab }, labs);
-  const lessons = new LessonService({ library: lessonLibrary(dist), record, lab }, labs);
-  const classes = new ClassService({ drills: library, record });
+  const course = lessonLibrary(lessonsDirectory, dist);
+  const lessons = new LessonService({ library: course, record, lab }, labs);
+  const classes = new ClassService({
+    store: classStore(),
+    own: ownMaterial({ drills: drillsDirectory, lessons: lessonsDirectory }, dist),
+    drills: library,
+    lessons: course,
+    record,
+    now: () => lab.clock.now(),
+  });
   const rehearsals = new RehearsalService({ backups, drills, lab: { ...lab, catalogue } });
   return {
     execute(name, args) {
@@ -35,6 +45,9 @@ export function createTrainingBackend(
       return drills.execute(name, args);
     },
     labOf: (id) => drills.labOf(id) ?? lessons.labOf(id),
-    close: async () => void (await Promise.all([drills.close(), lessons.close(), rehearsals.close()])),
+    close: async () => {
+      classes.close();
+      await Promise.all([drills.close(), lessons.close(), rehearsals.close()]);
+    },
   };
 }

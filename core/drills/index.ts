@@ -2,7 +2,7 @@
 export { Exam } from "./exam/exam.ts";
 export { type Drill, DrillFormatError, problemLine, SOLUTION_NAME } from "./format/drill.ts";
 export { DrillLibrary } from "./format/library.ts";
-export { best, saveAttempt, ProgressError, readProgress, readRecords } from "./progress.ts";
+export { best, saveAttempt, ProgressError, readProgress } from "./progress.ts";
 export { toHtml, toMarkdown } from "./run/debrief.ts";
 export { taskText } from "./run/drill-program.ts";
 export { DrillRun, type DrillRunOptions, DrillSetupError, solutionOf } from "./run/drill-run.ts";

@@ -30,6 +30,9 @@ const report = (drill: string): Report => ({
   hints: [],
   timeline: [],
   allow: [],
+  task: "",
+  cause: "",
+  steps: [],
   debrief: "",
   links: [],
   wrongWays: [],
@@ -81,3 +84,9 @@ it.skipIf(!hasFlock)(
     expect(readProgress(file, "").attempts.map(({ drill }) => drill)).toEqual(["one", "theirs", "ours"]);
   },
 );
+
+it.each(["utf8", "utf16le"] as const)("a record is read with a byte order mark in %s", (encoding) => {
+  const record = { version: 1, learner: "ada", attempts: [attemptOf(report("one"))] };
+  writeFileSync(file, Buffer.from(`\uFEFF${JSON.stringify(record)}`, encoding));
+  expect(readProgress(file, "")).toEqual(record);
+});

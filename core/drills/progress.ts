@@ -1,4 +1,5 @@
 /** A learner's record of drills, lessons and exams, stored in one file in the user's data directory. */
+import { randomUUID } from "node:crypto";
 import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { decodeText } from "../base/platform/decode-text.ts";
@@ -42,7 +43,11 @@ export interface ExamResult {
 export interface Progress {
   /** 2 if it has lessons or exams, which a release that reads only version 1 would drop when it writes the file. */
   readonly version: 1 | 2;
+  /** Random, and distinguishes learners with the same name. Absent in records that 0.2.0 or an earlier release wrote. */
+  readonly id?: string;
   readonly learner: string;
+  /** When the learner chose the name. If absent, `learner` is the name of their account on the computer. */
+  readonly namedAt?: number;
   readonly attempts: readonly Attempt[];
   readonly lessons?: readonly LessonResult[];
   readonly exams?: readonly ExamResult[];
@@ -70,20 +75,16 @@ export class ProgressError extends Error {
 /** @throws ProgressError */
 export function readProgress(file: string, learner: string): Progress {
   const text = existsSync(file) ? decodeText(readFileSync(file)) : "";
-  return text === "" ? { version: 1, learner, attempts: [] } : parseProgress(text, file);
+  return text === "" ? { version: 1, learner, attempts: [] } : progressOf(jsonOf(text, file), file);
 }
 
-/** Reads a file that a learner has submitted: one record, or a list of them from an overview. @throws ProgressError */
-export function readRecords(file: string): Progress[] {
-  if (!existsSync(file)) throw new ProgressError(file, "does not exist");
-  const text = decodeText(readFileSync(file));
-  if (text.trim() === "") throw new ProgressError(file, "is empty");
-  return [jsonOf(text, file)].flat().map((value: unknown) => progressOf(value, file));
-}
-
-/** @param name of the file, for the error message. @throws ProgressError */
-export function parseProgress(text: string, name: string): Progress {
-  return progressOf(jsonOf(text, name), name);
+/**
+ * Reads what a learner has handed in: one record, or a list of them from an overview.
+ * @param name of the file, for the error message. @throws ProgressError
+ */
+export function parseRecords(text: string, name: string): Progress[] {
+  if (text.trim() === "") throw new ProgressError(name, "is empty");
+  return [jsonOf(text, name)].flat().map((value: unknown) => progressOf(value, name));
 }
 
 function jsonOf(text: string, name: string): unknown {
@@ -96,7 +97,7 @@ function jsonOf(text: string, name: string): unknown {
 }
 
 function progressOf(value: unknown, name: string): Progress {
-  const { version, learner, attempts, lessons, exams } = (value ?? {}) as Partial<Progress>;
+  const { version, id, learner, namedAt, attempts, lessons, exams } = (value ?? {}) as Partial<Progress>;
   const later = laterFormat(version, VERSION);
   if (later !== "") throw new ProgressError(name, later);
   if ((version !== 1 && version !== 2) || typeof learner !== "string" || !Array.isArray(attempts))
@@ -109,7 +110,15 @@ function progressOf(value: unknown, name: string): Progress {
   validate("attempt", attempts, isAttempt);
   validate("lesson", lessons ?? [], isLessonResult);
   validate("exam", exams ?? [], isExamResult);
-  return { version, learner, attempts, ...(lessons && { lessons }), ...(exams && { exams }) };
+  return {
+    version,
+    ...(typeof id === "string" && { id }),
+    learner,
+    ...(typeof namedAt === "number" && { namedAt }),
+    attempts,
+    ...(lessons && { lessons }),
+    ...(exams && { exams }),
+  };
 }
 
 type Test = (value: unknown) => boolean;
@@ -160,6 +169,11 @@ export function saveExam(record: RecordFile, result: ExamResult): void {
   update(record, (before) => ({ ...before, version: 2, exams: appended(before.exams, result) }));
 }
 
+/** @throws ProgressError */
+export function saveName(record: RecordFile, learner: string, namedAt: number): void {
+  update(record, (before) => ({ ...before, learner, namedAt }));
+}
+
 const appended = <T>(items: readonly T[] | undefined, item: T): T[] => [...(items ?? []), item].slice(-ATTEMPTS_MAX);
 
 /** Holds a file lock, because two processes may finish a drill at once. */
@@ -168,7 +182,8 @@ function update({ file, learner }: RecordFile, change: (before: Progress) => Pro
   closeSync(openSync(file, "a")); // the file must exist to be locked
   const unlock = lockRecord(file);
   try {
-    const text = `${JSON.stringify(change(readProgress(file, learner)), null, 1)}\n`;
+    const { version, id = randomUUID(), ...rest } = change(readProgress(file, learner));
+    const text = `${JSON.stringify({ version, id, ...rest }, null, 1)}\n`;
     const fresh = `${file}.${process.pid}.new`;
     writeFileSync(fresh, text);
     renameSync(fresh, file);

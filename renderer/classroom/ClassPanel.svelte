@@ -1,45 +1,34 @@
-<!-- The Class tab of the Learn page. -->
+<!-- The Class tab of the Learn page: the learner's classes, handing in results, and a teacher's overview. -->
 <script lang="ts">
+  import { untrack } from "svelte";
   import { lab } from "../state/app.ts";
-  import { classText as t } from "../text/classroom.ts";
-  import { readRecords, saveOverview } from "./files.ts";
+  import { learn } from "../views/learn/store.svelte.ts";
+  import ClassList from "./ClassList.svelte";
+  import CollectedResults from "./CollectedResults.svelte";
+  import HandIn from "./HandIn.svelte";
+  import { classroom } from "./store.svelte.ts";
 
-  /** Other students' records, for a teacher's overview. */
-  let records = $state.raw<readonly string[]>([]);
-  let picker: HTMLInputElement;
+  $effect(() => {
+    void learn.changes;
+    if (lab.online) untrack(() => void classroom.load());
+  });
 </script>
 
-<div class="teacher small" role="group" aria-label={t.overview.title} title={t.overview.hint}>
-  <span class="muted">{t.overview.of(records.length)}</span>
-  <input
-    type="file"
-    accept="application/json,.json"
-    multiple
-    hidden
-    bind:this={picker}
-    data-testid="drills-records"
-    onchange={async () => (records = [...records, ...(await readRecords(picker.files))])}
-  />
-  <button class="btn quiet" onclick={() => picker.click()}>{t.overview.add}</button>
-  {#each ["markdown", "csv", "json"] as const as format (format)}
-    <button
-      class="btn quiet"
-      disabled={!lab.online}
-      data-testid="overview-{format}"
-      onclick={() => void saveOverview(format, records)}
-    >
-      {t.overview.formats[format]}
-    </button>
-  {/each}
+<div class="page scroll" data-testid="class-panel">
+  {#if classroom.failure !== ""}<p class="bad" role="alert">{classroom.failure}</p>{/if}
+  <ClassList />
+  <HandIn />
+  <CollectedResults />
 </div>
 
 <style>
-  .teacher {
-    display: flex;
-    align-items: center;
-    flex-wrap: wrap;
-    padding: 2px var(--s4);
-    border-top: 1px solid var(--line);
-    flex: none;
+  .page {
+    position: relative;
+    flex: 1;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    align-content: start;
+    gap: var(--s6);
+    padding: var(--s3) var(--s4) var(--s6);
   }
 </style>

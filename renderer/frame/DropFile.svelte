@@ -1,12 +1,16 @@
-<!-- Opens a backup or a recording that is dropped onto the window. The browser never navigates to a dropped file. -->
+<!-- Opens a backup, a recording, a class or results that are dropped onto the window. The browser never navigates to them. -->
 <script lang="ts">
+  import { isClassFile } from "../classroom/show.ts";
   import { preferences, rewind, screen } from "../state/app.ts";
+  import { classText } from "../text/classroom.ts";
   import { text } from "../text/index.ts";
+  import { learn } from "../views/learn/store.svelte.ts";
 
   /** Outside the Backups view, only the name shows that a file is meant as a backup. */
   const BACKUP_NAME = /\.(db|etcd|zip|tar|tgz|zst)(\.gz)?$|snapshot|backup/i;
   const inBackups = $derived(preferences.get("view") === "backups");
-  const t = $derived(inBackups ? text.drop.backup : text.drop.any);
+  const inClass = $derived(preferences.get("view") === "learn" && learn.tab === "class");
+  const t = $derived(inBackups ? text.drop.backup : inClass ? classText.drop : text.drop.any);
   let over = $state(0);
 
   const hasFiles = (event: DragEvent): boolean => event.dataTransfer?.types.includes("Files") === true;
@@ -18,12 +22,28 @@
     await backups.open(file, second);
   }
 
+  /** On the Class tab any other file is taken for results, so that it is named if it cannot be read. */
+  function isForClass(file: File): boolean {
+    if (isClassFile(file)) return true;
+    return inClass ? !/\.(qrec|db)$/.test(file.name) : !inBackups && /\.json$/i.test(file.name);
+  }
+
+  function dropOnClass(files: readonly File[]): void {
+    if (document.querySelector("dialog[open]") !== null) return screen.notice(classText.drop.dialogOpen, "plain");
+    import("../classroom/drop.ts").then(
+      ({ takeDropped }) => takeDropped(files),
+      () => screen.notice(text.later.missing),
+    );
+  }
+
   function ondrop(event: DragEvent): void {
     if (!hasFiles(event)) return;
     event.preventDefault();
     over = 0;
-    const file = event.dataTransfer?.files[0];
+    const files = [...(event.dataTransfer?.files ?? [])];
+    const [file] = files;
     if (file === undefined) return;
+    if (preferences.alone !== null ? inClass : files.some(isForClass)) return dropOnClass(files);
     const named = preferences.alone === null && BACKUP_NAME.test(file.name);
     if (file.name.endsWith(".qrec") || !(inBackups || named)) void rewind.open(file);
     else if (document.querySelector("dialog[open]") !== null) screen.notice(text.drop.dialogOpen, "plain");

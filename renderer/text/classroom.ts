@@ -1,15 +1,76 @@
 /** The text of the Class tab. */
-import { plural } from "./wording.ts";
+import { list, plural } from "./wording.ts";
 
 export const classText = {
+  classes: {
+    title: "Your classes",
+    none: "A class is one file from your teacher, with lessons, drills, labs and an exam. Open it here, or drop it on the window.",
+    trust: "Lessons, drills and labs run scripts when you start them. Use classes only from people you trust.",
+    open: "Open a class file...",
+    opening: (file: string, percent: number) => `Opening ${file}: ${percent}%`,
+    tooLarge: "the file is too large for a class",
+    added: (title: string, replaced: boolean) => `${replaced ? "Updated" : "Added"} the class "${title}".`,
+    notAdded: (file: string, problem: string) => `Could not open ${file}: ${problem}`,
+    packed: (at: number) =>
+      `Version of ${new Date(at).toLocaleString("en-US", { dateStyle: "medium", timeStyle: "short" })}`,
+    remove: "Remove...",
+    removeNamed: (title: string) => `Remove "${title}"`,
+    removeHint: "Its lessons and drills are removed. Your results and the labs that you imported are kept.",
+    confirm: "Remove",
+  },
+  item: {
+    kinds: { lesson: "Lesson", drill: "Drill", lab: "Lab", exam: "Exam" },
+    actions: { lesson: "Start", drill: "Open", lab: "Import and start", exam: "Start..." },
+    minutes: (n: number) => `${n} min`,
+    completed: "Completed",
+    result: (passed: boolean, points: number) => `${passed ? "Passed" : "Not passed"}: ${plural(points, "point")}`,
+    starting: "Starting...",
+  },
+  handIn: {
+    title: "Hand in your results",
+    name: "Your name",
+    placeholder: "As your teacher knows it",
+    export: "Export results",
+    contents: (counts: { readonly lessons: number; readonly drills: number; readonly exams: number }) =>
+      `The file has your name and your results for ${list([
+        plural(counts.lessons, "lesson"),
+        plural(counts.drills, "drill"),
+        plural(counts.exams, "exam"),
+      ])}. Nothing is sent: give it to your teacher.`,
+    saved: (file: string) => `Saved ${file}.`,
+  },
   overview: {
-    title: "Overview for teachers",
-    hint: "Students export their results as JSON. A teacher adds those files and exports a combined overview.",
-    of: (others: number) =>
-      others === 0
-        ? "For teachers, an overview of all drills:"
-        : `For teachers, an overview with ${plural(others, "added file")}:`,
+    title: "For teachers: the results of a class",
+    none: "Drop the files that your learners have exported on this page, or a zip archive of them. To write a class, run",
+    command: "quorum-lab class new NAME",
+    selfReported: "Results are self-reported. They stay here until you clear them or quit.",
     add: "Add results...",
-    formats: { markdown: "Markdown", csv: "CSV", json: "JSON" },
+    clear: "Clear",
+    reading: "Reading the results...",
+    learners: (n: number) => plural(n, "learner"),
+    tooLarge: (file: string) => `${file} is too large for a file of results`,
+    unreadable: (file: string, reason: string) => `${file} could not be read: ${reason}`,
+    skipped: (n: number) => `${plural(n, "file")} could not be read:`,
+    export: "Export as",
+    exportAs: (format: string) => `Export as ${format}`,
+    formats: { csv: "CSV", markdown: "Markdown", html: "HTML", json: "JSON" },
+    table: "Who passed what",
+    legend: "Best points for drills and exams, and correct first answers for lessons.",
+    learner: "Learner",
+    passed: "Passed",
+    notPassed: "Not passed",
+    noResult: "No result",
+    of: (part: number, all: number) => `${part} of ${all}`,
+    failures: "Most often failed",
+    failure: "Check or question",
+    failed: "Learners who failed it",
+    stillFailed: "In their last attempt",
+    showFewer: "Show fewer",
+    showAll: (n: number) => `Show all ${n}`,
+  },
+  drop: {
+    title: "Drop a class file, or the results of learners",
+    hint: "They stay on this computer.",
+    dialogOpen: "To open these files, close the dialog first.",
   },
 } as const;

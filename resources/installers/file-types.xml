@@ -12,6 +12,12 @@
     <icon name="quorum-lab"/>
     <glob pattern="*.qrec"/>
   </mime-type>
+  <mime-type type="application/x-quorum-lab-class">
+    <comment>Lessons, drills and labs of a class</comment>
+    <icon name="quorum-lab"/>
+    <glob pattern="*.qclass"/>
+    <sub-class-of type="application/gzip"/>
+  </mime-type>
   <!-- By bbolt's magic number: many programs call their files *.db -->
   <mime-type type="application/x-etcd-snapshot">
     <comment>etcd snapshot</comment>

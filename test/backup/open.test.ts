@@ -90,7 +90,7 @@ describe.skipIf(missing.length > 0)(`quorum-lab open with a backup${needs}`, { t
 
   it("says that any other file is neither a backup nor a recording", async () => {
     const path = files.file("some notes");
-    const err = `quorum-lab: ${path} is not an etcd backup or a recording\n`;
+    const err = `quorum-lab: ${path} is not an etcd backup, a recording or a class\n`;
     expect(await start(["open", path, "--no-open"]).finished).toEqual({ code: 1, out: "", err });
   });
 

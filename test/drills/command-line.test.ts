@@ -14,7 +14,12 @@ describe.skipIf(!existsSync(program))("quorum-lab drill (npm run build)", { time
   beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), "quorum-drill-cli-"))));
   afterEach(() => rmSync(directory, { recursive: true, force: true }));
   const drill = (...args: string[]) =>
-    spawnSync(process.execPath, [program, "drill", ...args], { cwd: directory, encoding: "utf8", timeout: 280_000 });
+    spawnSync(process.execPath, [program, "drill", ...args], {
+      cwd: directory,
+      env: { ...process.env, XDG_DATA_HOME: directory, LOCALAPPDATA: directory, HOME: directory },
+      encoding: "utf8",
+      timeout: 280_000,
+    });
 
   it("lists the valid drills of a directory, and names the invalid one", () => {
     cpSync(join(library.folder, "first-key"), join(directory, "mine"), { recursive: true });

@@ -143,7 +143,7 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
       expect(calls.filter((call) => !/"(127\.[\d.]+|::1)"/.test(call) || call.includes("htons(53)"))).toEqual([]);
     });
 
-  it("opens a recording, a snapshot and saved labs, and says what it cannot open", async () => {
+  it("opens a recording, a snapshot, saved labs and a class, and says what it cannot open", async () => {
     const recording = await start(own("lab.qrec"));
     await recording.getByTestId("node-m3").waitFor();
     // nobody can press the buttons of the system's own dialogs: the first question is refused, the others are agreed to
@@ -167,6 +167,15 @@ describe.each(found)("the installer $ending", ({ ending, install, file }) => {
     const gift = await windowOf("gift.qlab");
     await gift.getByTestId("lab-menu").filter({ hasText: "gift (2)" }).waitFor();
     expect(await typed(installed.command, "lab", "list")).not.toContain("practice");
+
+    await typed(installed.command, "class", "new", "intro");
+    await typed(installed.command, "class", "pack", "intro");
+    await (
+      await windowOf("intro.qclass")
+    )
+      .getByTestId("class-drill-intro-drill")
+      .getByText("Correct a setting")
+      .waitFor();
 
     writeFileSync(own("notes.qrec"), "no recording");
     await doubleClick("notes.qrec");

@@ -60,6 +60,7 @@ describe("the app's options", () => {
 
   test.each([
     ["a.db --lab mine b.qlab", ["a.db", "b.qlab"]],
+    ["a.qclass --lessons mine", ["a.qclass"]],
     ["open a.qrec", ["a.qrec"]],
     ["start --open a.qrec", ["a.qrec"]],
     ["--disable-gpu file:///tmp/a%20b.db", ["/tmp/a b.db"]],
@@ -70,7 +71,9 @@ describe("the app's options", () => {
 
 describe("a command line of the installed app", () => {
   const meant = (line: string) =>
-    programFor(line.match(/\S+/g) ?? [], (path) => ["a.db", "lab", "exam", "backup", "check"].includes(path));
+    programFor(line.match(/\S+/g) ?? [], (path) =>
+      ["a.db", "lab", "exam", "backup", "check", "class", "lesson"].includes(path),
+    );
 
   test.each(["", "start", "--lab sh", "a.db", "open gone.qrec", "--disable-gpu"])("'%s' opens the window", (line) => {
     expect(meant(line)).toBeUndefined();
@@ -81,6 +84,8 @@ describe("a command line of the installed app", () => {
     "--members 1 sh a.db",
     "lab list",
     "exam --tasks 2",
+    "class pack intro",
+    "lesson new terms",
     "backup check a.db",
     "check --endpoints https://m1:2379",
     "--help",

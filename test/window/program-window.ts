@@ -117,10 +117,10 @@ export class ProgramWindow {
     return this.shown.saved(ask);
   }
 
-  /** Drops a file or a directory onto the middle of the window, as a file manager does. */
-  async drop(path: string): Promise<void> {
+  /** Drops files or directories onto the middle of the window, as a file manager does. */
+  async drop(...files: string[]): Promise<void> {
     const devtools = await this.page.context().newCDPSession(this.page);
-    const data = { items: [], files: [path], dragOperationsMask: 1 };
+    const data = { items: [], files, dragOperationsMask: 1 };
     for (const type of ["dragEnter", "dragOver", "drop"] as const)
       await devtools.send("Input.dispatchDragEvent", { type, x: 600, y: 400, data });
     await devtools.detach();

@@ -5,13 +5,13 @@ import { decodeText } from "../../base/platform/decode-text.ts";
 import { DrillFormatError } from "./drill.ts";
 import type { DrillFiles } from "./read-drill.ts";
 
-type Kind = "drill" | "lesson";
+export type Kind = "drill" | "lesson";
 
 /** What version control, archivers, file managers and editors leave in a directory. */
-const IGNORED = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini|#.*#|.*(~|\.bak|\.orig|\.swp|:Zone\.Identifier))$/i;
+export const IGNORED = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini|#.*#|.*(~|\.bak|\.orig|\.swp|:Zone\.Identifier))$/i;
 
 /** Far more than any drill has. */
-const FILE_BYTES_MAX = 1024 * 1024;
+export const FILE_BYTES_MAX = 1024 * 1024;
 
 /**
  * Drills are untrusted input: a symbolic link may point only into the drills directory, and special or oversized files
@@ -50,6 +50,11 @@ export class Material {
 
   names(): string[] {
     return [...new Set([this.folder, ...this.more()].flatMap(namesIn))].sort();
+  }
+
+  /** The names in each further directory, such as the drills of one class. */
+  addedNames(): string[][] {
+    return this.more().map(namesIn);
   }
 
   /** The files of one drill or lesson, by its name or path. @throws DrillFormatError if its directory does not exist */

@@ -1,0 +1,59 @@
+/** An overview as CSV: one line for each learner and drill, lesson or exam. */
+import { best, type Progress } from "../drills/progress.ts";
+import { plain } from "./manifest.ts";
+import type { Learner } from "./roster.ts";
+import { type Outcome, outcomesOf } from "./summary.ts";
+
+const HEAD = "learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s";
+/** Left out if all records are from 0.2.0 or earlier, so that their output stays the same. */
+const FURTHER_HEAD = "kind,name,correct answers,failed,learner ID";
+
+type Cell = string | number;
+
+export function toCsv(learners: readonly Learner[]): string {
+  const isExtended = learners.some(({ record }) => record.id !== undefined || record.version > 1 || hasChecks(record));
+  const rows = learners.flatMap(({ label, record }) =>
+    (["drill", "lesson", "exam"] as const).flatMap((kind) =>
+      [...outcomesOf(record, kind)]
+        .sort(([a], [b]) => (a < b ? -1 : 1))
+        .map(([name, outcome]): Cell[] => [
+          label,
+          kind === "drill" ? name : "",
+          outcome.tries.length,
+          outcome.passed ? "yes" : "no",
+          kind === "lesson" ? "" : outcome.score,
+          ...(kind === "drill" ? drillCells(record, name) : ["", "", "", "", ""]),
+          ...(isExtended ? [kind, name, kind === "lesson" ? outcome.score : "", failed(outcome), record.id ?? ""] : []),
+        ]),
+    ),
+  );
+  const lines = [isExtended ? `${HEAD},${FURTHER_HEAD}` : HEAD, ...rows.map((row) => row.map(csvCell).join(","))];
+  const text = `${lines.join("\n")}\n`;
+  // Without a byte order mark, Excel assumes a legacy encoding and garbles names.
+  return isExtended && /\P{ASCII}/u.test(text) ? `\uFEFF${text}` : text;
+}
+
+const hasChecks = ({ attempts }: Progress): boolean => attempts.some((one) => one.failed !== undefined);
+
+function drillCells(record: Progress, drill: string): Cell[] {
+  const { seconds, hints, lost, outageMs } = best(record, drill)!;
+  const dangers = new Set(record.attempts.flatMap((one) => (one.drill === drill ? one.dangers : [])));
+  return [
+    seconds,
+    hints,
+    [...dangers].join(" "),
+    lost < 0 ? "" : lost,
+    outageMs < 0 ? "" : (outageMs / 1000).toFixed(1),
+  ];
+}
+
+/** What failed in any attempt. */
+function failed({ tries }: Outcome): string {
+  return [...new Map(tries.flatMap((one) => one.failed ?? []).map(({ id, text }) => [id, text])).values()].join(" | ");
+}
+
+/** Spreadsheets split at semicolons in many locales, whatever the quotes say, so a formula can also start behind one. */
+function csvCell(cell: Cell): string {
+  const safe = plain(String(cell)).replace(/(^|;)(?=[\s"]*[=+\-@])/g, "$1'");
+  return /[",;]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
+}

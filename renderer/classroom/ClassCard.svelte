@@ -1,0 +1,92 @@
+<!-- One class, with its lessons, drills, labs and exam. -->
+<script lang="ts">
+  import type { ClassView } from "../../core/contract/classroom.ts";
+  import { lab } from "../state/app.ts";
+  import { Attempt } from "../state/attempt.svelte.ts";
+  import { classText } from "../text/classroom.ts";
+  import { type Item, itemsOf } from "./items.ts";
+
+  const { one, onremove }: { one: ClassView; onremove: () => void } = $props();
+  const t = classText.item;
+  const attempt = new Attempt();
+  const keyOf = ({ kind, name }: Item): string => `${kind}-${name}`;
+  let started = $state("");
+
+  function start(item: Item): void {
+    if (attempt.busy) return;
+    started = keyOf(item);
+    void attempt.run(item.run);
+  }
+</script>
+
+<article data-testid="class-card-{one.name}">
+  <header>
+    <h3 class="grow">{one.title}</h3>
+    {#if one.problem === ""}<span class="faint small">{classText.classes.packed(one.packedAt)}</span>{/if}
+    <button
+      class="btn quiet"
+      aria-label={classText.classes.removeNamed(one.title)}
+      disabled={!lab.online}
+      data-testid="class-remove"
+      onclick={onremove}
+    >
+      {classText.classes.remove}
+    </button>
+  </header>
+  {#if one.problem !== ""}<p class="bad">{one.problem}</p>{/if}
+  {#if one.description !== ""}<p class="muted">{one.description}</p>{/if}
+  <ul>
+    {#each itemsOf(one) as item (keyOf(item))}
+      {@const isStarted = started === keyOf(item)}
+      {@const action = isStarted && attempt.busy ? t.starting : t.actions[item.kind]}
+      <li data-testid="class-{keyOf(item)}">
+        <span class="kind muted small">{t.kinds[item.kind]}</span>
+        <div class="grow">
+          <span class:mono={item.kind === "exam"}>{item.title}</span>
+          {#if item.minutes}<span class="faint small nowrap">{t.minutes(item.minutes)}</span>{/if}
+          {#if item.problem}<p class="warn small">{item.problem}</p>{/if}
+          {#if isStarted && attempt.failure !== ""}<p class="bad small" role="alert">{attempt.failure}</p>{/if}
+        </div>
+        {#if item.result}<span class="badge {item.result.passed ? 'good' : 'warn'}">{item.result.text}</span>{/if}
+        {#if !item.problem}
+          <button class="btn" aria-label="{action} {item.title}" disabled={!lab.online} onclick={() => start(item)}>
+            {action}
+          </button>
+        {/if}
+      </li>
+    {/each}
+  </ul>
+</article>
+
+<style>
+  article {
+    max-width: 760px;
+    border: 1px solid var(--line);
+    border-radius: var(--radius);
+    background: var(--surface);
+  }
+  header,
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--s2);
+    min-height: 36px;
+    padding: var(--s1) var(--s2) var(--s1) var(--s3);
+  }
+  article > p {
+    padding: 0 var(--s3) var(--s2);
+  }
+  p {
+    white-space: pre-line;
+  }
+  li {
+    border-top: 1px solid var(--line);
+  }
+  .kind {
+    width: 48px;
+    flex: none;
+  }
+  .grow .faint {
+    margin-left: var(--s1);
+  }
+</style>

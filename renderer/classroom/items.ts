@@ -1,0 +1,80 @@
+/** The contents of a class as rows, each with its result and its action. */
+import type { ClassItem, ClassView, ResultKind } from "../../core/contract/classroom.ts";
+import { openExamDialog } from "../actions/drills.ts";
+import { focusView } from "../frame/pane-focus.ts";
+import { startLesson } from "../lessons/start.ts";
+import { drills, lab, labs, preferences } from "../state/app.ts";
+import { classText } from "../text/classroom.ts";
+import { classroom } from "./store.svelte.ts";
+
+const t = classText.item;
+
+export interface Item {
+  readonly kind: keyof typeof t.kinds;
+  readonly name: string;
+  readonly title: string;
+  readonly minutes?: number | undefined;
+  /** why it cannot be started */
+  readonly problem?: string | undefined;
+  readonly result?: { readonly text: string; readonly passed: boolean } | undefined;
+  readonly run: () => unknown;
+}
+
+export function itemsOf(one: ClassView): Item[] {
+  const exam: Item = { kind: "exam", name: one.exam, title: one.exam, run: () => openExamDialog(one.exam) };
+  return [
+    ...one.lessons.map(lessonItem),
+    ...one.drills.map(drillItem),
+    ...one.labs.map(({ name, path }): Item => ({ kind: "lab", name, title: name, run: () => importLab(path) })),
+    ...(one.exam === "" ? [] : [exam]),
+  ];
+}
+
+function lessonItem({ name, conflict }: ClassItem): Item {
+  const lesson = conflict === "" ? classroom.lessons.find((one) => one.name === name) : undefined;
+  return {
+    kind: "lesson",
+    name,
+    title: lesson?.title ?? name,
+    minutes: lesson?.minutes,
+    problem: conflict || lesson?.problem,
+    result: lesson?.completed === true ? { text: t.completed, passed: true } : undefined,
+    run: () => startLesson(name),
+  };
+}
+
+function drillItem({ name, conflict }: ClassItem): Item {
+  const drill = conflict === "" ? drills.all.find((one) => one.name === name) : undefined;
+  const best = drill?.best ?? undefined;
+  return {
+    kind: "drill",
+    name,
+    title: drill?.title ?? name,
+    minutes: drill?.minutes,
+    problem: conflict || drill?.problem,
+    result: best && { text: t.result(best.passed, best.points), passed: best.passed },
+    run: () => {
+      drills.chosen = name;
+      preferences.set("view", "drills");
+      focusView();
+    },
+  };
+}
+
+/** Each import is a new copy, so a learner can always start over. */
+async function importLab(path: string): Promise<void> {
+  const { id } = await lab.call("labs.import", { path, name: "" });
+  await labs.move(async () => {
+    await lab.call("labs.open", { id, left: "runs" });
+    preferences.set("view", "cluster");
+    await preferences.saved();
+    return id;
+  });
+}
+
+/** The name stands in for an exam, and for material that this computer does not have. */
+export function titleOf(kind: ResultKind, name: string): string {
+  const known: readonly { name: string; title: string }[] =
+    kind === "drill" ? drills.all : kind === "lesson" ? classroom.lessons : [];
+  return known.find((one) => one.name === name)?.title ?? name;
+}

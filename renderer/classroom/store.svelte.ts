@@ -1,0 +1,122 @@
+/** The user's classes and the results that a teacher has collected. Files can be dropped while the tab is closed. */
+import {
+  CLASS_BYTES_MAX,
+  CLASS_PART_BYTES,
+  type ClassCommands,
+  type ClassView,
+  type Overview,
+  RESULTS_BYTES_MAX,
+} from "../../core/contract/classroom.ts";
+import type { LessonSummary } from "../../core/contract/lessons.ts";
+import { drills, lab } from "../state/app.ts";
+import { classText } from "../text/classroom.ts";
+import { learn } from "../views/learn/store.svelte.ts";
+
+const t = classText.classes;
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+function base64Of(blob: Blob): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve((reader.result as string).split(",")[1] ?? "");
+    reader.onerror = () => reject(reader.error!);
+    // A slice has no media type, which could contain a comma.
+    reader.readAsDataURL(blob.slice());
+  });
+}
+
+class ClassroomStore {
+  /** undefined until they have been loaded */
+  classes = $state.raw<readonly ClassView[] | undefined>(undefined);
+  lessons = $state.raw<readonly LessonSummary[]>([]);
+  learner = $state.raw<ClassCommands["class.learner"]["reply"] | undefined>(undefined);
+  overview = $state.raw<Overview | undefined>(undefined);
+  /** Why the tab could not be loaded completely. */
+  failure = $state("");
+  /** The progress of opening class files, or its outcome. */
+  status = $state("");
+  /** The class files that were rejected. */
+  rejected = $state.raw<readonly string[]>([]);
+  /** The files of results that could not be read. */
+  skipped = $state.raw<readonly string[]>([]);
+  /** How many batches of results are being read. */
+  collecting = $state(0);
+  #loads = 0;
+  #opening: Promise<void> = Promise.resolve();
+
+  /** Shows whatever can be loaded: a corrupt record must not hide the classes. */
+  async load(): Promise<void> {
+    const turn = ++this.#loads;
+    const [classes, lessons, learner, overview] = await Promise.allSettled([
+      lab.call("class.list", {}),
+      lab.call("lessons.list", {}),
+      lab.call("class.learner", {}),
+      lab.call("class.summary", {}),
+      drills.load(),
+    ]);
+    if (turn !== this.#loads) return;
+    if (classes.status === "fulfilled") this.classes = classes.value.classes;
+    if (lessons.status === "fulfilled") this.lessons = lessons.value.lessons;
+    if (learner.status === "fulfilled") this.learner = learner.value;
+    if (overview.status === "fulfilled") this.overview = overview.value;
+    const failed = [classes, lessons, learner, overview].find((one) => one.status === "rejected");
+    this.failure = failed === undefined ? "" : messageOf(failed.reason);
+  }
+
+  /** Adds the classes of these files, one after the other. */
+  open(files: readonly File[]): Promise<void> {
+    this.rejected = [];
+    for (const file of files) this.#opening = this.#opening.then(() => this.#add(file));
+    return this.#opening;
+  }
+
+  async remove(name: string): Promise<void> {
+    await lab.call("class.remove", { name });
+    this.status = "";
+    learn.changes++;
+  }
+
+  async collect(files: readonly File[]): Promise<void> {
+    const { tooLarge, unreadable } = classText.overview;
+    const skipped: string[] = [];
+    this.collecting++;
+    for (const file of files) {
+      try {
+        if (file.size > RESULTS_BYTES_MAX) skipped.push(tooLarge(file.name));
+        else
+          skipped.push(...(await lab.call("class.collect", { file: file.name, data: await base64Of(file) })).problems);
+      } catch (error) {
+        skipped.push(unreadable(file.name, messageOf(error)));
+      }
+    }
+    await this.load();
+    this.skipped = skipped;
+    this.collecting--;
+  }
+
+  async clear(): Promise<void> {
+    await lab.call("class.clear", {});
+    this.skipped = [];
+    await this.load();
+  }
+
+  async #add(file: File): Promise<void> {
+    try {
+      if (file.size > CLASS_BYTES_MAX) throw new Error(t.tooLarge);
+      let upload = 0;
+      for (let at = 0; at === 0 || at < file.size; at += CLASS_PART_BYTES) {
+        this.status = t.opening(file.name, at === 0 ? 0 : Math.floor((100 * at) / file.size));
+        const data = await base64Of(file.slice(at, at + CLASS_PART_BYTES));
+        ({ upload } = await lab.call("class.upload", { upload, data }));
+      }
+      const { added, replaced } = await lab.call("class.add", { upload });
+      this.status = t.added(added.title, replaced);
+      learn.changes++;
+    } catch (error) {
+      this.status = "";
+      this.rejected = [...this.rejected, t.notAdded(file.name, messageOf(error))];
+    }
+  }
+}
+
+export const classroom = new ClassroomStore();

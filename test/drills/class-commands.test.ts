@@ -1,0 +1,64 @@
+/** Tests the commands with which a teacher writes a class, and a learner uses it without the UI. */
+import { spawnSync } from "node:child_process";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import type { Report } from "../../core/drills/index.ts";
+import { program } from "./verify-solution.ts";
+
+describe.skipIf(!existsSync(program))(
+  "quorum-lab class, drill new and lesson new (npm run build)",
+  { timeout: 300_000 },
+  () => {
+    let directory: string;
+    beforeEach(() => void (directory = mkdtempSync(join(tmpdir(), "quorum-drill-cli-"))));
+    afterEach(() => rmSync(directory, { recursive: true, force: true }));
+    const run = (...args: string[]) =>
+      spawnSync(process.execPath, [program, ...args], {
+        cwd: directory,
+        env: { ...process.env, XDG_DATA_HOME: directory, LOCALAPPDATA: directory, HOME: directory },
+        encoding: "utf8",
+        timeout: 280_000,
+      });
+    const drill = (...args: string[]) => run("drill", ...args);
+
+    it("writes a drill whose solutions work, and a valid lesson", () => {
+      expect(drill("new", "mine").stdout).toContain("quorum-lab drill lint --drills drills");
+      expect(drill("lint", "--drills", "drills").stdout).toBe("1 drill is valid\n");
+      const solve = (solution: string): Report =>
+        JSON.parse(drill("run", "drills/mine", "--solution", solution, "--json").stdout) as Report;
+      expect(solve("reference")).toMatchObject({ passed: true, points: 100 });
+      expect(solve("wrong-1").checks.filter(({ passed }) => !passed)).toMatchObject([
+        { id: "prices", reason: expect.stringContaining("missing") as string },
+      ]);
+      expect(drill("new", "mine")).toMatchObject({ status: 1, stderr: `${join("drills", "mine")} already exists\n` });
+      expect(run("lesson", "new", "ours").status).toBe(0);
+      expect(run("lesson", "lint", "--lessons", "lessons").stdout).toBe("1 lesson is valid\n");
+      writeFileSync(join(directory, "lessons/ours/lesson.md"), "# Ours\n");
+      const { status, stdout } = run("lesson", "lint", "lessons/ours");
+      expect([status, stdout.split(": ")[0]]).toEqual([1, "lessons/ours/lesson.md:1"]);
+    });
+
+    it("runs the drill and the exam of a class, and exports results only under a chosen name", () => {
+      run("class", "new", "intro");
+      const [, code] = /^Wrote intro.qclass: 1 lesson, 1 drill, 0 labs, exam (\S+)\.$/m.exec(
+        run("class", "pack", "intro").stdout,
+      )!;
+      expect(run("class", "add", "intro.qclass").stdout).toBe('Added the class "My class".\n');
+      expect(drill("list").stdout).toMatch(/^first-key [^]*^intro-drill /m);
+      expect(drill("list", "--drills", "none").stdout).toMatch(/^intro-drill .*\n$/);
+      expect(run("exam", "--code", code!, "--solution", "reference").stdout).toMatch(
+        /Correct a setting[^]*Passed: 100%/,
+      );
+      expect(run("class", "export")).toMatchObject({ status: 1, stderr: expect.stringContaining("--name") as string });
+      expect(run("class", "export", "first.json", "--name", "Ada").status).toBe(0);
+      expect(run("class", "export", "second.json").status).toBe(0);
+      const { status, stdout, stderr } = drill("overview", "first.json", "intro/class.yaml", "second.json");
+      expect([status, stderr]).toEqual([1, "intro/class.yaml is not a drill record: it is not JSON\n"]);
+      expect(stdout.match(/Ada/g)).toHaveLength(1);
+      expect(run("class", "remove", "intro").status).toBe(0);
+      expect(drill("show", "intro-drill").stderr).toContain("no such drill");
+    });
+  },
+);
