@@ -3,7 +3,7 @@ import type { DrillTopic } from "./drill-topics.ts";
 
 export const EXAM_TASKS_MAX = 20;
 export const EXAM_FINGERPRINTS = 512;
-/** How many tasks may be started and not yet graded. Each has a lab, which can take a gigabyte of memory. */
+/** How many tasks may be started and not yet graded. Each has a lab, with several processes for each host. */
 export const EXAM_LABS_MAX = 3;
 export const SEED_MAX = 4_294_967_295;
 

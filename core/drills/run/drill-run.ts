@@ -518,7 +518,7 @@ export class DrillRun {
       faults: day && { planned: day.state.planned, stories: day.stories, wrongReports: day.wrongReports },
       commands: this.commands,
       hints: this.hintsTaken,
-      next: this.next(),
+      next: checks.every(({ passed }) => passed) ? this.next() : undefined,
       ledger: this.ledger,
       availability: this.availability,
       present,

@@ -73,7 +73,7 @@ export interface Report {
   readonly cause: string;
   /** The worked solution. */
   readonly steps: readonly SolutionStep[];
-  /** The drill to do next; undefined if there is none. */
+  /** The drill to do next; undefined if there is none, or if this one was not passed. */
   readonly next?: { readonly name: string; readonly title: string } | undefined;
   readonly debrief: string;
   readonly links: readonly string[];
