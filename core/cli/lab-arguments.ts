@@ -56,6 +56,7 @@ export const LAB_USAGE = `  quorum-lab lab list [--json]
 
 const text = { type: "string" } as const;
 const plain = { type: "boolean" } as const;
+/** `--kubernetes` is shared with the exam, and is declared there, because other commands reject the options here. */
 export const LAB_OPTIONS = {
   labs: text,
   template: text,
@@ -69,7 +70,6 @@ export const LAB_OPTIONS = {
   to: text,
   tls: plain,
   auth: plain,
-  kubernetes: plain,
 } as const;
 
 type Values = {
@@ -80,6 +80,7 @@ type Values = {
   readonly etcd?: readonly string[];
   readonly members?: string;
   readonly host?: string;
+  readonly kubernetes?: boolean;
   readonly json?: boolean;
 };
 

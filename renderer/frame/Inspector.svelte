@@ -49,7 +49,9 @@
   {#if !tall && !selectionOnly}<RecentEvents />{/if}
   <!-- While a drill hides its faults, the list has only the learner's own. -->
   {#if !selectionOnly && (!concealed || lab.faults.length > 0)}<ActiveFaults />{/if}
-  {#if !selectionOnly && concealed}<p class="concealed muted small" data-testid="faults-hidden">{drillFrameText.concealed}</p>{/if}
+  {#if !selectionOnly && concealed}<p class="concealed muted small" data-testid="faults-hidden">
+      {drillFrameText.concealed}
+    </p>{/if}
 </aside>
 
 <style>

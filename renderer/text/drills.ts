@@ -47,8 +47,7 @@ export const drillsText = {
     reveal: "Reveal cause",
     cause: "Cause",
     revealed: "The faults, the events and all check results are now shown.",
-    concealed:
-      "The results would give the cause away, so a check is marked only once you have fixed it.",
+    concealed: "The results would give the cause away, so a check is marked only once you have fixed it.",
     hidden: "result hidden",
     failed: "failed",
     look: "Check now",

@@ -75,7 +75,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
     beforeEach((context) => window.pictureOnFailure(context));
 
     const violations = (): Promise<string[]> => violationsInThemes(page);
-    const focused = (id: string): Promise<void> => page.locator(`[data-testid="${id}"]:focus`).waitFor({ state: "attached" });
+    const focused = (id: string): Promise<void> =>
+      page.locator(`[data-testid="${id}"]:focus`).waitFor({ state: "attached" });
     const terminalShows = (text: string | RegExp): Promise<void> =>
       page.getByTestId("terminal").getByText(text).first().waitFor();
     const state = (id: string, name: string, value: string) =>

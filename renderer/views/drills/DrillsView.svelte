@@ -32,7 +32,7 @@
     <div class="pane-head">
       <h1>{t.title}</h1>
       <!-- During an exam, the count would tell whether a task has passed. -->
-{#if drills.loaded && drills.exam === null}<span class="count">
+      {#if drills.loaded && drills.exam === null}<span class="count">
           {t.passedOf(drills.all.filter((one) => one.best?.passed).length, drills.all.length)}
         </span>{/if}
     </div>
