@@ -35,8 +35,8 @@
   const notRecorded = $derived(
     past && ((view === "keys" && rewind.facts !== null && rewind.facts.keys === undefined) || view === "kubernetes"),
   );
-  /** The Backups view is about the user's file, so the lab's panes appear only on request. */
-  const aboutLab = $derived(view !== "backups");
+  /** These views are not about the lab, so the lab's panes appear only on request. */
+  const aboutLab = $derived(view !== "backups" && view !== "learn");
   let width = $state(1280);
   let height = $state(800);
   const { alone } = preferences;

@@ -8,6 +8,9 @@ import type { BackupSummary } from "./backups.ts";
 export const SCENARIOS = ["total-loss", "lost-quorum", "deleted-namespace"] as const;
 export type Scenario = (typeof SCENARIOS)[number];
 
+/** The name of the drill that a scenario becomes. */
+export const drillNameOf = (scenario: Scenario): string => `rehearsal-${scenario}`;
+
 export const SCENARIO_TITLES: Readonly<Record<Scenario, string>> = {
   "total-loss": "Total loss",
   "lost-quorum": "Lost quorum",

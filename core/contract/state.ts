@@ -262,6 +262,8 @@ export interface LabState {
     readonly startedAt: number;
     /** present while a drill hides its faults, so an empty fault list does not mean that there are none */
     readonly concealed?: true;
+    /** present if the lab holds a copy of a user's backup */
+    readonly rehearsal?: true;
     /** present if this is a recording opened from a file, rather than a live lab */
     readonly recording?: RecordingFacts & { readonly file: string };
   };

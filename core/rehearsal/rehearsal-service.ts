@@ -2,12 +2,11 @@
 import { BackupError } from "../backup/backup-error.ts";
 import { CommandError } from "../contract/backend.ts";
 import type { RehearsalCommands, RehearsalSettings, RehearsalView } from "../contract/rehearsal-commands.ts";
-import { type Scenario, SCENARIOS } from "../contract/rehearsal.ts";
+import { drillNameOf, type Scenario, SCENARIOS } from "../contract/rehearsal.ts";
 import type { DrillManager } from "../drills/service/drill-manager.ts";
 import type { BackupService } from "../lab/backups/backup-service.ts";
 import { inspectChoices } from "../lab/real-etcd/choices.ts";
 import { type LabSettings, Rehearsal } from "./rehearsal.ts";
-import { drillNameOf } from "./scenario-drill.ts";
 import { UnattendedQueue } from "./unattended-queue.ts";
 
 export interface RehearsalServiceOptions {

@@ -1,5 +1,5 @@
 /** Turns a scenario into a drill, whose hints and worked solution are the steps of the runbook. */
-import { type ClusterProfile, type Scenario, SCENARIO_TITLES } from "../contract/rehearsal.ts";
+import { type ClusterProfile, drillNameOf, type Scenario, SCENARIO_TITLES } from "../contract/rehearsal.ts";
 import type { Drill, DrillNeeds, SolutionStep } from "../drills/format/drill.ts";
 import { type Step, WORKSTATION } from "./procedure/step.ts";
 import type { ScenarioDefinition } from "./scenarios/scenario.ts";
@@ -14,8 +14,6 @@ export interface ScenarioDrillInput {
   /** the procedure for the lab */
   readonly steps: readonly Step[];
 }
-
-export const drillNameOf = (scenario: Scenario): string => `rehearsal-${scenario}`;
 
 export function scenarioDrill({ scenario, definition, needs, cluster, lab, steps }: ScenarioDrillInput): Drill {
   const { minutes, why, cause, debrief, links, allow, checks } = definition;

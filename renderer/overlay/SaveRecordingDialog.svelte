@@ -39,7 +39,7 @@
     ...(shown === null ? [] : [["around", `${t.around} ${clock(shown)}`] as const]),
   ];
 
-  const holdsBackup = untrack(() => "rehearsal" in (lab.present?.lab ?? {}));
+  const holdsBackup = untrack(() => lab.present?.lab.rehearsal === true);
 
   let part = $state<Part>("whole");
   let note = $state("");

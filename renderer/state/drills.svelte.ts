@@ -90,8 +90,13 @@ export class DrillsStore {
     }
   }
 
-  async start(name: string, seed: number): Promise<void> {
-    const { id } = await this.#lab.call("drill.start", { name, seed });
+  start(name: string, seed: number): Promise<void> {
+    return this.started(this.#lab.call("drill.start", { name, seed }));
+  }
+
+  /** Follows a drill that a command starts, and switches to its lab when that is ready. */
+  async started(reply: Promise<{ readonly id: string }>): Promise<void> {
+    const { id } = await reply;
     writeTabStorage(BEGUN, id);
     this.follow();
     // An exam task that is resumed is ready at once.
@@ -107,15 +112,19 @@ export class DrillsStore {
     await this.#labs.show(id, "runs");
   }
 
-  /** Like `start`, for a drill that another command starts. */
-  async started(reply: Promise<{ readonly id: string }>): Promise<void> {
-    writeTabStorage(BEGUN, (await reply).id);
-  }
-
   /** Shuts down the drill's lab. The backend moves this window to another lab, and the page reloads. */
   async leave(): Promise<void> {
     writeTabStorage(BEGUN, "");
     await this.#move(() => this.#lab.call("drill.leave", {}));
+  }
+
+  /** Leaves a rehearsal for the Backups view, which has its runbook. */
+  async leaveForBackups(): Promise<void> {
+    await this.#move(async () => {
+      this.#preferences.set("view", "backups");
+      await this.#preferences.saved();
+      await this.#lab.call("drill.leave", {});
+    });
   }
 
   /** Submits the exam task, which is graded in the background. */

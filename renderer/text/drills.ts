@@ -167,6 +167,8 @@ export const drillsText = {
     links: "Further reading",
     again: "Retry with same seed",
     newSeed: "Retry with new seed",
+    toRunbook: "Delete the lab and get the runbook",
+    rehearseAgain: "Rehearse again",
     leave: "Leave drill",
     starting: "Starting...",
     exports: "Save debrief as",

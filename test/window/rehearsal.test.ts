@@ -78,6 +78,20 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       ])
         expect(runbook).toContain(text);
       expect(runbook).not.toMatch(/not rehearsed|127\.0\.[1-9]/i);
+
+      await page.getByRole("button", { name: "Do it by hand: Deleted namespace" }).press("Enter");
+      await part("drill-pane").getByText("192.0.2.12").waitFor();
+      await part("terminal-input-m1").and(page.locator(":focus")).waitFor();
+      await page.keyboard.type("quorum-lab backup extract snapshot.db -n payments | kubectl apply -f -\n");
+      await part("check-objects").and(page.locator("[data-passed=true]")).waitFor();
+      await accessible();
+      await part("drill-finish").press("Enter");
+      await part("debrief").getByText("Passed: 100 of 100 points").waitFor();
+      await accessible();
+      await part("drill-runbook").press("Enter");
+      await part("scenario-deleted-namespace").getByText(/^By hand, /).waitFor();
+      await expect.poll(copies, { timeout: 120_000 }).toEqual([]);
+      expect(webhook.connections).toBe(0);
     });
   },
 );

@@ -1,6 +1,6 @@
 /** Chooses the namespace that a rehearsal deletes, and finds what belongs to it. */
 import { parseAllDocuments } from "yaml";
-import { type KubeObject, readObject, ShapeError } from "../../kubernetes/schema/index.ts";
+import { applyDefaults, type KubeObject, readObject, ShapeError, validate } from "../../kubernetes/schema/index.ts";
 import { KUBERNETES_YAML, objectValue } from "../../kubernetes/server/objects/yaml-object.ts";
 import { BUILT_IN, groupVersion } from "../../kubernetes/server/served-type.ts";
 import { BackupError } from "../backup-error.ts";
@@ -120,8 +120,12 @@ function unsupportedPart(object: KubeObject): string {
   if (!BUILT_IN.some((type) => type.kind === kind && groupVersion(type) === apiVersion))
     return `${kind} of ${apiVersion}`;
   try {
-    const [unknown] = readObject(object).unknown;
-    return unknown === undefined ? "" : `the ${unknown.replace("unknown ", "")} of a ${kind}`;
+    const read = readObject(object);
+    if (read.unknown.length > 0) return `the ${read.unknown[0]!.replace("unknown ", "")} of a ${kind}`;
+    applyDefaults(read.object);
+    // A later Kubernetes allows more values. The value is not quoted, because the object may be a Secret.
+    const invalid = validate(read.object).find(({ type }) => type === "FieldValueNotSupported");
+    return invalid === undefined ? "" : `the value of ${invalid.field} in a ${kind}`;
   } catch (error) {
     if (error instanceof ShapeError) return `a field of a ${kind}`;
     throw error;

@@ -3,6 +3,7 @@
   import { onMount } from "svelte";
   import type { LessonSummary } from "../../../core/contract/lessons.ts";
   import { nextDrill } from "../../../core/contract/next-drill.ts";
+  import { drillNameOf, SCENARIOS } from "../../../core/contract/rehearsal.ts";
   import { startLessonAfterDrill } from "../../actions/drills.ts";
   import { drills, lab } from "../../state/app.ts";
   import { drillsText } from "../../text/drills.ts";
@@ -21,6 +22,7 @@
   const lesson = $derived(lessons.find(({ drill, problem }) => drill === name && problem === ""));
   // A rehearsal is not in the list, and has no next drill.
   const listed = $derived(drills.all.find((one) => one.name === name));
+  const isRehearsal = $derived(listed === undefined && SCENARIOS.some((one) => drillNameOf(one) === name));
   const candidates = $derived(drills.all.filter(({ best, problem }) => problem === "" && best?.passed !== true));
   const next = $derived(passed && listed !== undefined ? nextDrill(candidates, listed) : undefined);
   const learn = $derived(!passed && lesson !== undefined && !lesson.completed);
@@ -71,12 +73,18 @@
       {t.nextLesson(lesson.title)}
     </button>
   {/if}
-  <button class="btn" class:main={!passed && !learn} {disabled} onclick={() => go(t.newSeed, start(name))}>
-    {t.newSeed}
-  </button>
+  {#if isRehearsal}
+    <button class="btn main" {disabled} data-testid="drill-runbook" onclick={() => go(t.toRunbook, drills.leaveForBackups())}>
+      {t.toRunbook}
+    </button>
+  {:else}
+    <button class="btn" class:main={!passed && !learn} {disabled} onclick={() => go(t.newSeed, start(name))}>
+      {t.newSeed}
+    </button>
+  {/if}
   {#if seed !== undefined}
     <button class="btn" {disabled} data-testid="drill-again" onclick={() => go(t.again, start(name, seed))}>
-      {t.again}
+      {isRehearsal ? t.rehearseAgain : t.again}
     </button>
   {/if}
   <span class="small muted" role="status">{busy ? t.starting : ""}</span>

@@ -44,7 +44,6 @@
   async function startByHand(scenario: Scenario): Promise<void> {
     await drills.started(lab.call("rehearsal.start", { id, scenario }));
     preferences.set("view", "drills");
-    drills.follow();
   }
 </script>
 
