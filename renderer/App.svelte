@@ -52,13 +52,13 @@
     return side === "hidden" && view === "drills" ? "left" : side;
   });
   const widthPreference = $derived(showsTerminal ? "taskWidth" : "drillWidth");
-  /** The welcome page and its tours take the drill pane's place. Presenter mode shows the page only on request. */
+  /** The welcome page and lessons take the drill pane's place. Presenter mode shows the page only on request. */
   const showsWelcome = $derived(
     alone === null &&
       !inExamTask &&
       (!debrief || welcome.asked > 0) &&
       welcome.shown !== "nothing" &&
-      (!screen.presenting || welcome.shown === "tour" || welcome.asked > 0),
+      (!screen.presenting || welcome.shown === "lesson" || welcome.asked > 0),
   );
   const taskPane = $derived(showsWelcome ? "left" : drillPane);
   /** With the task pane open, a narrow window has space for the selection, but not for events and faults. */

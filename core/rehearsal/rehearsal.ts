@@ -4,7 +4,13 @@ import { join } from "node:path";
 import { BackupError } from "../backup/backup-error.ts";
 import type { RehearsalSource } from "../backup/rehearsal/index.ts";
 import type { RealEtcdRelease } from "../contract/labs.ts";
-import { type ClusterProfile, drillNameOf, type Scenario, type ScenarioResult, type StepResult } from "../contract/rehearsal.ts";
+import {
+  type ClusterProfile,
+  drillNameOf,
+  type Scenario,
+  type ScenarioResult,
+  type StepResult,
+} from "../contract/rehearsal.ts";
 import type { Drill, DrillNeeds } from "../drills/format/drill.ts";
 import { DrillRun, type DrillRunOptions, DrillSetupError } from "../drills/run/drill-run.ts";
 import type { Report } from "../drills/run/report.ts";

@@ -37,9 +37,27 @@ export function follows(member: MemberView, leader: MemberView): boolean {
   );
 }
 
+/**
+ * Leaves out hosts without etcd, and members that have been removed: those that are down, and that the latest leader
+ * does not list. That leader may be down too.
+ */
+export function clusterMembersOf({ members }: LabState): MemberView[] {
+  const [leader] = members
+    .filter(({ raft }) => raft?.role === "leader" && raft.progress.length > 0)
+    .sort((a, b) => b.raft!.term - a.raft!.term);
+  const isRemoved = (member: MemberView): boolean =>
+    leader !== undefined &&
+    member !== leader &&
+    member.id !== "" &&
+    member.clusterId === leader.clusterId &&
+    !isLive(member) &&
+    !leader.raft!.progress.some(({ id }) => id === member.id);
+  return members.filter((member) => member.spare !== true && !isRemoved(member));
+}
+
 /** Derives the cluster's status from the role, leader and term that each member reports. */
 export function clusterStatusOf(state: LabState): ClusterStatus {
-  const members = state.members.filter((member) => member.spare !== true);
+  const members = clusterMembersOf(state);
   const voters = members.filter((member) => member.raft?.role !== "learner");
   const majority = Math.floor(voters.length / 2) + 1;
   const running = voters.filter(isLive);

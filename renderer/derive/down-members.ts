@@ -3,21 +3,17 @@
  * killed member is a fault too, however it was killed.
  */
 import type { ActiveFault, LabState, MemberView } from "../../core/contract/state.ts";
-import { clusterStatusOf } from "./cluster-status.ts";
+import { clusterMembersOf } from "./cluster-status.ts";
 import { shapeOf } from "./member-display.ts";
 
 /** None while a drill conceals its cause. A powered-off host is not included, because it is an injected fault. */
 export function downMembersOf(state: LabState): MemberView[] {
   if (state.lab.concealed === true) return [];
-  const down = state.members.filter(
+  return clusterMembersOf(state).filter(
     (member) =>
       shapeOf(member) === "down" &&
       !state.faults.some(({ kind, host }) => kind === "powered-off" && host === member.host),
   );
-  if (down.length === 0) return down;
-  // A member that was removed from the cluster exits, and starting it would undo nothing.
-  const peers = clusterStatusOf(state).leader?.raft?.progress ?? [];
-  return down.filter(({ id }) => id === "" || peers.length === 0 || peers.some((peer) => peer.id === id));
 }
 
 /** The injected faults and the members that are down, for the time strip. */

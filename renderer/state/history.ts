@@ -76,7 +76,9 @@ export function withFaults(
   const added = faults
     .filter((fault) => !open.has(fault.id))
     .map((fault) => ({ id: fault.id, since: fault.since, until: null }));
-  return [...closed, ...added].slice(-SPANS_MAX);
+  // A member can be listed as down again without having run in between. Its span then reopens.
+  const others = closed.filter((span) => !added.some(({ id, since }) => id === span.id && since === span.since));
+  return [...others, ...added].slice(-SPANS_MAX);
 }
 
 /**

@@ -22,10 +22,9 @@ export class WelcomeStore {
     return id.startsWith(LESSON_LAB) ? id : "";
   }
 
-  /** "tour" is the lesson pane. */
-  get shown(): "page" | "tour" | "nothing" {
+  get shown(): "page" | "lesson" | "nothing" {
     if (this.asked > 0) return "page";
-    if (this.lesson !== "") return "tour";
+    if (this.lesson !== "") return "lesson";
     // Do not open the welcome page beside the user's backup, or in a recording or a drill.
     if (this.#preferences.get("view") === "backups") return "nothing";
     const id = this.#lab.present?.lab.id;

@@ -5,4 +5,4 @@
   import WelcomePage from "./WelcomePage.svelte";
 </script>
 
-{#if welcome.shown === "tour"}<LessonPane />{:else}<WelcomePage />{/if}
+{#if welcome.shown === "lesson"}<LessonPane />{:else}<WelcomePage />{/if}

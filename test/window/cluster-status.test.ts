@@ -39,6 +39,25 @@ function cut(host: string, to: string): ActiveFault {
   return { id: `${host}${to}`, kind: "cut", host, to, amount: 0, since: 0, text: "" };
 }
 
+describe("a member that was removed", () => {
+  const leader = clusterStatusOf(base).leader!;
+  const [first, second, third] = base.members.filter((member) => member !== leader);
+  const progress = leader.raft!.progress.filter(({ id }) => id !== first!.id && id !== second!.id);
+  const killed = { process: "killed" } as const;
+  const down = { [first!.host]: killed, [second!.host]: killed, [third!.host]: killed };
+
+  test("does not count toward the quorum, even after the leader is killed", () => {
+    expect(say(withMembers(down))).toContain("Quorum lost");
+    expect(say(withMembers({ ...down, [leader.host]: { raft: { progress } } }))).toContain("2 of 3 members serving");
+    expect(clusterStatusOf(withMembers({ ...down, [leader.host]: { ...killed, raft: { progress } } })).voters).toBe(3);
+  });
+
+  test("has one span on the time strip, even if it is listed as down again", () => {
+    const fault = { id: "down-m1", since: 5 };
+    expect(withFaults(withFaults(withFaults([], [fault], 6), [], 7), [fault], 8)).toEqual([{ ...fault, until: null }]);
+  });
+});
+
 describe("the source member of a snapshot", () => {
   const all = (raft: Partial<RaftView>) => Object.fromEntries(base.members.map(({ host }) => [host, { raft }]));
   const told = (state: LabState, host: string): [string | undefined, string] => {

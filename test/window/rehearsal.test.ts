@@ -89,7 +89,9 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await part("debrief").getByText("Passed: 100 of 100 points").waitFor();
       await accessible();
       await part("drill-runbook").press("Enter");
-      await part("scenario-deleted-namespace").getByText(/^By hand, /).waitFor();
+      await part("scenario-deleted-namespace")
+        .getByText(/^By hand, /)
+        .waitFor();
       await expect.poll(copies, { timeout: 120_000 }).toEqual([]);
       expect(webhook.connections).toBe(0);
     });

@@ -74,7 +74,12 @@
     </button>
   {/if}
   {#if isRehearsal}
-    <button class="btn main" {disabled} data-testid="drill-runbook" onclick={() => go(t.toRunbook, drills.leaveForBackups())}>
+    <button
+      class="btn main"
+      {disabled}
+      data-testid="drill-runbook"
+      onclick={() => go(t.toRunbook, drills.leaveForBackups())}
+    >
       {t.toRunbook}
     </button>
   {:else}

@@ -1,5 +1,6 @@
 /** Computes the log view's columns and cells, and the replication status of an entry. Pure. */
 import type { LabState, LogEntryView, LogView, MemberView } from "../../../core/contract/state.ts";
+import { clusterMembersOf } from "../../derive/cluster-status.ts";
 
 export type CellState = "committed" | "durable" | "pending" | "overwritten";
 
@@ -105,7 +106,7 @@ export function entryStatusOf(
     (entry) => entry.index === index && (remembered === null || entry.term === remembered.term),
   );
   const entry = remembered ?? there ?? lost ?? null;
-  const voters = state.members.filter((member) => member.spare !== true && member.raft?.role !== "learner");
+  const voters = clusterMembersOf(state).filter((member) => member.raft?.role !== "learner");
   const majority = Math.floor(voters.length / 2) + 1;
   const unknown: EntryStatus = { entry: null, state: "pending", durableAt: [], votingCopies: 0, majority };
   if (entry === null) return unknown;
