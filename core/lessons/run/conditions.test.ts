@@ -29,7 +29,17 @@ test.each([
   [{ host: "m4", running: false }, ""],
   [{ host: "m3", running: false }, "m3 is running"],
 ])("raft: %j", (args, reason) => {
-  expect(raftUnmet(args, { members, logs: [] })).toBe(reason);
+  expect(raftUnmet(args, { members, logs: [], mail: { stepping: false, letters: [] } })).toBe(reason);
+});
+
+test.each([
+  [false, "m1 is starting"],
+  [true, ""],
+])("a member that starts in step mode counts as running once it reports that mode: %s", (stepping, reason) => {
+  const started = member("m1", "starting", "follower", 2, "m2");
+  const reported = { ...started, raft: { ...started.raft!, stepping } };
+  const state = { members: [reported], logs: [], mail: { stepping: true, letters: [] } };
+  expect(raftUnmet({ host: "m1", running: true }, state)).toBe(reason);
 });
 
 test("the leader is the running one with the highest term", () => {

@@ -7,6 +7,7 @@ import { COMPARISON } from "../format/read-conditions.ts";
 import { RAFT_NUMBERS } from "../format/variables.ts";
 import type { LessonLab } from "./lesson-lab.ts";
 
+type RaftState = Pick<LabState, "members" | "logs" | "mail">;
 type RaftArgs = Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>;
 
 /**
@@ -50,7 +51,7 @@ async function unmet({ kind, args }: Condition, lesson: LessonLab, waitedMs: num
   }
 }
 
-export function raftUnmet({ host = "any", ...wanted }: RaftArgs, state: Pick<LabState, "members" | "logs">): string {
+export function raftUnmet({ host = "any", ...wanted }: RaftArgs, state: RaftState): string {
   const hosts = [host].flat().map(String);
   const running = state.members.filter(({ process }) => process === "running");
   const reasonOf = (member: MemberView): string => memberUnmet(member, wanted, state);
@@ -63,11 +64,13 @@ export function raftUnmet({ host = "any", ...wanted }: RaftArgs, state: Pick<Lab
   return members.map(reasonOf).find((reason) => reason !== "") ?? "";
 }
 
-function memberUnmet(member: MemberView, wanted: RaftArgs, state: Pick<LabState, "members" | "logs">): string {
+function memberUnmet(member: MemberView, wanted: RaftArgs, state: RaftState): string {
   const { host, process, raft } = member;
   if (wanted.running === false) return process === "running" || process === "starting" ? `${host} is running` : "";
   // The last report of a member that is not running is stale.
   if (raft === null || (process !== "running" && process !== "starting")) return `${host} is not running`;
+  // Until a member that starts reports step mode, its report is from its last run, and it would miss `step timer`.
+  if (process === "starting" && state.mail.stepping && !raft.stepping) return `${host} is starting`;
   if (wanted.role !== undefined && raft.role !== wanted.role) return `${host} is a ${raft.role}`;
   if (wanted.follows !== undefined && state.members.find(({ id }) => id === raft.lead)?.host !== wanted.follows)
     return `${host} does not follow ${String(wanted.follows)}`;

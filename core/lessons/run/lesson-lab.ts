@@ -85,7 +85,13 @@ export class LessonLab {
         async () => (await inspector.run(host, "kubectl get --raw /readyz")).status === 0,
       );
     await this.waitFor("the cluster", () => lab.whenFounded(POLL_MS));
-    await this.waitFor("the cluster", () => Object.hasOwn(raftVariables(lab.snapshot().state.members), "leader"));
+    // A member that serves may not have reported yet, and would be missing from the variables.
+    await this.waitFor("the cluster", () => {
+      const { members } = lab.snapshot().state;
+      const isKnown = ({ host, process, raft }: MemberView): boolean =>
+        !founders.includes(host) || (process === "running" && raft !== null);
+      return members.every(isKnown) && Object.hasOwn(raftVariables(members), "leader");
+    });
     this.observe();
     await this.script("setup.sh", lesson.setup, "m1");
     this.stop.signal.throwIfAborted();
