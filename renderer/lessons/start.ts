@@ -59,8 +59,9 @@ export function keepLessonLab(): Promise<void> {
 export function leaveForDrill(name: string): Promise<void> {
   return labs.move(async () => {
     // First, so that the lesson stays open if the drill cannot start.
-    await drills.started(lab.call("drill.start", { name, seed: 0 }));
+    const { id } = await lab.call("drill.start", { name, seed: 0 });
     await lab.call("lessons.leave", { id: welcome.lesson });
+    drills.enterAfterReload(id);
     return restoreOrigin("drills");
   });
 }

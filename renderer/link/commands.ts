@@ -17,6 +17,8 @@ const LONG: ReadonlySet<CommandName> = new Set<CommandName>([
   "lessons.start",
   "lessons.leave",
   "lessons.keep",
+  "rehearsal.plan",
+  "rehearsal.cancel",
   "snapshots.inspect",
   "drill.leave",
   "drill.again",

@@ -103,6 +103,11 @@ export class DrillsStore {
     await this.#enterIfReady();
   }
 
+  /** Leaves it to the reloaded page to follow a drill, because a switch to its lab could collide with the reload. */
+  enterAfterReload(id: string): void {
+    writeTabStorage(BEGUN, id);
+  }
+
   /** Switches to the drill's lab, which reloads the page like any switch of labs. */
   async enter(id: string): Promise<void> {
     writeTabStorage(BEGUN, "");
