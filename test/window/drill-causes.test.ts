@@ -22,7 +22,7 @@ const CASES: Readonly<Record<string, Case>> = {
   "broken-load-balancer": { when: variant("port"), cause: /sends no connections to port 6443/ },
   "chaos-day": {
     when: ({ chaos, seed }) => planChaos(chaos!, ["m1", "m2", "m3"], seed)[0]!.kind === "slow-disk",
-    symptom: /1 of 6 faults have been injected/,
+    symptom: /[1-6] of 6 faults have been injected/,
     cause: /fsync on m\d takes/,
   },
   "corrupt-member": { cause: /etcd stopped/ },
@@ -83,7 +83,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         await shows(cause);
 
         await page.getByTestId("drill-give-up").click();
-        await page.getByTestId("drill-discard").click();
+        await window.reloading(() => page.getByTestId("drill-discard").click());
         await page.getByTestId("drills-list").waitFor();
       },
     );

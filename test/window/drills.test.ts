@@ -120,6 +120,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await press("Enter");
       await page.getByTestId("drill-pane").waitFor();
       await page.getByTestId("drill-figures").waitFor();
+      // the terminal takes the focus when its code has loaded
+      await focused("terminal-input-m1");
     }
 
     test("on systemd: takes a hint, sees the check pass live, and exports a debrief with RPO and RTO", async () => {
@@ -131,7 +133,6 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await pane.getByText("seed 7").waitFor();
       const value = await pane.locator("td").nth(1).innerText();
       await state("check-done", "passed", "false").waitFor();
-      await focused("terminal-input-m1");
       await page.keyboard.type("fault list; echo columns=$(tput cols)\n");
       await terminalShows("not available while the drill hides its faults");
       await terminalShows(/columns=\d+/);
@@ -180,7 +181,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       }
       await page.getByTestId("drill-leave").click();
       await page.getByTestId("drill-leave-ask").getByText("Your score is kept.").waitFor();
-      await page.getByTestId("drill-leave-go").click();
+      await window.reloading(() => page.getByTestId("drill-leave-go").click());
       await page.getByTestId("drill-one-key").getByText("95 points").waitFor();
     });
 
@@ -232,7 +233,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(await page.getByTestId("debrief").getByRole("heading", { name: "RPO" }).count()).toBe(0);
       await page.getByTestId("debrief").getByText("Misconception: to do nothing").waitFor();
       await page.getByTestId("drill-leave").click();
-      await page.getByTestId("drill-leave-go").click();
+      await window.reloading(() => page.getByTestId("drill-leave-go").click());
       await page.getByTestId("drill-one-scale").getByText("100 points").waitFor();
     });
 
@@ -252,7 +253,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("debrief-solution").getByText("Write the key.").waitFor();
       expect(await violations()).toEqual([]);
       await page.getByTestId("drill-leave").click();
-      await page.getByTestId("drill-leave-go").click();
+      await window.reloading(() => page.getByTestId("drill-leave-go").click());
       await page.getByTestId("drill-one-key").click();
       await page.getByText("2 attempts").waitFor();
     });
@@ -285,7 +286,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await tabTo("exam-flag-one-key");
       await press("Enter");
       await tabTo("exam-tasks");
-      await press("Enter");
+      await window.reloading(() => press("Enter"));
       await page.getByTestId("exam").getByRole("button", { name: "Flag: One key", pressed: true }).waitFor();
       expect(await violations()).toEqual([]);
       await page.getByRole("button", { name: "Resume: One key" }).press("Enter");
@@ -294,7 +295,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.keyboard.type("etcdctl put color $answer && echo stored-$?\n");
       await terminalShows("stored-0");
       await page.getByTestId("drill-finish").click();
-      await page.getByTestId("drill-finish").click();
+      await window.reloading(() => page.getByTestId("drill-finish").click());
       await page.getByTestId("exam").getByText("submitted", { exact: true }).waitFor();
       await page.getByTestId("exam-hand-in").click();
       await page.getByText("1 task would get no points.").waitFor();

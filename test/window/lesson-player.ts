@@ -82,6 +82,7 @@ export class LessonPlayer {
         await this.press("lesson-act");
       }
       await this.hurry(index, step);
+      await this.repeatIfStuck(index, step);
       await this.reach(index, "done");
       await this.expectHighlights(step);
       await this.look(index, "3-done");
@@ -133,6 +134,14 @@ export class LessonPlayer {
     const button = this.pane.getByTestId("lesson-hurry");
     await button.or(this.at(index, "done")).or(this.pane.getByTestId("lesson-problem")).first().waitFor();
     if (await this.tabTo("lesson-hurry")) await this.page.keyboard.press("Enter");
+  }
+
+  /** An election on a busy computer can make a request time out. A learner then runs the command again. */
+  private async repeatIfStuck(index: number, { run }: Step): Promise<void> {
+    if (!/^etcdctl (put|get) /.test(run)) return;
+    const help = this.at(index, "act").locator("details[open]");
+    await help.or(this.at(index, "done")).or(this.pane.getByTestId("lesson-problem")).first().waitFor();
+    if (await this.tabTo("lesson-act")) await this.page.keyboard.press("Enter");
   }
 
   /** Everything that the step names must be on the screen. */

@@ -117,6 +117,11 @@ export class ProgramWindow {
     return this.shown.saved(ask);
   }
 
+  /** For an action that leaves a lab. The old page shows the result first, but loses whatever is done on it. */
+  async reloading(action: () => Promise<void>): Promise<void> {
+    await Promise.all([this.page.waitForEvent("load"), action()]);
+  }
+
   /** Drops files or directories onto the middle of the window, as a file manager does. */
   async drop(...files: string[]): Promise<void> {
     const devtools = await this.page.context().newCDPSession(this.page);

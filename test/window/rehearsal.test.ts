@@ -68,6 +68,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await part("runbook-text").getByText("--bump-revision").first().waitFor();
       await accessible();
       await page.keyboard.press("Escape");
+      await page.getByRole("dialog").waitFor({ state: "detached" });
       const runbook = await window.saved(() => part("runbook-save").press("Enter"));
       for (const text of [
         "cp-b=https://192.0.2.12:2380",
@@ -83,12 +84,13 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await part("drill-pane").getByText("192.0.2.12").waitFor();
       await part("terminal-input-m1").and(page.locator(":focus")).waitFor();
       await page.keyboard.type("quorum-lab backup extract snapshot.db -n payments | kubectl apply -f -\n");
-      await part("check-objects").and(page.locator("[data-passed=true]")).waitFor();
+      // Finishing any earlier would ask for confirmation.
+      await part("drill-pane").getByText("All checks pass.").waitFor();
       await accessible();
       await part("drill-finish").press("Enter");
       await part("debrief").getByText("Passed: 100 of 100 points").waitFor();
       await accessible();
-      await part("drill-runbook").press("Enter");
+      await window.reloading(() => part("drill-runbook").press("Enter"));
       await part("scenario-deleted-namespace")
         .getByText(/^By hand, /)
         .waitFor();

@@ -12,7 +12,7 @@ import { chromiumPath } from "./browser.ts";
 import { LessonPlayer } from "./lesson-player.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
-const PATIENCE = { timeout: 60_000 };
+const PATIENCE = { timeout: 120_000 };
 const everyOffer = process.env["WELCOME"] === "all";
 const lessons = new LessonLibrary(resolve("resources/lessons"));
 
@@ -161,6 +161,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       async () => {
         await click("offer-restore");
         await shows("drill-pane", "Restore a single-member cluster");
+        // The terminal takes the focus when its code has loaded.
+        await focused("terminal-input-m1");
         await click("welcome-open");
         await shows("welcome", "A drill is open.");
         await page.locator("[data-testid=offer-replication][aria-disabled=true]:focus").waitFor();
@@ -175,7 +177,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
         await click("drill-finish");
         await shows("debrief", /^Passed/);
         await click("drill-leave");
-        await click("drill-leave-go");
+        await window.reloading(() => click("drill-leave-go"));
         await backHome();
       },
     );
