@@ -15,7 +15,7 @@ export function isHost(name: string): boolean {
 }
 
 /** @returns the URL without credentials and path; undefined unless it is an HTTP or HTTPS URL */
-export function plainUrl(text: string): string | undefined {
+function plainUrl(text: string): string | undefined {
   const url = URL.parse(text.trim());
   if (url === null || !/^https?:$/.test(url.protocol) || !isHost(hostOf(url.href))) return undefined;
   // URL drops a default port, but etcd requires one.
