@@ -172,7 +172,8 @@ export function readArguments(argv: readonly string[]): Arguments {
   for (const name of Object.keys(LAB_OPTIONS))
     if (name !== "labs" && name in values) fail(`--${name} applies only to quorum-lab lab`);
   if (verb === "exam") return examArguments(rest, values, { fail, count: wholeNumber });
-  for (const name of Object.keys(EXAM_OPTIONS)) if (name in values) fail(`--${name} applies only to quorum-lab exam`);
+  for (const name of Object.keys(EXAM_OPTIONS))
+    if (name in values) fail(`--${name} applies only to quorum-lab exam${name === "kubernetes" ? " and lab" : ""}`);
   const members = wholeNumber("members", values.members, 3, 1, 9);
   const { lab, labs: library } = values;
   if (verb === "sh") {

@@ -11,6 +11,8 @@ export type Scenario = (typeof SCENARIOS)[number];
 /** The name of the drill that a scenario becomes. */
 export const drillNameOf = (scenario: Scenario): string => `rehearsal-${scenario}`;
 
+export const RUNBOOK_HEADING = "# etcd recovery runbook";
+
 export const SCENARIO_TITLES: Readonly<Record<Scenario, string>> = {
   "total-loss": "Total loss",
   "lost-quorum": "Lost quorum",

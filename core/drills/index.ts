@@ -1,6 +1,6 @@
 /** The public interface of the drills module, used by the CLI, the UI backend and tests. */
 export { Exam } from "./exam/exam.ts";
-export { type Drill, DrillFormatError, problemLine, SOLUTION_NAME } from "./format/drill.ts";
+export { type Drill, DrillFormatError, SOLUTION_NAME } from "./format/drill.ts";
 export { DrillLibrary } from "./format/library.ts";
 export { best, saveAttempt, ProgressError, readProgress } from "./progress.ts";
 export { toHtml, toMarkdown } from "./run/debrief.ts";

@@ -1,4 +1,5 @@
 /** The rehearsal of one backup: makes a drill of each scenario, collects their results, and writes the runbook. */
+import { rmSync } from "node:fs";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { BackupError } from "../backup/backup-error.ts";
@@ -95,8 +96,11 @@ export class Rehearsal {
     await catalogue.sweep();
     // Not in the system's temporary directory, which may be in memory.
     const temporary = catalogue.temporaryDirectory();
+    // A second Ctrl-C exits at once, and must not leave the data behind.
+    const removeNow = (): void => rmSync(temporary.path, { recursive: true, force: true, maxRetries: 3 });
+    process.once("exit", removeNow);
     let removed: Promise<void> | undefined;
-    const remove = (): Promise<void> => (removed ??= temporary.remove());
+    const remove = (): Promise<void> => (removed ??= temporary.remove().finally(() => process.off("exit", removeNow)));
     const folder = join(temporary.path, "lab");
     try {
       await mkdir(folder, { mode: 0o700 });
@@ -173,11 +177,18 @@ export class Rehearsal {
   }
 
   runbook(version: string, now: number): string {
+    const { namespace, profile } = this.source;
+    // The procedure works in the user's cluster, even if the lab cannot rehearse it.
+    const isUnrehearsable = typeof namespace === "string" && profile.controlPlane !== null;
     return runbookText({
-      ...this.inputFor(this.source.profile),
+      ...this.inputFor(profile),
+      ...(isUnrehearsable && { namespace: "my-namespace" }),
       check: this.source.check,
       results: [...this.results.values()],
-      labDifferences: this.plan.differences,
+      labDifferences: [
+        ...this.plan.differences,
+        ...(isUnrehearsable ? [`The lab cannot rehearse a deleted namespace, because ${namespace}.`] : []),
+      ],
       writtenAt: now,
       version,
     });

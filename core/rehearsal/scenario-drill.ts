@@ -24,7 +24,7 @@ export function scenarioDrill({ scenario, definition, needs, cluster, lab, steps
     title: `Rehearsal: ${SCENARIO_TITLES[scenario].toLowerCase()}`,
     level: 4,
     topic: "backup",
-    task: `${definition.task}\n\n${hostsText(cluster, lab)}`,
+    task: `${definition.task} Do not change any other existing key or object, even as a test.\n\n${hostsText(cluster, lab)}`,
     hints: steps.map(hintOf),
     steps: steps.flatMap(solutionOf),
     host: "m1",
@@ -56,9 +56,9 @@ function hostsText(cluster: ClusterProfile, lab: ClusterProfile): string {
 
 const placeOf = (host: string): string => (host === WORKSTATION ? "m1" : host);
 
-function hintOf({ title, why, actions: [first] }: Step): string {
-  const example = first === undefined ? "" : ` On ${placeOf(first.host)}:\n\n${first.commands.replace(/^/gm, "    ")}`;
-  return `**${title}.** ${why}${example}`;
+function hintOf({ title, why, actions }: Step): string {
+  const blocks = actions.map(({ host, commands }) => `On ${placeOf(host)}:\n\n${commands.replace(/^/gm, "    ")}`);
+  return [`**${title}.** ${why}`, ...blocks].join("\n\n");
 }
 
 function solutionOf({ title, why, actions }: Step): SolutionStep[] {

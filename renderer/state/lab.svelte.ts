@@ -3,6 +3,7 @@
  * (messages, key changes, terminal output) go to listeners immediately.
  */
 import { isBackupCommand } from "../../core/contract/backup-commands.ts";
+import { isTrainingCommand } from "../../core/contract/training.ts";
 import type {
   Change,
   CommandName,
@@ -195,7 +196,7 @@ export class LabStore {
     // A live response must not be mistaken for one from the past.
     if (this.past !== null && RECORDED_COMMANDS.has(name))
       return this.past.keys({ name, args } as unknown as KeyQuery) as Promise<Commands[K]["reply"]>;
-    const aboutThisLab = !name.startsWith("labs.") && !name.startsWith("drill") && !isBackupCommand(name);
+    const aboutThisLab = !name.startsWith("labs.") && !isTrainingCommand(name) && !isBackupCommand(name);
     if (this.past !== null && aboutThisLab && !LIVE_COMMANDS.has(name))
       return Promise.reject(new Error(text.rewind.notThen));
     return this.#commands.call(name, args);

@@ -20,7 +20,10 @@ export const frameText = {
   labs: labsText,
   rail: { label: "Views", welcome: "Welcome", settings: "Settings" },
   drop: {
-    any: { title: "Drop a recording or an etcd backup", hint: "It opens in this window; no cluster is needed." },
+    any: {
+      title: "Drop a recording, an etcd backup or a class",
+      hint: "It opens in this window; no cluster is needed.",
+    },
     backup: { title: "Drop the backup to open it", hint: "It is never changed, and stays on this computer." },
     dialogOpen: "To open a backup, close the dialog first.",
   },

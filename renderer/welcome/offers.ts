@@ -35,10 +35,15 @@ function showBackups(): void {
   inView("[data-testid=backup-choose], [data-testid=backup-open]", (button) => button.focus());
 }
 
+const RESTORE_DRILL = "restore-one-member";
+
 async function beginDrill(): Promise<void> {
   // Switch views first, so that if another drill is running, it is displayed together with the error.
   preferences.set("view", "drills");
-  await drills.start("restore-one-member", 0);
+  await drills.load();
+  // With --drills, the catalog has other drills to choose from.
+  if (!drills.all.some(({ name }) => name === RESTORE_DRILL)) return;
+  await drills.start(RESTORE_DRILL, 0);
   preferences.set("dockOpen", true);
   drills.follow();
 }

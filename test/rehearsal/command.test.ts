@@ -117,15 +117,18 @@ it("names the cause of bad input before it creates a lab", { timeout: 300_000 },
   const { rehearse, labs } = user("errors");
   const plain = files.fixture("plain");
   const damaged = files.file(readFileSync(plain).subarray(0, 2_000_000));
+  const keys = readFileSync(join(FIXTURES, "encryption.yaml"), "utf8");
+  const wrongKey = files.file(keys.replace(/secret: \S+/, `secret: ${Buffer.alloc(32, 1).toString("base64")}`));
   const cases: [string[], number, string][] = [
     [[plain], 2, "without a terminal, rehearse needs --auto"],
     [[plain, "--auto", "--scenario", "fire"], 2, "--scenario must be one of"],
     [[plain, "--auto", "--scenario", "lost-quorum"], 1, "the cluster has one member"],
-    [[plain, "--auto", "--runbook", plain], 1, "it is the backup"],
+    [[plain, "--auto", "--runbook", plain], 1, "it exists, and is not a runbook"],
     [[plain, "--auto", "--runbook", join(plain, "x", "runbook.md")], 1, "cannot write the runbook"],
     [[plain, "--auto", "-n", "nope"], 1, "the backup has no namespace nope"],
     [[plain, "--auto", "--etcd", files.directory], 1, "has no etcd"],
     [[files.fixture("encrypted"), "--auto", "-n", "shop"], 1, "without the encryption configuration"],
+    [[files.fixture("encrypted"), "--auto", "--encryption-config", wrongKey], 1, "key1"],
     [[damaged, "--auto"], 1, "not restore"],
   ];
   for (const [args, code, text] of cases)

@@ -55,6 +55,14 @@ async function begin(scenario: Scenario) {
   };
 }
 
+it("the runbook has the procedure for a namespace that the lab cannot rehearse, and the reason", async () => {
+  const rehearsal = new Rehearsal(await readRehearsalSource(await files.open(files.fixture("encrypted"))));
+  expect(rehearsal.whyNot("deleted-namespace")).toContain("without the encryption configuration");
+  expect(rehearsal.runbook("test", 0)).toMatch(
+    /without the encryption configuration.*## Deleted namespace.*backup extract/s,
+  );
+});
+
 it("a restore under a running API server, without a bump and without restarts", LONG, async () => {
   const { type, fails, peerUrl } = await begin("total-loss");
   await fails({

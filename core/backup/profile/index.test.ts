@@ -112,6 +112,21 @@ describe("etcd under systemd", () => {
     });
   });
 
+  it("with only Environment= lines, expands specifiers and asks for an environment file", async () => {
+    const configPaths = [unit("Environment=ETCD_NAME=%H ETCD_DATA_DIR=/var/lib/%p/%H.etcd\nExecStart=/usr/bin/etcd")];
+    const { members, service, assumptions } = await profileOf([], ["a", "b"], { configPaths });
+    expect(members.map(({ dataDir }) => dataDir)).toEqual(["/var/lib/etcd/a.etcd", "/var/lib/etcd/b.etcd"]);
+    expect(service).toMatchObject({ form: "environment", path: "/etc/default/etcd" });
+    expect(assumptions).toContainEqual(expect.stringContaining("add EnvironmentFile=/etc/default/etcd"));
+  });
+
+  it("says when the configuration contradicts the backup", async () => {
+    const text = "ETCD_NAME=etcd1\nETCD_DATA_DIR=/srv/etcd1/data\nETCD_ADVERTISE_CLIENT_URLS=https://192.0.2.99:2379\n";
+    const { members, assumptions } = await profileOf([], ["etcd1", "etcd2"], { configPaths: [files.file(text)] });
+    expect(members[1]!.dataDir).toBe("/srv/etcd2/data");
+    expect(assumptions).toContainEqual(expect.stringContaining("configuration says https://192.0.2.99:2379"));
+  });
+
   it("without any file, lists what it assumes", async () => {
     const { assumptions } = await detectProfile(await files.open(files.fixture("plain")));
     expect(assumptions).toEqual(

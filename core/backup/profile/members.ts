@@ -28,8 +28,13 @@ export function membersOf(
   const all = etcdOf([...evidence.mirrored, ...evidence.configured]).filter(({ flags }) => !flags.has("config-file"));
   return listMembers(evidence, all, listNotes).map((member) => {
     const own = all.filter(({ flags }) => flags.get("name") === member.name);
-    const setting = (flag: string): string | undefined => pathSetting(flag, member, own, all);
+    const setting = (flag: string): string | undefined => pathSetting(flag, member, own, all, notes);
     const clientUrl = clientUrlOf(member, notes);
+    const [advertised] = own.flatMap(({ flags }) => plainUrls((flags.get("advertise-client-urls") ?? "").split(",")));
+    if (advertised !== undefined && !member.clientUrls.includes(advertised) && advertised !== clientUrl)
+      notes.assumptions.add(
+        `${member.name} serves clients at ${clientUrl}, as in the backup. Its configuration says ${advertised}: if that is newer, rehearse with a new backup.`,
+      );
     const peerHost = hostOf(member.peerUrls[0]!);
     const node =
       own.map(({ startedBy }) => (startedBy?.kind === "pod" ? startedBy.node : "")).find(isHost) ??
@@ -56,6 +61,8 @@ function listMembers({ backup, mirrored }: Evidence, settings: readonly Settings
   const stored = backup.database.metadata.members;
   // Up to 3.5, the bucket can list members that were removed long ago.
   const mayBeStale = /^3\.[0-5]$/.test(backup.summary.etcdVersion);
+  const configured = initialCluster(settings.filter((one) => !mirrored.includes(one)));
+  const isKnown = (name: string): boolean => mirrors.includes(name) || configured.some((one) => one.name === name);
   const hasMirrors = stored.some(({ name }) => mirrors.includes(name));
   for (const { id, name, isLearner, ...urls } of stored) {
     const peerUrls = plainUrls(urls.peerUrls);
@@ -65,7 +72,7 @@ function listMembers({ backup, mirrored }: Evidence, settings: readonly Settings
     else if (name === "") why = "has never started";
     else if (peerUrls.length === 0) why = "has no HTTP or HTTPS peer URL";
     else if (listed.some(isListed)) why = "has the name or a peer URL of another member";
-    else if (mayBeStale && hasMirrors && !mirrors.includes(name)) why = "has no mirror pod, so it was probably removed";
+    else if (mayBeStale && hasMirrors && !isKnown(name)) why = "has no mirror pod, so it was probably removed";
     if (why !== "") {
       notes.assumptions.add(`The member ${printable(name) || id} is left out, because it ${why}.`);
       continue;
@@ -85,10 +92,10 @@ function listMembers({ backup, mirrored }: Evidence, settings: readonly Settings
       );
     return listed.sort((a, b) => (a.name < b.name ? -1 : 1));
   }
-  const configured = initialCluster(settings);
-  if (configured.length > 0) {
+  const fromFlags = initialCluster(settings);
+  if (fromFlags.length > 0) {
     notes.sources.add("Member names and URLs are from --initial-cluster, because the backup lists no usable member.");
-    return configured;
+    return fromFlags;
   }
   notes.assumptions.add("There is one member, with etcd's default name and URLs. The backup lists no usable member.");
   return [{ name: "default", peerUrls: ["http://localhost:2380"], clientUrls: ["http://localhost:2379"] }];
@@ -117,10 +124,16 @@ function pathSetting(
   member: Listed,
   own: readonly Settings[],
   all: readonly Settings[],
+  notes: Provenance,
 ): string | undefined {
   for (const { flags, startedBy } of own.length > 0 ? own : all) {
     let path = absolutePath(flags.get(flag));
     if (path === undefined) continue;
+    if (startedBy?.kind === "unit" && /%\w/.test(path)) {
+      const written = path;
+      path = path.replace(/%[Hl]/g, () => member.name).replace(/%[pN]/g, () => startedBy.file.split(".")[0]!);
+      notes.assumptions.add(`systemd expands ${written} to ${path} on ${member.name}.`);
+    }
     if (startedBy?.kind === "pod") {
       const inside = `${path}/`;
       const [mount] = startedBy.mounts
@@ -137,10 +150,7 @@ function pathSetting(
 function renamed(path: string, from: string, to: string): string {
   // A member named "etcd" does not make every "etcd" in a path its name.
   if (!/\d/.test(from) || to.includes("/")) return path;
-  return posix.join(
-    posix.dirname(path),
-    posix.basename(path).replace(from, () => to),
-  );
+  return path.replaceAll(from, () => to);
 }
 
 function tlsFiles(

@@ -25,15 +25,19 @@ export function unitService({ configured }: Evidence, notes: Provenance): EtcdSe
   if (yaml?.endsWith(".json") === true)
     notes.assumptions.add(`${yaml} has one setting on each line, as YAML. If it is JSON, edit it by hand.`);
   if (yaml !== undefined) return { form: "yaml", path: yaml, unit, user };
-  if (environment !== undefined && !hasFlags) return { form: "environment", path: environment, unit, user };
+  if (!hasFlags) {
+    // An EnvironmentFile overrides Environment= lines, but etcd rejects a flag that is also set by a variable.
+    const path = environment ?? `/etc/default/${unit}`;
+    if (environment === undefined)
+      notes.assumptions.add(
+        `${path} exists, and ${unit}.service reads it. The given unit does not: create the empty file, add EnvironmentFile=${path} to the unit, and run systemctl daemon-reload. The recovery from lost quorum writes its settings there.`,
+      );
+    return { form: "environment", path, unit, user };
+  }
   // A copy of the unit does not show which of systemd's directories it came from.
   const path =
     absolutePath(`${UNITS}/${file.startsWith(`${unit}.service`) ? file : "etcd.service"}`) ?? `${UNITS}/etcd.service`;
   notes.assumptions.add(`etcd's ExecStart is in ${path}; systemctl cat ${unit} shows the file.`);
-  if (!hasFlags)
-    notes.assumptions.add(
-      "The unit's Environment= lines do not set ETCD_INITIAL_CLUSTER or ETCD_INITIAL_CLUSTER_STATE. If they do, edit those instead of adding flags: etcd rejects a setting that is given both ways.",
-    );
   return { form: "flags", path, unit, user };
 }
 

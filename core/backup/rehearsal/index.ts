@@ -58,6 +58,10 @@ export async function readRehearsalSource(backup: Backup, options: SourceOptions
   const { database, input, objects } = backup;
   const check = await checkBackup(backup, options);
   if (!check.restores) throw new BackupError("damaged", `${input.file.name}: ${check.verdict}`);
+  // The lab would start on these keys, and the rehearsal would pass with Secrets that nobody can read.
+  const keysFinding = check.findings.find(({ rule, status }) => rule === "encryption-keys" && status === "error");
+  if (keysFinding !== undefined && objects.keyring.config !== undefined)
+    throw new BackupError("invalid", keysFinding.message);
   const profile = await detectProfile(backup, options);
   const namespace =
     profile.controlPlane === null && options.namespace === undefined

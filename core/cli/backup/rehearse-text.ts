@@ -26,6 +26,10 @@ export function profileText({ source: { profile, check }, plan }: Rehearsal): st
       (member, at) =>
         `  ${member.name.padEnd(nameWidth!)}  on ${member.host.padEnd(hostWidth!)}  ${member.peerUrls[0]}  (m${at + 1} in the lab)`,
     ),
+    ...section(
+      "Errors that backup check reports:",
+      check.findings.flatMap(({ status, message }) => (status === "error" ? message : [])),
+    ),
     ...section("Assumed (--config and --distribution replace assumptions):", assumptions),
     ...section("Different in the lab:", plan.differences),
     "",

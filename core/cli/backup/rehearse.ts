@@ -1,17 +1,26 @@
 /** `quorum-lab backup rehearse`. */
-import { accessSync, constants, existsSync, realpathSync, statSync } from "node:fs";
+import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { BackupError } from "../../backup/backup-error.ts";
 import { readRehearsalSource } from "../../backup/rehearsal/index.ts";
+import { decodeText } from "../../base/platform/decode-text.ts";
 import { goError } from "../../base/platform/errno-text.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
-import { DISTRIBUTIONS, type RehearsalReport, SCENARIO_TITLES, SCENARIOS } from "../../contract/rehearsal.ts";
+import {
+  DISTRIBUTIONS,
+  type RehearsalReport,
+  RUNBOOK_HEADING,
+  SCENARIO_TITLES,
+  SCENARIOS,
+} from "../../contract/rehearsal.ts";
 import { UsageError } from "../arguments.ts";
 import { realEtcdChoices } from "../real-etcd.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 
 /** Defined by the build. */
 declare const QUORUM_LAB_VERSION: string;
+
+const RUNBOOK_BYTES_MAX = 4 * 1024 * 1024;
 
 export const rehearse: BackupCommand = {
   synopsis: "rehearse FILE [--config PATH...] [--etcd DIR] [--scenario NAME] [--auto] [--runbook FILE] [--keep]",
@@ -45,7 +54,7 @@ Exits with 0 if every scenario is passed.
     const auto = call.flag("auto");
     if (!auto && (call.json || process.stdin.isTTY !== true))
       throw new UsageError(`${call.json ? "--json needs" : "without a terminal, rehearse needs"} --auto`);
-    const runbook = runbookPath(call.text("runbook"), file);
+    const runbook = runbookPath(call.text("runbook"));
     // Loaded here, so that `backup --help` does not load the lab.
     const [{ Rehearsal }, { inspectRelease, playScenario }, { profileText }] = await Promise.all([
       import("../../rehearsal/index.ts"),
@@ -71,8 +80,9 @@ Exits with 0 if every scenario is passed.
       await say(`\n${SCENARIO_TITLES[one]}: ${reason === "" ? "preparing the lab" : `skipped, because ${reason}`}\n`);
       if (reason !== "") skipped.push({ scenario: one, reason });
       else keptLabs.push(...(await playScenario(rehearsal, one, { call, say, version: QUORUM_LAB_VERSION })));
+      // After each scenario, so that an error in the next one does not lose its result.
+      if (runbook !== undefined) replaceFile(runbook, rehearsal.runbook(QUORUM_LAB_VERSION, Date.now()));
     }
-    if (runbook !== undefined) replaceFile(runbook, rehearsal.runbook(QUORUM_LAB_VERSION, Date.now()));
     await say(runbook === undefined ? "" : `\nWrote the runbook to ${call.text("runbook")}.\n`);
     const scenarios = [...rehearsal.results.values()];
     const report: RehearsalReport = {
@@ -107,17 +117,23 @@ function etcdDirectory<T>(call: BackupCall, inspect: (directory: string) => T): 
 }
 
 /** Checked first, because a rehearsal takes minutes. @throws BackupError */
-function runbookPath(given: string | undefined, backup: string): string | undefined {
+function runbookPath(given: string | undefined): string | undefined {
   if (given === undefined) return undefined;
   const refuse = (why: string): BackupError =>
     new BackupError("invalid", `cannot write the runbook to ${given}: ${why}`);
   const path = existsSync(given) ? realpathSync(given) : resolve(given);
-  if (existsSync(backup) && realpathSync(backup) === path) throw refuse("it is the backup");
-  if (existsSync(path) && !statSync(path).isFile()) throw refuse("it is not a regular file");
+  if (existsSync(path) && !isReplaceable(path)) throw refuse("it exists, and is not a runbook");
   try {
     accessSync(dirname(path), constants.W_OK);
   } catch (error) {
     throw refuse(goError(error));
   }
   return path;
+}
+
+/** A mistyped option must not overwrite the backup, or the keys that decrypt it. */
+function isReplaceable(path: string): boolean {
+  const stats = statSync(path);
+  if (!stats.isFile() || stats.size > RUNBOOK_BYTES_MAX) return false;
+  return stats.size === 0 || decodeText(readFileSync(path)).startsWith(RUNBOOK_HEADING);
 }

@@ -26,7 +26,10 @@ export function createExam(library: DrillLibrary, settings: ExamSettings): Exam 
     return new Exam(tasks, { ...settings, fingerprint: fingerprint ?? fingerprintOf(tasks) });
   }
   // a teacher may have drawn from a directory that learners have as a class, or from both kinds of drills
-  const others = [drills.filter(({ name }) => !own.has(name)), drills].map((pool) => drawTasks(pool, settings));
+  const classes = library.addedNames().map((names) => drills.filter(({ name }) => names.includes(name)));
+  const others = [...classes, drills.filter(({ name }) => !own.has(name)), drills].map((pool) =>
+    drawTasks(pool, settings),
+  );
   const same = [tasks, ...others].find((drawn) => drawn.length > 0 && fingerprintOf(drawn) === fingerprint);
   if (same === undefined)
     throw new RangeError(

@@ -156,7 +156,8 @@ function fileProblem(value: unknown): string {
   } = shape as Partial<LabShape>;
   const known =
     isEtcdMinor(etcd) && (flags === "3.6" || flags === "3.4") && (flavour === "systemd" || flavour === "kubeadm");
-  if (!known || rehearsal !== true || [tls, auth, kubernetes].some((one) => typeof one !== "boolean")) return "has an unknown shape";
+  if (!known || rehearsal !== true || [tls, auth, kubernetes].some((one) => typeof one !== "boolean"))
+    return "has an unknown shape";
   const given = {
     voters: Number(voters),
     learners: Number(learners),

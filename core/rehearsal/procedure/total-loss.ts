@@ -74,6 +74,15 @@ function restore({ profile, backup }: ProcedureInput, member: MemberProfile): st
   );
 }
 
+/** A member whose data directory is not the assumed one starts healthy on its old data, without the bump. */
+function runOnRestoredData({ expect, actions }: Step["verify"]): Step["verify"] {
+  const unbumped = `! etcdctl endpoint status -w fields | grep -E '^"Revision" : [0-9]{1,${String(REVISION_BUMP).length - 1}}$'`;
+  return {
+    expect: `No revision is printed: one below ${REVISION_BUMP} means that a member uses another data directory than the restored one. ${expect}`,
+    actions: actions.map(({ host, commands }) => on(host, commands, unbumped)),
+  };
+}
+
 export function totalLoss(input: ProcedureInput): Step[] {
   const { profile, backup } = input;
   const { members } = profile;
@@ -135,7 +144,7 @@ export function totalLoss(input: ProcedureInput): Step[] {
           ? "Do not wait for one before you start the next: none is ready until a majority runs."
           : "It starts on the restored data.",
       actions: onAll(() => etcd.start),
-      verify: haveStarted(input, members, etcd.log),
+      verify: runOnRestoredData(haveStarted(input, members, etcd.log)),
       backOut: { text: "Stop them again, and wait until they have stopped.", actions: onAll(() => etcd.stop) },
     },
     ...clearAlarms(input, members, etcd.log),

@@ -1,6 +1,6 @@
 /** Writes the runbook: one Markdown file for the team's wiki. Pure. */
 import { formatBytes } from "../../backup/format.ts";
-import { isVendor, type Scenario, SCENARIO_TITLES, SCENARIOS } from "../../contract/rehearsal.ts";
+import { isVendor, RUNBOOK_HEADING, type Scenario, SCENARIO_TITLES, SCENARIOS } from "../../contract/rehearsal.ts";
 import { whyNotApplicable } from "../procedure/index.ts";
 import { code, plain, table } from "../procedure/markdown.ts";
 import type { RunbookInput } from "./input.ts";
@@ -34,7 +34,7 @@ export function runbookText(input: RunbookInput): string {
   });
   const day = new Date(input.writtenAt).toISOString().slice(0, 10);
   const blocks = [
-    "# etcd recovery runbook",
+    RUNBOOK_HEADING,
     `Written on ${day} by Quorum Lab ${plain(input.version)} from ${code(backup.file.name)} (revision ${backup.revision}, ` +
       `${formatBytes(backup.bytes)}). Rehearse again when the members, their addresses or the version change.`,
     ...(check.restores ? [] : [`**This backup cannot be used.** ${plain(check.verdict)}`]),

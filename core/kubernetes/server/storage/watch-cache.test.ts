@@ -13,7 +13,7 @@ let api: Api;
 async function startServer(watchCache = true): Promise<Api> {
   const started = memoryApi(nodeClock, plainKinds, { storeFor: () => store, watchCache });
   onTestFinished(() => started.close());
-  started.start();
+  void started.start();
   await expect.poll(() => started.cacheFacts().some(({ state }) => state === "filling"), { interval: 1 }).toBe(false);
   return started;
 }
