@@ -38,21 +38,22 @@ export function follows(member: MemberView, leader: MemberView): boolean {
 }
 
 /**
- * Leaves out hosts without etcd, and members that have been removed: those that are down, and that the latest leader
- * does not list. That leader may be down too.
+ * Leaves out hosts without etcd, and hosts that are down and that the latest leader does not list: their member was
+ * removed, or has never joined. That leader may be down too.
  */
 export function clusterMembersOf({ members }: LabState): MemberView[] {
   const [leader] = members
     .filter(({ raft }) => raft?.role === "leader" && raft.progress.length > 0)
     .sort((a, b) => b.raft!.term - a.raft!.term);
-  const isRemoved = (member: MemberView): boolean =>
+  const listed = leader?.raft?.progress.map(({ id }) => id) ?? [];
+  // A host that has not run has no ID yet, so it could be any listed member that no host has.
+  const allAreKnown = listed.every((id) => members.some((member) => member.id === id));
+  const isOutside = (member: MemberView): boolean =>
     leader !== undefined &&
     member !== leader &&
-    member.id !== "" &&
-    member.clusterId === leader.clusterId &&
     !isLive(member) &&
-    !leader.raft!.progress.some(({ id }) => id === member.id);
-  return members.filter((member) => member.spare !== true && !isRemoved(member));
+    (member.id === "" ? allAreKnown : member.clusterId === leader.clusterId && !listed.includes(member.id));
+  return members.filter((member) => member.spare !== true && !isOutside(member));
 }
 
 /** Derives the cluster's status from the role, leader and term that each member reports. */

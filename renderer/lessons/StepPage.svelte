@@ -20,10 +20,11 @@
   const hasAction = $derived(step.command !== "" || step.button !== "" || step.instruction !== "");
   /** As text, so that an update of the step does not undo what the learner has opened since. */
   const display = $derived(JSON.stringify(step.display));
+  const isPreparing = $derived(step.phase === "preparing");
 
   $effect(() => {
     const wanted = JSON.parse(display) as LessonDisplay;
-    return untrack(() => (step.phase === "preparing" ? undefined : show(wanted)));
+    return isPreparing ? undefined : untrack(() => show(wanted));
   });
 </script>
 

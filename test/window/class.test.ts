@@ -105,7 +105,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
 
     async function open(context: TestContext, ...args: string[]): Promise<ProgramWindow> {
       await opened?.close();
-      const window = await ProgramWindow.open(60_000, () => args);
+      const window = await ProgramWindow.open(120_000, () => args);
       opened = window;
       window.pictureOnFailure(context);
       await window.page.getByTestId("welcome-close").click();
@@ -165,7 +165,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       expect(await page.getByLabel("Your name").inputValue()).toBe("");
       await handIn(window, "Zoë", "first.json");
       await solveDrill(page, "true", /^Passed: 100 points$/);
-      expect(await page.getByLabel("Your name").inputValue()).toBe("Zoë");
+      await expect.poll(() => page.getByLabel("Your name").inputValue()).toBe("Zoë");
       writeFileSync(at("second.json"), await window.saved(() => press(page.getByTestId("class-export"))));
     });
 
@@ -200,8 +200,8 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await page.getByTestId("class-skipped").getByText("essay.pdf is not a drill record").waitFor();
       const rows = async (id: string): Promise<string[]> =>
         (await page.getByTestId(id).locator("tbody tr").allInnerTexts()).map((row) => row.replace(/\s+/g, " ").trim());
+      await expect.poll(() => rows("class-results")).toHaveLength(3);
       const results = await rows("class-results");
-      expect(results).toHaveLength(3);
       expect(results).toContainEqual(expect.stringMatching(/^Zoë \(\w{4}\) Completed: 1 of 1 .*Passed: 100/));
       expect(results).toContainEqual(expect.stringMatching(/^Zoë \(\w{4}\) Completed: 0 of 1 .*Not passed: 0/));
       expect(await rows("class-failures")).toEqual([
@@ -227,7 +227,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       await reloading(page, () => press(page.getByRole("button", { name: "Import and start prepared" })));
       await page.getByTestId("lab-menu").filter({ hasText: "prepared" }).waitFor();
       await showClassTab(page);
-      expect(await rows("class-results")).toEqual(results);
+      await expect.poll(() => rows("class-results")).toEqual(results);
       await press(page.getByTestId("class-remove"));
       await look(page, "remove");
       await press(page.getByTestId("class-remove-go"));

@@ -52,6 +52,16 @@ describe("a member that was removed", () => {
     expect(clusterStatusOf(withMembers({ ...down, [leader.host]: { ...killed, raft: { progress } } })).voters).toBe(3);
   });
 
+  test("is like a host that has never joined, unless the leader lists a member that no host has", () => {
+    const votersWith = (listed: typeof progress): number => {
+      const state = withMembers({ [leader.host]: { raft: { progress: listed } } });
+      const unused = { ...first!, id: "", clusterId: "", process: "stopped", raft: null } as const;
+      return clusterStatusOf({ ...state, members: state.members.with(base.members.indexOf(first!), unused) }).voters;
+    };
+    const all = leader.raft!.progress;
+    expect([votersWith(all.filter(({ id }) => id !== first!.id)), votersWith(all)]).toEqual([4, 5]);
+  });
+
   test("has one span on the time strip, even if it is listed as down again", () => {
     const fault = { id: "down-m1", since: 5 };
     expect(withFaults(withFaults(withFaults([], [fault], 6), [], 7), [fault], 8)).toEqual([{ ...fault, until: null }]);

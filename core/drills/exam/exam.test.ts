@@ -103,6 +103,8 @@ describe("an exam code", () => {
   it("that was drawn from a class's drills works with that class, and is refused without it", () => {
     const { code, tasks } = createExam(new DrillLibrary(added), settings);
     expect(createExam(withClass, parseExamCode(code)!)).toMatchObject({ code, tasks });
+    const withTwo = new DrillLibrary(builtIn, () => [added, directory("other-class", ["f", "g", "h"])]);
+    expect(createExam(withTwo, parseExamCode(code)!)).toMatchObject({ code, tasks });
     expect(() => createExam(plain, parseExamCode(code)!)).toThrow("this exam code was created with different drills");
   });
 });

@@ -57,11 +57,11 @@
   <div class="scroll all" role="region" tabindex="0" aria-label={t.title} data-testid="certificates">
     {#each groups as { authority, all }, at (authority)}
       {@const head = all.find(({ use }) => use === "authority")}
-      <h3>
+      <h2>
         {#if head === undefined}{t.others}{:else}<Term id="ca" label={t.signedBy(head.subject)} focusable={at === 0} />
           <span class="mono small muted">{head.path}</span>
           <span class="small muted">{@render end(head)}</span>{/if}
-      </h3>
+      </h2>
       <ul>
         {#each all.filter((one) => one !== head) as one (one.path)}
           <li class="small">
@@ -92,10 +92,11 @@
     box-shadow: inset 0 0 0 2px var(--accent);
     border-radius: 0;
   }
-  h3 {
+  h2 {
+    font-size: var(--t-body);
     padding: var(--s3) 0 var(--s1);
   }
-  h3 span {
+  h2 span {
     font-weight: 400;
     margin-left: var(--s1);
   }

@@ -1,5 +1,5 @@
 until kubectl get configmap kube-root-ca.crt; do sleep 0.2; done
-kubectl create configmap prices --from-literal=coffee=3
+until kubectl get configmap prices; do kubectl create configmap prices --from-literal=coffee=3 || sleep 0.2; done
 etcdctl snapshot save /root/backup.db
 # Stands for a day of writes, so that a restored etcd cannot catch up with the old revision while the learner reads.
 systemctl stop etcd
@@ -7,7 +7,7 @@ rm -r /var/lib/etcd
 etcdutl snapshot restore /root/backup.db --data-dir /var/lib/etcd --bump-revision 500000 --mark-compacted
 systemctl start etcd
 until echo '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "ghost"}}' | kubectl apply -f -; do sleep 0.2; done
-kubectl delete configmap prices
+until kubectl delete configmap prices --ignore-not-found; do sleep 0.2; done
 # The watch cache must have both changes.
 until kubectl get --raw '/api/v1/namespaces/default/configmaps?resourceVersion=0' |
   jq -e '[.items[].metadata.name] == ["ghost", "kube-root-ca.crt"]'; do sleep 0.2; done
