@@ -93,7 +93,6 @@
     border-radius: 0;
   }
   h2 {
-    font-size: var(--t-body);
     padding: var(--s3) 0 var(--s1);
   }
   h2 span {
