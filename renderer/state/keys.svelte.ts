@@ -61,7 +61,8 @@ export class KeysStore {
   constructor(lab: LabStore) {
     this.#lab = lab;
     lab.on("keys", (change) => {
-      this.revision = Math.max(this.revision, change.revision);
+      // Changes arrive in order, so a lower revision means a restore.
+      this.revision = change.revision;
       // Past revisions do not change.
       if (this.status === "idle" || this.asOf !== 0) return;
       this.#changed.add(change.keys);
@@ -151,12 +152,14 @@ export class KeysStore {
   }
 
   async #page(after: string, containing: string): Promise<RowPage<KeyRow>> {
-    const { prefix, asOf } = this;
+    const { prefix, asOf, revision: before } = this;
     const page = await this.#lab.call("keys.list", { prefix, after, limit: PAGE, revision: asOf, containing });
     if (prefix === this.prefix && asOf === this.asOf) {
       this.count = page.count;
       this.late = page.late ?? 0;
-      this.revision = Math.max(this.revision, page.revision);
+      // The page may be older than a change that has arrived meanwhile.
+      const isLatest = asOf === 0 && this.revision === before;
+      this.revision = isLatest ? page.revision : Math.max(this.revision, page.revision);
     }
     const wanted = containing.toLowerCase();
     return {

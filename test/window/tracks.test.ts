@@ -9,11 +9,6 @@ import { type StepName, TRACKS } from "../../renderer/views/learn/tracks.ts";
 const builtIn = (kind: StepName["kind"]): string[] =>
   readdirSync(`resources/${kind}s`).filter((name) => existsSync(join(`resources/${kind}s`, name, `${kind}.md`)));
 
-const LESSONS = [
-  ...["replication", "elections", "majority", "partition", "reads", "revisions", "storage", "membership", "restore"],
-  ...["kubectl-apply", "control-plane", "restore-kubernetes"],
-];
-
 const stepsByTrack = Object.values(TRACKS).map(({ topics }) => topics.flatMap(({ steps }) => steps));
 const named = (kind: StepName["kind"]): string[] =>
   [...new Set(stepsByTrack.flat().flatMap((step) => (step.kind === kind ? step.name : [])))].sort();
@@ -22,7 +17,7 @@ describe("the tracks", () => {
   // The Learn page lists whatever is in no track as added by a teacher.
   test("name every built-in lesson and drill, and nothing else", () => {
     expect(named("drill")).toEqual(builtIn("drill").sort());
-    expect(named("lesson")).toEqual([...new Set([...LESSONS, ...builtIn("lesson")])].sort());
+    expect(named("lesson")).toEqual(builtIn("lesson").sort());
   });
 
   test("have no step twice", () => {
