@@ -61,8 +61,8 @@ export class KeysStore {
   constructor(lab: LabStore) {
     this.#lab = lab;
     lab.on("keys", (change) => {
-      // Changes arrive in order, so a lower revision means a restore.
-      this.revision = change.revision;
+      // Changes arrive in order, so a lower revision means a restore. A change of auth has no revision.
+      if (change.revision > 0) this.revision = change.revision;
       // Past revisions do not change.
       if (this.status === "idle" || this.asOf !== 0) return;
       this.#changed.add(change.keys);
