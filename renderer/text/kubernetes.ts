@@ -142,7 +142,7 @@ export const kubernetesText = {
       etcd: "etcd",
       caches: "watch caches",
       controllers: "controllers",
-      again: "etcd, via API server",
+      again: "API writes",
     },
     read: (revision: number) => (revision === 0 ? "read" : `read at revision ${count(revision)}`),
     wrote: (revisions: readonly number[]) =>
