@@ -53,7 +53,7 @@ describe("a member that was removed", () => {
   });
 
   test("is like a host that has never joined, unless the leader lists a member that no host has", () => {
-    const votersWith = (listed: typeof progress): number => {
+    const votersWith = (listed: RaftView["progress"]): number => {
       const state = withMembers({ [leader.host]: { raft: { progress: listed } } });
       const unused = { ...first!, id: "", clusterId: "", process: "stopped", raft: null } as const;
       return clusterStatusOf({ ...state, members: state.members.with(base.members.indexOf(first!), unused) }).voters;

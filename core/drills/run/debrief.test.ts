@@ -62,7 +62,7 @@ describe("the record of a learner", () => {
       { version: 1 as const, learner: "bob, jr", attempts: [] },
     ];
     expect(best(all[0]!, "a")).toMatchObject({ points: 90 });
-    expect(overview(all, [], "csv")).toContain("ada,a,2,yes,90,20,1,quorum-lost,1,61.0\n");
+    expect(overview(all, [], "csv")).toContain("ada,a,2,yes,90,20,1,quorum-lost,1,61.0,drill,a,,two,\n");
     expect(overview(all, ["a", "b"], "markdown")).toContain("| ada | 90 | 1 |\n| bob, jr |  | 0 |\n");
   });
 });
