@@ -86,7 +86,7 @@ it(
     const text = readFileSync(runbook, "utf8");
     for (const part of ["https://192.0.2.12:2380", "/srv/etcd", "/etc/etcd.env", "-n payments"])
       expect(text).toContain(part);
-    for (const part of [/secret: (\S+)/.exec(encryptionConfig)![1]!, "127.0."]) expect(text).not.toContain(part);
+    for (const part of [/secret: "([^"]+)"/.exec(encryptionConfig)![1]!, "127.0."]) expect(text).not.toContain(part);
   },
 );
 
@@ -118,7 +118,7 @@ it("names the cause of bad input before it creates a lab", { timeout: 300_000 },
   const plain = files.fixture("plain");
   const damaged = files.file(readFileSync(plain).subarray(0, 2_000_000));
   const keys = readFileSync(join(FIXTURES, "encryption.yaml"), "utf8");
-  const wrongKey = files.file(keys.replace(/secret: \S+/, `secret: ${Buffer.alloc(32, 1).toString("base64")}`));
+  const wrongKey = files.file(keys.replace(/secret: "[^"]+"/, `secret: "${Buffer.alloc(32, 1).toString("base64")}"`));
   const cases: [string[], number, string][] = [
     [[plain], 2, "without a terminal, rehearse needs --auto"],
     [[plain, "--auto", "--scenario", "fire"], 2, "--scenario must be one of"],
