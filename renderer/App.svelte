@@ -113,6 +113,12 @@
       );
   });
 
+  // The Learn page shows nothing of a recording, so a window that was opened for one does not start there.
+  const onlyRecording = $derived(rewind.hostRecording !== null);
+  $effect(() => {
+    if (onlyRecording) untrack(() => view === "learn" && preferences.set("view", "cluster"));
+  });
+
   // Reattach the terminals after each snapshot, and mark them as lost on a disconnect.
   $effect(() => {
     void lab.epoch;

@@ -128,7 +128,7 @@ it("names the cause of bad input before it creates a lab", { timeout: 300_000 },
     [[plain, "--auto", "-n", "nope"], 1, "the backup has no namespace nope"],
     [[plain, "--auto", "--etcd", files.directory], 1, "has no etcd"],
     [[files.fixture("encrypted"), "--auto", "-n", "shop"], 1, "without the encryption configuration"],
-    [[files.fixture("encrypted"), "--auto", "--encryption-config", wrongKey], 1, "key1"],
+    [[files.fixture("encrypted"), "--auto", "--encryption-config", wrongKey], 1, "does not decrypt this backup"],
     [[damaged, "--auto"], 1, "not restore"],
   ];
   for (const [args, code, text] of cases)
