@@ -1,16 +1,14 @@
-/** `quorum-lab backup` on snapshots of 100 MB and 1 GB, beside real `etcdutl snapshot status` on the same files. */
+/** Our `etcdutl snapshot status` and `quorum-lab backup` on 100 MB and 1 GB, beside real `etcdutl snapshot status`. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { PutRequest, RequestOp } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { encodeStored, type KubeObject } from "../../core/kubernetes/schema/index.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import { runUntilExit, run } from "../peers/harness/run.ts";
 import type { Figures } from "./figures.ts";
-import { firstWrite, hasReal, programOf, referenceEtcd } from "./pair.ts";
+import { builtProgram, firstWrite, hasReal, programOf, referenceEtcd } from "./pair.ts";
 
-const dist = (name: string): string => fileURLToPath(new URL(`../../dist/bin/${name}`, import.meta.url));
 const PUTS_A_TRANSACTION = 100;
 
 /** The mix of a 1 GB snapshot with 230,000 keys: the count, and about the size of each value. */
@@ -57,12 +55,17 @@ async function measure(figures: Figures, file: string, size: string, rounds: num
     if (code !== 0) throw new Error(`${args.join(" ")} exited with ${code}\n${stdout}${stderr}`);
     return { ms: performance.now() - begun, stderr };
   };
-  const commands = { check: [], size: [], get: ["pod", "web-7", "-n", "team-7", "-o", "yaml"] };
+  const commands = [
+    ["snapshot status", "etcdutl", "snapshot", "status", file],
+    ["backup check", "quorum-lab", "backup", "check", file],
+    ["backup size", "quorum-lab", "backup", "size", file],
+    ["backup get of one object", "quorum-lab", "backup", "get", file, "pod", "web-7", "-n", "team-7", "-o", "yaml"],
+  ] as const;
   for (let round = 0; round < rounds; round++) {
     const status = hasReal ? await timed(referenceEtcd!.etcdutl, ["snapshot", "status", file]) : undefined;
-    for (const [verb, args] of Object.entries(commands)) {
-      const name = `backup ${verb === "get" ? "get of one object" : verb}, ${size}`;
-      const { ms, stderr } = await timed(dist("quorum-lab"), ["backup", verb, file, ...args]);
+    for (const [title, program, ...args] of commands) {
+      const name = `${title}, ${size}`;
+      const { ms, stderr } = await timed(builtProgram(program), args);
       figures.note(false, name, "ms", "lower", ms);
       if (status !== undefined) figures.note(true, name, "ms", "lower", status.ms);
       figures.note(false, `${name}: peak memory`, "MB", "lower", Number(/^peak (\d+)$/m.exec(stderr)?.[1]) / 1024);
@@ -82,7 +85,7 @@ export async function backups(figures: Figures, rounds: number): Promise<void> {
     ];
     for (const { first, end, file } of sizes) {
       await fill(url, first, end);
-      await run(dist("etcdctl"), ["--endpoints", url, "snapshot", "save", file]);
+      await run(builtProgram("etcdctl"), ["--endpoints", url, "snapshot", "save", file]);
     }
     await cluster.members[0]!.stop("SIGTERM");
     for (const { size, file } of sizes) await measure(figures, file, size, rounds, memoryReporter(cluster.folder));

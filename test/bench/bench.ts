@@ -4,18 +4,19 @@
  */
 import { writeFileSync } from "node:fs";
 import { availableParallelism, cpus, type } from "node:os";
-import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { backups } from "./backups.ts";
+import { coldPuts } from "./cold.ts";
+import { drillStarts } from "./drill.ts";
 import { Figures, printMarkdown, printTable } from "./figures.ts";
 import { growth } from "./growth.ts";
 import { failovers, type Plan, singleMember, snapshots, starts, threeMembers } from "./measures.ts";
-import { hasReal, referenceEtcd } from "./pair.ts";
+import { builtProgram, hasReal, referenceEtcd } from "./pair.ts";
 import { shellFigures } from "./shell.ts";
 import { hasChromium, windowFigures } from "./window.ts";
 
 // Measure the built program: a test bundle lacks its Node.js flags and its code cache.
-process.env.OUR_ETCD ??= fileURLToPath(new URL("../../dist/bin/etcd", import.meta.url));
+process.env.OUR_ETCD ??= builtProgram("etcd");
 // The harness starts the program with node directly, so repeat what its launcher does besides setting Node.js flags.
 // Real etcd ignores both variables.
 delete process.env.NODE_EXTRA_CA_CERTS;
@@ -55,7 +56,8 @@ const plan: Plan = values.quick
       snapshotRounds: 15,
       snapshotMegabytes: 100,
     };
-const windowRounds = values.quick ? 1 : 3;
+/** For the measurements that start a new cluster or lab in each round. */
+const startRounds = values.quick ? 1 : 3;
 
 const figures = new Figures();
 if (!hasReal) console.error("real etcd is not installed (npm run real-etcd): measuring only Quorum Lab");
@@ -64,14 +66,16 @@ const measures: Readonly<Record<string, () => Promise<void>>> = {
   single: () => singleMember(figures, plan),
   three: () => threeMembers(figures, plan),
   starts: () => starts(figures, plan),
+  cold: () => coldPuts(figures, startRounds),
   failovers: () => failovers(figures, plan),
   snapshots: () => snapshots(figures, plan),
   growth: () =>
     growth(figures, values.pods?.split(",").map(Number) ?? (values.quick ? [200_000] : [10_000, 200_000, 2_000_000])),
   backups: () => backups(figures, plan.rounds),
   shell: () => shellFigures(figures, plan.watchRounds),
+  drills: () => drillStarts(figures, startRounds),
   window: async () => {
-    for (let round = 0; hasChromium && round < windowRounds; round++) await windowFigures(figures);
+    for (let round = 0; hasChromium && round < startRounds; round++) await windowFigures(figures);
   },
 };
 for (const name of values.only?.split(",") ?? Object.keys(measures)) {

@@ -4,7 +4,7 @@
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { PutRequest, RequestOp } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { type Figures, median } from "./figures.ts";
-import { firstWrite, type Side, withBoth } from "./pair.ts";
+import { firstWrite, inTurn, kinds, type Side, withCluster } from "./pair.ts";
 import { residentMegabytes } from "./process-figures.ts";
 
 const PODS = "/registry/pods/";
@@ -15,6 +15,8 @@ const PUTS_A_TRANSACTION = 100;
 const PAGE = 500;
 const PAGES_MAX = 100;
 const RESTARTS = 3;
+/** A small store is measured several times, because the client's own code is not yet optimized in the first round. */
+const SMALL = { podsMax: 50_000, rounds: 7 };
 const PATIENCE_MS = 120_000;
 
 /** Adjacent keys are written at different times, so they are stored on different database pages. */
@@ -89,8 +91,7 @@ async function grow(figures: Figures, { real, cluster }: Side, pods: number): Pr
 
 export async function growth(figures: Figures, sizes: readonly number[]): Promise<void> {
   for (const pods of sizes) {
-    await withBoth(1, async (sides) => {
-      for (const side of sides) await grow(figures, side, pods);
-    });
+    for (let round = 0; round < (pods <= SMALL.podsMax ? SMALL.rounds : 1); round++)
+      for (const real of inTurn(kinds, round)) await withCluster(real, 1, (side) => grow(figures, side, pods));
   }
 }

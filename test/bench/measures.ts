@@ -2,7 +2,6 @@
 import { execFile } from "node:child_process";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { Client, connect } from "../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
@@ -11,7 +10,9 @@ import { fanOut } from "./fan-out.ts";
 import { type Figures, mean, median } from "./figures.ts";
 import { type Call, generate } from "./generator.ts";
 import {
+  builtProgram,
   firstWrite,
+  inTurn,
   waitUntilFollowing,
   kinds,
   leaderOf,
@@ -24,7 +25,6 @@ import {
 import { cpuSeconds, residentMegabytes } from "./process-figures.ts";
 
 const run = promisify(execFile);
-const dist = (name: string): string => fileURLToPath(new URL(`../../dist/bin/${name}`, import.meta.url));
 
 export interface Plan {
   /** duration of each load */
@@ -77,10 +77,6 @@ async function warmUp(targets: readonly Target[], plan: Plan): Promise<void> {
   for (const inFlight of [512, 1])
     for (const { endpoints } of targets) await generate(endpoints, put, inFlight, second);
 }
-
-/** Alternates the order in each round, so that neither side always gets the quieter or warmer slot. */
-const inTurn = <T>(sides: readonly T[], round: number): readonly T[] =>
-  round % 2 === 0 ? sides : [...sides].reverse();
 
 async function loads(
   figures: Figures,
@@ -282,7 +278,7 @@ export async function snapshots(figures: Figures, plan: Plan): Promise<void> {
       for (const { real, cluster } of inTurn(sides, round)) {
         const file = join(cluster.folder, "bench.db");
         const target = join(cluster.folder, "restored");
-        const [ctl, utl] = real ? [referenceEtcd!.etcdctl, referenceEtcd!.etcdutl] : [dist("etcdctl"), dist("etcdutl")];
+        const [ctl, utl] = real ? [referenceEtcd!.etcdctl, referenceEtcd!.etcdutl] : [builtProgram("etcdctl"), builtProgram("etcdutl")];
         const timed = async (command: readonly string[]): Promise<number> => {
           const started = performance.now();
           await run(command[0]!, command.slice(1), { env: { ...process.env, ETCDCTL_API: "3" } });

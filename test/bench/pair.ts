@@ -1,4 +1,5 @@
 /** Runs our cluster and a real one side by side, so that measurements can alternate and noise affects both equally. */
+import { fileURLToPath } from "node:url";
 import { Client, connectAll } from "../../core/etcd/client/index.ts";
 import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
 import type { MemberProcess } from "../peers/harness/member-process.ts";
@@ -20,6 +21,12 @@ export const programOf = (real: boolean): string | false => real && referenceEtc
 /** false: ours, true: real etcd */
 export const kinds: readonly boolean[] = hasReal ? [false, true] : [false];
 
+/** Alternates the order in each round, so that neither side always gets the quieter or warmer slot. */
+export const inTurn = <T>(sides: readonly T[], round: number): readonly T[] =>
+  round % 2 === 0 ? sides : [...sides].reverse();
+
+export const builtProgram = (name: string): string => fileURLToPath(new URL(`../../dist/bin/${name}`, import.meta.url));
+
 export const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 export interface Side {
@@ -27,20 +34,23 @@ export interface Side {
   readonly cluster: ClusterProcesses;
 }
 
-/** Starts one cluster of each kind, passes them to `measure`, and stops them afterwards. */
-export async function withBoth(members: number, measure: (sides: readonly Side[]) => Promise<void>): Promise<void> {
-  const sides: Side[] = [];
+/** Starts a cluster, passes it to `measure` after its first write, and stops it afterwards. */
+export async function withCluster(real: boolean, members: number, measure: (side: Side) => Promise<void>): Promise<void> {
+  const cluster = await ClusterProcesses.create();
   try {
-    for (const real of kinds) {
-      const cluster = await ClusterProcesses.create();
-      sides.push({ real, cluster });
-      await cluster.startNew(Array.from({ length: members }, () => programOf(real)));
-      await firstWrite(cluster.endpoints);
-    }
-    await measure(sides);
+    await cluster.startNew(Array.from({ length: members }, () => programOf(real)));
+    await firstWrite(cluster.endpoints);
+    await measure({ real, cluster });
   } finally {
-    for (const { cluster } of sides) await cluster.end();
+    await cluster.end();
   }
+}
+
+/** Like `withCluster`, with one cluster of each kind. */
+export function withBoth(members: number, measure: (sides: readonly Side[]) => Promise<void>): Promise<void> {
+  return withCluster(false, members, (ours) =>
+    hasReal ? withCluster(true, members, (real) => measure([ours, real])) : measure([ours]),
+  );
 }
 
 /**
