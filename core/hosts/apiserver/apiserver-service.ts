@@ -1,12 +1,13 @@
 /** A kube-apiserver process on a host, started by the service manager, the kubelet or a user in a shell. */
 import type { ApiserverMessage } from "../../base/probe/apiserver-channel.ts";
-import { HOST_ADDRESSES, type HostAddresses } from "../../base/probe/channel.ts";
+import type { HostAddresses } from "../../base/probe/channel.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { APISERVER_PORT } from "../addresses.ts";
 import { LineSplitter } from "../units/lines.ts";
-import { cleanEnvironment, terminateProcess, type MemberProcess, type SpawnMember } from "../member/member-process.ts";
+import { terminateProcess, type MemberProcess, type SpawnMember } from "../member/member-process.ts";
+import { serverEnvironment } from "../member/server-environment.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { realApiserverArgs } from "./apiserver-command.ts";
 
@@ -47,7 +48,7 @@ export class ApiserverService implements RunningService {
     this.process = start.spawnMember<never, ApiserverMessage>({
       program: start.program,
       args: realApiserverArgs(start.args, start.tree, start.cwd, start.book, start.isOurs),
-      env: { ...cleanEnvironment(), ...start.environment, [HOST_ADDRESSES]: JSON.stringify(start.addresses) },
+      env: serverEnvironment(start.environment, start.addresses),
       cwd: start.tree.real(start.cwd),
     });
     this.ready = new Promise((resolve) => {

@@ -2,11 +2,12 @@
  * Runs `etcd gateway` and `etcd grpc-proxy` on a host. They are not members, but appear in the host's process table. A
  * unit that runs one is ready once the proxy logs that it is serving.
  */
-import { HOST_ADDRESSES, type HostAddresses } from "../../base/probe/channel.ts";
+import type { HostAddresses } from "../../base/probe/channel.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { LineSplitter } from "../units/lines.ts";
-import { cleanEnvironment, terminateProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
+import { terminateProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
+import { serverEnvironment } from "./server-environment.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 
 export interface EtcdProxyStart {
@@ -74,7 +75,7 @@ export class EtcdProxy implements RunningService {
     this.process = start.spawnMember({
       program: start.program,
       args: realProxyArgs(start.args, start.tree, start.cwd),
-      env: { ...cleanEnvironment(), ...start.environment, [HOST_ADDRESSES]: JSON.stringify(start.addresses) },
+      env: serverEnvironment(start.environment, start.addresses),
       cwd: start.tree.real(start.cwd),
     });
     this.ready = new Promise((resolve) => {

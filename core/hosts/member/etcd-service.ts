@@ -1,10 +1,11 @@
 /** An etcd process on a host, started by the service manager, the kubelet or a user in a shell. */
-import { HOST_ADDRESSES, type HostAddresses, type LabMessage, type MemberMessage } from "../../base/probe/channel.ts";
+import { type HostAddresses, type LabMessage, type MemberMessage } from "../../base/probe/channel.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { realCommand } from "./etcd-command.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { LineSplitter } from "../units/lines.ts";
-import { cleanEnvironment, terminateProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
+import { terminateProcess, type MemberProcess, type SpawnMember } from "./member-process.ts";
+import { serverEnvironment } from "./server-environment.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { asUser, type User } from "../../base/platform/permissions/user.ts";
 import { Owners } from "../../base/platform/permissions/owners.ts";
@@ -47,10 +48,8 @@ function spawnBuiltIn(start: EtcdStart): SpawnedEtcd {
     program: start.program,
     args: command.args,
     env: {
-      ...cleanEnvironment(),
-      ...command.env,
+      ...serverEnvironment(command.env, start.addresses),
       ...Owners.around(start.tree.root)?.environment(start.user),
-      [HOST_ADDRESSES]: JSON.stringify(start.addresses),
     },
     cwd: start.tree.real(start.cwd),
   });
