@@ -37,15 +37,16 @@ export function crc32c(bytes: Uint8Array, seed = 0): number {
     for (const last = length - 8; at <= last; at += 8) {
       const low = crc ^ view.getInt32(at, true);
       const high = view.getInt32(at + 4, true);
+      // The lookups that do not depend on the previous step come first, so that the CPU can run them ahead.
       crc =
-        tables[1792 + (low & 0xff)]! ^
-        tables[1536 + ((low >>> 8) & 0xff)]! ^
-        tables[1280 + ((low >>> 16) & 0xff)]! ^
-        tables[1024 + (low >>> 24)]! ^
-        tables[768 + (high & 0xff)]! ^
-        tables[512 + ((high >>> 8) & 0xff)]! ^
+        tables[high >>> 24]! ^
         tables[256 + ((high >>> 16) & 0xff)]! ^
-        tables[high >>> 24]!;
+        tables[512 + ((high >>> 8) & 0xff)]! ^
+        tables[768 + (high & 0xff)]! ^
+        tables[1024 + (low >>> 24)]! ^
+        tables[1280 + ((low >>> 16) & 0xff)]! ^
+        tables[1536 + ((low >>> 8) & 0xff)]! ^
+        tables[1792 + (low & 0xff)]!;
     }
   }
   for (; at < length; at++) crc = (crc >>> 8) ^ (tables[(crc ^ (bytes[at] as number)) & 0xff] as number);

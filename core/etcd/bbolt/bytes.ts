@@ -27,6 +27,17 @@ export function alignedBuffer(length: number): Buffer {
   return Buffer.allocUnsafeSlow((length + 3) & ~3).subarray(0, length);
 }
 
+/** Aligned memory for one use at a time, which saves an allocation for each page of a scan. */
+export class ScratchBuffer {
+  private buffer = alignedBuffer(0);
+
+  /** Uninitialized, and valid until the next call. */
+  take(length: number): Buffer {
+    if (length > this.buffer.length) this.buffer = alignedBuffer(length);
+    return this.buffer.subarray(0, length);
+  }
+}
+
 /** Compares two byte ranges: negative, zero or positive. Keys are short, so a loop is faster than a native call. */
 export function compareRanges(
   a: Uint8Array,

@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { seededRandom } from "../../base/platform/random.ts";
 import { SimulatedDisk } from "../../base/platform/simulated-disk.ts";
 import { allPairs, problemsOf } from "./check.ts";
@@ -42,6 +42,17 @@ const childOf = (file: Buffer, branch: number, index: number): number =>
 describe("check", () => {
   it("finds nothing in a sound database", async () => {
     expect(await problems((await make()).file)).toEqual([]);
+  });
+
+  it("reads no page twice", async () => {
+    await make();
+    const database = await Database.open(disk, "/db", { readOnly: true, pageCacheBytes: 0 });
+    const reads = vi.spyOn(database.diskFile, "readSync");
+    expect(problemsOf(database)).toEqual([]);
+    await database.close();
+    const pages = reads.mock.calls.map(([, at]) => at / 4096).filter((id) => id !== database.meta.freelist);
+    expect(pages.length).toBeGreaterThan(5);
+    expect(pages).toEqual([...new Set(pages)]);
   });
 
   it("reports a page that two branches refer to, and the one that nobody refers to any more", async () => {

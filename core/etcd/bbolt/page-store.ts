@@ -4,7 +4,7 @@
  * does not change while an open snapshot includes it; pages written by a commit replace cached pages with the same ID.
  */
 import type { DiskFile } from "../../base/platform/disk.ts";
-import { alignedBuffer } from "./bytes.ts";
+import { alignedBuffer, type ScratchBuffer } from "./bytes.ts";
 import { corruptionError } from "./errors.ts";
 import { openPage, type Page, PAGE_HEADER_BYTES, readPageHeader } from "./page.ts";
 
@@ -33,9 +33,14 @@ export class PageStore {
       known.used = true;
       return known;
     }
-    const page = openPage(this.readWhole(id, hwm), id, { path: this.path, offset: id * this.pageSize });
+    const page = this.read(id, hwm);
     this.put(page);
     return page;
+  }
+
+  /** Like `get`, but bypasses the cache. A page in `scratch` is valid until that is used again. */
+  read(id: number, hwm: number, scratch?: ScratchBuffer): Page {
+    return openPage(this.readWhole(id, hwm, scratch), id, { path: this.path, offset: id * this.pageSize });
   }
 
   /** Caches a page, replacing the one with the same ID. */
@@ -57,15 +62,16 @@ export class PageStore {
   }
 
   /** The bytes of a page of any type, with its overflow pages. Only the header's bounds are checked. */
-  readWhole(id: number, hwm: number): Buffer {
+  readWhole(id: number, hwm: number, scratch?: ScratchBuffer): Buffer {
     this.mustExist(id, 1, hwm);
-    const first = alignedBuffer(this.pageSize);
+    const first = scratch?.take(this.pageSize) ?? alignedBuffer(this.pageSize);
     this.fill(first, id);
     const { overflow } = readPageHeader(first);
     if (overflow === 0) return first;
     this.mustExist(id, overflow + 1, hwm);
-    const whole = alignedBuffer((overflow + 1) * this.pageSize);
-    first.copy(whole);
+    const length = (overflow + 1) * this.pageSize;
+    const whole = scratch?.take(length) ?? alignedBuffer(length);
+    whole.set(first);
     this.fill(whole.subarray(this.pageSize), id + 1);
     return whole;
   }

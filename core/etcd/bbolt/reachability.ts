@@ -4,7 +4,7 @@
  */
 import type { DiskFile } from "../../base/platform/disk.ts";
 import { decodeBucketHeader } from "./bucket.ts";
-import { alignedBuffer } from "./bytes.ts";
+import { ScratchBuffer } from "./bytes.ts";
 import { corruptionError } from "./errors.ts";
 import type { Span } from "./freelist.ts";
 import type { Meta } from "./meta.ts";
@@ -23,21 +23,11 @@ const BRIDGED_PAGES = 8;
 
 /** Reads into reusable buffers: a page is not needed after it has been visited. */
 class Reading {
-  private run = alignedBuffer(0);
-  private whole = alignedBuffer(0);
+  readonly run = new ScratchBuffer();
+  readonly whole = new ScratchBuffer();
   private onTheSpot = 0;
 
   constructor(private readonly file: DiskFile) {}
-
-  runOf(bytes: number): Buffer {
-    if (bytes > this.run.length) this.run = alignedBuffer(bytes);
-    return this.run.subarray(0, bytes);
-  }
-
-  wholeOf(bytes: number): Buffer {
-    if (bytes > this.whole.length) this.whole = alignedBuffer(bytes);
-    return this.whole.subarray(0, bytes);
-  }
 
   fill(target: Buffer, position: number): Promise<number> | number {
     this.onTheSpot += target.length;
@@ -102,7 +92,7 @@ async function visitRun(
     if (id >= hwm || id - (level[end - 1] as number) > BRIDGED_PAGES || id - start >= most) break;
     end++;
   }
-  const run = reading.runOf(((level[end - 1] as number) - start + 1) * pageSize);
+  const run = reading.run.take(((level[end - 1] as number) - start + 1) * pageSize);
   const count = await reading.fill(run, start * pageSize);
   if (count < run.length)
     throw corruptionError(
@@ -130,7 +120,7 @@ async function visitRun(
     }
     let data = run.subarray(at, at + pageSize);
     if (overflow > 0) {
-      const whole = reading.wholeOf((overflow + 1) * pageSize);
+      const whole = reading.whole.take((overflow + 1) * pageSize);
       data.copy(whole);
       for (const [from, to] of partsToCheck(data, whole.length)) {
         if (to <= pageSize) continue;

@@ -3,6 +3,7 @@
  * reuse of those pages while it is open. There is one write transaction at a time.
  */
 import { Bucket, type BucketPages } from "./bucket.ts";
+import type { ScratchBuffer } from "./bytes.ts";
 import { BboltError, corruptionError } from "./errors.ts";
 import { encodeFreelist, type Freelist, freelistPages, type Span } from "./freelist.ts";
 import { encodeMetaPage, type Meta } from "./meta.ts";
@@ -102,6 +103,12 @@ export class Transaction implements BucketPages {
   page(id: number): Page {
     this.mustBeOpen();
     return this.host.store.get(id, this.meta.hwm);
+  }
+
+  /** For a scan: the page is not cached, and is valid until `scratch` is used again. */
+  scanPage(id: number, scratch: ScratchBuffer): Page {
+    this.mustBeOpen();
+    return this.host.store.read(id, this.meta.hwm, scratch);
   }
 
   free(id: number, pages: number): void {

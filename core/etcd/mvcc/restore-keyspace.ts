@@ -56,12 +56,12 @@ export function mustBeRevision(bucket: BucketName, key: Buffer, revision: Buffer
   if (!isRevision(revision)) throw noRevision(bucket, key, revision);
 }
 
-function noRevision(bucket: BucketName, key: Buffer, revision = key): RecordError {
+export function noRevision(bucket: BucketName, key: Buffer, revision = key): RecordError {
   return new RecordError(bucket, key, `invalid revision: ${JSON.stringify(revision.toString("hex"))}`);
 }
 
 /** Decodes like the generated codec, but creates no views of the record and its value: startup reads millions. */
-function withoutValue(bytes: Buffer, start: number, end: number): KeyValue {
+export function withoutValue(bytes: Buffer, start: number, end: number): KeyValue {
   const reader = new Reader(bytes);
   const kv: KeyValue = { key: EMPTY, createRevision: 0, modRevision: 0, version: 0, value: EMPTY, lease: 0n };
   for (reader.position = start; reader.position < end;) {

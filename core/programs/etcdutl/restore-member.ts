@@ -12,7 +12,8 @@ import { clearMembers, saveMember } from "../../etcd/membership/cluster-records.
 import { computeClusterId } from "../../etcd/membership/ids.ts";
 import { encodeMember, type Member } from "../../etcd/membership/member.ts";
 import { encodeV2Snapshot } from "../../etcd/membership/v2-snapshot.ts";
-import { encodeRevision } from "../../etcd/mvcc/revision.ts";
+import { mustBeRevision } from "../../etcd/mvcc/restore-keyspace.ts";
+import { encodeRevision, mainOf } from "../../etcd/mvcc/revision.ts";
 import type { Clock } from "../../base/platform/clock.ts";
 import type { Disk, DiskFile } from "../../base/platform/disk.ts";
 import * as raftpb from "../../base/proto/gen/raftpb.ts";
@@ -20,7 +21,6 @@ import { Metadata } from "../../base/proto/gen/v2pb.ts";
 import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
 import { Snapshot as WalSnapshot } from "../../base/proto/gen/walpb.ts";
 import { Wal } from "../../etcd/wal/wal.ts";
-import { decodeKeyRecord } from "./key-record.ts";
 
 export const DIGEST_BYTES = 32;
 /** So little is written on the spot, into a file that has the room. */
@@ -117,7 +117,9 @@ export async function lastRevision(disk: Disk, path: string): Promise<number> {
     const transaction = database.beginRead();
     try {
       const cursor = transaction.bucket(Buffer.from("key"))?.cursor();
-      return cursor?.last() === true ? decodeKeyRecord(cursor.key, cursor.value).main : 0;
+      if (cursor?.last() !== true) return 0;
+      mustBeRevision("key", cursor.key, cursor.key);
+      return mainOf(cursor.key);
     } finally {
       transaction.rollback();
     }

@@ -3,8 +3,7 @@ import { problemsInSteps } from "../../etcd/bbolt/check.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import { existing } from "./paths.ts";
-import { readKeys } from "./snapshot-keys.ts";
-import { crc32c } from "../../base/platform/crc32c.ts";
+import { SnapshotTotals } from "./snapshot-totals.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
@@ -25,23 +24,17 @@ export interface SnapshotStatus {
 }
 
 function* statusOf(database: Database, transaction: Transaction): Steps<SnapshotStatus> {
-  const problems = yield* problemsInSteps(database, transaction);
+  const totals = new SnapshotTotals();
+  const problems = yield* problemsInSteps(database, transaction, totals);
   if (problems.length > 0)
     throw new ExitError(
       Exit.Error,
       `snapshot file integrity check failed. ${problems.length} errors found.\n${problems.slice(0, 20).join("\n")}`,
     );
-  let hash = 0;
-  for (const { key: name } of transaction.root.entries()) {
-    hash = crc32c(name, hash);
-    for (const { key, value } of transaction.bucket(name)!.entries()) {
-      hash = crc32c(value, crc32c(key, hash));
-      yield;
-    }
-  }
-  const { revision, live } = yield* readKeys(transaction);
+  for (const { key, isBucket } of transaction.root.entries())
+    if (!isBucket) throw new ExitError(Exit.Error, `nil bucket: ${JSON.stringify(key.toString())}`);
   const version = transaction.bucket(Buffer.from("meta"))?.get(Buffer.from("storageVersion"))?.toString() ?? "";
-  return { hash, revision, totalKey: live, totalSize: transaction.size, version };
+  return { ...totals.result(), totalSize: transaction.size, version };
 }
 
 /**
