@@ -19,7 +19,7 @@ files:
   - dist/electron/preload.cjs
   - package.json
   - "!node_modules/**"
-# Commands and a lab's servers are separate processes, started by path. Code caches would not fit Electron's V8.
+# Commands and a lab's servers are separate processes, started by path. The app makes its own code caches.
 extraResources:
   - from: dist
     to: .

@@ -161,8 +161,13 @@ async function buildElectron() {
     sourcesContent: false,
     banner: { js: REQUIRE },
   });
-  // npm always packs the file that `main` names. This stub keeps the desktop app out of the npm package.
-  writeFileSync(join(dist, "electron/main.mjs"), 'import "./app.mjs";\n');
+  // npm always packs the file that `main` names, so the app itself stays out of this one.
+  await build({
+    ...shared,
+    entryPoints: [join(project, "electron/start.ts")],
+    outfile: join(dist, "electron/main.mjs"),
+    format: "esm",
+  });
   // A sandboxed preload must be one CommonJS file, and the command starts faster as one.
   for (const name of ["preload", "command"])
     await build({

@@ -7,6 +7,7 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readdirSync,
   readFileSync,
   rmSync,
   symlinkSync,
@@ -16,7 +17,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { crc32 } from "node:zlib";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { nodeFlagsOf } from "../../core/hosts/member/node-flags.ts";
 
 interface Launchers {
@@ -78,12 +79,12 @@ function make(source: string, options: { server?: boolean; frugal?: boolean; par
 /**
  * The source of `p`, changed to another of the same length, with the cache's checksum of it put right: V8 cannot tell.
  */
-function swapSource(source: string): void {
+function swapSource(source: string, path = cache()): void {
   expect(source.length).toBe(readFileSync(join(folder, "lib/p.js")).length);
   writeFileSync(join(folder, "lib/p.js"), source);
-  const bytes = readFileSync(cache());
+  const bytes = readFileSync(path);
   bytes.writeUInt32LE(crc32(Buffer.from(source)), 4);
-  writeFileSync(cache(), bytes);
+  writeFileSync(path, bytes);
 }
 
 beforeEach(() => {
@@ -173,6 +174,49 @@ describe("a program's code cache", () => {
     expect(run()).toBe("one");
     mkdirSync(cache());
     expect(run()).toBe("one");
+  });
+});
+
+describe("a server's code cache in the desktop app's directory", () => {
+  const own = () => join(folder, "caches", "p.cache");
+  const runLong = (...flags: string[]) =>
+    run(undefined, { nodeArgs: [...flags, "--require", join(folder, "no-delay.cjs")] });
+
+  beforeEach(() => {
+    mkdirSync(dirname(own()));
+    vi.stubEnv("QUORUM_LAB_CODE_CACHE", dirname(own()));
+    write("no-delay.cjs", "globalThis.setTimeout = (run) => (setImmediate(run), { unref() {} });");
+    write("lib/p.js", says("one"));
+    write("bin/p", launcherText("p", { server: true }));
+  });
+  afterEach(() => void vi.unstubAllEnvs());
+
+  test("is written by one start and used by the next", () => {
+    expect(runLong()).toBe("one");
+    swapSource(says("two"), own());
+    expect(runLong()).toBe("one");
+    expect(existsSync(cache())).toBe(false);
+  });
+
+  test("is replaced after an update, and when V8 rejects it", () => {
+    runLong();
+    write("lib/p.js", says("two"));
+    expect(runLong("--no-opt")).toBe("two");
+    expect(runLong()).toBe("two");
+    swapSource(says("six"), own());
+    expect(run()).toBe("two");
+  });
+
+  test("that cannot be written neither stops the server nor leaves a file", () => {
+    mkdirSync(own());
+    expect(runLong()).toBe("one");
+    expect(readdirSync(dirname(own()))).toEqual(["p.cache"]);
+  });
+
+  test("is not written outside the desktop app", () => {
+    vi.stubEnv("QUORUM_LAB_CODE_CACHE", undefined);
+    expect(runLong()).toBe("one");
+    expect(readdirSync(join(folder, "lib"))).toEqual(["p.js"]);
   });
 });
 

@@ -105,6 +105,9 @@ describe.skipIf(electronPath === undefined)(
         await expect
           .poll((): unknown => JSON.parse(readFileSync(settings, "utf8")))
           .toMatchObject({ version: 1, theme: "dark", view: "keys" });
+
+        const caches = join(await app.evaluate(({ app }) => app.getPath("userData")), "Program Cache");
+        await expect.poll(() => readdirSync(caches), { timeout: PATIENCE_MS }).toContain("etcd.cache");
       } finally {
         await app.close();
       }
@@ -161,6 +164,8 @@ describe.skipIf(electronPath === undefined)(
       const ours = readdirSync(data);
       // written only for the test driver
       rmSync(join(userData, "DevToolsActivePort"), { force: true });
+      // the versions with that layout had no code caches
+      rmSync(join(userData, "Program Cache"), { recursive: true });
       for (const name of readdirSync(userData)) renameSync(join(userData, name), join(data, name));
 
       const app = await openDesktopApp(electronPath!, [`--user-data-dir=${data}`], home);
