@@ -38,7 +38,7 @@ const plan: Plan = values.quick
       idleRounds: 5,
       inFlight: [1, 4, 64, 128, 512],
       failovers: 3,
-      starts: 5,
+      starts: 15,
       watchRounds: 2,
       watchPuts: 10,
       snapshotRounds: 7,

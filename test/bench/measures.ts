@@ -278,7 +278,9 @@ export async function snapshots(figures: Figures, plan: Plan): Promise<void> {
       for (const { real, cluster } of inTurn(sides, round)) {
         const file = join(cluster.folder, "bench.db");
         const target = join(cluster.folder, "restored");
-        const [ctl, utl] = real ? [referenceEtcd!.etcdctl, referenceEtcd!.etcdutl] : [builtProgram("etcdctl"), builtProgram("etcdutl")];
+        const [ctl, utl] = real
+          ? [referenceEtcd!.etcdctl, referenceEtcd!.etcdutl]
+          : [builtProgram("etcdctl"), builtProgram("etcdutl")];
         const timed = async (command: readonly string[]): Promise<number> => {
           const started = performance.now();
           await run(command[0]!, command.slice(1), { env: { ...process.env, ETCDCTL_API: "3" } });

@@ -35,7 +35,11 @@ export interface Side {
 }
 
 /** Starts a cluster, passes it to `measure` after its first write, and stops it afterwards. */
-export async function withCluster(real: boolean, members: number, measure: (side: Side) => Promise<void>): Promise<void> {
+export async function withCluster(
+  real: boolean,
+  members: number,
+  measure: (side: Side) => Promise<void>,
+): Promise<void> {
   const cluster = await ClusterProcesses.create();
   try {
     await cluster.startNew(Array.from({ length: members }, () => programOf(real)));
