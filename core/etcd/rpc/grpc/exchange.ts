@@ -56,10 +56,7 @@ export class Exchange implements BidirectionalCall {
     const { timeoutMs } = admission;
     if (timeoutMs !== undefined) {
       this.deadline = Date.now() + timeoutMs;
-      this.timer = setTimeout(
-        () => this.fail(new StatusError(Code.DeadlineExceeded, "context deadline exceeded")),
-        Math.min(timeoutMs, 2147483647),
-      );
+      this.expireAt(performance.now() + timeoutMs);
     }
     this.route.counters.started++;
   }
@@ -251,6 +248,19 @@ export class Exchange implements BidirectionalCall {
     this.settle(error.code);
     this.wire.finish(error.code, error.message, this.headersSent);
     this.abort(error);
+  }
+
+  /**
+   * A Node.js timer can fire a millisecond or two early, so this checks the clock. etcd's Go client repeats any call,
+   * even a put, that fails with DeadlineExceeded before its own deadline, and the write would be applied twice.
+   * @param due monotonic ms
+   */
+  private expireAt(due: number): void {
+    const check = (): void => {
+      if (performance.now() < due) this.expireAt(due);
+      else this.fail(new StatusError(Code.DeadlineExceeded, "context deadline exceeded"));
+    };
+    this.timer = setTimeout(check, Math.min(Math.max(1, Math.ceil(due - performance.now())), 2147483647));
   }
 
   private settle(code: Code): void {

@@ -276,6 +276,19 @@ describe("unary calls", () => {
     );
   });
 
+  it("a timer that fires early does not fail the call before its deadline, when etcd's client would repeat it", async () => {
+    const onTime = setTimeout;
+    vi.stubGlobal("setTimeout", (fire: () => void, ms: number) => onTime(fire, ms / 4));
+    try {
+      const begun = performance.now();
+      const answer = await raw("/t.T/Hangs", [frame(Buffer.alloc(0))], { "grpc-timeout": "200m" });
+      expect(performance.now() - begun).toBeGreaterThanOrEqual(200);
+      expect(answer.headers["grpc-status"]).toBe("4");
+    } finally {
+      vi.unstubAllGlobals();
+    }
+  });
+
   it("a reset by the client reaches the handler", async () => {
     const channel = connect(url);
     const stop = new AbortController();
