@@ -10,7 +10,8 @@ import { isBuilt, needsRelease, newestOf } from "../real-etcd/releases.ts";
 import { reasons } from "./reasons.ts";
 import { runsSideBySide, Suite, type SuiteName, SUITES } from "./suite.ts";
 
-const TEST_SECONDS: Readonly<Record<SuiteName, number>> = { common: 600, e2e: 600, robustness: 3600 };
+/** A passing robustness test takes about a minute. Checking the history of a failed one can exhaust the memory. */
+const TEST_SECONDS: Readonly<Record<SuiteName, number>> = { common: 600, e2e: 600, robustness: 180 };
 const RESULTS = fileURLToPath(new URL("../../results/", import.meta.url));
 
 const { values, positionals } = parseArgs({
@@ -39,7 +40,7 @@ for (const name of names) {
     const left = (await suite.names()).filter((test) => new RegExp(values.only).test(test));
     const worker = async (): Promise<void> => {
       for (let test = left.shift(); test !== undefined; test = left.shift()) {
-        const { verdict, output } = await suite.run(test, TEST_SECONDS[name]);
+        const { verdict, output } = await suite.run(test, TEST_SECONDS[name], RESULTS);
         counts[verdict]++;
         if (verdict === "PASS" && name !== "robustness") continue;
         writeFileSync(`${RESULTS}${name}-${test}${values.real ? "-real" : ""}.log`, output);

@@ -94,8 +94,11 @@ export class Suite {
     return stdout.split("\n").filter((line) => line.startsWith("Test"));
   }
 
-  /** Runs one test in its own process, because a panic would abort all later tests. */
-  async run(test: string, timeoutSeconds: number): Promise<Result> {
+  /**
+   * Runs one test in its own process, because a panic would abort all later tests.
+   * @param reports where a failed robustness scenario saves its history and data directories
+   */
+  async run(test: string, timeoutSeconds: number, reports: string): Promise<Result> {
     const [command, ...args] = [
       ...(runsSideBySide ? OWN_NETWORK : []),
       this.program,
@@ -107,7 +110,7 @@ export class Suite {
       ...process.env,
       NODE_EXTRA_CA_CERTS: undefined,
       EXPECT_DEBUG: "true",
-      RESULTS_DIR: join(this.folder, "results"),
+      RESULTS_DIR: reports,
     };
     const { stdout, stderr } = await run(command, args, { cwd: this.cwd, env, maxBuffer: 1 << 28 }).catch(
       (error: { stdout: string; stderr: string }) => error,
