@@ -82,31 +82,25 @@ export class Page implements Block {
     this.words = wordsOf(data);
   }
 
-  /** Revisions share a long prefix, so each step skips the bytes that `key` has in common with both bounds. */
   search(key: Uint8Array): number {
     const { data, words } = this;
-    const { length } = key;
     const positionWord = this.leaf ? 5 : 4;
     let low = 0;
     let high = this.count - 1;
-    let lowShared = 0;
-    let highShared = 0;
     while (low <= high) {
       const middle = (low + high) >>> 1;
       const start = 16 + 16 * middle + (words[4 * middle + positionWord] as number);
-      const size = words[4 * middle + positionWord + 1] as number;
-      const end = size < length ? size : length;
-      let at = lowShared < highShared ? lowShared : highShared;
-      while (at < end && data[start + at] === key[at]) at++;
-      const order = at < end ? (data[start + at] as number) - (key[at] as number) : size - length;
+      const order = compareRanges(
+        data,
+        start,
+        start + (words[4 * middle + positionWord + 1] as number),
+        key,
+        0,
+        key.length,
+      );
       if (order === 0) return middle;
-      if (order < 0) {
-        low = middle + 1;
-        lowShared = at;
-      } else {
-        high = middle - 1;
-        highShared = at;
-      }
+      if (order < 0) low = middle + 1;
+      else high = middle - 1;
     }
     return ~low;
   }
