@@ -9,7 +9,7 @@ it("the benchmark loads with all that it imports, and names its parts", { timeou
     { encoding: "utf8" },
   );
   expect(stderr).toContain(
-    "--only takes some of single, three, starts, failovers, snapshots, growth, backups, shell, window",
+    "--only takes some of single, three, starts, cold, failovers, snapshots, growth, backups, shell, drills, window",
   );
   expect(status).toBe(1);
 });
