@@ -14,7 +14,8 @@ const stop = new AbortController();
 for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   process.on(name, () => {
     // A second signal exits at once. Members exit by themselves when this process is gone.
-    if (stop.signal.aborted) process.exit(130);
+    // Closing a terminal sends several hangups, and nobody is waiting then.
+    if (stop.signal.aborted && name !== "SIGHUP") process.exit(130);
     stop.abort(name === "SIGINT" ? "SIGINT" : "SIGTERM");
   });
 }

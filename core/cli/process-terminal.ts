@@ -11,6 +11,8 @@ class ProcessInput implements ShellInput {
   }
 
   async read(signal: AbortSignal): Promise<Buffer | undefined> {
+    // `quorum-lab sh -` has read its script from there.
+    if (process.stdin.destroyed) return undefined;
     this.iterator ??= process.stdin[Symbol.asyncIterator]() as AsyncIterator<Buffer>;
     // An abandoned read continues, and the next read gets its data.
     this.pending ??= this.iterator.next();

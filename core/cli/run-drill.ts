@@ -16,7 +16,6 @@ import {
   type Report,
   SOLUTION_NAME,
   solutionOf,
-  taskText,
   toHtml,
   toMarkdown,
 } from "../drills/index.ts";
@@ -27,9 +26,10 @@ import { decodeText } from "../base/platform/decode-text.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
-import { TerminalSession } from "../userland/terminal-session.ts";
 import type { DrillArguments } from "./arguments.ts";
 import { progressFile, etcdProgram } from "./directories.ts";
+import { runInteractively } from "./drill-shell.ts";
+import { Keyboard } from "./keyboard.ts";
 import { drillLibrary, lessonLibrary } from "./libraries.ts";
 import { lint, newDrill } from "./run-authoring.ts";
 
@@ -150,13 +150,14 @@ function formatOf(file: string): "markdown" | "csv" | "html" | "json" {
 async function run(library: DrillLibrary, args: DrillArguments, version: string, signal: AbortSignal): Promise<number> {
   const name = args.names[0]!;
   const seed = args.seed ?? randomInt(1, SEEDS);
+  const keyboard = args.solution === undefined && process.stdin.isTTY === true ? new Keyboard() : undefined;
   // Report an invalid drill before a lab is created.
   const sample = library.read(name, seed);
   if (!args.json) process.stdout.write(`${sample.title}: preparing the lab (seed ${seed})\n`);
-  return withDrill({ library, name, seed, version }, signal, async (drill) => {
+  const code = await withDrill({ library, name, seed, version }, signal, async (drill) => {
     const report =
-      args.solution === undefined && process.stdin.isTTY === true
-        ? await runInteractively(drill, signal)
+      keyboard !== undefined
+        ? await runInteractively(drill, keyboard, signal)
         : await runSolutionScript(drill, args, signal);
     if (report === undefined) return 130;
     if (args.solution === undefined) saveAttempt(progressFile(), userInfo().username, report);
@@ -164,14 +165,15 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
     process.stdout.write(args.json ? `${JSON.stringify(report)}\n` : `\n${toMarkdown(report)}`);
     return report.passed ? 0 : 1;
   });
+  return code ?? 130;
 }
 
-/** Runs a drill in a temporary lab. */
+/** Runs a drill in a temporary lab. @returns undefined if the signal interrupted its setup */
 export async function withDrill<T>(
   which: Pick<DrillRunOptions, "library" | "name" | "seed" | "version" | "exam">,
   signal: AbortSignal,
   use: (drill: DrillRun) => Promise<T>,
-): Promise<T> {
+): Promise<T | undefined> {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-drill-"));
   let drill: DrillRun | undefined;
   try {
@@ -187,6 +189,10 @@ export async function withDrill<T>(
       signal,
     );
     return await use(drill);
+  } catch (error) {
+    // Whichever step was interrupted reports a failure of its own, such as a cluster without a leader.
+    if (drill === undefined && signal.aborted) return undefined;
+    throw error;
   } finally {
     await drill?.close();
     rmSync(folder, { recursive: true, force: true });
@@ -228,46 +234,4 @@ export async function runSolutionScript(
   // The output so far is the only diagnostic there is.
   process.stderr.write(Buffer.concat([quiet.stdout, quiet.stderr]));
   return undefined;
-}
-
-/** Attaches this terminal to a shell on the drill's host, until `drill finish` or until the shell exits. */
-export async function runInteractively(drill: DrillRun, signal: AbortSignal): Promise<Report | undefined> {
-  const { stdin, stdout } = process;
-  stdout.write(
-    `\n${taskText(drill)}\n${drill.isExam ? "Submit the task with drill finish" : "In this shell, use drill check, drill hint and drill finish"}. Run drill to show the task again.\n\n`,
-  );
-  const world = drill.lab.world;
-  await new Promise<void>((resolve) => {
-    const session = new TerminalSession({
-      world,
-      host: world.host(drill.drill.host)!,
-      columns: stdout.columns,
-      rows: stdout.rows,
-      onOutput: (data) => {
-        stdout.write(data);
-        if (drill.state === "over") end();
-      },
-      onEnd: () => {
-        end();
-      },
-    });
-    const onData = (data: Buffer): void => session.write(data.toString("utf8"));
-    const onResize = (): void => session.resize(stdout.columns, stdout.rows);
-    const end = (): void => {
-      stdin.off("data", onData);
-      stdout.off("resize", onResize);
-      stdin.setRawMode(false);
-      stdin.pause();
-      void session.close().then(resolve);
-    };
-    stdin.setRawMode(true);
-    stdin.on("data", onData);
-    stdout.on("resize", onResize);
-    signal.addEventListener("abort", end, { once: true });
-    // An exam can time out while the shell is idle.
-    drill.onChange(() => void (drill.isEnding && drill.isExam && end()));
-    session.start();
-  });
-  if (signal.aborted) return undefined;
-  return drill.finish();
 }

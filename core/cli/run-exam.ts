@@ -8,9 +8,11 @@ import { type Exam, saveAttempt } from "../drills/index.ts";
 import { saveExam } from "../drills/progress.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import type { ReportFormat } from "../contract/drills.ts";
+import { runInteractively } from "./drill-shell.ts";
 import type { ExamArguments } from "./exam-arguments.ts";
+import { Keyboard } from "./keyboard.ts";
 import { drillLibrary, learnerRecord } from "./libraries.ts";
-import { runInteractively, runSolutionScript, reportingErrors, SEEDS, withDrill } from "./run-drill.ts";
+import { runSolutionScript, reportingErrors, SEEDS, withDrill } from "./run-drill.ts";
 
 /** @returns 0 if the exam is passed */
 export function runExam(args: ExamArguments, version: string, signal: AbortSignal): Promise<number> {
@@ -18,6 +20,7 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
     const { solution, json } = args;
     if (solution === undefined && process.stdin.isTTY !== true)
       throw new RangeError("an exam needs a terminal; to run one without, use --solution reference");
+    const keyboard = solution === undefined ? new Keyboard() : undefined;
     const library = drillLibrary(args.library);
     if (args.report !== undefined) checkWritable(args.report);
     const record = solution === undefined ? learnerRecord() : undefined;
@@ -41,8 +44,8 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
           drill.finish().catch(() => undefined);
         });
         const report = await (
-          solution === undefined
-            ? runInteractively(drill, signal)
+          keyboard !== undefined
+            ? runInteractively(drill, keyboard, signal)
             : runSolutionScript(drill, { solution, json }, signal)
         ).finally(() => timer.cancel());
         exam.grade(name, report ?? "interrupted");

@@ -10,7 +10,8 @@ import { inspectChoices } from "../../lab/real-etcd/choices.ts";
 import type { Rehearsal } from "../../rehearsal/index.ts";
 import { withInstalledPrograms } from "../../userland/programs.ts";
 import { etcdProgram } from "../directories.ts";
-import { runInteractively } from "../run-drill.ts";
+import { runInteractively } from "../drill-shell.ts";
+import type { Keyboard } from "../keyboard.ts";
 import { openCatalogue } from "../run-lab.ts";
 import type { BackupCall } from "./command.ts";
 import { resultText, stepLine } from "./rehearse-text.ts";
@@ -20,6 +21,8 @@ interface PlayOptions {
   /** prints nothing with --json */
   readonly say: (text: string) => Promise<void>;
   readonly version: string;
+  /** undefined with --auto */
+  readonly keyboard: Keyboard | undefined;
 }
 
 /** @throws BackupError */
@@ -35,7 +38,7 @@ export function inspectRelease(directory: string): RealEtcdRelease {
 export async function playScenario(
   rehearsal: Rehearsal,
   scenario: Scenario,
-  { call, say, version }: PlayOptions,
+  { call, say, version, keyboard }: PlayOptions,
 ): Promise<string[]> {
   const { signal } = call.task;
   const lab = {
@@ -51,9 +54,9 @@ export async function playScenario(
   });
   try {
     // A failed write to standard output aborts the signal.
-    if (call.flag("auto"))
+    if (keyboard === undefined)
       await runUnattended((_, result) => void (result && say(stepLine(result)).catch(() => undefined)));
-    else await runInteractively(run, signal);
+    else await runInteractively(run, keyboard, signal);
     signal.throwIfAborted();
     await say(resultText(rehearsal.results.get(scenario)!));
     if (!call.flag("keep")) return [];

@@ -14,6 +14,7 @@ import {
   SCENARIOS,
 } from "../../contract/rehearsal.ts";
 import { UsageError } from "../arguments.ts";
+import { Keyboard } from "../keyboard.ts";
 import { realEtcdChoices } from "../real-etcd.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 
@@ -54,6 +55,7 @@ Exits with 0 if every scenario is passed.
     const auto = call.flag("auto");
     if (!auto && (call.json || process.stdin.isTTY !== true))
       throw new UsageError(`${call.json ? "--json needs" : "without a terminal, rehearse needs"} --auto`);
+    const keyboard = auto ? undefined : new Keyboard();
     const runbook = runbookPath(call.text("runbook"));
     // Loaded here, so that `backup --help` does not load the lab.
     const [{ Rehearsal }, { inspectRelease, playScenario }, { profileText }] = await Promise.all([
@@ -79,7 +81,7 @@ Exits with 0 if every scenario is passed.
       const reason = rehearsal.whyNot(one);
       await say(`\n${SCENARIO_TITLES[one]}: ${reason === "" ? "preparing the lab" : `skipped, because ${reason}`}\n`);
       if (reason !== "") skipped.push({ scenario: one, reason });
-      else keptLabs.push(...(await playScenario(rehearsal, one, { call, say, version: QUORUM_LAB_VERSION })));
+      else keptLabs.push(...(await playScenario(rehearsal, one, { call, say, keyboard, version: QUORUM_LAB_VERSION })));
       // After each scenario, so that an error in the next one does not lose its result.
       if (runbook !== undefined) replaceFile(runbook, rehearsal.runbook(QUORUM_LAB_VERSION, Date.now()));
     }
