@@ -9,6 +9,7 @@ import { app, BrowserWindow, dialog } from "electron";
 import type { LabBackend, MultiLabBackend } from "../core/contract/backend.ts";
 import { surviveUncaughtErrors } from "../core/base/platform/node/uncaught-errors.ts";
 import { nameSources } from "../core/base/platform/node/source-stack.ts";
+import { thisBuild } from "../core/cli/build-identity.ts";
 import { userDataDirectory, windowSettings } from "../core/cli/directories.ts";
 import { openManager, type OpenedManager, type StartOptions } from "../core/cli/open-manager.ts";
 import { kindOfFile, openRecordingFile, spawnNodeMember } from "../core/lab/index.ts";
@@ -45,7 +46,7 @@ function closeLab(): Promise<void> {
 /** Opened on first use: a recording does not need it. */
 async function labManager(options: StartOptions): Promise<LabManager> {
   if (opened !== null) return opened.desk;
-  opened = await openManager(options, app.getVersion(), {
+  opened = await openManager(options, thisBuild().version, {
     etcdProgram: join(dist, "bin", "etcd"),
     spawnMember: spawnNodeMember,
   });

@@ -25,7 +25,7 @@ export interface AppOptions {
 const DEFAULT_MEMBERS = 3;
 const TOOLS = new Set(["etcd", "etcdctl", "etcdutl"]);
 const WINDOW_VERBS = new Set(["start", "open"]);
-const TERMINAL_VERBS = new Set(["sh", "lab", "drill", "lesson", "class", "exam", "backup", "check"]);
+const TERMINAL_VERBS = new Set(["sh", "lab", "drill", "lesson", "class", "exam", "backup", "check", "info"]);
 const TERMINAL_OPTION = /^(?:-h|-c|--help|--version|--browser|--no-open|--port(?:=.*)?)$/;
 
 /** Some desktop environments pass a file as a URL. */

@@ -12,6 +12,7 @@ import { createRequire } from "node:module";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
+import { identityConstants } from "./build-identity.mjs";
 import { bundleScripts, common } from "./bundle.mjs";
 import { writeCatalogues } from "./catalogues.mjs";
 import { makeCaches } from "./code-cache.mjs";
@@ -150,7 +151,7 @@ async function buildWindow() {
 
 async function buildElectron() {
   if (!existsSync(join(project, "electron/main.ts"))) return;
-  const shared = { ...common, external: ["electron", ...OPTIONAL] };
+  const shared = { ...common, external: ["electron", ...OPTIONAL], define: identityConstants() };
   await build({
     ...shared,
     entryPoints: { app: join(project, "electron/main.ts") },

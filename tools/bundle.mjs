@@ -1,9 +1,8 @@
 /** Bundles code for Node. */
-import { spawnSync } from "node:child_process";
-import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import { build } from "esbuild";
-import { manifest, project } from "./freshness.mjs";
+import { identityConstants } from "./build-identity.mjs";
+import { project } from "./freshness.mjs";
 import { lazyModules } from "./lazy-modules.mjs";
 
 /** Dependencies of just-bash that only its unused commands need. They would add megabytes to the bundle. */
@@ -18,13 +17,6 @@ const UNUSED = [
   "undici",
 ];
 const alias = Object.fromEntries(UNUSED.map((name) => [name, join(project, "tools/empty-module.cjs")]));
-
-/** The commit that `--version` prints; empty outside a git checkout. */
-function commit() {
-  if (!existsSync(join(project, ".git"))) return "";
-  const describe = ["describe", "--always", "--dirty", "--abbrev=8", "--exclude=*"];
-  return spawnSync("git", describe, { cwd: project, encoding: "utf8" }).stdout?.trim() ?? "";
-}
 
 export const common = {
   alias,
@@ -64,8 +56,7 @@ export async function bundleScripts(entries, { external = [], rare = [], maps = 
     plugins: [lazyModules(rare)],
     define: {
       "import.meta.url": "__scriptUrl",
-      QUORUM_LAB_VERSION: JSON.stringify(manifest.version),
-      QUORUM_LAB_COMMIT: JSON.stringify(commit()),
+      ...identityConstants(),
     },
   });
   const scripts = outputFiles

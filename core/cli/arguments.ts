@@ -62,7 +62,14 @@ export interface DrillArguments {
   readonly report: string | undefined;
 }
 
+export interface InfoArguments {
+  readonly command: "info";
+  readonly library: string | undefined;
+  readonly json: boolean;
+}
+
 export type Arguments =
+  | InfoArguments
   | ExamArguments
   | ShArguments
   | ServeArguments
@@ -110,6 +117,8 @@ ${EXAM_USAGE}${CLASS_USAGE}  quorum-lab backup check|size|get|extract|diff|serve
       Check your own etcd backup, see what fills it, and get objects back from it. See quorum-lab backup --help.
   quorum-lab check --endpoints URLS [--cacert FILE --cert FILE --key FILE] [--cluster] [--json]
       Check your own running etcd cluster, without changing its data. See quorum-lab check --help.
+  quorum-lab info [--json]
+      Print the versions, the platform and the directories, for a bug report.
   quorum-lab --version
       Print the version and the commit it was built from.
 `;
@@ -166,6 +175,7 @@ export function readArguments(argv: readonly string[]): Arguments {
   const published = (values.publish ?? []).map(publishedPort);
   if (published.length > 0 && (verb !== "start" || values.open !== undefined))
     throw new UsageError("--publish applies only to quorum-lab start");
+  if (verb === "info") return infoArguments(rest, values);
   if (verb === "class") return classArguments(rest, values, fail);
   if (values.name !== undefined) fail("--name applies only to quorum-lab class export");
   if (verb === "lab") return labArguments(rest, values, { fail, count: wholeNumber });
@@ -221,6 +231,11 @@ function publishedPort(text: string): PublishedPort {
 
 function fail(message: string): never {
   throw new UsageError(message);
+}
+
+function infoArguments(words: readonly string[], { json, labs, ...others }: Values): InfoArguments {
+  if (words.length > 0 || Object.keys(others).length > 0) fail("info takes only --json and --labs DIR");
+  return { command: "info", library: labs, json: json === true };
 }
 
 const DRILL_VERBS = ["list", "show", "run", "new", "lint", "progress", "overview"] as const;

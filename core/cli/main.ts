@@ -3,11 +3,9 @@ import { describeUnexpected, nameSources } from "../base/platform/node/source-st
 import { CommandError } from "../contract/backend.ts";
 import { LabDirectoryError } from "../lab/index.ts";
 import { readArguments, USAGE, UsageError } from "./arguments.ts";
+import { thisBuild, versionLine } from "./build-identity.ts";
 
-/** Defined by the build. */
-declare const QUORUM_LAB_VERSION: string, QUORUM_LAB_COMMIT: string;
-const version = QUORUM_LAB_VERSION;
-const commit = QUORUM_LAB_COMMIT;
+const { version } = thisBuild();
 
 nameSources();
 const stop = new AbortController();
@@ -36,8 +34,10 @@ async function run(): Promise<number> {
       process.stdout.write(USAGE);
       return 0;
     case "version":
-      process.stdout.write(`quorum-lab ${version}${commit === "" ? "" : ` (commit ${commit})`}\n`);
+      process.stdout.write(`${versionLine(thisBuild())}\n`);
       return 0;
+    case "info":
+      return (await import("./run-info.ts")).runInfo(args, thisBuild());
     case "backup":
       return (await import("./backup/index.ts")).runBackup(args.argv, stop.signal);
     case "check":

@@ -14,12 +14,10 @@ import {
   SCENARIOS,
 } from "../../contract/rehearsal.ts";
 import { UsageError } from "../arguments.ts";
+import { thisBuild } from "../build-identity.ts";
 import { Keyboard } from "../keyboard.ts";
 import { realEtcdChoices } from "../real-etcd.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
-
-/** Defined by the build. */
-declare const QUORUM_LAB_VERSION: string;
 
 const RUNBOOK_BYTES_MAX = 4 * 1024 * 1024;
 
@@ -76,14 +74,15 @@ Exits with 0 if every scenario is passed.
       throw new BackupError("invalid", `${scenario} cannot be rehearsed: ${rehearsal.whyNot(scenario)}`);
     await say(profileText(rehearsal));
     const skipped: RehearsalReport["skipped"][number][] = [];
+    const { version } = thisBuild();
     const keptLabs: string[] = [];
     for (const one of scenario !== undefined ? [scenario] : auto ? SCENARIOS : SCENARIOS.slice(0, 1)) {
       const reason = rehearsal.whyNot(one);
       await say(`\n${SCENARIO_TITLES[one]}: ${reason === "" ? "preparing the lab" : `skipped, because ${reason}`}\n`);
       if (reason !== "") skipped.push({ scenario: one, reason });
-      else keptLabs.push(...(await playScenario(rehearsal, one, { call, say, keyboard, version: QUORUM_LAB_VERSION })));
+      else keptLabs.push(...(await playScenario(rehearsal, one, { call, say, keyboard, version })));
       // After each scenario, so that an error in the next one does not lose its result.
-      if (runbook !== undefined) replaceFile(runbook, rehearsal.runbook(QUORUM_LAB_VERSION, Date.now()));
+      if (runbook !== undefined) replaceFile(runbook, rehearsal.runbook(version, Date.now()));
     }
     await say(runbook === undefined ? "" : `\nWrote the runbook to ${call.text("runbook")}.\n`);
     const scenarios = [...rehearsal.results.values()];

@@ -1,0 +1,73 @@
+/** A directory with a user's data directory (`data`) and other files (`files`), and the built program working on it. */
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { outcomeOf } from "../peers/harness/run.ts";
+
+/** A command of quorum-lab that must exit with 0. */
+export interface Step {
+  readonly args: readonly string[];
+  readonly input?: string;
+  /** texts that its standard output must contain */
+  readonly prints?: readonly string[];
+}
+
+const PROGRAM = resolve("dist/bin/quorum-lab");
+
+/** Elsewhere, the program ignores XDG_DATA_HOME, and would change the user's own data. */
+export const canUseSets = process.platform === "linux" && existsSync(PROGRAM);
+
+const COMMAND_MS = 600_000;
+
+export class StoredSet {
+  readonly directory = mkdtempSync(join(tmpdir(), "quorum-released-"));
+
+  /** @param archive unpacked into the directory; without it, the set is empty */
+  constructor(archive?: string) {
+    if (archive === undefined) mkdirSync(this.path("files"));
+    else execFileSync("tar", ["-xzf", archive, "-C", this.directory, "--strip-components=1"]);
+  }
+
+  path(name: string): string {
+    return join(this.directory, name);
+  }
+
+  /** Runs quorum-lab in `files`. @param data the data directory, relative to the set */
+  run(
+    args: readonly string[],
+    { input = "", data = "data" } = {},
+  ): Promise<{ code: number | null; stdout: string; stderr: string }> {
+    return outcomeOf(process.execPath, [PROGRAM, ...args], {
+      cwd: this.path("files"),
+      env: { ...process.env, XDG_DATA_HOME: this.path(data), QUORUM_LAB_KUBECTL: "own" },
+      input,
+      limitMs: COMMAND_MS,
+    });
+  }
+
+  /** @returns its standard output @throws Error if it fails, or does not print what it must */
+  async perform({ args, input = "", prints = [] }: Step): Promise<string> {
+    const { code, stdout, stderr } = await this.run(args, { input });
+    const absent = prints.find((text) => !stdout.includes(text));
+    if (code === 0 && absent === undefined) return stdout;
+    const problem = code === 0 ? `did not print ${JSON.stringify(absent)}` : `exited with ${code}`;
+    throw new Error(`quorum-lab ${args.join(" ")}: ${problem}\n${stdout}${stderr}`);
+  }
+
+  remove(): void {
+    rmSync(this.directory, { recursive: true, force: true });
+  }
+}
+
+/** Runs the checks of a set on a copy of it. @returns how many there were @throws Error at the first that fails */
+export async function checkSet(archive: string): Promise<number> {
+  const set = new StoredSet(archive);
+  try {
+    const checks = JSON.parse(readFileSync(set.path("checks.json"), "utf8")) as readonly Step[];
+    for (const check of checks) await set.perform(check);
+    return checks.length;
+  } finally {
+    set.remove();
+  }
+}
