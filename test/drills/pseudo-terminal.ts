@@ -25,8 +25,11 @@ export class PseudoTerminal {
   private position = 0;
   private readonly script: ChildProcessWithoutNullStreams;
 
-  /** @param background run the program as a background job of a shell with job control */
-  constructor(args: readonly string[], { background = false } = {}) {
+  /**
+   * @param background run the program as a background job of a shell with job control
+   * @param data the user's data directory; default: an empty one
+   */
+  constructor(args: readonly string[], { background = false, data = "" } = {}) {
     const home = mkdtempSync(join(tmpdir(), "quorum-pty-"));
     this.temporary = join(home, "tmp");
     mkdirSync(this.temporary);
@@ -39,7 +42,7 @@ export class PseudoTerminal {
       'read -r line; echo "read=$line."',
     ];
     this.script = spawn("script", ["-qfc", lines.join("\n"), "/dev/null"], {
-      env: { ...process.env, SHELL: "/bin/sh", XDG_DATA_HOME: home, TMPDIR: this.temporary },
+      env: { ...process.env, SHELL: "/bin/sh", XDG_DATA_HOME: data || home, TMPDIR: this.temporary },
     });
     this.script.stdout.setEncoding("utf8").on("data", (text: string) => (this.output += text));
     onTestFinished(async () => {
