@@ -1,0 +1,24 @@
+/** Runs the checks of the sets that tools/release.mjs stored, one for each release. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { canUseSets, checkSet, StoredSet } from "./stored-set.ts";
+
+/** These are older than the release script. */
+const WITHOUT_SET = ["0.1.0", "0.2.0"];
+const changelog = readFileSync(join(import.meta.dirname, "../../CHANGELOG.md"), "utf8");
+const releases = (changelog.match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? []).filter((one) => !WITHOUT_SET.includes(one));
+
+describe.skipIf(!canUseSets)("the stored sets of releases (Linux; npm run build)", { timeout: 600_000 }, () => {
+  for (const version of releases)
+    it(`everything that ${version} stored is found`, async () => {
+      expect(await checkSet(join(import.meta.dirname, `${version}.tar.gz`))).toBeGreaterThan(0);
+    });
+
+  it("a check fails if its command fails, or if its output lacks a text", async () => {
+    const set = new StoredSet();
+    onTestFinished(() => set.remove());
+    await expect(set.perform({ args: ["class", "add", "lost.qclass"] })).rejects.toThrow("exited with 1");
+    await expect(set.perform({ args: ["class", "list"], prints: ["lost"] })).rejects.toThrow('did not print "lost"');
+  });
+});

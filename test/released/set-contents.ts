@@ -1,0 +1,88 @@
+/** What the stored set of the next release holds, and what later builds must find in it. Add each new format here. */
+import { execFileSync } from "node:child_process";
+import { copyFileSync, writeFileSync } from "node:fs";
+import { type Step, StoredSet } from "./stored-set.ts";
+
+const sh = (lab: string, script: string, ...prints: string[]): Step => ({
+  args: ["sh", "--lab", lab, "-c", `set -e; export ETCDCTL_DIAL_TIMEOUT=60s ETCDCTL_COMMAND_TIMEOUT=60s\n${script}`],
+  prints,
+});
+const command = (line: string, ...prints: string[]): Step => ({ args: line.split(" "), prints });
+
+const WRITES: readonly Step[] = [
+  command("lab create faults --members 3 --spare 1 --tls"),
+  sh(
+    "faults",
+    `etcdctl put /app/greeting first; etcdctl put /app/greeting 'Grüße, 世界'
+    etcdctl snapshot save /root/backup.db
+    useradd alice; echo notes > /root/notes.txt; chown alice /root/notes.txt; chmod 600 /root/notes.txt
+    ln -s /root/notes.txt /root/link; systemctl stop cron
+    ssh m3 systemctl stop etcd; fault flip-bit m3 member/snap/db
+    fault delay m1 m2 20; fault power-off m4`,
+  ),
+  command("lab save faults faults.qlab"),
+  command("class new course"),
+  command("class pack course"),
+  command("class add course.qclass"),
+  { args: ["drill", "run", "course-drill", "--seed", "3"], input: "etcdctl put /shop/replicas 9\n" },
+  command("class export results.json --name Zoë"),
+];
+
+const REHEARSAL = command("backup rehearse backup.db --auto --scenario total-loss --keep --runbook runbook.md");
+
+const findsFaults = (lab: string): Step =>
+  sh(
+    lab,
+    `etcdctl get /app/greeting --print-value-only; etcdctl get /app/greeting --rev 2 --print-value-only
+    stat -c '%U %a' /root/notes.txt; cat /root/link; systemctl is-active cron || true
+    fault list | cut -f1; fault heal; ssh m3 systemctl start etcd
+    until ssh m3 etcdctl get /app/greeting --keys-only; do sleep 0.2; done`,
+    "Grüße, 世界\nfirst\nalice 600\nnotes\ninactive\n",
+    ...["flipped-bit:m3:1\n", "delay:m1>m2\n", "off:m4\n", "all faults are healed\n/app/greeting\n"],
+  );
+
+const CHECKS: readonly Step[] = [
+  findsFaults("faults"),
+  command("lab open faults.qlab imported"),
+  findsFaults("imported"),
+  sh(
+    "rehearsal-total-loss",
+    "cd /etc/etcd/pki; etcdctl --cacert ca.crt --cert client.crt --key client.key get /app/greeting",
+    "Grüße, 世界\n",
+  ),
+  command("class list", "course-lesson", "course-drill"),
+  command("drill run course-drill --seed 3 --solution reference"),
+  command("class remove course"),
+  command("class add course.qclass"),
+  command("lesson lint --lessons course/lessons", "1 lesson is valid"),
+  command("drill lint --drills course/drills", "1 drill is valid"),
+  command("drill progress --json", '"learner": "Zoë"', '"drill": "course-drill"', '"points": 100'),
+  command("drill overview results.json", "Zoë", "course-drill"),
+  command("backup check backup.db", "Will restore"),
+];
+
+const readme = (build: string): string => `# What Quorum Lab stored for a user
+
+Made by ${build} on ${process.platform}, with Node ${process.versions.node}, on ${new Date().toISOString().slice(0, 10)}.
+The release commit follows that commit, and changes only the version, the docs and this set.
+
+\`data\` is the user's data directory (\`XDG_DATA_HOME\`), and \`files\` is what the user saved elsewhere. Always work on a copy.
+\`checks.json\` lists commands of quorum-lab. Run in that order in \`files\`, each must exit with 0 and print the texts in \`prints\`.
+The keys in this set were made for it alone.
+`;
+
+/** Has the built program write a set, and packs it. */
+export async function makeSet(archive: string): Promise<void> {
+  const set = new StoredSet();
+  try {
+    for (const step of WRITES) await set.perform(step);
+    copyFileSync(set.path("data/quorum-lab/labs/faults/hosts/m1/root/backup.db"), set.path("files/backup.db"));
+    await set.perform(REHEARSAL);
+    writeFileSync(set.path("README.md"), readme((await set.perform(command("--version"))).trim()));
+    writeFileSync(set.path("checks.json"), `${JSON.stringify(CHECKS, null, 2)}\n`);
+    // A WAL is 64 MB, nearly all of it a hole.
+    execFileSync("tar", ["--sparse", "--owner=0", "--group=0", "-czf", archive, "-C", set.directory, "."]);
+  } finally {
+    set.remove();
+  }
+}
