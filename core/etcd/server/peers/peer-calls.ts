@@ -111,12 +111,19 @@ export class PeerCalls {
   }
 
   /** Asks the leader at `url` to promote a learner. @throws EtcdError; RemoteError */
-  async promote(url: string, id: bigint, token: string | undefined, timeoutMs: number): Promise<void> {
+  async promote(
+    url: string,
+    id: bigint,
+    token: string | undefined,
+    timeoutMs: number,
+    signal: AbortSignal,
+  ): Promise<void> {
     const headers: Record<string, string> = token === undefined ? {} : { authorization: token };
     const { status, body } = await this.remote.fetch(url, `/members/promote/${id}`, {
       method: "POST",
       headers,
       timeoutMs,
+      signal,
     });
     const text = body.toString();
     if (status === 200) return;

@@ -32,6 +32,8 @@ export interface RemoteRequest {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: Buffer;
   readonly timeoutMs: number;
+  /** closes the connection, which tells the peer that the request is canceled */
+  readonly signal?: AbortSignal;
 }
 
 const BODY_MAX = 8 * 1024 * 1024;
@@ -112,7 +114,7 @@ export class RemoteClient {
 
   private send(target: RequestOptions & SecureTarget, options: RemoteRequest): Promise<RemoteResponse> {
     return new Promise((resolve, reject) => {
-      const call = httpRequest({ ...target, method: options.method ?? "GET" }, (response) => {
+      const call = httpRequest({ ...target, method: options.method ?? "GET", signal: options.signal }, (response) => {
         const chunks: Buffer[] = [];
         let size = 0;
         response.on("data", (chunk: Buffer) => {

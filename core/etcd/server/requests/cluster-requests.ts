@@ -72,7 +72,7 @@ export class ClusterRequests {
         server.promotionFailed(promotionReason(error as Error));
         throw error;
       }
-      await this.promoteThere(request.ID, context.token);
+      await this.promoteThere(request.ID, context);
     }
     return pb.MemberPromoteResponse.create({ members: this.wireMembers() });
   }
@@ -169,11 +169,12 @@ export class ClusterRequests {
     if (error !== undefined) throw error;
   }
 
-  private async promoteThere(id: bigint, token: string | undefined): Promise<void> {
+  private async promoteThere(id: bigint, { token, signal }: RequestContext): Promise<void> {
     const { calls, applying, status } = this.parts;
     await forwardToLeader(
       this.parts,
-      (url, timeoutMs) => calls.promote(url, id, token, timeoutMs),
+      signal,
+      (url, timeoutMs) => calls.promote(url, id, token, timeoutMs, signal),
       ({ reason }) => ["LearnerNotReady", "MemberNotFound", "MemberNotLearner"].includes(reason),
     );
     await applying.reaches(status.committed, 1000);

@@ -10,18 +10,22 @@ import { electionTicks, requestTimeoutMs } from "../options.ts";
 const RETRY_MS = 50;
 
 /**
- * Retries until the leader answers, returns a final error, or the request times out.
+ * Retries until the leader answers, returns a final error, or the request times out or is canceled.
+ * @param signal aborted when the client gives up
  * @param isFinal which errors are not retried; default: every EtcdError
- * @throws EtcdError the final error; on timeout, NoLeader if no leader is known and Timeout otherwise; Stopped
+ * @throws EtcdError the final error; on timeout, NoLeader if no leader is known and Timeout otherwise; Stopped;
+ *   RequestCanceled
  */
 export async function forwardToLeader<T>(
   { options, clock, log, state, status, transport }: MemberParts,
+  signal: AbortSignal,
   ask: (url: string, timeoutMs: number) => Promise<T>,
   isFinal: (error: EtcdError) => boolean = () => true,
 ): Promise<T> {
   const deadline = clock.monotonic() + requestTimeoutMs(options);
   const leftMs = (): number => Math.max(1, deadline - clock.monotonic());
   for (;;) {
+    if (signal.aborted) throw new EtcdError("RequestCanceled");
     const leader = state.cluster.member(status.lead);
     if (clock.monotonic() >= deadline) throw new EtcdError(leader === undefined ? "NoLeader" : "Timeout");
     for (const url of leader === undefined || transport.isCut(leader.id) ? [] : leader.peerUrls) {

@@ -51,7 +51,9 @@ export class LeaseRequests {
       }
     }
     if (gate.enabled) await gate.checkRenewal(id, context);
-    return forwardToLeader(this.parts, (url, timeoutMs) => this.parts.calls.renewLease(url, id, timeoutMs));
+    return forwardToLeader(this.parts, context.signal, (url, timeoutMs) =>
+      this.parts.calls.renewLease(url, id, timeoutMs),
+    );
   }
 
   /** As the primary lessor. @throws NotPrimary; EtcdError LeaseNotFound */
@@ -69,12 +71,12 @@ export class LeaseRequests {
     await gate.requireUser(context);
     const { revision } = state.auth;
     if (request.keys) await gate.checkLeaseKeys([request.ID], context);
-    const found = await this.times(request);
+    const found = await this.times(request, context.signal);
     if (request.keys && gate.enabled && revision !== state.auth.revision) throw new EtcdError("AuthOldRevision");
     return found;
   }
 
-  private async times(request: pb.LeaseTimeToLiveRequest): Promise<pb.LeaseTimeToLiveResponse> {
+  private async times(request: pb.LeaseTimeToLiveRequest, signal: AbortSignal): Promise<pb.LeaseTimeToLiveResponse> {
     if (this.parts.status.isLeader) {
       await this.waitApplied();
       try {
@@ -86,7 +88,7 @@ export class LeaseRequests {
         throw error;
       }
     }
-    return forwardToLeader(this.parts, (url, timeoutMs) =>
+    return forwardToLeader(this.parts, signal, (url, timeoutMs) =>
       this.parts.calls.leaseTimeToLive(url, request.ID, request.keys, timeoutMs),
     );
   }
