@@ -42,9 +42,7 @@ export class LabCluster implements Cluster {
   }
 
   async kill(member: string): Promise<void> {
-    const host = this.lab.machine(member);
-    this.lab.faults.kill(member);
-    await this.until("end", () => !host.member.runs);
+    await this.lab.faults.kill(member);
   }
 
   async restart(member: string): Promise<void> {

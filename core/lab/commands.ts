@@ -54,7 +54,7 @@ const ALWAYS_ALLOWED: readonly CommandName[] = ["fault.power", "fault.pace", "fa
 const done = (_: unknown): null => null;
 
 const handlers: Handlers = {
-  "member.kill": (lab, { host }) => done(lab.faults.kill(host)),
+  "member.kill": async (lab, { host }) => done(await lab.faults.kill(host)),
   "member.pause": (lab, { host }) => done(lab.faults.pause(host)),
   "member.resume": (lab, { host }) => done(lab.faults.resume(host)),
   "member.stop": async (lab, { host }) => done(await lab.hosts.machine(host).stopMember()),

@@ -137,6 +137,34 @@ describe("a lab", () => {
     await lab.execute("member.stop", { host: "m3" });
     expect(processes(lab)[2]).toBe("stopped");
   });
+  it.each([
+    "fault kill m1",
+    "kill -9 $(pgrep -x etcd)",
+    "pkill -x etcd",
+    "systemctl kill -s KILL etcd",
+    "systemctl kill etcd",
+  ])("starts a member right after %s, although its exit is seen later", async (kill) => {
+    const { lab, members } = await make();
+    lab.start();
+    await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
+    const end = members[0]!.end.bind(members[0]);
+    members[0]!.end = (code, signal) => void setTimeout(end, 100, code, signal);
+    expect(await shellOf(lab)(`${kill} > /dev/null; systemctl start etcd && systemctl is-active etcd`)).toBe(
+      "active\n",
+    );
+    expect(lab.machine("m1").member.pid).toBe(members[3]?.pid);
+  });
+  it("lists killed members as faults and starts them, but not a member that was stopped", async () => {
+    const { lab } = await make();
+    lab.start();
+    await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
+    const said = shellOf(lab);
+    await said("fault kill m1; ssh m2 pkill -9 -x etcd; ssh m3 systemctl stop etcd");
+    expect(await said("fault list | cut -f1")).toBe("killed:m1\nkilled:m2\n");
+    expect(await said("fault undo killed:m1")).toBe("killed:m2\tetcd on m2 was killed with SIGKILL\n");
+    expect(await said("fault heal; fault list")).toBe("all faults are healed\nno active faults\n");
+    await expect.poll(() => processes(lab)).toEqual(["running", "running", "stopped"]);
+  });
   it("switches a whole host off, where nobody answers then, and on again", async () => {
     const { lab } = await make();
     lab.start();
@@ -239,7 +267,7 @@ describe("a lab", () => {
     lab.faults.link("m1", "m2", "cut", 0);
     const cut = { type: "faults", faults: { outgoing: { [ids[1]!]: { cut: true } } } };
     expect(members[0]!.heard.filter((word) => word.type === "faults").at(-1)).toMatchObject(cut);
-    lab.faults.kill("m1");
+    await lab.faults.kill("m1");
     await expect.poll(() => processes(lab)[0]).toBe("killed");
     await lab.execute("member.start", { host: "m1" });
     members[3]!.hello(ids[0]!);

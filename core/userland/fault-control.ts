@@ -45,7 +45,11 @@ export interface FaultControl {
   powerOff(host: string): Promise<void>;
   /** shuts the host down cleanly, as `poweroff` or `reboot` does. Other hosts see it as off immediately. */
   shutDown(host: string, reboots: boolean): void;
-  kill(host: string): void;
+  kill(host: string): Promise<void>;
+  /** the hosts whose etcd was killed, and is not restarted by systemd or the kubelet */
+  killed(): readonly string[];
+  /** starts etcd on one of those hosts, without waiting until it is ready */
+  startKilled(host: string): void;
   pause(host: string): void;
   resume(host: string): void;
   /** the faults that the user may see */

@@ -89,7 +89,7 @@ async function leaderOf({ inspector, hosts }: FaultContext): Promise<string> {
 
 async function kill(host: string, context: FaultContext): Promise<void> {
   const machine = context.lab.machine(host);
-  if (machine.member.runs) context.lab.faults.kill(host);
+  if (machine.member.runs) await context.lab.faults.kill(host);
   await until(context, () => !machine.member.runs);
 }
 

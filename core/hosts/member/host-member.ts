@@ -60,6 +60,10 @@ export class HostMember {
   get runs(): boolean {
     return this.service !== undefined;
   }
+  /** Resolves when the running process has exited. */
+  get ended(): Promise<unknown> | undefined {
+    return this.service?.ended;
+  }
   /** since the lab was opened */
   get hasRun(): boolean {
     return this.launch !== undefined;

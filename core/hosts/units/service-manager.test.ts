@@ -81,6 +81,12 @@ describe("a service", () => {
     await manager.stop("etcd");
     expect(manager.status("etcd")).toMatchObject({ activity: "inactive", pid: null });
   });
+  it("is not started by a start that waited for a killed process while the host shut down", async () => {
+    void manager.start("etcd");
+    manager.kill("etcd", "SIGKILL");
+    await Promise.all([manager.start("etcd"), manager.close(0)]);
+    expect(started).toHaveLength(1);
+  });
   it("that is killed has failed, says how, and stays down without a policy", async () => {
     void manager.start("etcd");
     started[0]!.becomeReady();

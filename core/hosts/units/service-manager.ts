@@ -145,7 +145,11 @@ export class ServiceManager implements ServiceControl {
 
   /** Records a signal sent to this process from within the host. */
   signalled(pid: number, signal: NodeJS.Signals): void {
-    for (const unit of this.loaded()) if (unit.pid === pid) this.interrupted.set(unit.name, signal);
+    for (const { name } of this.loaded().filter((unit) => unit.pid === pid)) {
+      this.interrupted.set(name, signal);
+      const unit = this.units.get(name);
+      if (unit instanceof ServiceUnit) unit.signalled(signal);
+    }
   }
 
   /** The units whose state differs from the state after a boot. */

@@ -18,6 +18,8 @@ import { type FailedStep, prepareUser } from "./unit-user.ts";
 const START_WAIT_MS = 15_000;
 /** systemd's DefaultTimeoutStopSec */
 const STOP_GRACE_MS = 90_000;
+/** Signals that are sent to make a process exit. */
+const FATAL_SIGNALS: ReadonlySet<string> = new Set(["SIGKILL", "SIGTERM", "SIGINT", "SIGQUIT", "SIGABRT"]);
 
 export class ServiceUnit implements HostUnit {
   activity: UnitActivity = "inactive";
@@ -30,6 +32,8 @@ export class ServiceUnit implements HostUnit {
   private substate = "dead";
   private since: number;
   private running: RunningService | undefined;
+  /** The process that was last sent a fatal signal. */
+  private killed: RunningService | undefined;
   private user = "root";
   /** The last exit, such as "code=exited, status=1/FAILURE". */
   private result = "";
@@ -104,6 +108,12 @@ export class ServiceUnit implements HostUnit {
 
   async start(): Promise<void> {
     this.check();
+    // The unit is active until the exit of a killed process is seen. A script's next command comes sooner than that.
+    if (this.killed !== undefined && this.killed === this.running) {
+      await this.waitFor(this.killed.ended);
+      this.killed = undefined;
+      if (this.stopping) return;
+    }
     if (this.activity === "active") return;
     if (!this.busy) {
       this.restartCount = 0;
@@ -144,7 +154,13 @@ export class ServiceUnit implements HostUnit {
   }
 
   kill(signal: NodeJS.Signals): boolean {
+    this.signalled(signal);
     return this.running?.signal(signal) === true;
+  }
+
+  /** Records that its process is sent this signal. */
+  signalled(signal: NodeJS.Signals): void {
+    if (FATAL_SIGNALS.has(signal)) this.killed = this.running;
   }
 
   /**
@@ -384,11 +400,16 @@ export class ServiceUnit implements HostUnit {
       await this.job;
       return;
     }
+    await this.waitFor(running.ready, running.ended);
+  }
+
+  /** Waits for the first of these events, or until the wait times out. */
+  private async waitFor(...events: Promise<unknown>[]): Promise<void> {
     let timer: Timer | undefined;
     const waited = new Promise<void>((resolve) => {
       timer = this.place.clock.after(START_WAIT_MS, resolve);
     });
-    await Promise.race([running.ready, running.ended, waited]);
+    await Promise.race([...events, waited]);
     timer?.cancel();
     // Let the handlers set up in `main` run first.
     await Promise.resolve();

@@ -21,8 +21,11 @@ import { ActiveFaults, SLOW_MOTION, STEP_MODE, type StoredFault } from "./active
 import type { FileFaults } from "./file-faults.ts";
 import { logKernelMessage } from "../../userland/kernel/log.ts";
 import { type SimulatedHost, SHUTDOWN_GRACE_MS } from "../../hosts/simulated-host.ts";
+import { exitText } from "../../hosts/units/service-exit.ts";
 import type { StepMode } from "./step-mode.ts";
 import type { ComponentName } from "../../contract/components.ts";
+
+const KILLED = exitText({ code: null, signal: "SIGKILL", failure: "" });
 
 export interface FaultParts {
   readonly files: FileFaults;
@@ -375,9 +378,35 @@ export class LabFaults implements FaultControl {
     this.changed();
   }
 
-  kill(host: string): void {
+  /** Resolves when the process has exited, so that the next command finds it gone. */
+  async kill(host: string): Promise<void> {
+    const { ended } = this.parts.machine(host).member;
     this.signalled(host, "SIGKILL");
+    await ended;
   }
+
+  /**
+   * Derived from the units, which are stored with the lab and know of every way to kill or start a member. None while a
+   * drill hides its faults, as in the UI: starting them is the learner's task.
+   */
+  killed(): string[] {
+    if (this.parts.concealment.isActive) return [];
+    const isKilled = ({ off, member, services, etcdUnit }: SimulatedHost): boolean =>
+      !off &&
+      services.states().some(({ name, result }) => name === etcdUnit && result === KILLED) &&
+      // Otherwise etcd was started by hand in the meantime.
+      member.pid === (services.status(etcdUnit).pid ?? undefined);
+    return this.parts.hosts.filter(isKilled).map(({ name }) => name);
+  }
+
+  startKilled(host: string): void {
+    // A member without a quorum takes long to become ready. If it fails, its unit and the journal say why.
+    this.parts
+      .machine(host)
+      .startMember()
+      .catch(() => undefined);
+  }
+
   pause(host: string): void {
     this.checkPossible(host, "paused");
     this.signalled(host, "SIGSTOP");

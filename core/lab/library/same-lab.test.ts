@@ -124,7 +124,7 @@ describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way)
       printf '[Service]\\nExecStart=/bin/sleep 600\\n' > /etc/systemd/system/by-hand.service; systemctl start by-hand; systemctl stop cron
       iptables -A INPUT -s ${first.lab.machine("m2").address} -j DROP; fault delay m1 m3 40; fault slow-disk m1 20; fault skew-clock m1 -90; fault slow-motion 2
       ssh m2 systemctl stop etcd; fault pause m3; fault power-off m4`);
-    first.lab.faults.kill("m5");
+    await first.lab.faults.kill("m5");
     const byId = (lab: Lab): unknown =>
       Object.fromEntries(lab.faults.list().map(({ id, amount, text }) => [id, [amount, text]]));
     const faults = byId(first.lab);
@@ -146,7 +146,8 @@ describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way)
       await type("systemctl is-active by-hand cron; ssh m5 systemctl is-active etcd; iptables -S | grep DROP"),
     ).toBe(`active\ninactive\nfailed\n-A INPUT -s ${lab.machine("m2").address}/32 -j DROP\n`);
     expect(await type("iptables -F; fault list | grep -c cut")).toBe("0\n");
-    await type("fault heal; ssh m2 systemctl start etcd; ssh m5 systemctl start etcd; systemctl start cron");
+    expect(await type("fault list | grep killed: | cut -f1")).toBe("killed:m5\n");
+    await type("fault heal; ssh m2 systemctl start etcd; systemctl start cron");
     await expect.poll(() => new Set(processes()), PATIENT).toEqual(new Set(["running"]));
     expect(lab.faults.list()).toEqual([]);
   });

@@ -35,7 +35,7 @@ ${ofLinks}                                      with --one-way, affect only traf
 ${ofHosts}  fault kill|pause|resume A           kill, pause or resume the etcd process on A
   fault power-off A                   power off host A until the fault is undone
   fault undo ID                       undo one fault (see "fault list" for IDs)
-  fault heal                          undo all faults
+  fault heal                          undo all faults, and start killed members
   fault forget ID                     remove a file fault from the list: keep the damaged files, delete the originals
 `;
 
@@ -98,8 +98,7 @@ function perform(
     case "power-off":
       return faults.powerOff(host(0)).then(() => `${host(0)} is powered off\n`);
     case "kill":
-      faults.kill(host(0));
-      return `etcd on ${host(0)} was killed with SIGKILL\n`;
+      return faults.kill(host(0)).then(() => `${killedText(host(0))}\n`);
     case "pause":
       faults.pause(host(0));
       return `etcd on ${host(0)} was paused with SIGSTOP\n`;
@@ -108,7 +107,9 @@ function perform(
       return `etcd on ${host(0)} was resumed\n`;
     case "undo": {
       if (args[0] === undefined) return undefined;
-      const remark = faults.undo(args[0]);
+      const killed = faults.killed().find((name) => killedId(name) === args[0]);
+      if (killed !== undefined) faults.startKilled(killed);
+      const remark = killed === undefined ? faults.undo(args[0]) : "";
       return (remark === "" ? "" : `nothing was left to undo: ${remark}\n`) + listed(faults);
     }
     case "forget":
@@ -117,6 +118,8 @@ function perform(
       return listed(faults);
     case "heal":
       faults.heal();
+      // Members start last, so that they find their files restored.
+      for (const name of faults.killed()) faults.startKilled(name);
       return "all faults are healed\n";
     default:
       return undefined;
@@ -192,8 +195,11 @@ function signed(text: string | undefined): number {
   return value;
 }
 
+const killedId = (host: string): string => `killed:${host}`;
+const killedText = (host: string): string => `etcd on ${host} was killed with SIGKILL`;
+
 function listed(faults: FaultControl): string {
-  const rows = faults.list();
+  const rows = [...faults.list(), ...faults.killed().map((host) => ({ id: killedId(host), text: killedText(host) }))];
   return rows.length === 0 ? "no active faults\n" : rows.map((row) => `${row.id}\t${row.text}\n`).join("");
 }
 
