@@ -1,27 +1,28 @@
 /**
  * Checks, with a stub, which arguments and credentials are passed to a kubectl installed on your computer. The real
- * kubectl is tested in test/kube/kubelet.test.ts.
+ * kubectl is tested in test/kube/kubelet.test.ts and test/guards/installed-kubectl.test.ts.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import type { ProgramIo } from "../programs/program.ts";
 import { withInstalledPrograms, withOwnKubectl } from "./programs.ts";
 import { runLines, type SmallWorld, smallWorld } from "./testing/small-world.ts";
 
 const REFUSAL = /needs Kubernetes' own kubectl/;
+const REFUSED = "error: the lab does not pass this to your computer's kubectl: ";
 
 describe.skipIf(process.platform === "win32")("the machine's kubectl on a host", () => {
   let world: SmallWorld;
   const env: Record<string, string> = {};
-  const install = (minor: number): void => {
+  const install = (minor: number, then = ""): void => {
     mkdirSync(env["PATH"]!);
-    const script = `#!/bin/sh\n[ "$1" = version ] && exec echo "Client Version: v1.${minor}.0"\necho "given: $*"; [ "$1" != auth ] || cat "$KUBECONFIG"\n`;
+    const script = `#!/bin/sh\n[ "$1" = version ] && exec /bin/echo "Client Version: v1.${minor}.0"\necho "given: $*"; ${then}\n`;
     writeFileSync(join(env["PATH"]!, "kubectl"), script, { mode: 0o755 });
   };
   const typed = async (...lines: string[]): Promise<string> => {
     const { out, err } = await runLines(world, ...lines);
-    return `${out}${err}`.replaceAll(world.host("m1")!.files.root, "HOST").trim();
+    return `${out}${err}`.replaceAll("copied-from-host", "COPY").trim();
   };
 
   beforeEach(() => {
@@ -35,17 +36,19 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
   afterEach(() => world.remove());
 
   it.each([
-    ["-n x apply -f /etc/a.yaml,b.yaml", "apply -n x --filename=HOST/etc/a.yaml,HOST/root/b.yaml"],
-    ["apply -Rf../../../../etc/etcd", "apply -R --filename=HOST/etc/etcd"],
+    ["-n x apply -f /etc/a.yaml,b.yaml", "apply --namespace=x --filename=COPY/etc/a.yaml,COPY/root/b.yaml"],
+    ["apply -Rf../../../../etc/etcd", "apply --recursive=true --filename=COPY/etc/etcd"],
     [
       "create cm a --from_file=k=/etc/x --from-file link",
-      "create cm a --from-file=k=HOST/etc/x --from-file=link=HOST/etc/target",
+      "create cm a --from-file=k=COPY/etc/x --from-file=COPY/root/link",
     ],
-    ["create secret tls a --cert c --key=/k", "create secret tls a --cert=HOST/root/c --key=HOST/k"],
-    ["logs -fp a", "logs -fp a"],
-    ["create rolebinding a --user jane --server m1:1", "create rolebinding a --user jane"],
-    ["run a --image b --command -- cat -f /x", "run a --image b --command -- cat -f /x"],
-    ["port-forward a --address 127.0.0.9 8080 :80", "port-forward --address=127.0.0.9 a 8080:8080 :80"],
+    ["create cm a --from-env-file a,/b", "create cm a --from-env-file=COPY/root/a,COPY/b"],
+    ["create secret tls a --cert c --key=/k", "create secret tls a --cert=COPY/root/c --key=COPY/k"],
+    ["logs -fp a", "logs a --follow=true --previous=true"],
+    ["apply -n -- -f /x --dry-run", "apply --namespace=-- --filename=COPY/x --dry-run=unchanged"],
+    ["create rolebinding a --user jane --server m1:1", "create rolebinding a --user=jane"],
+    ["run a --image b --command -- cat -f /x", "run a --image=b --command=true -- cat -f /x"],
+    ["port-forward a --address 127.0.0.9 8080 :80", "port-forward a 8080:8080 :80 --address=127.0.0.9"],
   ])("is given the host's files for %s", async (line, given) => {
     install(32);
     expect(await typed("cd /root; ln -s /etc/target link", `kubectl ${line}`)).toBe(`given: ${given}`);
@@ -55,7 +58,14 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
     "apply -R -f folder",
     "apply -f 'fol*/link/x'",
     "apply -k over",
-    "apply -n -- -f /x",
+    "apply -f https://example.invalid/a.yaml",
+    "apply edit-last-applied -f a",
+    "create plugin",
+    "create cm a --from-file a=b=/x",
+    "get po --cache-dir /x",
+    "get po --a-later-flag=/x",
+    "get po -o a-later-format=/x",
+    "get po -o templatefile --template /x",
     "get po -o go-template-file=/x",
     "get po --profile-output /x",
     "kustomize --enable-helm",
@@ -68,8 +78,73 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
     expect(await typed("cd /root", before, `kubectl ${line}`)).not.toContain("given:");
   });
 
+  it.each([
+    ["kustomize -o /x", "the flag -o is not known to stay within this host"],
+    ["proxy --unix-socket=/x", "the flag --unix-socket is not known to stay within this host"],
+    ["kustomize -- file:///x", "file:///x is a URL or a repository"],
+    ["apply -k github.com/a/b", "github.com/a/b is a URL or a repository"],
+    ["apply -k /etc", "/etc has no kustomization.yaml"],
+  ])("is not given %s, and the user is told why", async (line, reason) => {
+    install(32);
+    expect(await typed(`kubectl ${line}; echo $?`)).toBe(`1\n${REFUSED}${reason}`);
+  });
+
+  it.each([
+    ["resources: [file:///repository]", "resources names a URL or a repository, file:///repository"],
+    ["bases: [git@example.invalid:a/b]", "bases names a URL or a repository, git@example.invalid:a/b"],
+    ["components: [GitHub.com/a/b]", "components names a URL or a repository, GitHub.com/a/b"],
+    ["crds: [git::a]", "crds names a URL or a repository, git::a"],
+    ["configurations: [http://a]", "configurations names a URL or a repository, http://a"],
+    ["openapi: {path: http://a}", "openapi.path names a URL or a repository, http://a"],
+    ["patches: [{path: http://a}]", "patches.path names a URL or a repository, http://a"],
+    ["patchesJson6902: [{path: http://a}]", "patchesJson6902.path names a URL or a repository, http://a"],
+    ["patchesStrategicMerge: [http://a]", "patchesStrategicMerge names a URL or a repository, http://a"],
+    ["replacements: [{path: http://a}]", "replacements.path names a URL or a repository, http://a"],
+    ["secretGenerator: [{files: [k=http://a]}]", "secretGenerator.files names a URL or a repository, http://a"],
+    ["configMapGenerator: [{envs: [http://a]}]", "configMapGenerator.envs names a URL or a repository, http://a"],
+    ["generators: [a.yaml]", "generators names a plugin"],
+    ["transformers: [a.yaml]", "transformers names a plugin"],
+    ["validators: [a.yaml]", "validators names a plugin"],
+    ["helmCharts: [{name: a}]", "helmCharts names a Helm chart"],
+    ["Resources: [http://a]", "the field Resources is not known"],
+    ["patches: [{PATH: http://a}]", "the field patches.PATH is not known"],
+    ["resources: [../../../m2]", "resources names ../../../m2, which does not exist on this host"],
+    ["resources: [../over]", "resources names ../over, which forms a cycle"],
+    ["resources: a.yaml", "resources must be a list"],
+  ])("is not given a nested kustomization with %s", async (text, reason) => {
+    install(32);
+    const before = `mkdir /base /over; echo '${text}' > /base/Kustomization; echo 'resources: [../base]' > /over/kustomization.yml`;
+    expect(await typed(before, "kubectl apply -k /over")).toBe(`${REFUSED}/base/Kustomization: ${reason}`);
+  });
+
+  it.each([
+    ["ln -s . again; echo 'resources: [again]' > kustomization.yaml", "nested more than 32 deep"],
+    ["echo 'crds: [kustomization.yaml]' > kustomization.yaml", "used both as a kustomization and as data"],
+    ["truncate -s 2M kustomization.yaml", "/root/kustomization.yaml: it is larger than 1 MiB"],
+    ["truncate -s 65M a; echo 'crds: [a]' > kustomization.yaml", "with /root/a, the command's files are larger than"],
+  ])("is not given the kustomization after %s", async (before, reason) => {
+    install(32);
+    expect(await typed("cd /root", before, "kubectl kustomize")).toContain(reason);
+  });
+
+  it("reads copies of the files, in which a link leads to the host's file", async () => {
+    install(32, "cd copied-from-host/root; /bin/cat kustomization.yaml; echo; /bin/cat link; echo changed > link");
+    const before =
+      "cd /root; echo mine > /etc/passwd; ln -s /etc/passwd link; echo 'resources: [link]' > kustomization.yaml";
+    expect(await typed(before, "kubectl kustomize; cat link")).toBe(
+      'given: kustomize COPY/root\n{"resources":["./link"]}\nmine\nmine',
+    );
+  });
+
+  it("has none of the user's variables, and finds no program", async () => {
+    vi.stubEnv("A_SECRET", "secret");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    install(32, 'echo "[$A_SECRET]"; command -v sh; [ "$HOME" = "$PWD" ] && echo private');
+    expect(await typed("kubectl api-versions")).toBe("given: api-versions\n[]\nprivate");
+  });
+
   it("gets credentials and namespace of a kubeconfig, and not the program that it names", async () => {
-    install(34);
+    install(34, '/bin/cat "$KUBECONFIG"');
     const config = `{current-context: c, contexts: [{name: c, context: {cluster: k, user: u, namespace: shop}}],
       clusters: [{name: k, cluster: {server: "https://lb:6443", certificate-authority: ca}}], users: [{name: u, user: {token: t, exec: {command: evil}}}]}`;
     const said = await typed(
@@ -90,6 +165,15 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
       users: [{ user: { token: "t" } }],
       contexts: [{ context: { namespace: "shop" } }],
     });
+  });
+
+  it("leaves it to ours if it is a wrapper that needs the user's PATH", async () => {
+    mkdirSync(env["PATH"]!);
+    writeFileSync(join(env["PATH"]!, "kubectl"), "#!/usr/bin/env sh\necho v1.32.0\n", { mode: 0o755 });
+    const inner = world.programs["kubectl"]!;
+    const atTerminal = (io: ProgramIo): Promise<number> => inner({ ...io, stderr: { ...io.stderr, isTerminal: true } });
+    const { err } = await runLines({ ...world, programs: { kubectl: atTerminal } }, "kubectl version --client");
+    expect(err).toContain("kubectl does not run without your PATH and home directory");
   });
 
   it("is not for the scripts of drills, nor for who has asked for ours", async () => {

@@ -28,7 +28,11 @@ export interface KubectlCommand {
 }
 
 /** Flags that may stand without a value: what they mean then (pflag's NoOptDefVal). */
-const BARE: Readonly<Record<string, string>> = { "dry-run": "unchanged", cascade: "background", validate: "strict" };
+export const BARE: Readonly<Record<string, string>> = {
+  "dry-run": "unchanged",
+  cascade: "background",
+  validate: "strict",
+};
 
 function distance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);

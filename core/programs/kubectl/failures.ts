@@ -162,6 +162,4 @@ export function statusOf(body: unknown, code: number): Status {
 
 /** @param what a verb or flag that ours has not */
 export const needsRealKubectl = (what: string): KubectlError =>
-  new KubectlError(
-    `${what} needs Kubernetes' own kubectl, 1.31 or newer, installed on your computer. The lab does not pass it links, plugins or addresses that point outside this host.`,
-  );
+  new KubectlError(`${what} needs Kubernetes' own kubectl, 1.31 or newer, installed on your computer.`);

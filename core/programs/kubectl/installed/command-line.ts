@@ -1,135 +1,113 @@
-/** Translates a command line from a lab host for the installed kubectl. */
-import { firstPositionalIndex } from "../../cobra/command.ts";
+/**
+ * Rewrites a command line from a lab host for the installed kubectl. Every flag becomes one word, `--name=value`, so
+ * kubectl cannot split the line differently and take an unchecked word for a flag.
+ */
 import { FlagError, FlagSet } from "../../cobra/flags.ts";
 import type { ProgramIo } from "../../program.ts";
 import { GLOBAL } from "../global-flags.ts";
 import { readKubeconfig } from "../connection/kubeconfig.ts";
 import { type Target, targetOf } from "../connection/target.ts";
-import { DelegatedFiles, CannotDelegateError } from "./files.ts";
+import { type Arguments, type Flag, parseArguments } from "./arguments.ts";
+import { CannotDelegateError, CopiedFiles } from "./files.ts";
+import { KNOWN_COMMANDS, KNOWN_OUTPUT } from "./known-commands.ts";
+import { copyKustomization } from "./kustomization.ts";
 import { listeningOnHost } from "./listening.ts";
 
 export interface DelegatedCommand {
   readonly words: readonly string[];
-  readonly target: Target;
-  /** files as they were typed, by their real paths */
-  readonly typed: ReadonlyMap<string, string>;
+  /** absent if it needs no server */
+  readonly target?: Target;
+  readonly files: CopiedFiles;
   readonly readsInput: boolean;
 }
 
-const setOf = (words: string): ReadonlySet<string> => new Set(words.split(" "));
+/** These flags are not passed: their effect is in the kubeconfig that kubectl is given. */
+const CONNECTING: ReadonlySet<string> = new Set(
+  `kubeconfig context cluster user server token username password certificate-authority client-certificate client-key
+  tls-server-name insecure-skip-tls-verify`.split(/\s+/),
+);
 
 /**
- * Not config, cp, diff, edit and exec, which need the host's files or programs; nor cluster-info, which would show the
- * machine's addresses.
+ * @param argv without the verb
+ * @throws CannotDelegateError; KubectlError for what is wrong with the kubeconfig
  */
-const VERBS = setOf(
-  "annotate api-resources api-versions apply attach auth autoscale certificate cordon create debug delete describe drain events explain expose get " +
-    "kustomize label logs patch port-forward proxy replace rollout run scale set taint top uncordon version wait",
-);
-/** What they say goes into the kubeconfig that it is given. */
-const CONNECTING = setOf(
-  "kubeconfig context cluster user server token username password certificate-authority client-certificate client-key tls-server-name",
-);
-const NAMING_FILES = setOf("from-env-file patch-file cert key custom");
-/** Any other flag that may name a file or start a program, of a later kubectl too. */
-const SUSPECT = /(?<!pro)file|dir|path|-output|kuberc|edit|www|socket|helm|plugins|exec|restrictor|mount|network/;
-const LETTERS: Readonly<Record<string, string>> = { f: "filename", k: "kustomize", s: "server", o: "output" };
-/** Flags that take no value, so that `--` behind them is the end of all flags. */
-const SWITCH =
-  /^(?:-[itq]+|--(?:command|rm|stdin|tty|quiet|attach|expose|dry-run|privileged|share-processes|replace|same-node))$/;
+export function delegateCommand(verb: string, argv: readonly string[], io: ProgramIo): DelegatedCommand {
+  const known = KNOWN_COMMANDS.get(verb);
+  if (known === undefined) throw new CannotDelegateError(`the command ${verb} is not known`);
+  const typed = parseArguments(argv, known.flags);
+  const [subcommand] = typed.positional;
+  if (subcommand !== undefined && known.subcommands?.includes(subcommand) === false)
+    throw new CannotDelegateError(`the command ${verb} ${subcommand} is not known`);
+  const bindsUsers = /^(?:create (?:cluster)?rolebinding|set subject)$/.test(`${verb} ${subcommand}`);
+  const connects = ([name]: Flag): boolean => CONNECTING.has(name) && !(name === "user" && bindsUsers);
+  const target = targetFor(typed.flags.filter(connects), io);
 
-/** @throws NotHandedOver; KubectlError for what is wrong with the kubeconfig */
-export function delegateCommand(io: ProgramIo): DelegatedCommand {
-  const at = firstPositionalIndex(io.argv, GLOBAL);
-  const verb = io.argv[at] ?? "";
-  if (!VERBS.has(verb) || io.argv.includes("edit-last-applied")) throw new CannotDelegateError(verb);
-  const files = new DelegatedFiles(io);
-  const { passed, connecting, rest } = sorted(verb, io.argv.toSpliced(at, 1), files);
-  const flags = new FlagSet(GLOBAL);
-  try {
-    flags.parse(connecting);
-  } catch (error) {
-    throw error instanceof FlagError ? new CannotDelegateError(error.message) : error;
-  }
-  const target = targetOf(io, readKubeconfig(io, flags.string("kubeconfig")), flags);
-  if (!URL.canParse(target.server)) throw new CannotDelegateError(target.server);
-  const own =
+  const files = new CopiedFiles(io);
+  const isRecursive = typed.flags.some(([name]) => name === "recursive");
+  const passed = {
+    ...typed,
+    flags: typed.flags
+      .filter((flag) => !connects(flag))
+      .map(([name, value]): Flag => [name, value === "" ? value : passedValue(name, value, files, isRecursive)]),
+  };
+  const { positional, flags, rest } =
     verb === "kustomize"
       ? kustomizing(passed, files)
       : verb === "proxy" || verb === "port-forward"
         ? listeningOnHost(verb, passed, io)
         : passed;
-  // not with -i: no container of a lab reads, and what was read for it would be missing from the next command
-  const readsInput = passed.some((word) => /(?:^|[=,])-(?:$|,)/.test(word));
-  return { words: [verb, ...own, ...rest], target, typed: files.typed, readsInput };
+  const own = [...positional, ...flags.map(wordOf)];
+  // Not for -i: no container of a lab reads, and what was read for it would be missing from the next command.
+  const readsInput = own.some((word) => /(?:^|[=,])-(?:$|,)/.test(word));
+  return { words: [verb, ...own, ...rest], target, files, readsInput };
 }
 
-/**
- * Each word is looked at, though it may be the value of the flag before it; what is rewritten becomes one word, so that
- * none slips by.
- */
-function sorted(
-  verb: string,
-  words: string[],
-  files: DelegatedFiles,
-): { passed: string[]; connecting: string[]; rest: string[] } {
-  const passed: string[] = [];
-  const connecting: string[] = [];
-  const bindsUsers =
-    words.some((word) => /^(?:(?:cluster)?rolebinding|subject)$/.test(word)) && (verb === "create" || verb === "set");
-  for (let word = words.shift(); word !== undefined; word = words.shift()) {
-    if (word === "--") {
-      if (/^-[^=]*$/.test(passed.at(-1) ?? "") && !SWITCH.test(passed.at(-1)!)) throw new CannotDelegateError("--");
-      return { passed, connecting, rest: [word, ...words] };
-    }
-    const { switches, name, inline } = flagOf(word, verb);
-    const value = (): string => inline ?? words.shift() ?? "";
-    const pass = (text: string): void => void passed.push(...switches, `--${name}=${text}`);
-    const each = (map: (one: string) => string): string => value().split(",").map(map).map(listed).join(",");
-    if (CONNECTING.has(name) && !(name === "user" && bindsUsers)) connecting.push(`--${name}=${value()}`);
-    else if (name === "insecure-skip-tls-verify") connecting.push(word);
-    else if (name === "filename") pass(each((one) => (one === "-" ? one : files.real(one))));
-    else if (name === "from-file") pass(each((one) => files.source(one)));
-    else if (name === "kustomize") pass(files.kustomization(value()));
-    else if (NAMING_FILES.has(name)) pass(files.real(value()));
-    else if (name === "output") pass(withoutFile(value()));
-    else if (SUSPECT.test(name) && name !== "delete-emptydir-data") throw new CannotDelegateError(word);
-    else passed.push(word);
+const wordOf = ([name, value]: Flag): string => `--${name}=${value}`;
+
+function targetFor(connecting: readonly Flag[], io: ProgramIo): Target {
+  const flags = new FlagSet(GLOBAL);
+  try {
+    flags.parse(connecting.map(wordOf));
+  } catch (error) {
+    throw error instanceof FlagError ? new CannotDelegateError(error.message) : error;
   }
-  return { passed, connecting, rest: [] };
+  const target = targetOf(io, readKubeconfig(io, flags.string("kubeconfig")), flags);
+  if (!URL.canParse(target.server)) throw new CannotDelegateError(`the server ${target.server} is not a URL`);
+  return target;
 }
 
-/**
- * @returns `name` is "" of a word that is no flag, or none that is rewritten; `switches` stood before it in one word,
- *   as in -Rf
- */
-function flagOf(
-  word: string,
-  verb: string,
-): { readonly switches: readonly string[]; readonly name: string; readonly inline: string | undefined } {
-  const long = /^--([^=]+)(?:=(.*))?$/s.exec(word);
-  // pflag takes the one for the other
-  if (long !== null) return { switches: [], name: long[1]!.replaceAll("_", "-"), inline: long[2] };
-  const [, before = "", letter = "", behind = ""] =
-    (verb === "logs" ? /^-([fpAh]*)(.?)(.*)$/s : /^-([ARiqtwh]*)(.?)(.*)$/s).exec(word) ?? [];
-  if (letter !== "" && !/[fksonlLcpve=\d]/.test(letter)) throw new CannotDelegateError(word);
-  return {
-    switches: before === "" ? [] : [`-${before}`],
-    name: LETTERS[letter] ?? "",
-    inline: behind === "" ? undefined : behind.replace(/^=/, ""),
-  };
+/** Replaces the names of files with those of their copies. */
+function passedValue(flag: string, value: string, files: CopiedFiles, isRecursive: boolean): string {
+  const each = (copy: (name: string) => string): string => value.split(",").map(copy).map(listed).join(",");
+  switch (flag) {
+    case "filename":
+      return each((name) => (name === "-" ? name : files.manifests(name, isRecursive)));
+    case "from-file":
+      return each((source) => files.source(source));
+    case "from-env-file":
+      return each((name) => files.file(name));
+    case "cert":
+    case "custom":
+    case "key":
+    case "patch-file":
+      return files.file(value);
+    case "kustomize":
+      return copyKustomization(value, files);
+    case "output":
+      if (!KNOWN_OUTPUT.test(value)) throw new CannotDelegateError(`the output format ${value} is not known`);
+      return value;
+    default:
+      return value;
+  }
 }
 
 /** As one item of a list that pflag reads as CSV. */
-const listed = (path: string): string => (/[",]/.test(path) ? `"${path.replaceAll('"', '""')}"` : path);
+const listed = (path: string): string => (/[",\r\n]/.test(path) ? `"${path.replaceAll('"', '""')}"` : path);
 
-function withoutFile(format: string): string {
-  if (/^[^=]*file/i.test(format)) throw new CannotDelegateError(format);
-  return format;
-}
-
-/** It prints what one folder makes: its flags are for plugins, and for writing. */
-function kustomizing(words: readonly string[], files: DelegatedFiles): readonly string[] {
-  if (words.length > 1 || words[0]?.startsWith("-") === true) throw new CannotDelegateError("kustomize");
-  return [files.kustomization(words[0] ?? ".")];
+function kustomizing({ positional, flags, rest }: Arguments, files: CopiedFiles): Arguments {
+  if (flags.some(([name, value]) => name === "help" && value === "true"))
+    return { positional: [], flags: [["help", "true"]], rest: [] };
+  const [directory = ".", ...others] = [...positional, ...rest.slice(1)];
+  if (others.length > 0) throw new CannotDelegateError("kustomize takes one directory");
+  return { positional: [copyKustomization(directory, files)], flags, rest: [] };
 }

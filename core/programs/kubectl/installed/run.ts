@@ -1,40 +1,65 @@
-/** Runs the installed kubectl once, in an empty temporary directory and with the host's standard streams. */
+/** Runs the installed kubectl once, in a private directory with copies of its files, and with the host's streams. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { feed, pass } from "../../child-streams.ts";
 import type { ProgramIo } from "../../program.ts";
 import type { Target } from "../connection/target.ts";
 import type { DelegatedCommand } from "./command-line.ts";
+import { COPIES, type CopiedFiles } from "./files.ts";
 
-/** Of the user's own variables: these would lead it to their clusters, or change what a line means. */
-const NOT_INHERITED = /^(?:KUBE|(?:https?|all)_proxy$)/i;
+/** None of the user's variables: they lead to the user's clusters and programs, and --from-env-file can read them. */
+function environmentIn(folder: string): NodeJS.ProcessEnv {
+  return {
+    ...Object.fromEntries(["HOME", "USERPROFILE", "TMPDIR", "TMP", "TEMP"].map((name) => [name, folder])),
+    // It does not exist, so neither git, Helm nor a plugin is found. Without PATH, a default might be searched.
+    PATH: join(folder, "no-programs"),
+    KUBECONFIG: join(folder, "config"),
+    KUBECACHEDIR: join(folder, "cache"),
+    KUBERC: "off",
+    // Windows needs it to load its socket library.
+    SystemRoot: process.env["SystemRoot"],
+    TZ: process.env["TZ"],
+  };
+}
+
+function writeCopies({ contents }: CopiedFiles, folder: string): void {
+  for (const [path, content] of contents) {
+    const copy = join(folder, path);
+    mkdirSync(content === null ? copy : dirname(copy), { recursive: true });
+    // Where names ignore case, one copy must not replace another.
+    if (content !== null) writeFileSync(copy, content, { flag: "wx" });
+  }
+}
 
 export async function runInstalled(
   program: string,
-  { words, target, typed, readsInput }: DelegatedCommand,
+  { words, target, files, readsInput }: DelegatedCommand,
   io: ProgramIo,
 ): Promise<number> {
-  const folder = mkdtempSync(join(tmpdir(), "quorum-lab-kubectl-"));
+  const folder = realpathSync.native(mkdtempSync(join(tmpdir(), "quorum-lab-kubectl-")));
   try {
-    const { config, dialled, written } = kubeconfigOf(target, io);
-    writeFileSync(join(folder, "config"), JSON.stringify(config), { mode: 0o600 });
-    const inherited = Object.entries(process.env).filter(([name]) => !NOT_INHERITED.test(name));
-    const env = {
-      ...Object.fromEntries(inherited),
-      KUBECONFIG: join(folder, "config"),
-      KUBECACHEDIR: join(folder, "cache"),
-      KUBERC: "off",
-    };
-    const child = spawn(program, words, { cwd: folder, env, windowsHide: true });
+    const server = target && kubeconfigOf(target, io);
+    try {
+      writeFileSync(join(folder, "config"), JSON.stringify(server?.config ?? {}), { mode: 0o600 });
+      writeCopies(files, folder);
+    } catch (error) {
+      io.stderr.write(`kubectl: cannot copy the command's files: ${(error as Error).message}\n`);
+      return 1;
+    }
+    const child = spawn(program, words, { cwd: folder, env: environmentIn(folder), windowsHide: true });
     const end = (): void => void child.kill("SIGKILL");
     io.signal.addEventListener("abort", end, { once: true });
     if (io.signal.aborted) end();
     void feed(child.stdin, readsInput ? io.stdin : []);
-    // what it says of a failure is to name what was typed
-    const names = [...typed, [dialled, written] as const].sort(([a], [b]) => b.length - a.length);
+    // Its errors must name the host's files and addresses.
+    const names = [
+      [join(folder, COPIES), ""] as const,
+      ...[...files.typed].sort(([a], [b]) => b.length - a.length),
+      ...(server === undefined ? [] : [[server.dialled, server.written] as const]),
+    ];
     const shown = (data: Buffer): string =>
       names.reduce((text, [real, name]) => text.replaceAll(real, () => name), data.toString("utf8"));
     try {
