@@ -94,10 +94,10 @@ function flagOf(args: readonly string[], name: string): string | undefined {
   return undefined;
 }
 
-export const hasPaths = (flag: string): boolean => PATH_FLAGS.has(flag) || LOG_OUTPUTS.has(flag) || flag === AUTH_TOKEN;
+const hasPaths = (flag: string): boolean => PATH_FLAGS.has(flag) || LOG_OUTPUTS.has(flag) || flag === AUTH_TOKEN;
 
 /** Translates the paths in a flag's value to real paths. */
-export function realValue(flag: string, value: string, tree: HostFiles, cwd: string): string {
+function realValue(flag: string, value: string, tree: HostFiles, cwd: string): string {
   if (flag === AUTH_TOKEN) return value.replace(/(?<=,(?:pub|priv)-key=)[^,]+/g, (path) => tree.real(path, cwd));
   if (!LOG_OUTPUTS.has(flag)) return realPath(value, tree, cwd);
   return value

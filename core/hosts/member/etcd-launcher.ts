@@ -84,7 +84,7 @@ export class EtcdLauncher {
         },
         onOutput,
       },
-      realEtcd && ((start) => spawnRealEtcd(start, realEtcd)),
+      realEtcd && ((start) => spawnRealEtcd(start, realEtcd, host.files.root)),
     );
     host.member.add(service, {
       command: command.join(" "),

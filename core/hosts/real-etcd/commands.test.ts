@@ -19,7 +19,7 @@ const shown = (words: readonly string[]): string => words.join(" ").replaceAll(t
 
 describe.skipIf(process.platform === "win32")("real etcd's command line", () => {
   const server = (line: string, env: Record<string, string> = {}) =>
-    realServerCommand(line.split(" "), env, { tree, cwd: "/root", book, configCopy });
+    realServerCommand(line.split(" "), env, { tree, root: tree.root, cwd: "/root", book, configCopy });
   const config = (text: string): unknown => {
     writeFileSync(tree.real("/etcd.yml"), text);
     server("--config-file /etcd.yml");
@@ -28,8 +28,8 @@ describe.skipIf(process.platform === "win32")("real etcd's command line", () => 
 
   it("has the host's address and directory in place of etcd's defaults", () => {
     expect(shown(server("--name ../../a --log-level warn").args)).toBe(
-      "--name=../../a --data-dir=HOST/a.etcd --listen-client-urls=http://127.0.9.1:2379 " +
-        "--listen-peer-urls=http://127.0.9.1:2380 --advertise-client-urls=http://127.0.9.1:2379 --log-level warn",
+      "--name=../../a --log-level=warn --data-dir=HOST/a.etcd --listen-client-urls=http://127.0.9.1:2379 " +
+        "--listen-peer-urls=http://127.0.9.1:2380 --advertise-client-urls=http://127.0.9.1:2379",
     );
   });
 
@@ -44,6 +44,48 @@ describe.skipIf(process.platform === "win32")("real etcd's command line", () => 
     expect(() => server(`--listen-client-http-urls=${url}`)).toThrow("listens only on its host's address");
     expect(() => server("--name a", { ETCD_LISTEN_PEER_URLS: url })).toThrow("listens only on its host's address");
     expect(() => config(`listen-client-urls: ${url}`)).toThrow("listens only on its host's address");
+  });
+
+  it.each([
+    ["--a-later-file /a", "flag provided but not defined: -a-later-file"],
+    ["--test.coverprofile=/a", "flag provided but not defined: -test.coverprofile"],
+    ["--pre-vote true", "'true' is not a valid flag"],
+    ["--name", "flag needs an argument: -name"],
+    ["--initial-cluster a=http://m1:1&b=unixs://a:1", "cannot connect to unixs://a:1"],
+    ["--initial-cluster a=%75nix://a:1", "cannot connect to %75nix://a:1"],
+    ["--discovery-endpoints http://unix:1", "cannot connect to http://unix:1"],
+    ["--discovery-endpoints passthrough:///unix:/a", "cannot connect to passthrough"],
+    ["--distributed-tracing-address unix:///a", "cannot connect to unix:///a"],
+    ["--log-outputs /%2e%2e/a", 'it contains "%"'],
+    ["--auth-token jwt,later-key=/a", "the option later-key=/a of auth-token is not known"],
+    ["--wal-dir /", "cannot use the host's root directory"],
+  ])("refuses %s", (line, reason) => expect(() => server(line)).toThrow(reason));
+
+  it.each(["--log-outputs /comma", "--auth-token jwt,pub-key=/comma"])(
+    "refuses a link that makes two paths of %s",
+    (line) => {
+      rmSync(join(tree.root, "comma"), { force: true });
+      symlinkSync("/a,/outside", join(tree.root, "comma"));
+      expect(() => server(line)).toThrow('it contains ","');
+    },
+  );
+
+  it("keeps log files and keys inside the host", () => {
+    const { args } = server("--log-outputs file:///a,systemd/journal,../../b --auth-token jwt,priv-key=/k,ttl=1m");
+    expect(shown(args.slice(0, 2))).toBe(
+      "--log-outputs=HOST/root/file:/a,stderr,HOST/b --auth-token=jwt,priv-key=HOST/k,ttl=1m",
+    );
+  });
+
+  it("passes no unknown variable or key, and says so", () => {
+    writeFileSync(tree.real("/later.yml"), "later-file: /a\npeer-transport-security: {crl: /a}");
+    const { env, notices } = server("--config-file /later.yml", { ETCD_LATER_FILE: "/a" });
+    expect([env, readFileSync(configCopy, "utf8").includes('"/a"')]).toEqual([{}, false]);
+    expect(notices.map((line) => line.replace(/ is not known.*/s, ""))).toEqual([
+      "lab: the variable ETCD_LATER_FILE",
+      "lab: the key later-file in /later.yml",
+      "lab: the key crl in /later.yml",
+    ]);
   });
 
   it("gets only etcd's own variables", () => {
@@ -96,6 +138,24 @@ describe.skipIf(process.platform === "win32")("the command lines of the real etc
       /^snapshot rest HOST\/root\/s.db .* --data-dir=HOST\/a.etcd$/,
     );
   });
+
+  it("have the shell's directory where a directory is left out", () => {
+    expect(tool("etcdutl backup")).toBe("backup --data-dir=HOST/root --backup-dir=HOST/root");
+  });
+
+  it.each([
+    ["etcdctl get a --endpoints unix-abstract:a", "cannot connect to unix-abstract:a"],
+    ["etcdctl member add a --peer-urls unixs://a:1", "cannot connect to unixs://a:1"],
+    ["etcdctl snapshot save /", "cannot use the host's root directory"],
+  ])("refuse %s", (line, reason) => expect(() => tool(line)).toThrow(reason));
+
+  it.each([
+    ["etcdctl get a --later=/a", "the lab does not know the flag --later"],
+    ["etcdutl later /a", "the lab cannot translate this command"],
+    ["etcdctl watch a --=link/sh", "it could start a program on your computer"],
+  ])("leave %s to the built-in program, with the reason", (line, reason) =>
+    expect(tool(line)).toBe(`built-in: ${reason}`),
+  );
 
   it.each(["lock a sh", "watch a -- sh", "watch -i", "wat a", "make-mirror m2:2379", "user add a", "--user a get b"])(
     "leave etcdctl %s to the built-in program",

@@ -23,6 +23,7 @@ export async function runRealTool(
     const command = realToolCommand(tool, io);
     if (typeof command === "string") return command;
     const program = programOf(releases, tool, io.env[VERSION_VARIABLE] ?? releases.installed.version);
+    for (const notice of command.notices) io.stderr.write(notice);
     return await run(program, command, io, files);
   } catch (error) {
     const isOfSpawn = (error as NodeJS.ErrnoException).syscall?.startsWith("spawn") === true;

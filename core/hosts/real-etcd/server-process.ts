@@ -12,15 +12,16 @@ import { killWithLab } from "./watchdog.ts";
 /** etcd logs this when it would notify systemd. Unlike /health, it does not depend on alarms. */
 const READY_LINE = "ready to serve client requests";
 
-export function spawnRealEtcd(start: EtcdStart, releases: HostReleases): SpawnedEtcd {
+/** @param root the real path of the host's root directory */
+export function spawnRealEtcd(start: EtcdStart, releases: HostReleases, root: string): SpawnedEtcd {
   const { args, environment, tree, cwd, configCopy } = start;
   try {
     const program = programOf(releases, "etcd", environment[VERSION_VARIABLE] ?? releases.installed.version);
     const book = hostAddressBook(start.addresses);
-    const { config, ...command } = realServerCommand(args, environment, { tree, cwd, book, configCopy });
+    const { config, notices, ...command } = realServerCommand(args, environment, { tree, root, cwd, book, configCopy });
     const child = start.spawnMember({ program, ...command, cwd: tree.real(cwd) });
     child.onExit(killWithLab(child.pid));
-    return { process: withoutChannel(child, start), program, config };
+    return { process: withoutChannel(child, start, notices), program, config };
   } catch (error) {
     if (!(error instanceof RealEtcdError)) throw error;
     return { process: refused(`lab: ${error.message}\n`), program: start.program, config: undefined };
@@ -28,7 +29,7 @@ export function spawnRealEtcd(start: EtcdStart, releases: HostReleases): Spawned
 }
 
 /** Real etcd has no control channel: nothing is sent to it, and its only message is derived from its log. */
-function withoutChannel(child: MemberProcess, { clock }: EtcdStart): MemberProcess {
+function withoutChannel(child: MemberProcess, { clock }: EtcdStart, notices: readonly string[]): MemberProcess {
   return {
     pid: child.pid,
     send: () => undefined,
@@ -48,7 +49,10 @@ function withoutChannel(child: MemberProcess, { clock }: EtcdStart): MemberProce
       });
       child.onOutput((data) => void (isReady || lines.add(data)));
     },
-    onOutput: (listener) => child.onOutput(listener),
+    onOutput(listener) {
+      if (notices.length > 0) queueMicrotask(() => listener(Buffer.from(notices.join("")), "err"));
+      child.onOutput(listener);
+    },
     onExit: (listener) => child.onExit(listener),
     kill: (signal) => child.kill(signal),
   };

@@ -3,14 +3,20 @@
  * program cannot split the line differently and take an untranslated word for a path or a command to run.
  */
 import type { ProgramIo } from "../../programs/program.ts";
-import { VALUED_FLAGS } from "../../userland/corrections/etcdctl-arguments.ts";
-import { DEFAULT_PEER_URL, realEnvironment, refuseLinks, urlsToDial } from "./translation.ts";
+import { TOOL_FLAGS, TOOL_VARIABLES } from "./known-settings.ts";
+import {
+  checkedPath,
+  DEFAULT_PEER_URL,
+  membersToDial,
+  type RealEnvironment,
+  realEnvironment,
+  urlsToDial,
+} from "./translation.ts";
 
 export type RealTool = "etcdctl" | "etcdutl";
 
-export interface ToolCommand {
+export interface ToolCommand extends RealEnvironment {
   readonly args: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
   readonly readsInput: boolean;
   /** Its standard output names files, and contains no keys or values. */
   readonly printsPaths: boolean;
@@ -18,13 +24,13 @@ export interface ToolCommand {
 
 type Line = Pick<ProgramIo, "argv" | "env" | "path" | "addressBook">;
 
-const PATH_FLAG = /^(?:cert|key|cacert|.*-dir|.*-file|output)$/;
-const URL_FLAG = /^(?:endpoints|peer-urls|initial-cluster|initial-advertise-peer-urls)$/;
-const ALSO_VALUED = /^(?:.*-dir|target-version|initial-memory-map-size|new-user-password)$/;
 /** etcdctl's commands whose arguments are not files, except for those of `snapshot`. */
 const CLIENT_COMMANDS: ReadonlySet<string> = new Set(
   `alarm auth check compaction completion defrag del downgrade elect endpoint get help lease lock member move-leader
   options put role snapshot txn user version watch`.split(/\s+/),
+);
+const OFFLINE_COMMANDS: ReadonlySet<string> = new Set(
+  "backup check completion defrag hashkv help migrate snapshot version".split(" "),
 );
 
 /**
@@ -39,6 +45,12 @@ export function realToolCommand(tool: RealTool, io: Line): ToolCommand | string 
   const has = (flag: string): boolean => flags.some(([name]) => name === flag) || valueOf(flag) !== undefined;
   const reason = tool === "etcdctl" ? whyNotReal(io, words, has, valueOf) : "";
   if (reason !== "") return reason;
+  if (words[0] !== undefined && !(tool === "etcdctl" ? CLIENT_COMMANDS : OFFLINE_COMMANDS).has(words[0]))
+    return "the lab cannot translate this command";
+  for (const [name, value] of flags) {
+    if (!TOOL_FLAGS.has(name)) return `the lab does not know the flag ${dashed(name)}`;
+    if (value === undefined && takesValue(name, words)) return `the flag ${dashed(name)} needs an argument`;
+  }
 
   const [group = "", verb = ""] = words;
   const add = (flag: string, value: string): void => void (has(flag) || flags.unshift([flag, value]));
@@ -51,41 +63,38 @@ export function realToolCommand(tool: RealTool, io: Line): ToolCommand | string 
     add("initial-advertise-peer-urls", DEFAULT_PEER_URL);
     add("initial-cluster", `default=${DEFAULT_PEER_URL}`);
   }
-  const path = (name: string): string => {
-    const real = io.path(name);
-    // `snapshot save` writes to the second first
-    for (const one of [real, `${real}.part`]) refuseLinks(one);
-    return real;
+  // The program would look in its own working directory, which has not been checked for links.
+  if (tool === "etcdutl" && group === "backup") add("backup-dir", "");
+  if (tool === "etcdutl" && (group === "backup" || group === "check")) add("data-dir", "");
+  // `snapshot save` writes to NAME.part first, and a WAL is created as NAME.tmp.
+  const path = (name: string, suffix = ".part"): string => checkedPath(io.path(name), io.path("/"), suffix);
+  const translate = (flag: string, value: string): string => {
+    if (value === "")
+      return tool === "etcdutl" && group !== "snapshot" && /^(?:backup|data)-dir$/.test(flag) ? path(".") : value;
+    const kind = TOOL_VARIABLES.get(flag);
+    if (kind === "path") return path(value, ".tmp");
+    if (kind === "members") return membersToDial(value, io.addressBook);
+    return kind === "dial" ? urlsToDial(value, io.addressBook) : value;
   };
-  const translate = (flag: string, value: string): string =>
-    value !== "" && PATH_FLAG.test(flag)
-      ? path(value)
-      : URL_FLAG.test(flag)
-        ? urlsToDial(value, io.addressBook)
-        : value;
-  const firstFile =
-    group === "snapshot" ? 2 : tool === "etcdutl" && !/^(?:help|completion)$/.test(group) ? 1 : Infinity;
+  const firstFile = group === "snapshot" ? 2 : group === "hashkv" ? 1 : Infinity;
   const real = words.map((word, at) => (at >= firstFile ? path(word) : word));
-  const dashed = real.findIndex((word) => word.startsWith("-"));
-  const written = flags
-    // An unknown flag may take the next word as its value, so those without a value come last.
-    .toSorted(([, a], [, b]) => Number(a === undefined) - Number(b === undefined))
-    .map(
-      ([name, value]) =>
-        `${isShort(name) ? "-" : "--"}${name}${value === undefined ? "" : `=${translate(name, value)}`}`,
-    );
+  const cut = real.findIndex((word) => word.startsWith("-"));
+  const written = flags.map(([name, value = "true"]) => `${dashed(name)}=${translate(name, value)}`);
   return {
-    args: dashed < 0 ? [...real, ...written] : [...real.slice(0, dashed), ...written, "--", ...real.slice(dashed)],
-    env: realEnvironment(io.env, `${tool.toUpperCase()}_`, translate),
+    args: cut < 0 ? [...real, ...written] : [...real.slice(0, cut), ...written, "--", ...real.slice(cut)],
+    ...realEnvironment(io.env, `${tool.toUpperCase()}_`, TOOL_VARIABLES, translate),
     readsInput:
       group === "txn" ||
       (group === "put" && words.length === 2 && !has("ignore-value")) ||
       (group === "user" && valueOf("interactive") === "false"),
-    printsPaths: firstFile < Infinity || has("data-dir"),
+    printsPaths: tool === "etcdutl" || firstFile < Infinity || has("data-dir"),
   };
 }
 
-const isShort = (flag: string): boolean => flag.length === 1;
+const dashed = (flag: string): string => (flag.length === 1 ? `-${flag}` : `--${flag}`);
+
+const takesValue = (flag: string, words: readonly string[]): boolean =>
+  (TOOL_FLAGS.get(flag) ?? "switch") !== "switch" || (flag === "prefix" && words[0] === "check");
 
 function parse(argv: readonly string[]): { words: string[]; flags: [name: string, value: string | undefined][] } {
   const words: string[] = [];
@@ -95,10 +104,7 @@ function parse(argv: readonly string[]): { words: string[]; flags: [name: string
     if (word === "--") return { words: [...words, ...argv.slice(at + 1)], flags };
     const [, name, joined] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? /^-([^-])(?:=?(.+))?$/s.exec(word) ?? [];
     if (name === undefined) words.push(word);
-    else {
-      const isValued = VALUED_FLAGS.has(name) || ALSO_VALUED.test(name) || (name === "prefix" && words[0] === "check");
-      flags.push([name, joined ?? (isValued ? argv[++at] : undefined)]);
-    }
+    else flags.push([name, joined ?? (takesValue(name, words) ? argv[++at] : undefined)]);
   }
   return { words, flags };
 }
@@ -113,10 +119,11 @@ function whyNotReal(
   if (env["ETCDCTL_API"] === "2") return "the lab does not translate v2 commands";
   if (group === "make-mirror" || group === "migrate" || has("discovery-srv") || has("d"))
     return "it would resolve names and paths on your computer";
-  if (group !== undefined && !CLIENT_COMMANDS.has(group)) return "the lab cannot translate this command";
   if (
     (group === "lock" && rest.length > 0) ||
-    (group === "watch" && (argv.includes("--") || has("interactive") || has("i")))
+    // A word that begins with a dash would be written behind "--".
+    (group === "watch" &&
+      (argv.includes("--") || [verb, ...rest].some((word) => word?.startsWith("-")) || has("interactive") || has("i")))
   )
     return "it could start a program on your computer";
   const setsPassword = group === "user" && (verb === "passwd" || (verb === "add" && rest[0]?.includes(":") === false));

@@ -1,30 +1,49 @@
 /** Translates the addresses and paths of a host for real programs, which know nothing about the lab. */
 import { lstatSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import type { Address, HostAddressBook } from "../../base/platform/address-book.ts";
+import type { Settings } from "./known-settings.ts";
 import { RealEtcdError } from "./releases.ts";
 
 /** etcd's defaults, which would mean the computer's own loopback address. */
 export const DEFAULT_CLIENT_URL = "http://localhost:2379";
 export const DEFAULT_PEER_URL = "http://localhost:2380";
 
-const URL_PARTS = /^(https?:\/\/)?(\[[^\]]*\]|[^:/@[\]]*):(\d+)\/?$/;
+const URL_PARTS = /^(https?:\/\/)?(\[[\da-f:.]*\]|[\w.-]*)(?::(\d+))?(\/[\w./~-]*)?$/i;
 
+/** @returns undefined unless it is an HTTP URL, or a host and port. A URL without a port stays as it is. */
 function mapUrl(url: string, map: (address: Address) => Address): string | undefined {
-  const [, scheme = "", host, port] = URL_PARTS.exec(url.trim()) ?? [];
-  if (host === undefined) return undefined;
+  const [, scheme = "", host, port, path = "/"] = URL_PARTS.exec(url.trim()) ?? [];
+  // gRPC takes unix:2379 for a socket file.
+  if (host === undefined || /^unix(?:s|-abstract)?$/i.test(host) || (scheme === "" && path !== "/")) return undefined;
+  if (port === undefined) return url.trim();
   const real = map({ host, port: Number(port) });
-  return `${scheme}${real.host}:${real.port}`;
+  return `${scheme}${real.host}:${real.port}${path === "/" ? "" : path}`;
 }
 
 /**
- * @param urls a comma-separated list; each may follow a member's name, as in --initial-cluster
- * @throws RealEtcdError for a Unix socket, whose path would be one of the computer's
+ * @param urls a comma-separated list
+ * @throws RealEtcdError for other kinds of address, such as a Unix socket, whose path would be one of the computer's
  */
 export function urlsToDial(urls: string, book: HostAddressBook): string {
-  if (/(?:^|[,=])\s*"?unixs?:/i.test(urls))
-    throw new RealEtcdError(`real etcd cannot use a Unix socket in a lab: ${urls}`);
-  return urls.replace(/[^,=]+(?=,|$)/g, (url) => mapUrl(url, (address) => book.resolve(address)) ?? url);
+  const real = urls.split(",").map((url) => {
+    const mapped = mapUrl(url, (address) => book.resolve(address));
+    if (mapped === undefined)
+      throw new RealEtcdError(
+        `cannot connect to ${url}: in a lab, real etcd uses only HOST:PORT and HTTP or HTTPS URLs`,
+      );
+    return mapped;
+  });
+  return real.join(",");
+}
+
+/** The value of --initial-cluster. @throws RealEtcdError */
+export function membersToDial(members: string, book: HostAddressBook): string {
+  // etcd parses it as the query of a URL, so "&" separates members too.
+  return members.replace(
+    /([^,&;=]*=)?([^,&;]*)/g,
+    (_, name: string | undefined, url: string) => (name ?? "") + urlsToDial(url, book),
+  );
 }
 
 /** @throws RealEtcdError unless each is an HTTP URL with an address of this host */
@@ -38,7 +57,7 @@ export function urlsToListenOn(urls: string, book: HostAddressBook): string {
       if (at.host !== own) throw refusal;
       return at;
     });
-    if (mapped === undefined) throw refusal;
+    if (mapped === undefined || !/:\d+$/.test(mapped)) throw refusal;
     return mapped;
   });
   // The host's address and 127.0.0.1 are the same address, which can be bound only once.
@@ -46,11 +65,24 @@ export function urlsToListenOn(urls: string, book: HostAddressBook): string {
 }
 
 /**
+ * Checks a translated path.
+ * @param root the real path of the host's root directory
+ * @param suffix of a sibling that the program writes first, such as ".part"
+ * @throws RealEtcdError
+ */
+export function checkedPath(real: string, root: string, suffix: string): string {
+  // The root's siblings are outside the host.
+  if (!real.startsWith(root + sep)) throw new RealEtcdError("real etcd cannot use the host's root directory in a lab");
+  for (const path of [real, real + suffix]) refuseLinks(path);
+  return real;
+}
+
+/**
  * A real program follows a symbolic link on the computer, where it may lead out of the host.
  * @param path a real path, which need not exist
  * @throws RealEtcdError if it is a link, or a directory that contains one
  */
-export function refuseLinks(path: string): void {
+function refuseLinks(path: string): void {
   let names: readonly string[] = [];
   try {
     const entry = lstatSync(path);
@@ -63,6 +95,16 @@ export function refuseLinks(path: string): void {
   for (const name of names) refuseLinks(join(path, name));
 }
 
+export interface RealEnvironment {
+  readonly env: Readonly<Record<string, string>>;
+  /** a line for each of the program's own variables that is not passed */
+  readonly notices: readonly string[];
+}
+
+/** etcd too ignores a variable or a key that it does not know, so the program still runs. */
+export const notPassed = (what: string): string =>
+  `lab: ${what} is not known to the lab, and is not passed to real etcd\n`;
+
 /**
  * The environment of a real program. Other variables, such as LD_PRELOAD or a proxy, could run or reach anything.
  * @param prefix of the program's own variables: "ETCD_"
@@ -71,14 +113,18 @@ export function refuseLinks(path: string): void {
 export function realEnvironment(
   env: Readonly<Record<string, string | undefined>>,
   prefix: string,
+  known: Settings,
   translate: (flag: string, value: string) => string,
-): Record<string, string> {
+): RealEnvironment {
   // Windows needs it to load its socket library.
   const real: Record<string, string> = process.env["SystemRoot"] ? { SystemRoot: process.env["SystemRoot"] } : {};
+  const notices: string[] = [];
   for (const [name, value = ""] of Object.entries(env)) {
-    if (name.startsWith(prefix) && /^[A-Z0-9_]+$/.test(name))
-      real[name] = translate(name.slice(prefix.length).toLowerCase().replaceAll("_", "-"), value);
-    else if (/^GO(?:GC|MAXPROCS|MEMLIMIT)$/.test(name)) real[name] = value;
+    if (/^GO(?:GC|MAXPROCS|MEMLIMIT)$/.test(name)) real[name] = value;
+    if (!name.startsWith(prefix)) continue;
+    const flag = name.slice(prefix.length).toLowerCase().replaceAll("_", "-");
+    if (/^[A-Z0-9_]+$/.test(name) && known.has(flag)) real[name] = translate(flag, value);
+    else notices.push(notPassed(`the variable ${name}`));
   }
-  return real;
+  return { env: real, notices };
 }

@@ -68,6 +68,7 @@ describe("a lab of real etcd", { timeout: 240_000 }, () => {
       const versions = await sh("etcd --version; etcdctl version; etcdutl version");
       expect(versions.split(`ersion: ${release.version}\n`)).toHaveLength(4);
       expect(versions).toContain("Go Version: go");
+      expect(versions + (await sh("journalctl -u etcd"))).not.toContain("not passed to real etcd");
       await until(
         "etcdctl put kept 1 && etcdctl get kept && etcdctl snapshot save /tmp/s.db",
         "Snapshot saved at /tmp/s.db",
