@@ -358,7 +358,10 @@ module.exports = {
       name: "renderer imports only the contract",
       severity: "error",
       from: { path: "^renderer/" },
-      to: { path: "^(core|electron|test|tools)/", pathNot: "^core/contract/|^core/base/probe/records\\.ts$" },
+      to: {
+        path: "^(core|electron|test|tools)/",
+        pathNot: "^core/contract/|^core/base/(probe/records|platform/input-text)\\.ts$",
+      },
     },
     {
       name: "core imports neither electron nor svelte",
