@@ -260,3 +260,6 @@ export interface DrillCommands {
   /** Exports the debrief of the drill, or of the exam. */
   "drill.export": { args: { format: ReportFormat }; reply: DrillFile };
 }
+
+/** Levels of block quotes and lists in the Markdown of a drill or lesson. */
+export const MARKDOWN_DEPTH_MAX = 10;

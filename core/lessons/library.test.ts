@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { DrillLibrary } from "../drills/index.ts";
+import { substitute } from "./format/variables.ts";
 import { LessonLibrary } from "./library.ts";
 
 const RESOURCES = join(import.meta.dirname, "../../resources");
@@ -34,4 +35,8 @@ test("a teacher's lessons follow the built-in ones, and one that is invalid does
     { name: "b", problem: "b/lesson.md:1: must begin with front matter between two lines of ---" },
   ]);
   expect(() => library.lint("c")).toThrow("no such lesson");
+});
+
+test("a remembered value that repeats its own variable is left in place", () => {
+  expect(substitute("{{a}}", { a: "{{a}}".repeat(1000) })).toBe("{{a}}");
 });

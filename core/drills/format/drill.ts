@@ -136,6 +136,15 @@ export class DrillFormatError extends Error {
   }
 }
 
+/** A reader stops collecting the problems of a drill or lesson at this number. */
+export const PROBLEMS_MAX = 100;
+
+/** The message for a file that is not among `present`. Names are case-sensitive, so that they work on every system. */
+export function missingMessage(file: string, present: Iterable<string>): string {
+  const other = [...present].find((name) => name.toLowerCase() === file);
+  return other === undefined ? "is missing" : `is missing; rename ${other} to ${file}, in lowercase`;
+}
+
 export function problemLine(drill: string, { file, line, message }: Problem): string {
   return `${drill}/${file}${line > 0 ? `:${line}` : ""}: ${message}`;
 }

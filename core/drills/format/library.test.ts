@@ -69,6 +69,47 @@ describe("a drill's folder from somebody else", () => {
     copyOfFirstKey(change);
     expect(library.read("a", 1)).toEqual({ ...builtIn.read("first-key", 1), name: "a" });
   });
+  it.each<[string, string, (text: string) => string | Buffer, string]>([
+    [
+      "variables that multiply each other",
+      "drill.md",
+      (text) => {
+        const many = (name: string): string => `["${`{{${name}}}`.repeat(150)}"]`;
+        const vars = `vars:\n  a: ${many("b")}\n  b: ${many("c")}\n  c: ${many("d")}\n  d: [x]`;
+        return text.replace("vars:", vars).replace("## Why", "## Why\n{{a}}");
+      },
+      "drill.md: its variables add more than 65536 characters",
+    ],
+    ["too many lines", "reference.sh", () => "\n".repeat(10_001), "reference.sh: has more than 10000 lines"],
+    ["deep checks", "checks.yaml", () => "[".repeat(5000), "checks.yaml: is nested more than 64 levels deep"],
+    [
+      "deep front matter",
+      "drill.md",
+      (text) => text.replace("level:", `keep: ${"[".repeat(5000)}\nlevel:`),
+      "drill.md:1: the front matter is nested more than 64 levels deep",
+    ],
+    ["deep conditions", "setup.sh", () => "{{if a: b}}\n".repeat(11), "setup.sh:11: {{if}} is nested more than 10"],
+    ["deep lists", "drill.md", (text) => `${text}\n${"1. ".repeat(11)}x`, "lists that are nested more than 10 levels"],
+    [
+      "an unknown encoding",
+      "setup.sh",
+      () => Buffer.from("# \xcf\xf0\xe8\xe2\xe5\xf2", "latin1"),
+      "setup.sh: is in an encoding other than",
+    ],
+  ])("is named as invalid with %s", (_, name, change, words) => {
+    copyOfFirstKey();
+    writeFileSync(file(name), change(readFileSync(file("drill.md"), "utf8")));
+    expect(library.readAll().invalid[0]).toEqual({ name: "a", problem: expect.stringContaining(words) });
+  });
+  it("has a limited number of files and of reported problems", () => {
+    copyOfFirstKey();
+    writeFileSync(file("setup.sh"), "{{x}}".repeat(1000));
+    expect(() => library.read("a", 1)).toThrow(
+      expect.objectContaining({ problems: expect.objectContaining({ length: 100 }) }),
+    );
+    for (let at = 1; at <= 100; at++) writeFileSync(file(`wrong-${at}.sh`), "");
+    expect(problem()).toContain("a drill can have at most 100 files");
+  });
   it("may have a colon in its title", () => {
     copyOfFirstKey((text) => text.replace(/^title: .*/m, 'title: Step 1: the "first" key'));
     expect(library.read("a", 1).title).toBe('Step 1: the "first" key');

@@ -1,7 +1,8 @@
 /** Reads drills or lessons as text, from directories that have one subdirectory for each. */
-import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { existsSync, lstatSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { join, sep } from "node:path";
-import { decodeText } from "../../base/platform/decode-text.ts";
+import { InputError } from "../../base/platform/input-text.ts";
+import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
 import { DrillFormatError } from "./drill.ts";
 import type { DrillFiles } from "./read-drill.ts";
 
@@ -11,7 +12,9 @@ export type Kind = "drill" | "lesson";
 export const IGNORED = /^(\..*|__MACOSX|Thumbs\.db|desktop\.ini|#.*#|.*(~|\.bak|\.orig|\.swp|:Zone\.Identifier))$/i;
 
 /** Far more than any drill has. */
-export const FILE_BYTES_MAX = 1024 * 1024;
+export const FILE_BYTES_MAX = MEBIBYTE;
+const LINES_MAX = 10_000;
+const FILES_MAX = 100;
 
 /**
  * Drills are untrusted input: a symbolic link may point only into the drills directory, and special or oversized files
@@ -30,7 +33,14 @@ function textOf(folder: string, file: string, drill: string, kind: Kind): string
   const about = statSync(real);
   if (!about.isFile()) return refuse("is not a regular file");
   if (about.size > FILE_BYTES_MAX) return refuse(`is larger than ${FILE_BYTES_MAX} bytes`);
-  return decodeText(readFileSync(real)).replace(/\r\n?/g, "\n");
+  let text: string;
+  try {
+    text = readInputText(real, FILE_BYTES_MAX).replace(/\r\n?/g, "\n");
+  } catch (error) {
+    if (error instanceof InputError) return refuse(error.problem);
+    throw error;
+  }
+  return text.split("\n").length > LINES_MAX + 1 ? refuse(`has more than ${LINES_MAX} lines`) : text;
 }
 
 function namesIn(directory: string): string[] {
@@ -71,11 +81,12 @@ export class Material {
       .split(/[/\\]/)
       .filter((part) => part !== "")
       .at(-1)!;
-    const texts = new Map(
-      readdirSync(folder)
-        .filter((file) => !IGNORED.test(file))
-        .map((file) => [file, textOf(folder, file, title, this.kind)]),
-    );
+    const files = readdirSync(folder).filter((file) => !IGNORED.test(file));
+    if (files.length > FILES_MAX)
+      throw new DrillFormatError(title, [
+        { file: files[FILES_MAX]!, line: 0, message: `a ${this.kind} can have at most ${FILES_MAX} files` },
+      ]);
+    const texts = new Map(files.map((file) => [file, textOf(folder, file, title, this.kind)]));
     return { name: title, texts };
   }
 }

@@ -1,5 +1,6 @@
 /** Reads a drill's checks.yaml, and reports what is invalid in it. */
 import { type Document, isMap, isSeq, LineCounter, parseDocument } from "yaml";
+import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { yamlValue } from "../../base/platform/yaml-value.ts";
 import { Args, problemsOfArgs, resolveSynonyms } from "../checks/args.ts";
 import { checkKinds, type CheckSpec } from "../checks/evaluate.ts";
@@ -29,6 +30,11 @@ export function readChecks(
 ): CheckSpec[] | undefined {
   if (text === undefined) {
     say(0, "is missing");
+    return undefined;
+  }
+  const excess = yamlLimitProblem(text);
+  if (excess !== "") {
+    say(0, excess);
     return undefined;
   }
   const counter = new LineCounter();

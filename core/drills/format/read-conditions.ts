@@ -4,6 +4,7 @@ import type { VariableTable } from "./variables.ts";
 // the colon and the spaces keep these lines apart from variables, and from Go templates for kubectl
 const START = /^\s*\{\{if ([a-z][a-z0-9-]*):(.*)\}\}\s*$/;
 const END = /^\s*\{\{end if\}\}\s*$/;
+const DEPTH_MAX = 10;
 
 export interface SelectedText {
   readonly text: string;
@@ -24,6 +25,10 @@ export function readConditions(
     const line = at + 1;
     const start = START.exec(content);
     if (start !== null) {
+      if (open.length === DEPTH_MAX) {
+        say(line, `{{if}} is nested more than ${DEPTH_MAX} levels deep`);
+        return { text: kept.join("\n"), lines };
+      }
       const name = start[1]!;
       const values = start[2]!.split(",").map((value) => value.trim());
       const problem = conditionProblem(table, name, values);

@@ -2,6 +2,7 @@
  * Parses the files of a drill into a Drill, and collects all format errors. Pure: the caller passes in the contents.
  */
 import { LineCounter, parseDocument } from "yaml";
+import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { readChaos } from "./chaos-spec.ts";
 import {
   DANGERS,
@@ -11,14 +12,18 @@ import {
   hasKubernetesApi,
   type HostPath,
   isDanger,
+  missingMessage,
   type Problem,
+  PROBLEMS_MAX,
 } from "./drill.ts";
+import { reportDeepMarkdown } from "./markdown-limits.ts";
 import { marksOf, readChecks, valueOf } from "./read-checks.ts";
 import { readConditions } from "./read-conditions.ts";
 import { readSolutions } from "./read-solutions.ts";
 import { solutionSteps } from "./solution-steps.ts";
 import {
   draw,
+  GROWTH_CHARS_MAX,
   type HostAddresses,
   addressVariables,
   readVariables,
@@ -81,10 +86,12 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
   /** The original line numbers of each file whose conditions have been applied. */
   const sourceLines = new Map<string, readonly number[]>();
   const say = (file: string, line: number, message: string): void => {
-    problems.push({ file, line: sourceLines.get(file)?.[line - 1] ?? line, message });
+    if (problems.length < PROBLEMS_MAX)
+      problems.push({ file, line: sourceLines.get(file)?.[line - 1] ?? line, message });
   };
   const raw = files.texts.get(TEXT);
-  if (raw === undefined) return { drill: undefined, problems: [{ file: TEXT, line: 0, message: "is missing" }] };
+  if (raw === undefined)
+    return { drill: undefined, problems: [{ file: TEXT, line: 0, message: missingMessage(TEXT, files.texts.keys()) }] };
   for (const name of files.texts.keys())
     if (!KNOWN_FILE.test(name))
       say(
@@ -95,6 +102,7 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
   // the title and the text are printed to terminals
   for (const [at, line] of raw.split("\n").entries())
     if (/[^\P{Cc}\t]/u.test(line)) say(TEXT, at + 1, "contains a control character");
+  reportDeepMarkdown(raw, (line, message) => say(TEXT, line, message));
   const before = problems.length;
   const front = splitFront(raw, (line, message) => say(TEXT, line, message));
   // everything else depends on the front matter, so further errors would only hide the cause
@@ -113,6 +121,10 @@ export function readDrill(files: DrillFiles, seed: number, places?: readonly Hos
     const whole = substitute(text, values, (unknown, line) =>
       say(name, line, `{{${unknown}}} is undefined: it is neither in vars nor a built-in variable`),
     );
+    if (whole === undefined) {
+      say(name, 0, `its variables add more than ${GROWTH_CHARS_MAX} characters; do their values refer to each other?`);
+      return { drill: undefined, problems };
+    }
     const selected = readConditions(whole, table, drawn, (line, message) => say(name, line, message));
     filled.set(name, selected.text);
     sourceLines.set(name, selected.lines);
@@ -178,6 +190,11 @@ function splitFront(text: string, say: (line: number, message: string) => void):
   const match = /^---[ \t]*\n([\s\S]*?)\n---[ \t]*\n/.exec(text);
   if (match === null) {
     say(1, "must begin with front matter between two lines of ---");
+    return { values: {}, body: text, bodyLine: 1 };
+  }
+  const excess = yamlLimitProblem(match[1]!);
+  if (excess !== "") {
+    say(1, `the front matter ${excess}`);
     return { values: {}, body: text, bodyLine: 1 };
   }
   const counter = new LineCounter();
@@ -287,7 +304,7 @@ function readSections(
     if (current !== "") sections.set(current, text.join("\n").trim());
   };
   for (const [at, line] of body.split("\n").entries()) {
-    const title = /^## (.+?)\s*$/.exec(line)?.[1];
+    const title = /^## (.+)$/.exec(line)?.[1]!.trimEnd();
     if (title === undefined) {
       text.push(line);
       continue;

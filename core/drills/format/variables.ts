@@ -16,6 +16,8 @@ const NAME = /^[a-z][a-z0-9-]*$/;
 const USE = /\{\{\s*([A-Za-z0-9.-]+)\s*\}\}/g;
 /** Substitution passes: a value can form part of another variable's name. */
 const DEPTH_MAX = 3;
+/** What substitution may add to one file. */
+export const GROWTH_CHARS_MAX = 65_536;
 const LETTERS = "abcdefghijkmnpqrstuvwxyz";
 
 /** @param fault called for each format error */
@@ -82,18 +84,41 @@ function drawOne(name: string, spec: VariableSpec, values: Readonly<Record<strin
 }
 
 /**
+ * Replaces each match of `use`, innermost first.
+ * @param replace gets the pattern's first group, and returns undefined to leave the variable in place
+ * @returns undefined if the text would grow by more than the limit, as it does when values refer to each other
+ */
+export function expand(text: string, use: RegExp, replace: (name: string) => string | undefined): string | undefined {
+  let filled = text;
+  let growth = 0;
+  for (let depth = 0; depth < DEPTH_MAX; depth++)
+    filled = filled.replace(use, (whole, name: string) => {
+      if (growth > GROWTH_CHARS_MAX) return whole;
+      const value = replace(name) ?? whole;
+      growth += value.length - whole.length;
+      return value;
+    });
+  return growth > GROWTH_CHARS_MAX ? undefined : filled;
+}
+
+/**
  * Substitutes variables, including nested ones such as {{{{victim}}.peer}}. An undefined variable is left in place and
  * reported with its line number.
+ * @returns undefined if the text would grow too much
  */
 export function substitute(
   text: string,
   values: Readonly<Record<string, string>>,
   unknown: (name: string, line: number) => void,
-): string {
-  let filled = text;
-  for (let depth = 0; depth < DEPTH_MAX; depth++)
-    filled = filled.replace(USE, (whole, name: string) => values[name] ?? whole);
-  for (const match of filled.matchAll(USE)) unknown(match[1]!, filled.slice(0, match.index).split("\n").length);
+): string | undefined {
+  const filled = expand(text, USE, (name) => (Object.hasOwn(values, name) ? values[name] : undefined));
+  if (filled === undefined) return undefined;
+  let [line, counted] = [1, 0];
+  for (const match of filled.matchAll(USE)) {
+    line += filled.slice(counted, match.index).split("\n").length - 1;
+    counted = match.index;
+    unknown(match[1]!, line);
+  }
   return filled;
 }
 

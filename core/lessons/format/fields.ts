@@ -1,5 +1,6 @@
 /** Reads the fields of a YAML map in a lesson, and reports each invalid one with its line. */
 import { isMap, isNode, isScalar, LineCounter, parseDocument } from "yaml";
+import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { valueOf } from "../../drills/format/read-checks.ts";
 import type { Report } from "./lesson.ts";
 import { mapStrings, replaceVariables } from "./variables.ts";
@@ -34,8 +35,11 @@ export class Fields {
 
   /** @param line the line before the YAML text @returns undefined after reporting that it is not a valid map */
   static parse(text: string, line: number, report: Report): Fields | undefined {
+    const yaml = hideVariables(text);
+    const excess = yamlLimitProblem(yaml);
+    if (excess !== "") return void report(line, `this block ${excess}`);
     const counter = new LineCounter();
-    const document = parseDocument(hideVariables(text), { lineCounter: counter });
+    const document = parseDocument(yaml, { lineCounter: counter });
     const lineAt = (offset: number): number => line + counter.linePos(offset).line;
     const [error] = document.errors;
     if (error !== undefined) {

@@ -1,7 +1,8 @@
 /** Parses the files of a lesson, and collects all format errors. Pure: the caller passes in the contents. */
 import { defaultEtcd, LEARNERS_MAX, normalizeShape, PLAIN_SHAPE, shapeProblem } from "../../contract/labs.ts";
 import { laterFormat } from "../../contract/later-format.ts";
-import type { Problem } from "../../drills/format/drill.ts";
+import { missingMessage, type Problem, PROBLEMS_MAX } from "../../drills/format/drill.ts";
+import { reportDeepMarkdown } from "../../drills/format/markdown-limits.ts";
 import type { DrillFiles } from "../../drills/format/read-drill.ts";
 import { Fields } from "./fields.ts";
 import type { ClosingQuestion, Lesson, LessonNeeds, Report, Step } from "./lesson.ts";
@@ -22,10 +23,11 @@ export function readLesson({ name, texts }: DrillFiles): { lesson: Lesson | unde
   const reportIn =
     (file: string): Report =>
     (line, message) =>
-      void problems.push({ file, line, message });
+      void (problems.length < PROBLEMS_MAX && problems.push({ file, line, message }));
   const report = reportIn(TEXT);
   const text = texts.get(TEXT);
-  if (text === undefined) report(0, "is missing");
+  if (text === undefined) report(0, missingMessage(TEXT, texts.keys()));
+  else reportDeepMarkdown(text, report);
   const front = text === undefined ? undefined : readFront(text, report);
   // Everything else depends on the front matter, so further errors would only hide the cause.
   if (front === undefined) return { lesson: undefined, problems };

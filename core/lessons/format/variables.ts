@@ -1,14 +1,12 @@
 /** A lesson's {{variables}}: the built-in ones, which describe the lab, and their substitution. */
 import type { MemberView, RaftView } from "../../contract/state.ts";
-import { addressVariables, sampleAddresses } from "../../drills/format/variables.ts";
+import { addressVariables, expand, sampleAddresses } from "../../drills/format/variables.ts";
 import type { LessonNeeds } from "./lesson.ts";
 
 export type Values = Readonly<Record<string, string>>;
 
 /** A name begins with a letter, which leaves Go templates such as {{.metadata.name}} alone. */
 const USE = /\{\{([a-z][a-z0-9.-]*)\}\}/g;
-/** Substitution passes: a value can form part of another variable's name. */
-const DEPTH_MAX = 3;
 
 /** The numbers of a member's Raft state, by their names in variables and conditions. */
 export const RAFT_NUMBERS = {
@@ -25,12 +23,12 @@ export const RAFT_NUMBERS = {
 
 const followerName = (index: number): string => (index === 0 ? "follower" : `follower${index + 1}`);
 
-/** Replaces each variable, innermost first. `replace` returns undefined to leave one in place. */
+/**
+ * Replaces each variable, innermost first. `replace` returns undefined to leave one in place. All stay in place if the
+ * text would grow too much: a remembered value is a command's output, which can contain variables itself.
+ */
 export function replaceVariables(text: string, replace: (name: string) => string | undefined): string {
-  let filled = text;
-  for (let depth = 0; depth < DEPTH_MAX; depth++)
-    filled = filled.replace(USE, (whole, name: string) => replace(name) ?? whole);
-  return filled;
+  return expand(text, USE, replace) ?? text;
 }
 
 /** Applies `change` to every string in a value. */

@@ -1,7 +1,8 @@
 <!-- Renders a drill's Markdown token by token, never as raw HTML. Unsupported syntax is shown as written. -->
 <script lang="ts">
-  import { lexer, type Token, type Tokens } from "marked";
+  import type { Token, Tokens } from "marked";
   import Link from "./Link.svelte";
+  import { markdownTokens } from "./markdown-tokens.ts";
 
   const { text }: { text: string } = $props();
   /** A long path wraps after a slash, not in the middle of a name. */
@@ -59,7 +60,7 @@
   {/each}
 {/snippet}
 
-<div class="text">{@render all(lexer(text))}</div>
+<div class="text">{@render all(markdownTokens(text))}</div>
 
 <style>
   .text {
