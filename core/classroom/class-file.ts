@@ -8,6 +8,7 @@ import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
+import { goError } from "../base/platform/errno-text.ts";
 import { CLASS_BYTES_MAX, MATERIAL_NAME } from "../contract/classroom.ts";
 import { FILE_BYTES_MAX } from "../drills/format/material.ts";
 import { spaceProblem } from "../lab/library/free-space.ts";
@@ -84,6 +85,10 @@ export async function writeClassFile(
   try {
     await pipeline(archive, createGzip(), createWriteStream(part), { signal });
     await rename(part, path);
+  } catch (cause) {
+    // The error of a failed write, as on a full disk, has no path.
+    if ((cause as NodeJS.ErrnoException).syscall !== "write") throw cause;
+    throw new ClassError(`${path} cannot be written: ${goError(cause)}`, { cause });
   } finally {
     await rm(part, { force: true });
   }

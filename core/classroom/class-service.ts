@@ -3,12 +3,13 @@ import { CommandError } from "../contract/backend.ts";
 import type { ClassCommands, OverviewFormat } from "../contract/classroom.ts";
 import type { DrillFile } from "../contract/drills.ts";
 import type { Material } from "../drills/format/material.ts";
-import { type Progress, ProgressError, readProgress, type RecordFile } from "../drills/progress.ts";
+import { type Progress, ProgressError, readProgress, RECORD_BYTES_MAX, type RecordFile } from "../drills/progress.ts";
 import type { ClassStore, OwnMaterial } from "./class-store.ts";
 import { chosenName, exportResults } from "./learner.ts";
 import { ClassError, plain } from "./manifest.ts";
 import { overview } from "./overview.ts";
-import { readResults, UNPACKED_BYTES_MAX } from "./results-file.ts";
+import { OverviewSize } from "./overview-size.ts";
+import { readResults } from "./results-file.ts";
 import { learnersOf } from "./roster.ts";
 import { outcomesOf, summarize } from "./summary.ts";
 import { Uploads } from "./uploads.ts";
@@ -98,7 +99,7 @@ export class ClassService {
     const { records, problems } = await readResults(Buffer.from(data, "base64"), file);
     const all = new Map([...this.collected, ...records.map((one) => [JSON.stringify(one), one] as const)]);
     const chars = [...all.keys()].reduce((sum, text) => sum + text.length, 0);
-    if (all.size > RECORDS_MAX || chars > UNPACKED_BYTES_MAX)
+    if (all.size > RECORDS_MAX || chars > RECORD_BYTES_MAX || new OverviewSize().admit([...all.values()]) !== "")
       return { problems: [`${plain(file)} was not added: the overview would have too many results`] };
     this.collected = all;
     return { problems };

@@ -1,5 +1,6 @@
 /** Reads class.yaml, in which a teacher describes a class. */
 import { isMap, isNode, isScalar, LineCounter, parseDocument } from "yaml";
+import { yamlLimitProblem } from "../base/platform/yaml-limits.ts";
 import { MATERIAL_NAME } from "../contract/classroom.ts";
 import { DESCRIPTION_CHARS_MAX, type Manifest, TITLE_CHARS_MAX } from "./manifest.ts";
 
@@ -10,8 +11,15 @@ export interface ClassSettings extends Pick<Manifest, "name" | "title" | "descri
   readonly exam: { readonly value: unknown; readonly line: number } | undefined;
 }
 
+const EMPTY: ClassSettings = { name: "", title: "", description: "", exam: undefined };
+
 /** @param report receives each problem; the result is then incomplete */
 export function readClassSettings(text: string, report: (line: number, message: string) => void): ClassSettings {
+  const excess = yamlLimitProblem(text);
+  if (excess !== "") {
+    report(0, excess);
+    return EMPTY;
+  }
   const lineCounter = new LineCounter();
   // In this schema every value is text, so that the title 2027 is not a number.
   const document = parseDocument(text, { lineCounter, schema: "failsafe" });
@@ -19,7 +27,7 @@ export function readClassSettings(text: string, report: (line: number, message: 
   for (const { pos, message } of errors) report(lineCounter.linePos(pos[0]).line, message.split(/ at line |\n/)[0]!);
   if (errors.length > 0 || !isMap(contents)) {
     if (errors.length === 0) report(1, "must have the fields name and title");
-    return { name: "", title: "", description: "", exam: undefined };
+    return EMPTY;
   }
   const fields = new Map<string, { readonly value: unknown; readonly line: number }>();
   for (const { key, value } of contents.items) {

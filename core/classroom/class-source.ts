@@ -1,11 +1,11 @@
 /** Reads and validates the directory from which a teacher packs a class. */
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { decodeText } from "../base/platform/decode-text.ts";
-import { DrillFormatError, type Problem } from "../drills/format/drill.ts";
+import { readInputText } from "../base/platform/node/input-file.ts";
+import { DrillFormatError, missingMessage, type Problem } from "../drills/format/drill.ts";
 import { DrillLibrary } from "../drills/format/library.ts";
-import { IGNORED, type Kind } from "../drills/format/material.ts";
+import { FILE_BYTES_MAX, IGNORED, type Kind } from "../drills/format/material.ts";
 import { ARCHIVE_EXTENSION, ArchiveError, DOCUMENT_EXTENSION, openArchive } from "../lab/library/archive.ts";
 import { LessonLibrary } from "../lessons/library.ts";
 import { examOf } from "./class-exam.ts";
@@ -25,18 +25,20 @@ export interface ClassSource {
 
 type Report = (file: string, line: number, message: string) => void;
 
-/** @throws DrillFormatError with every problem, by file and line; ClassError if the directory is not that of a class */
+/**
+ * @throws DrillFormatError with every problem, by file and line; ClassError if the directory is not that of a class;
+ * InputError if class.yaml cannot be read
+ */
 export async function readClassSource(
   directory: string,
   builtIn: OwnMaterial,
   about: Pick<Manifest, "packedAt" | "program">,
 ): Promise<ClassSource> {
-  if (!existsSync(join(directory, SETTINGS)))
-    throw new ClassError(`${join(directory, SETTINGS)} does not exist; quorum-lab class new NAME writes an example`);
+  const text = readSettingsText(directory);
   const problems: Problem[] = [];
   const report: Report = (file, line, message) => void problems.push({ file, line, message });
   const inSettings = (line: number, message: string): void => report(SETTINGS, line, message);
-  const { exam, ...settings } = readClassSettings(decodeText(readFileSync(join(directory, SETTINGS))), inSettings);
+  const { exam, ...settings } = readClassSettings(text, inSettings);
   const lessons = new LessonLibrary(join(directory, "lessons"));
   const drills = new DrillLibrary(join(directory, "drills"));
   const labs = await readLabs(join(directory, "labs"), report);
@@ -70,6 +72,15 @@ export async function readClassSource(
     entries,
     contents: [...contents, ...(code === "" ? [] : [`exam ${code}`])].join(", "),
   };
+}
+
+function readSettingsText(directory: string): string {
+  const path = join(directory, SETTINGS);
+  if (existsSync(path)) return readInputText(path, FILE_BYTES_MAX).replace(/\r\n?/g, "\n");
+  const names = existsSync(directory) && statSync(directory).isDirectory() ? readdirSync(directory) : [];
+  if (names.some((name) => name.toLowerCase() === SETTINGS))
+    throw new ClassError(`${path} ${missingMessage(SETTINGS, names)}`);
+  throw new ClassError(`${path} does not exist; quorum-lab class new NAME writes an example`);
 }
 
 function readMaterial(

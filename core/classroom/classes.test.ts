@@ -7,6 +7,7 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -141,6 +142,52 @@ describe("a packed class", () => {
 });
 
 describe("packing", () => {
+  const LESSON = "intro/lessons/intro-lesson/lesson.md";
+
+  it.each<[string, (text: string) => Buffer]>([
+    ["Windows-1252", (text) => Buffer.from(text.replace("–", "\x96").replace("€", "\x80"), "latin1")],
+    ["UTF-16 without a byte order mark", (text) => Buffer.from(text, "utf16le")],
+  ])("reads %s", async (_, encode) => {
+    const title = "Größe – 5 €";
+    for (const path of ["intro/class.yaml", LESSON])
+      write(path, encode(readFileSync(at(path), "utf8").replace(/^title: .*/m, `title: ${title}`)));
+    expect((await store.add(await pack("intro"), own)).added.title).toBe(title);
+    expect(new LessonLibrary(at("none"), () => store.directories("lesson")).read("intro-lesson").title).toBe(title);
+  });
+
+  it.each([
+    [LESSON, "lesson.MD"],
+    ["intro/drills/intro-drill/drill.md", "Drill.md"],
+  ])("says that %s must not be %s", async (path, name) => {
+    renameSync(at(path), at(dirname(path), name));
+    await expect(pack("intro")).rejects.toThrow(`rename ${name} to ${name.toLowerCase()}`);
+  });
+
+  it("accepts class.YAML, or says to rename it where names are case-sensitive", async () => {
+    renameSync(at("intro/class.yaml"), at("intro/class.YAML"));
+    const outcome = await pack("intro").catch((error: Error) => error.message);
+    expect(outcome).toMatch(existsSync(at("intro/class.yaml")) ? /\.qclass$/ : /rename class.YAML to class.yaml/);
+  });
+
+  it.each([
+    [LESSON, `\n${">".repeat(100_000)}`, /lesson.md:\d+: has block quotes or lists that are nested more than 10/],
+    ["intro/class.yaml", `x: ${"[".repeat(5000)}`, /class.yaml: is nested more than 64 levels deep/],
+    ["intro/class.yaml", "#".repeat(2 ** 20), /class.yaml is larger than 1 MiB/],
+  ])("refuses %s beyond a limit (%#)", async (path, added, message) => {
+    write(path, readFileSync(at(path), "utf8") + added);
+    await expect(pack("intro")).rejects.toThrow(message);
+  });
+
+  it("refuses a lesson with deep YAML", async () => {
+    edit(LESSON, "minutes:", `needs: ${"[".repeat(5000)}\nminutes:`);
+    await expect(pack("intro")).rejects.toThrow("lesson.md:1: this block is nested more than 64 levels deep");
+  });
+
+  it.runIf(process.platform === "linux")("names the file on a full disk", async () => {
+    symlinkSync("/dev/full", at(`intro-1000.qclass.${process.pid}.part`));
+    await expect(pack("intro")).rejects.toThrow("intro-1000.qclass cannot be written: no space left on device");
+  });
+
   it("reports every problem with its file and line", async () => {
     write("intro/class.yaml", "name: Intro\ntitel: x\nexam: ABCDE-12345\n");
     write("intro/labs/notes.txt", "");

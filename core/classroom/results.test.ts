@@ -1,5 +1,5 @@
 /** Tests the way of results from a learner's record to a teacher's summary. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -47,6 +47,13 @@ describe("a learner's export", () => {
     expect(chosenName(mine())).toBe("Zoë / O'Neil");
   });
 
+  it.runIf(process.platform === "linux")("names the record on a full disk, and leaves it as it was", () => {
+    exportResults(mine(), "Ada", 5);
+    symlinkSync("/dev/full", `${mine().file}.${process.pid}.new`);
+    expect(() => exportResults(mine(), "Bob", 6)).toThrow("drills.json cannot be written: no space left on device");
+    expect([chosenName(mine()), readdirSync(directory)]).toEqual(["Ada", ["drills.json"]]);
+  });
+
   it("leaves an old record readable for the release that wrote it", () => {
     writeFileSync(mine().file, JSON.stringify({ version: 1, learner: "root", attempts: [attempt(1)] }));
     expect(JSON.parse(exportResults(mine(), "Ada", 5).text)).toMatchObject({ version: 1, attempts: [attempt(1)] });
@@ -83,6 +90,47 @@ describe("a file of results", () => {
       problems: ["bob.json in all.zip is not a drill record: it has no version"],
     });
     expect((await readResults(archive.subarray(0, 100), "all.zip")).problems[0]).toMatch(/^all.zip cannot be unpacked/);
+  });
+
+  const ofDrills = (count: number, prefix = "d"): Attempt[] =>
+    Array.from({ length: count }, (_, at) => ({ ...attempt(1), drill: `${prefix}${at}` }));
+  const learners = (count: number): string =>
+    JSON.stringify(ofDrills(count).map((one) => record(one.drill, one.drill, one)));
+
+  it.each([
+    ["too many records", () => learners(5001), "was not added: an overview can have at most 5000 records"],
+    ["too many cells", () => learners(1500), "was not added: an overview can have at most 2000000 cells"],
+    [
+      "as many drills as an overview can have",
+      () => JSON.stringify(record("Bob", "b", ...ofDrills(5000))),
+      "was not added: an overview can have at most 5000 drills, lessons and exams",
+    ],
+    [
+      "a deeply nested field",
+      () => text.replace('"seed"', `"x":${"[".repeat(1e5)}${"]".repeat(1e5)},"seed"`),
+      "is nested more than 16 levels deep",
+    ],
+    [
+      "a long name",
+      () => JSON.stringify(record("x".repeat(257), "b")),
+      "has a learner's name or ID of more than 256 characters",
+    ],
+  ])("does not block the others with %s", async (_, content, problem) => {
+    const files = { "odd.json": content(), "zoe.json": text };
+    for (const [name, one] of Object.entries(files)) writeFileSync(join(directory, name), one);
+    expect(await readResultFiles([directory])).toEqual({
+      records: [zoe],
+      problems: [`${join(directory, "odd.json")} ${problem}`],
+    });
+    expect(await readResults(zip(files), "all.zip")).toEqual({
+      records: [zoe],
+      problems: [`odd.json in all.zip ${problem}`],
+    });
+  });
+
+  it("is not unpacked a second time inside a zip archive, which would multiply the limit", async () => {
+    const { problems } = await readResults(zip({ "zoe.json": gzipSync(text) }), "all.zip");
+    expect(problems).toEqual(["zoe.json in all.zip is not a drill record: it is not JSON"]);
   });
 
   it("is named if it cannot be read, and the others still count", async () => {

@@ -10,25 +10,37 @@ export interface Learner {
   readonly formerNames: readonly string[];
 }
 
+/** The records of one learner. */
+interface Group {
+  readonly records: Progress[];
+  /** the one with the most recently chosen name, and that name without case */
+  latest: Progress;
+  name: string;
+  readonly entries: Set<string>;
+}
+
 /** In the order of the first record of each. Records without an ID are never merged, because names are not unique. */
 export function learnersOf(records: readonly Progress[]): Learner[] {
-  const groups: { record: Progress; readonly names: Set<string> }[] = [];
+  const groups: Group[] = [];
   for (const record of records) {
-    const group = groups.find((one) => isSameLearner(one.record, record));
-    if (group === undefined) groups.push({ record, names: new Set([record.learner]) });
+    const own: Group = { records: [record], latest: record, name: folded(record.learner), entries: entriesOf(record) };
+    const group = groups.find((one) => isSameLearner(one, own));
+    if (group === undefined) groups.push(own);
     else {
-      group.record = merged(group.record, record);
-      group.names.add(record.learner);
+      group.records.push(record);
+      for (const entry of own.entries) group.entries.add(entry);
+      if (byNaming(group.latest, record) <= 0) [group.latest, group.name] = [record, own.name];
     }
   }
-  const all = groups.map(({ record }) => folded(record.learner));
-  return groups.map(({ record, names }) => {
-    const { id, learner } = record;
-    const isAmbiguous = id !== undefined && all.indexOf(folded(learner)) !== all.lastIndexOf(folded(learner));
+  const all = groups.map(({ name }) => name);
+  return groups.map((group) => {
+    const { id, learner } = group.latest;
+    const isAmbiguous = id !== undefined && all.indexOf(group.name) !== all.lastIndexOf(group.name);
+    const names = new Set(group.records.map((one) => one.learner));
     return {
       label: plain(isAmbiguous ? `${learner} (${id.slice(0, 4)})` : learner),
-      record,
-      formerNames: [...names].filter((name) => folded(name) !== folded(learner)).map(plain),
+      record: merged(group),
+      formerNames: [...names].filter((name) => folded(name) !== group.name).map(plain),
     };
   });
 }
@@ -39,15 +51,15 @@ const folded = (name: string): string => name.normalize().toLowerCase();
  * Computers that were cloned from one image share an ID. Records with different names are therefore of one learner
  * only if one continues the other.
  */
-function isSameLearner(a: Progress, b: Progress): boolean {
-  if (a.id === undefined || a.id !== b.id) return false;
-  if (folded(a.learner) === folded(b.learner)) return true;
-  const [earlier, later] = inOrder(a, b).map(entriesOf) as [Set<string>, Set<string>];
-  return [...earlier].every((entry) => later.has(entry));
+function isSameLearner(a: Group, b: Group): boolean {
+  if (a.latest.id === undefined || a.latest.id !== b.latest.id) return false;
+  if (a.name === b.name) return true;
+  const [earlier, later] = byNaming(a.latest, b.latest) <= 0 ? [a, b] : [b, a];
+  for (const entry of earlier.entries) if (!later.entries.has(entry)) return false;
+  return true;
 }
 
-const inOrder = (a: Progress, b: Progress): [Progress, Progress] =>
-  (a.namedAt ?? 0) <= (b.namedAt ?? 0) ? [a, b] : [b, a];
+const byNaming = (a: Progress, b: Progress): number => (a.namedAt ?? 0) - (b.namedAt ?? 0);
 
 const entriesOf = ({ attempts, lessons = [], exams = [] }: Progress): Set<string> =>
   new Set([...attempts, ...lessons, ...exams].map(keyOf));
@@ -55,19 +67,20 @@ const entriesOf = ({ attempts, lessons = [], exams = [] }: Progress): Set<string
 const keyOf = (entry: { at: number; drill?: string; lesson?: string; code?: string }): string =>
   `${entry.at} ${entry.drill ?? entry.lesson ?? entry.code}`;
 
-function merged(a: Progress, b: Progress): Progress {
-  const [earlier, later] = inOrder(a, b);
-  const lessons = union(earlier.lessons, later.lessons);
-  const exams = union(earlier.exams, later.exams);
+function merged({ records, latest }: Group): Progress {
+  if (records.length === 1) return latest;
+  const ordered = [...records].sort(byNaming);
+  const lessons = union(ordered.flatMap((one) => one.lessons ?? []));
+  const exams = union(ordered.flatMap((one) => one.exams ?? []));
   return {
-    ...later,
-    version: earlier.version === 2 ? 2 : later.version,
-    attempts: union(earlier.attempts, later.attempts),
+    ...latest,
+    version: records.some(({ version }) => version === 2) ? 2 : 1,
+    attempts: union(ordered.flatMap((one) => one.attempts)),
     ...(lessons.length > 0 && { lessons }),
     ...(exams.length > 0 && { exams }),
   };
 }
 
-function union<T extends { readonly at: number }>(a: readonly T[] = [], b: readonly T[] = []): T[] {
-  return [...new Map([...a, ...b].map((one) => [keyOf(one), one])).values()].sort((x, y) => x.at - y.at);
+function union<T extends { readonly at: number }>(entries: readonly T[]): T[] {
+  return [...new Map(entries.map((one) => [keyOf(one), one])).values()].sort((x, y) => x.at - y.at);
 }

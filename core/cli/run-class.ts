@@ -2,6 +2,7 @@
 import { existsSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
+import { goError } from "../base/platform/errno-text.ts";
 import { chosenName, exportResults } from "../classroom/learner.ts";
 import { ClassError } from "../classroom/manifest.ts";
 import { CLASS_EXTENSION, type ClassView } from "../contract/classroom.ts";
@@ -105,7 +106,11 @@ async function exportTo(given: string, learner: string | undefined, signal: Abor
   const { name, text } = exportResults(record, learner ?? (chosenName(record) || (await askName(signal))), Date.now());
   if (given === "-") return void process.stdout.write(text);
   const path = pathFor(given, name);
-  writeFileSync(path, text);
+  try {
+    writeFileSync(path, text);
+  } catch (cause) {
+    throw new ClassError(`${path} cannot be written: ${goError(cause)}`, { cause });
+  }
   say(`Wrote the results of ${chosenName(record)} to ${resolve(path)}. Hand in this file.`);
 }
 

@@ -1,9 +1,11 @@
 /** A learner's record of drills, lessons and exams, stored in one file in the user's data directory. */
 import { randomUUID } from "node:crypto";
-import { closeSync, existsSync, mkdirSync, openSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, openSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { decodeText } from "../base/platform/decode-text.ts";
+import { goError } from "../base/platform/errno-text.ts";
+import { InputError, parseInputJson } from "../base/platform/input-text.ts";
 import { lockFileNow } from "../base/platform/node/file-lock.ts";
+import { MEBIBYTE, readInputText } from "../base/platform/node/input-file.ts";
 import { laterFormat } from "../contract/later-format.ts";
 import type { Report } from "./run/report.ts";
 
@@ -63,6 +65,10 @@ const VERSION = 2;
 const LOCK_MS = 1000;
 /** Beyond this number, the oldest attempts are dropped. */
 const ATTEMPTS_MAX = 1000;
+/** For a file of records, after unpacking. */
+export const RECORD_BYTES_MAX = 32 * MEBIBYTE;
+/** For names and IDs, which an overview repeats in many rows. */
+const NAME_CHARS_MAX = 256;
 
 export class ProgressError extends Error {
   readonly code = "drill.progress";
@@ -74,7 +80,12 @@ export class ProgressError extends Error {
 
 /** @throws ProgressError */
 export function readProgress(file: string, learner: string): Progress {
-  const text = existsSync(file) ? decodeText(readFileSync(file)) : "";
+  let text: string;
+  try {
+    text = existsSync(file) ? readInputText(file, RECORD_BYTES_MAX) : "";
+  } catch (error) {
+    throw error instanceof InputError ? new ProgressError(file, error.problem) : error;
+  }
   return text === "" ? { version: 1, learner, attempts: [] } : progressOf(jsonOf(text, file), file);
 }
 
@@ -89,8 +100,9 @@ export function parseRecords(text: string, name: string): Progress[] {
 
 function jsonOf(text: string, name: string): unknown {
   try {
-    return JSON.parse(text);
+    return parseInputJson(text, name);
   } catch (error) {
+    if (error instanceof InputError) throw new ProgressError(name, error.problem);
     // the message quotes the file, which may come from someone else
     throw new ProgressError(name, `is not a drill record: ${(error as Error).message.replace(/\p{Cc}/gu, " ")}`);
   }
@@ -102,6 +114,8 @@ function progressOf(value: unknown, name: string): Progress {
   if (later !== "") throw new ProgressError(name, later);
   if ((version !== 1 && version !== 2) || typeof learner !== "string" || !Array.isArray(attempts))
     throw new ProgressError(name, "is not a drill record: it has no version");
+  if (!isName(learner) || (typeof id === "string" && !isName(id)))
+    throw new ProgressError(name, `has a learner's name or ID of more than ${NAME_CHARS_MAX} characters`);
   // Records come from other people's computers, so they are validated.
   const validate = (what: string, items: unknown, isValid: Test): void => {
     const wrong = Array.isArray(items) ? items.findIndex((one: unknown) => !isValid(one)) : 0;
@@ -123,6 +137,7 @@ function progressOf(value: unknown, name: string): Progress {
 
 type Test = (value: unknown) => boolean;
 const isText: Test = (value) => typeof value === "string";
+const isName: Test = (value) => typeof value === "string" && value.length <= NAME_CHARS_MAX;
 const isNumber: Test = (value) => typeof value === "number";
 const isBoolean: Test = (value) => typeof value === "boolean";
 const listOf =
@@ -135,19 +150,19 @@ const withFields =
     Object.entries(fields).every(([name, test]) => test((value as Record<string, unknown> | null)?.[name]));
 
 const isAttempt = withFields({
-  drill: isText,
+  drill: isName,
   ...Object.fromEntries(["seed", "at", "seconds", "points", "hints", "lost", "outageMs"].map((one) => [one, isNumber])),
   passed: isBoolean,
   dangers: listOf(isText),
   failed: (value) => value === undefined || listOf(withFields({ id: isText, name: isText }))(value),
 });
 const isLessonResult = withFields({
-  lesson: isText,
+  lesson: isName,
   at: isNumber,
   questions: listOf(withFields({ id: isText, text: isText, correct: isBoolean })),
 });
 const isExamResult = withFields({
-  code: isText,
+  code: isName,
   at: isNumber,
   passed: isBoolean,
   points: isNumber,
@@ -177,18 +192,30 @@ export function saveName(record: RecordFile, learner: string, namedAt: number): 
 const appended = <T>(items: readonly T[] | undefined, item: T): T[] => [...(items ?? []), item].slice(-ATTEMPTS_MAX);
 
 /** Holds a file lock, because two processes may finish a drill at once. */
-function update({ file, learner }: RecordFile, change: (before: Progress) => Progress): void {
-  mkdirSync(dirname(file), { recursive: true });
-  closeSync(openSync(file, "a")); // the file must exist to be locked
-  const unlock = lockRecord(file);
+function update(record: RecordFile, change: (before: Progress) => Progress): void {
+  const { file } = record;
   try {
-    const { version, id = randomUUID(), ...rest } = change(readProgress(file, learner));
-    const text = `${JSON.stringify({ version, id, ...rest }, null, 1)}\n`;
-    const fresh = `${file}.${process.pid}.new`;
-    writeFileSync(fresh, text);
+    mkdirSync(dirname(file), { recursive: true });
+    closeSync(openSync(file, "a")); // the file must exist to be locked
+    const unlock = lockRecord(file);
+    try {
+      replaceRecord(file, change(readProgress(file, record.learner)));
+    } finally {
+      unlock();
+    }
+  } catch (error) {
+    if (!(error instanceof Error && "syscall" in error)) throw error;
+    throw new ProgressError(file, `cannot be written: ${goError(error)}`);
+  }
+}
+
+function replaceRecord(file: string, { version, id = randomUUID(), ...rest }: Progress): void {
+  const fresh = `${file}.${process.pid}.new`;
+  try {
+    writeFileSync(fresh, `${JSON.stringify({ version, id, ...rest }, null, 1)}\n`);
     renameSync(fresh, file);
   } finally {
-    unlock();
+    rmSync(fresh, { force: true });
   }
 }
 
