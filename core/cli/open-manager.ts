@@ -9,6 +9,7 @@ import {
   type PublishedPort,
   type SpawnMember,
 } from "../lab/index.ts";
+import { removeAbandonedCopies } from "../backup/input/temporary-files.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import type { ServeArguments } from "./arguments.ts";
@@ -52,6 +53,7 @@ export async function openManager(
   version: string,
   { etcdProgram, spawnMember }: ManagerParts,
 ): Promise<OpenedManager> {
+  removeAbandonedCopies();
   const catalogue = openCatalogue(args.library, version);
   const every = { version, clock: nodeClock, spawnMember, etcdProgram, programs: withInstalledPrograms() };
   const directoryOf = ({ lab, cwd }: StartOptions): string =>

@@ -11,7 +11,7 @@ import { formatOfFile } from "./formats.ts";
 import { readPipe } from "./pipe.ts";
 import { producerOf } from "./producer.ts";
 import { Search, type SearchOptions } from "./search.ts";
-import { TemporaryFiles } from "./temporary-files.ts";
+import { removeAbandonedCopies, TemporaryFiles } from "./temporary-files.ts";
 import { type WalWrites, writesInDirectory, writesInSegments } from "./wal.ts";
 
 export interface InputOptions extends SearchOptions {
@@ -46,6 +46,7 @@ export interface BackupInput {
  */
 export async function openInput(path: string, options: InputOptions = {}): Promise<BackupInput> {
   const name = options.name ?? path;
+  removeAbandonedCopies(options.temporaryDirectory);
   const temporary = new TemporaryFiles(options.temporaryDirectory);
   try {
     options.signal?.throwIfAborted();

@@ -73,10 +73,13 @@ describe("the temporary copy", () => {
     expect(process.listeners("exit")).toEqual(before);
   });
 
-  test("of a killed process is removed by the next one", async () => {
+  test.each([
+    ["compressed", gzipSync(start)],
+    ["plain", start],
+  ])("of a killed process is removed by the next one, which reads a %s file", async (_, bytes) => {
     const { pid } = spawnSync(process.execPath, ["--version"]);
     mkdirSync(join(inputs.temporaryDirectory, `quorum-lab-backup-${pid}-abcdef`));
-    await inputs.read(gzipSync(start));
+    await inputs.read(bytes);
     inputs.expectNoCopy();
   });
 

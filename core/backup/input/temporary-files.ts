@@ -67,7 +67,6 @@ export class TemporaryFiles {
     this.directory = mkdtempSync(join(this.parent, `${PREFIX}${process.pid}-`));
     if (directories.size === 0) process.on("exit", removeAll);
     directories.add(this.directory);
-    removeAbandoned(this.parent);
     return this.directory;
   }
 
@@ -106,7 +105,7 @@ function removeAll(): void {
 }
 
 /** Removes this user's copies whose process was killed. */
-function removeAbandoned(parent: string): void {
+export function removeAbandonedCopies(parent = tmpdir()): void {
   try {
     for (const name of readdirSync(parent)) {
       const pid = new RegExp(`^${PREFIX}(\\d+)-\\w{6}$`).exec(name)?.[1];

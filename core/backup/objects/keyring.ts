@@ -1,5 +1,6 @@
 /** The keys of an EncryptionConfiguration, for decrypting values. */
 import { YAMLError } from "yaml";
+import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
 import { encryptionKeys, EncryptionConfigError, namesType } from "../../kubernetes/server/storage/encryption-config.ts";
 import { type Transformer, transformerOf } from "../../kubernetes/server/storage/encryption.ts";
 import { BackupError } from "../backup-error.ts";
@@ -18,6 +19,8 @@ export class Keyring {
 
   /** @param config the text of the file; undefined: no keys @throws BackupError */
   constructor(readonly config?: string) {
+    const excess = yamlLimitProblem(config ?? "");
+    if (excess !== "") throw new BackupError("invalid", `the encryption configuration ${excess}`);
     try {
       for (const { cipher, name, secret, resources } of config === undefined ? [] : encryptionKeys(config)) {
         const prefix = `k8s:enc:${cipher}:v1:${name}:`;

@@ -1,9 +1,11 @@
 /** Connects a subcommand of `quorum-lab backup` to the process: its options, files, output and progress. */
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { BackupError } from "../../backup/backup-error.ts";
 import { Backup } from "../../backup/backup.ts";
-import { decodeText } from "../../base/platform/decode-text.ts";
+import { Keyring } from "../../backup/objects/keyring.ts";
+import { goError } from "../../base/platform/errno-text.ts";
+import { InputError } from "../../base/platform/input-text.ts";
+import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
 import { UsageError } from "../arguments.ts";
 import { plainLine } from "../plain-line.ts";
@@ -11,6 +13,8 @@ import type { BackupCall } from "./command.ts";
 
 /** A quick command shows no progress. */
 const QUIET_MS = 500;
+/** For a token or an encryption configuration. */
+const TEXT_BYTES_MAX = MEBIBYTE;
 
 type Values = Readonly<Record<string, string | boolean | (string | boolean)[] | undefined>>;
 
@@ -59,7 +63,7 @@ export class ProcessCall implements BackupCall {
     const backup = await Backup.open(path, {
       ...this.task,
       prefix: this.text("prefix"),
-      encryptionConfig: config === undefined ? undefined : this.readText(config),
+      encryptionConfig: config === undefined ? undefined : this.readEncryptionConfig(config),
     });
     this.opened.push(backup);
     if (!quiet) for (const warning of await backup.warnings()) this.note(`warning: ${warning}`);
@@ -68,10 +72,11 @@ export class ProcessCall implements BackupCall {
 
   readText(path: string): string {
     try {
-      return decodeText(readFileSync(path));
+      return readInputText(path, TEXT_BYTES_MAX);
     } catch (error) {
-      const reason = /^\w+: ([^,]+)/.exec((error as Error).message)?.[1] ?? (error as Error).message;
-      throw new BackupError("not-found", `cannot read ${path}: ${reason}`, { cause: error });
+      if (!(error instanceof InputError)) throw error;
+      if (error.cause === undefined) throw new BackupError("invalid", error.message, { cause: error });
+      throw new BackupError("not-found", `cannot read ${path}: ${goError(error.cause)}`, { cause: error });
     }
   }
 
@@ -90,6 +95,16 @@ export class ProcessCall implements BackupCall {
   close(): void {
     this.setProgressLine("");
     for (const backup of this.opened.splice(0)) backup.close();
+  }
+
+  /** Validates it here, where the file's name is known. */
+  private readEncryptionConfig(path: string): string | undefined {
+    const text = this.readText(path);
+    try {
+      return new Keyring(text).config;
+    } catch (error) {
+      throw error instanceof BackupError ? new BackupError(error.code, `${path}: ${error.message}`) : error;
+    }
   }
 
   /** Only on a terminal: cron mails whatever a job writes to standard error. */

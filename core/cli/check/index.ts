@@ -1,5 +1,7 @@
 /** `quorum-lab check`: asks for a missing password, prints the report, and turns failures into exit codes. */
+import { existsSync, statSync } from "node:fs";
 import { createInterface } from "node:readline";
+import { MEBIBYTE } from "../../base/platform/node/input-file.ts";
 import { TlsError } from "../../base/tls/tls-info.ts";
 import { observe, reportOf } from "../../live/index.ts";
 import { UsageError } from "../arguments.ts";
@@ -12,6 +14,7 @@ export async function runCheck(argv: readonly string[], signal: AbortSignal): Pr
   try {
     const args = readCheckArguments(argv, process.env);
     if (args === "help") return (process.stdout.write(CHECK_HELP), 0);
+    for (const file of args.tls ? [args.tls.trustedCaFile, args.tls.certFile, args.tls.keyFile] : []) checkSize(file);
     const user = args.user && { name: args.user.name, password: args.user.password ?? (await askPassword(signal)) };
     const report = reportOf(await observe({ ...args, user, signal }));
     process.stdout.write(args.json ? `${JSON.stringify(report, null, 2)}\n` : findingsText(report));
@@ -24,6 +27,13 @@ export async function runCheck(argv: readonly string[], signal: AbortSignal): Pr
     else throw error;
     return 2;
   }
+}
+
+/** The TLS layer reads these files itself, and explains why one cannot be opened. @throws TlsError */
+function checkSize(file: string): void {
+  const stats = existsSync(file) ? statSync(file) : undefined;
+  if (stats !== undefined && (stats.size > MEBIBYTE || stats.isCharacterDevice()))
+    throw new TlsError(`${file} is not a file of at most 1 MiB`);
 }
 
 /** An interface without an output does not echo. The prompt goes to standard error, so that --json stays valid. */

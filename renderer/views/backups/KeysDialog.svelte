@@ -1,5 +1,6 @@
 <!-- Supplies the encryption configuration and the K3s or RKE2 token of a backup. -->
 <script lang="ts">
+  import { decodeInput } from "../../../core/base/platform/input-text.ts";
   import type { OpenBackup } from "../../../core/contract/backup-commands.ts";
   import { chooseFile } from "../../parts/choose-file.ts";
   import Dialog from "../../parts/Dialog.svelte";
@@ -18,11 +19,9 @@
     { which: "token", has: "hasToken", rule: "token", attempt: new Attempt() },
   ] as const;
 
-  /** Windows PowerShell writes UTF-16. The decoder removes the byte order mark. */
   async function readText(file: File): Promise<string> {
     if (file.size > BYTES_MAX) throw new Error(t.tooLarge(file.name));
-    const bytes = new Uint8Array(await file.arrayBuffer());
-    return new TextDecoder(bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8").decode(bytes);
+    return decodeInput(new Uint8Array(await file.arrayBuffer()), file.name);
   }
 
   async function choose({ which, attempt }: (typeof inputs)[number]): Promise<void> {

@@ -1,21 +1,26 @@
 /** Reads the files and directories of --config, and recognizes them by content. Files that they name are not opened. */
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { decodeText } from "../../../base/platform/decode-text.ts";
 import { goError } from "../../../base/platform/errno-text.ts";
-import { expandWords, parseEnvironmentFile, parseUnit, UnitFileError } from "../../../hosts/units/unit-file.ts";
+import { decodeInput, InputError } from "../../../base/platform/input-text.ts";
+import { MEBIBYTE, readInputFile } from "../../../base/platform/node/input-file.ts";
+import { yamlLimitProblem } from "../../../base/platform/yaml-limits.ts";
+import { expandWords, parseUnit, UnitFileError } from "../../../hosts/units/unit-file.ts";
 import { BackupError } from "../../backup-error.ts";
 import { checkpoint, type Task } from "../../task.ts";
+import { readEnvironmentFile } from "./environment-file.ts";
 import {
   commandSettings,
   documentSettings,
   environmentSettings,
+  invalidNumbers,
   type Settings,
   type StartingUnit,
 } from "./settings.ts";
 
-const FILE_BYTES_MAX = 1024 * 1024;
+const FILE_BYTES_MAX = MEBIBYTE;
 const FILES_MAX = 5000;
 /**
  * In a directory: private keys, copies that editors and package managers leave, and kubeadm's `tmp`, where it keeps the
@@ -40,18 +45,23 @@ export async function readConfigFiles(paths: readonly string[], task: Task): Pro
   const problems: string[] = [];
   const texts = await readTexts(paths, problems, task);
   const certificates = [...texts].flatMap(([source, text]) => pemsIn(text).map((pem) => ({ source, pem })));
-  const units = new Map([...texts].filter(([, text]) => /^\s*\[Service\]/m.test(text)));
+  const units = new Map([...texts].filter(([, text]) => /^[ \t]*\[Service\]/m.test(text)));
   const others = new Map([...texts].filter(([path]) => !units.has(path)));
   const { settings, parts } = unitSettings(units, others, problems);
   for (const [path, text] of others) {
     await checkpoint(task, "reading", 0, 0);
     if (parts.has(path)) continue;
-    if (/^\s*(export\s+)?ETCD_\w+=/m.test(text) && !/^(kind|apiVersion):/m.test(text))
-      settings.push(...environmentSettings(path, parseEnvironmentFile(text)));
-    else if (/^\s*(\{|"?[\w+-]+"?:)/m.test(text)) settings.push(...yamlSettings(path, text, problems));
+    if (/^[ \t]*(export[ \t]+)?ETCD_\w+=/m.test(text) && !/^(kind|apiVersion):/m.test(text))
+      settings.push(...environmentSettings(path, readEnvironmentFile(path, text, problems)));
+    else if (/^[ \t]*(\{|"?[\w+-]+"?:)/m.test(text)) settings.push(...yamlSettings(path, text, problems));
   }
   const sources = [...settings, ...certificates].map(({ source }) => source);
-  return { settings, certificates, used: [...new Set([...sources, ...parts])], problems };
+  return {
+    settings,
+    certificates,
+    used: [...new Set([...sources, ...parts])],
+    problems: [...new Set([...problems, ...settings.flatMap(invalidNumbers)])],
+  };
 }
 
 async function readTexts(paths: readonly string[], problems: string[], task: Task): Promise<Map<string, string>> {
@@ -74,7 +84,7 @@ async function readTexts(paths: readonly string[], problems: string[], task: Tas
         continue;
       }
       const readable = stats.isFile() ? stats.size <= FILE_BYTES_MAX : named && stats.isFIFO();
-      const text = readable ? decodeText(readFileSync(path)) : undefined;
+      const text = readable ? textOf(path) : undefined;
       if (text !== undefined && !text.includes("\0")) texts.set(path, text.replace(/\r\n?/g, "\n"));
       else if (named) problems.push(`${path}: not a text file of at most 1 MiB`);
     } catch (error) {
@@ -84,6 +94,20 @@ async function readTexts(paths: readonly string[], problems: string[], task: Tas
     }
   }
   return texts;
+}
+
+/** @returns undefined if it is too large @throws a system error */
+function textOf(path: string): string | undefined {
+  let bytes: Buffer | undefined;
+  try {
+    bytes = readInputFile(path, FILE_BYTES_MAX);
+    return decodeInput(bytes, path);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    if (error.cause instanceof Error) throw error.cause;
+    // Settings are ASCII, so a comment in an unknown encoding does no harm.
+    return bytes && decodeText(bytes);
+  }
 }
 
 /** A PEM file, or the certificates that a kubeconfig embeds. */
@@ -118,11 +142,11 @@ function unitSettings(
         return named.find((one) => dirname(one) === dirname(path)) ?? named[0] ?? [];
       });
       const environment = { ...unit.environment };
-      for (const one of files) Object.assign(environment, parseEnvironmentFile(others.get(one)!));
+      for (const one of files) Object.assign(environment, readEnvironmentFile(one, others.get(one)!, problems));
       // The parser leaves the first word alone, but Debian's unit starts `$DAEMON`.
       const found = commandSettings(path, expandWords(["", ...unit.command], environment).slice(1), environment);
       if (found.length === 0) continue;
-      const override = dropIns.findLast((one) => /^\s*ExecStart\s*=\s*\S/m.test(units.get(one)!));
+      const override = dropIns.findLast((one) => /^[ \t]*ExecStart\s*=\s*\S/m.test(units.get(one)!));
       const startedBy: StartingUnit = {
         kind: "unit",
         file: override === undefined ? basename(path) : `${basename(path)}.d/${basename(override)}`,
@@ -148,6 +172,11 @@ function yamlSettings(path: string, text: string, problems: string[]): Settings[
     if (/\.(ya?ml|json)$/.test(path)) problems.push(`${path}: not valid YAML${where}`);
     return [];
   };
+  const excess = yamlLimitProblem(text);
+  if (excess !== "") {
+    // Large manifests of other kinds, such as those of a network plugin, have no settings anyway.
+    return /^kind:/m.test(text) && !/^kind: *["']?Pod\b/m.test(text) ? [] : invalid(`: it ${excess}`);
+  }
   return parseAllDocuments(text, { uniqueKeys: false, logLevel: "silent" }).flatMap((document) => {
     const [error] = document.errors;
     if (error !== undefined) return invalid(` at line ${error.linePos?.[0].line ?? 1}`);

@@ -45,6 +45,9 @@ const ETCD_OPTION = /^(listen-(client|peer)-urls|advertise-client-urls|initial-c
 const K3S_OPTION =
   /^(etcd-.*|kube-apiserver-arg\+?|cluster-init|tls-san|token|write-kubeconfig-mode|secrets-encryption)$/;
 
+/** The flags of etcd that rules compare with a threshold. */
+const NUMERIC_FLAGS = ["quota-backend-bytes", "max-request-bytes", "heartbeat-interval", "election-timeout"];
+
 /** Go's spellings of true. */
 export const isTrue = (value: string | undefined): boolean => /^(1|t|true)$/i.test(value ?? "");
 
@@ -137,6 +140,13 @@ function k3sSettings(source: string, options: readonly Flag[]): Settings[] {
     const words = options.filter(([name]) => name === `${program}-arg`).map(([, one]) => one.replace(/^-*/, "--"));
     return settingsOf(program, source, flagsOf(words));
   });
+}
+
+/** "SOURCE: reason" for each flag that a rule would otherwise skip silently, such as a quota of "8GB". */
+export function invalidNumbers({ program, source, flags }: Settings): string[] {
+  return (program === "etcd" ? NUMERIC_FLAGS : [])
+    .filter((flag) => Number.isNaN(Number(flags.get(flag) ?? 0)))
+    .map((flag) => `${source}: the value of ${flag}, which is not a number`);
 }
 
 /** The smallest positive value that any member gives a flag. */

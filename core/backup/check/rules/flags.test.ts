@@ -137,6 +137,35 @@ describe("the forms of --config", () => {
     expect((await rulesFor({ "notes.txt": "hello" }))["config"]?.message).toMatch(/^Nothing in --config/);
   });
 
+  it.each(["22000 # small", '"22000"\t# small'])("uses the quota %j, and warns of the comment", async (value) => {
+    const rules = await rulesFor({ "etcd.env": `ETCD_NAME="a # b"\nETCD_QUOTA_BACKEND_BYTES=${value}\n` });
+    expect(rules["quota"]?.message).toContain("etcd.env");
+    expect(rules["config"]).toMatchObject({
+      status: "warning",
+      evidence: [
+        expect.stringContaining("etcd.env: the comment after ETCD_QUOTA_BACKEND_BYTES, which a shell ignores"),
+      ],
+    });
+  });
+
+  it.each([
+    ["etcd.env", "the value of quota-backend-bytes, which is not a number", "ETCD_QUOTA_BACKEND_BYTES=8GB"],
+    ["etcd.yaml", "not valid YAML: it is nested more than 64 levels deep", `a: ${"[".repeat(5000)}`],
+  ])("names %s and %s", async (name, problem, text) => {
+    expect((await rulesFor({ [name]: text }))["config"]?.evidence).toEqual([
+      expect.stringContaining(`${name}: ${problem}`),
+    ]);
+  });
+
+  it("reads a file with many empty lines, beside a large manifest of another kind", async () => {
+    const rules = await rulesFor({
+      "etcd.env": `${"\n".repeat(400_000)}ETCD_QUOTA_BACKEND_BYTES=22000\n`,
+      "plugin.yaml": `kind: CustomResourceDefinition\nspec:\n${"- a\n".repeat(10_000)}`,
+    });
+    expect(rules["quota"]?.message).toContain("etcd.env");
+    expect(rules["config"]?.status).toBe("passed");
+  });
+
   it("refuses a path that does not exist", async () => {
     const configPaths = [join(checks.directory, "missing")];
     await expect(checks.check(backup, { configPaths })).rejects.toThrow(/cannot read .*missing: no such file/);

@@ -23,7 +23,7 @@ export function configFiles({ config }: CheckContext): Result | undefined {
   if (problems.length > 0)
     return {
       status: "warning",
-      message: `${plural(problems.length, "file")} of the configuration could not be read, so other rules may lack flags.`,
+      message: `${plural(problems.length, "file")} of the configuration could not be read in full, so other rules may lack flags.`,
       evidence: problems,
       fix,
     };
