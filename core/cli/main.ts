@@ -1,4 +1,5 @@
 /** The program quorum-lab: `dist/bin/quorum-lab`. */
+import { InputError } from "../base/platform/input-text.ts";
 import { describeUnexpected, nameSources } from "../base/platform/node/source-stack.ts";
 import { CommandError } from "../contract/backend.ts";
 import { LabDirectoryError } from "../lab/index.ts";
@@ -71,6 +72,7 @@ run().then(
     else if (
       error instanceof LabDirectoryError ||
       error instanceof CommandError ||
+      error instanceof InputError ||
       (error instanceof Error && "syscall" in error)
     )
       process.stderr.write(`quorum-lab: ${error.message}\n`);

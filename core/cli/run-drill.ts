@@ -1,6 +1,6 @@
 /** quorum-lab drill: drills without the UI. */
 import { randomInt } from "node:crypto";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir, userInfo } from "node:os";
 import { extname, join } from "node:path";
 import {
@@ -22,7 +22,6 @@ import {
 import { overview } from "../classroom/overview.ts";
 import { readResultFiles } from "../classroom/results-file.ts";
 import { spawnNodeMember } from "../lab/index.ts";
-import { decodeText } from "../base/platform/decode-text.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
@@ -32,6 +31,8 @@ import { runInteractively } from "./drill-shell.ts";
 import { Keyboard } from "./keyboard.ts";
 import { drillLibrary, lessonLibrary } from "./libraries.ts";
 import { lint, newDrill } from "./run-authoring.ts";
+import { readScript } from "./script-file.ts";
+import { tryWriting } from "./try-writing.ts";
 
 export const SEEDS = 1_000_000;
 
@@ -132,7 +133,7 @@ async function writeOverview(library: DrillLibrary, args: DrillArguments): Promi
   const format = args.json ? "json" : formatOf(args.report ?? "");
   const text = overview(records, library.names(), format, lessonLibrary(undefined).names());
   if (args.report === undefined) process.stdout.write(text);
-  else writeFileSync(args.report, text);
+  else if (!tryWriting(args.report, (file) => writeFileSync(file, text))) return 1;
   return problems.length === 0 ? 0 : 1;
 }
 
@@ -160,10 +161,13 @@ async function run(library: DrillLibrary, args: DrillArguments, version: string,
         ? await runInteractively(drill, keyboard, signal)
         : await runSolutionScript(drill, args, signal);
     if (report === undefined) return 130;
-    if (args.solution === undefined) saveAttempt(progressFile(), userInfo().username, report);
-    if (args.report !== undefined) writeFileSync(args.report, page(report, args.report));
+    const isSaved =
+      args.solution !== undefined ||
+      tryWriting(progressFile(), (file) => saveAttempt(file, userInfo().username, report));
+    const isReported =
+      args.report === undefined || tryWriting(args.report, (file) => writeFileSync(file, page(report, file)));
     process.stdout.write(args.json ? `${JSON.stringify(report)}\n` : `\n${toMarkdown(report)}`);
-    return report.passed ? 0 : 1;
+    return report.passed && isSaved && isReported ? 0 : 1;
   });
   return code ?? 130;
 }
@@ -216,9 +220,8 @@ export async function runSolutionScript(
 ): Promise<Report | undefined> {
   const { solution } = args;
   const known = solution !== undefined && SOLUTION_NAME.test(solution);
-  const script = known
-    ? solutionOf(drill.drill, solution).script
-    : decodeText(readFileSync(solution === undefined || solution === "-" ? 0 : solution)).replaceAll("\r\n", "\n");
+  const script = known ? solutionOf(drill.drill, solution).script : await readScript(solution ?? "-", signal);
+  if (script === undefined) return undefined;
   const quiet = new CapturingTerminal();
   const terminal: ShellTerminal = args.json
     ? quiet

@@ -13,6 +13,7 @@ import type { ExamArguments } from "./exam-arguments.ts";
 import { Keyboard } from "./keyboard.ts";
 import { drillLibrary, learnerRecord } from "./libraries.ts";
 import { runSolutionScript, reportingErrors, SEEDS, withDrill } from "./run-drill.ts";
+import { tryWriting } from "./try-writing.ts";
 
 /** @returns 0 if the exam is passed */
 export function runExam(args: ExamArguments, version: string, signal: AbortSignal): Promise<number> {
@@ -55,9 +56,12 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
     }
     say(`\n${missedSolutions(exam, library)}`.trimEnd());
     process.stdout.write(json ? `${JSON.stringify(exam.view)}\n` : `\n${sheet(exam)}`);
-    if (args.report !== undefined) writeFileSync(args.report, examReport(exam, library, formatOf(args.report)));
-    if (record !== undefined) saveExam(record, exam.result(nodeClock.now()));
-    return exam.view.result?.passed === true ? 0 : 1;
+    const isReported =
+      args.report === undefined ||
+      tryWriting(args.report, (file) => writeFileSync(file, examReport(exam, library, formatOf(file))));
+    const isSaved =
+      record === undefined || tryWriting(record.file, () => saveExam(record, exam.result(nodeClock.now())));
+    return exam.view.result?.passed === true && isReported && isSaved ? 0 : 1;
   });
 }
 

@@ -6,6 +6,7 @@ import type { LabShape, RealEtcdRelease } from "../contract/labs.ts";
 import { LabCatalog, type LabEntry, LabDirectoryError } from "../lab/index.ts";
 import { ARCHIVE_EXTENSION } from "../lab/library/archive.ts";
 import { warnOfBackupCopy } from "./backup-copy-warning.ts";
+import { plainLine } from "./plain-line.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
 import { libraryDirectory, realEtcdChoicesDirectory, savedLabsDirectory } from "./directories.ts";
@@ -105,6 +106,12 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
       );
       const { id, name } = await catalogue
         .import(resolve(request.file), request.name, { signal, onProgress: line.update })
+        .catch((error: unknown) => {
+          if (!(error instanceof CommandError && error.code === "bad-archive")) throw error;
+          // The message may quote the archive.
+          const named = error.message.includes(resolve(request.file)) ? "" : `${request.file}: `;
+          throw new CommandError(error.code, plainLine(named + error.message), { cause: error });
+        })
         .finally(() => line.end());
       say(`${name} is in your library. Start it: quorum-lab --lab ${id}`);
       warnOfBackupCopy(catalogue.folderOf(id));

@@ -1,9 +1,7 @@
 /** quorum-lab sh: runs a script in a lab's shell, without the UI. */
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { addAbortSignal } from "node:stream";
-import { text } from "node:stream/consumers";
 import { createLab, spawnNodeMember } from "../lab/index.ts";
 import { mayElectLeader } from "../lab/faults/quorum.ts";
 import { hasLab } from "../lab/library/lab-file.ts";
@@ -15,27 +13,17 @@ import { etcdProgram, otherApiserver } from "./directories.ts";
 import { processTerminal } from "./process-terminal.ts";
 import { openCatalogue } from "./run-lab.ts";
 import { resolveLabDirectory } from "./resolve-lab.ts";
+import { readScript } from "./script-file.ts";
 import { discardInputAtExit } from "./unread-input.ts";
 
 const LEADER_WAIT_MS = 30_000;
 /** The shorter wait for a lab that was closed without a quorum. */
 const NO_QUORUM_WAIT_MS = 5000;
 
-/** @returns undefined if the signal interrupted the reading of standard input */
-async function readScript(script: ShArguments["script"], signal: AbortSignal): Promise<string | undefined> {
-  if ("line" in script) return script.line;
-  if (script.file !== "-") return readFileSync(script.file, "utf8");
-  // A synchronous read would ignore Ctrl-C.
-  return text(addAbortSignal(signal, process.stdin)).catch((error: unknown) => {
-    if (signal.aborted) return undefined;
-    throw error;
-  });
-}
-
 /** @returns the last command's exit code; 130 when it was interrupted */
 export async function runSh(args: ShArguments, version: string, signal: AbortSignal): Promise<number> {
   discardInputAtExit();
-  const script = await readScript(args.script, signal);
+  const script = "line" in args.script ? args.script.line : await readScript(args.script.file, signal);
   if (script === undefined) return 130;
   const fresh = args.lab === undefined;
   const catalogue = args.lab === undefined ? undefined : openCatalogue(args.library, version);

@@ -1,8 +1,8 @@
 /** The JSON files of a lab, which a person may have saved with an editor that writes a byte order mark. */
-import { existsSync, readFileSync } from "node:fs";
-import { decodeText } from "../base/platform/decode-text.ts";
+import { existsSync } from "node:fs";
+import { InputError } from "../base/platform/input-text.ts";
 import { CommandError } from "../contract/backend.ts";
-import { LabDirectoryError } from "./library/lab-file.ts";
+import { LabDirectoryError, parseLabJson } from "./library/lab-file.ts";
 
 /**
  * @param check throws a CommandError that names the invalid field
@@ -12,8 +12,9 @@ import { LabDirectoryError } from "./library/lab-file.ts";
 export function readJsonFile<T>(path: string, check: (value: unknown) => T): T | undefined {
   if (!existsSync(path)) return undefined;
   try {
-    return check(JSON.parse(decodeText(readFileSync(path))));
+    return check(parseLabJson(path));
   } catch (error) {
+    if (error instanceof InputError) throw new LabDirectoryError("lab-unreadable", error.message);
     if (!(error instanceof SyntaxError || error instanceof CommandError)) throw error;
     throw new LabDirectoryError("lab-unreadable", `${path} cannot be read: ${error.message}`);
   }

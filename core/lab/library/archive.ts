@@ -10,6 +10,8 @@ import { mkdir, open, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
+import { goError } from "../../base/platform/errno-text.ts";
+import { InputError, parseInputJson } from "../../base/platform/input-text.ts";
 import { symlinkSync } from "../../base/platform/node/links.ts";
 import { storedPath } from "../../base/platform/node/file-names.ts";
 import { lockFileNow } from "../../base/platform/node/file-lock.ts";
@@ -35,6 +37,7 @@ const ENTRIES_MAX = 200_000;
 const MANIFEST_BYTES_MAX = 64 * 1024 * 1024;
 /** Limit on the total unpacked size. */
 const BYTES_MAX = 64 * 1024 ** 3;
+const ENTRY_FIELDS = ["path", "mode", "modifiedAt", "sha256"] as const;
 const CHUNK = 256 * 1024;
 
 /** Cancellation and progress of a long operation. */
@@ -113,6 +116,9 @@ export async function saveArchive(
     await rename(part, path);
   } catch (error) {
     await rm(part, { force: true });
+    // The error of a failed write, as on a full disk, has no path.
+    if (error instanceof Error && "syscall" in error && !("path" in error))
+      throw new ArchiveError(`${path} cannot be written: ${goError(error)}`, { cause: error });
     throw error;
   } finally {
     closeSync(own);
@@ -205,8 +211,9 @@ async function readManifest(entries: Entries): Promise<Manifest> {
   const text = Buffer.concat(parts).toString("utf8");
   let value: Partial<Manifest>;
   try {
-    value = JSON.parse(text) as Partial<Manifest>;
+    value = (parseInputJson(text, MANIFEST) ?? {}) as Partial<Manifest>;
   } catch (error) {
+    if (error instanceof InputError) throw new ArchiveError(error.message, { cause: error });
     throw new ArchiveError("the manifest is not valid JSON", { cause: error });
   }
   const later = value.format === FORMAT ? laterFormat(value.version, VERSION) : "";
@@ -215,7 +222,8 @@ async function readManifest(entries: Entries): Promise<Manifest> {
     value.format !== FORMAT ||
     value.version !== VERSION ||
     typeof value.name !== "string" ||
-    !Array.isArray(value.entries)
+    !Array.isArray(value.entries) ||
+    !value.entries.every(isFlatObject)
   )
     throw new ArchiveError("not a saved lab: the manifest is invalid");
   if (value.entries.length > ENTRIES_MAX) throw new ArchiveError(`the archive has more than ${ENTRIES_MAX} entries`);
@@ -239,6 +247,12 @@ async function readManifest(entries: Entries): Promise<Manifest> {
   if (bytes > BYTES_MAX)
     throw new ArchiveError(`the archive is too large: ${Math.round(bytes / 1024 ** 3)} GiB unpacked`);
   return value as Manifest;
+}
+
+/** The checks of an entry convert its fields to text or numbers, which can throw for an object. */
+function isFlatObject(entry: unknown): boolean {
+  const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
+  return isObject(entry) && !ENTRY_FIELDS.some((field) => isObject((entry as ListedEntry)[field]));
 }
 
 function checkPath(path: unknown): asserts path is string {

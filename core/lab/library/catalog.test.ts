@@ -455,6 +455,17 @@ describe("a saved lab", () => {
       replaceLabFile((text) => text.replaceAll("127.0.7.1", "0.0.0.0")),
       "not on loopback",
     ],
+    ["a null entry", (manifest) => void Object.assign(manifest, { entries: [null] }), "the manifest is invalid"],
+    [
+      "an object as a path",
+      (manifest) => void Object.assign(manifest.entries[0]!, { path: { toString: 1 } }),
+      "the manifest is invalid",
+    ],
+    [
+      "a deeply nested lab.json",
+      replaceLabFile((text) => text.replace("{", `{"x":${"[".repeat(1e5)}${"]".repeat(1e5)},`)),
+      "lab.json is nested more than 16 levels deep",
+    ],
     ["another format", (manifest) => void Object.assign(manifest, { format: "x" }), "not a saved lab"],
     [
       "a later version of the format",
@@ -469,6 +480,14 @@ describe("a saved lab", () => {
     });
     expect(readdirSync(catalogue.folder)).toEqual(["good"]);
     expect(existsSync(join(base, "x"))).toBe(false);
+  });
+  it.runIf(process.platform === "linux")("is named if the disk is full, and leaves nothing", async () => {
+    const target = join(base, "full.qlab");
+    symlinkSync("/dev/full", `${target}.part`);
+    await expect(catalogue.save(furnished("good"), target)).rejects.toThrow(
+      `${target} cannot be written: no space left on device`,
+    );
+    expect(readdirSync(base).filter((name) => name.startsWith("full"))).toEqual([]);
   });
   it("is refused when it is none, is cut off or was damaged", async () => {
     const { path } = await catalogue.save(furnished("good"));

@@ -13,7 +13,8 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { isRunning } from "../../base/platform/node/is-running.ts";
-import { decodeText } from "../../base/platform/decode-text.ts";
+import { InputError, parseInputJson } from "../../base/platform/input-text.ts";
+import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
 import { isHeld, isLocked, lockFileNow, locksHold } from "../../base/platform/node/file-lock.ts";
 import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { APISERVER_PORT, type HostAddress } from "../../hosts/addresses.ts";
@@ -57,6 +58,7 @@ export class LabDirectoryError extends Error {
   }
 }
 
+const JSON_BYTES_MAX = 64 * MEBIBYTE;
 const FILE = "lab.json";
 /**
  * The format version of a lab's whole directory: increment it when any file's format changes. A lab is written with the
@@ -76,14 +78,20 @@ export function hasLab(folder: string): boolean {
   return existsSync(join(folder, FILE));
 }
 
+/** A lab's JSON files may come from someone else's saved lab. @throws InputError, SyntaxError */
+export function parseLabJson(path: string): unknown {
+  return parseInputJson(readInputText(path, JSON_BYTES_MAX), path);
+}
+
 /** @returns undefined if the file does not exist @throws LabDirectoryError "lab-unreadable" */
 export function readLabFile(folder: string): LabFile | undefined {
   const path = join(folder, FILE);
   if (!existsSync(path)) return undefined;
   let value: unknown;
   try {
-    value = JSON.parse(decodeText(readFileSync(path)));
+    value = parseLabJson(path);
   } catch (error) {
+    if (error instanceof InputError) throw new LabDirectoryError("lab-unreadable", error.message);
     throw new LabDirectoryError(
       "lab-unreadable",
       `${path} cannot be read: ${error instanceof Error ? error.message : String(error)}`,
