@@ -39,7 +39,11 @@ it.each([
 });
 
 it("an endless script on standard input is refused", async () => {
-  const { code, stderr } = await outcomeOf("sh", ["-c", '"$0" "$1" sh - < /dev/zero', process.execPath, await program()], place());
+  const { code, stderr } = await outcomeOf(
+    "sh",
+    ["-c", '"$0" "$1" sh - < /dev/zero', process.execPath, await program()],
+    place(),
+  );
   expect([code, stderr]).toEqual([1, "quorum-lab: standard input is larger than 16 MiB\n"]);
 });
 
