@@ -3,7 +3,7 @@ import { addAll } from "../../base/platform/long-lists.ts";
 import { type CommandWords, programOf } from "./correction.ts";
 
 /** v3 flags that take a value, without dashes; others take none. */
-export const VALUED_FLAGS: ReadonlySet<string> = new Set(
+const VALUED_FLAGS: ReadonlySet<string> = new Set(
   (
     "endpoints write-out w dial-timeout command-timeout keepalive-time keepalive-timeout max-request-bytes max-recv-bytes cert key cacert " +
     "user password auth-jwt-token discovery-srv d discovery-srv-name consistency order sort-by limit rev min-create-rev max-create-rev min-mod-rev max-mod-rev " +
