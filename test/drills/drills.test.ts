@@ -1,10 +1,11 @@
 /**
  * Verifies drills: the setup alone fails, the reference and every correct solution pass, and every wrong solution fails
  * for its stated reason. Runs two short drills by default. `DRILLS=all DRILL_SEEDS=1,2,3` runs all of them (`npm run
- * test:drills`); `DRILLS=first-key,learner` runs the named ones.
+ * test:drills`); `DRILLS=first-key,learner` runs the named ones, and `SHARD=K/N` a share of their solutions.
  */
 import { existsSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { inShard } from "../shard.ts";
 import { verifySolution, library, program } from "./verify-solution.ts";
 
 /** Two quick drills: one without a workload and one with. */
@@ -36,15 +37,10 @@ describe("the bundled drills", () => {
 });
 
 describe.skipIf(missing)(`drills${missing ? " (skipped: dist/bin/quorum-lab not built; npm run build)" : ""}`, () => {
-  for (const name of names) {
-    for (const seed of seeds) {
-      it.concurrent.each(library.read(name, seed).solutions.map((one) => one.name))(
-        `${name}, seed ${seed}, %s`,
-        { timeout: TIMEOUT },
-        async (solution) => {
-          expect((await verifySolution(name, seed, solution)).problems).toEqual([]);
-        },
-      );
-    }
-  }
+  const runs = names.flatMap((name) =>
+    seeds.flatMap((seed) => library.read(name, seed).solutions.map((one) => [name, seed, one.name] as const)),
+  );
+  it.concurrent.each(inShard(runs))("%s, seed %i, %s", { timeout: TIMEOUT }, async (name, seed, solution) => {
+    expect((await verifySolution(name, seed, solution)).problems).toEqual([]);
+  });
 });

@@ -1,5 +1,5 @@
 /**
- * Plays every built-in lesson to its end, on real members and in one app. LESSONS=name,name selects lessons.
+ * Plays every built-in lesson to its end, on real members and in one app. LESSONS=name,name or SHARD=K/N selects lessons.
  * LESSON_SHOTS=DIR saves screenshots of every step in both themes, and checks each with axe.
  */
 import { readdirSync } from "node:fs";
@@ -7,12 +7,14 @@ import { join, resolve } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { readProgress } from "../../core/drills/progress.ts";
 import { LessonLibrary } from "../../core/lessons/library.ts";
+import { inShard } from "../shard.ts";
 import { chromiumPath } from "./browser.ts";
 import { LessonPlayer } from "./lesson-player.ts";
 import { ProgramWindow, programIsBuilt } from "./program-window.ts";
 
 const library = new LessonLibrary(resolve("resources/lessons"));
-const names = process.env["LESSONS"]?.split(",") ?? library.readAll().lessons.map(({ name }) => name);
+const all = library.readAll().lessons.map(({ name }) => name);
+const names = inShard(process.env["LESSONS"]?.split(",") ?? all);
 
 describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
   "the lessons in Chromium (apt-get install chromium; npm run build)",
@@ -38,7 +40,7 @@ describe.skipIf(chromiumPath === undefined || !programIsBuilt)(
       });
     });
 
-    test.runIf(process.env["LESSONS"] === undefined)("the lab of the last lesson can be kept", async () => {
+    test.runIf(names.at(-1) === all.at(-1))("the lab of the last lesson can be kept", async () => {
       const lesson = library.read(names.at(-1)!);
       await new LessonPlayer(window.page, lesson).press("lesson-keep");
       await window.page.getByTestId("lab-menu").getByText(lesson.title).waitFor();

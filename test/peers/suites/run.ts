@@ -6,6 +6,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { inShard } from "../../shard.ts";
 import { isBuilt, needsRelease, newestOf } from "../real-etcd/releases.ts";
 import { reasons } from "./reasons.ts";
 import { runsSideBySide, Suite, type SuiteName, SUITES } from "./suite.ts";
@@ -37,11 +38,13 @@ for (const name of names) {
   );
   const counts = { PASS: 0, FAIL: 0, SKIP: 0 };
   try {
-    const left = (await suite.names()).filter((test) => new RegExp(values.only).test(test));
+    const left = [...inShard((await suite.names()).filter((test) => new RegExp(values.only).test(test)))];
     const worker = async (): Promise<void> => {
       for (let test = left.shift(); test !== undefined; test = left.shift()) {
+        const started = Date.now();
         const { verdict, output } = await suite.run(test, TEST_SECONDS[name], RESULTS);
         counts[verdict]++;
+        process.stdout.write(`${verdict} ${name} ${test} (${Math.round((Date.now() - started) / 1000)} s)\n`);
         if (verdict === "PASS" && name !== "robustness") continue;
         writeFileSync(`${RESULTS}${name}-${test}${values.real ? "-real" : ""}.log`, output);
         if (verdict === "FAIL" && reasons[test] === undefined) process.exitCode = 1;
@@ -54,5 +57,5 @@ for (const name of names) {
   } finally {
     suite.close();
   }
-  process.stdout.write(`${name}: ${counts.PASS} passed, ${counts.FAIL} failed, ${counts.SKIP} skipped\n`);
+  process.stdout.write(`${counts.PASS} passed, ${counts.FAIL} failed, ${counts.SKIP} skipped\n`);
 }

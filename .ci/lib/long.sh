@@ -1,0 +1,44 @@
+# The tests that are too long for each commit. .ci/nightly runs all of them, and .ci/run one small shard of each.
+# SHARD=K/N selects the Kth of N shards. CI_SEED, by default the commit hash as a number, selects the seeds.
+# shellcheck shell=bash
+
+: "${CI_SEED:=$((16#$(git rev-parse HEAD | cut -c 1-7)))}"
+
+# seed_range FIRST COUNT: sets `from` and `count` to this shard's share of the COUNT seeds from FIRST.
+seed_range() {
+  local shard=${SHARD:-1/1}
+  local index=${shard%/*} total=${shard#*/}
+  from=$(($1 + $2 * (index - 1) / total))
+  count=$(($1 + $2 * index / total - from))
+}
+
+long_drills() {
+  needs project
+  DRILLS=all DRILL_SEEDS=$((CI_SEED % 3 + 1)) npm test -- test/drills/drills.test.ts --reporter=verbose
+}
+
+# long_etcd SUITE [OPTION...]
+long_etcd() {
+  apt_install iproute2
+  needs project etcd
+  npm run etcd-suites -- "$@"
+}
+
+long_lessons() {
+  needs browser project
+  mkdir -p test/results/lessons
+  LESSON_SHOTS=test/results/lessons npm test -- test/window/lessons.test.ts --reporter=verbose
+}
+
+long_crash() {
+  needs project
+  seed_range "$CI_SEED" 300
+  npm run crash -- --from "$from" --rounds "$count" --rows 3
+}
+
+long_simulation() {
+  needs project
+  # `npm test -- simulation` runs the seeds just before these.
+  seed_range $((CI_SEED + 50)) 1000
+  npm run simulate -- --from "$from" --seeds "$count"
+}
