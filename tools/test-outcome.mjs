@@ -2,6 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { reasonToSkip, skipsAreStrict } from "./test-skips.mjs";
 
 /** Lines of each error that are repeated at the end. The full text is further up. */
 const ERROR_LINES = 6;
@@ -76,8 +77,15 @@ export class Outcome {
    */
   close() {
     const files = [...this.#files];
-    const skipped = files.flatMap(([, outcome]) => outcome.skipped);
     const failed = files.flatMap(([file, outcome]) => outcome.failed.map((failure) => ({ file, failure })));
+    const skipped = [];
+    for (const [file, outcome] of files)
+      for (const name of outcome.skipped) {
+        const reason = reasonToSkip(file, name);
+        if (!skipsAreStrict) skipped.push(name);
+        else if (reason !== undefined) skipped.push(`${name} (allowed: ${reason})`);
+        else failed.push({ file, failure: { name, why: "skipped, and tools/test-skips.mjs does not allow that" } });
+      }
     const passed = files.reduce((sum, [, outcome]) => sum + outcome.passed, 0);
     for (const name of skipped) console.log(`skipped: ${name}`);
     for (const { file, failure } of failed)

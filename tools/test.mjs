@@ -3,12 +3,14 @@
  * - `npm test -- rest`: all tests that the quick suite leaves out. `npm run test:all`: both.
  * - `npm test -- PART`, `npm test -- PATH`: one part, file or directory. Options such as `-u` go to Vitest.
  *
- * Skipped tests are listed by name. The last line is always `N passed, N failed, N skipped`. If only a few files of a
- * suite fail, they run once more alone, to show whether the load caused it. They count as failures either way.
+ * Skipped tests are listed by name; with STRICT_SKIPS=1 they fail, unless tools/test-skips.mjs allows them. The last
+ * line is always `N passed, N failed, N skipped`. If only a few files of a suite fail, they run once more alone, to show
+ * whether the load caused it. They count as failures either way.
  */
 import { existsSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { project } from "./freshness.mjs";
+import { PATHS, QUICK, REST, SLOW_UNIT, SMOKE } from "./test-parts.mjs";
 import { bin, check, env, exitFailure, failureReports, outcome, run, runFiles, stopwatch } from "./test-runner.mjs";
 
 const MAX_FILES_TO_RERUN = 4;
@@ -34,24 +36,13 @@ const staticChecks = [
     ],
   ],
   ["dead code", [bin("knip"), "--no-progress"]],
+  ["every test file is in a part", ["tools/check-test-parts.mjs"]],
   ["formatting", [bin("oxfmt"), "--check"]],
   ["generated codecs", ["tools/protogen/generate.mjs", "--check"]],
 ];
 
-const UNIT = ["core/", "electron/", "test/repository/"];
-/** Tests beside the source that take ten seconds or more. */
-const SLOW_UNIT = [
-  "core/lab/eight-hours.test.ts",
-  "core/lab/killed.test.ts",
-  "core/lab/damaged-hosts.test.ts",
-  "core/lab/library/same-lab.test.ts",
-  "core/userland/resource-limits.test.ts",
-  "test/repository/bench.test.ts",
-];
-/** A cluster, a drill and the UI, each as built. */
-const SMOKE = ["test/shell/playbook.test.ts", "test/drills/command-line.test.ts", "test/window/labs.test.ts"];
 for (const file of [...SLOW_UNIT, ...SMOKE])
-  if (!existsSync(join(project, file))) throw new Error(`tools/test.mjs names ${file}, which does not exist`);
+  if (!existsSync(join(project, file))) throw new Error(`tools/test-parts.mjs names ${file}, which does not exist`);
 
 /** Two seeds for each scenario. A count, because a slow machine would try hardly any new seed within a time limit. */
 const FRESH_SEEDS = "50";
@@ -61,11 +52,11 @@ const without = (files) => files.flatMap((file) => ["--exclude", file]);
 
 /** A part that is one Vitest run. In a suite it leaves out the files that another part runs. */
 const files =
-  (name, paths, workers, elsewhere = []) =>
-  async (inSuite) =>
-    outcome.addFiles(
-      await runFiles(name, [...paths, `--maxWorkers=${workers}`, ...(inSuite ? without(elsewhere) : [])], inSuite),
-    );
+  (name, workers, { elsewhere = [], options = [] } = {}) =>
+  async (inSuite) => {
+    const args = [...PATHS[name], ...options, `--maxWorkers=${workers}`, ...(inSuite ? without(elsewhere) : [])];
+    outcome.addFiles(await runFiles(name, args, inSuite));
+  };
 
 async function simulate(name, inSuite, ...args) {
   const { code, output } = await run(
@@ -87,43 +78,43 @@ const parts = {
     };
     await Promise.all([worker(), worker()]);
   },
-  unit: files("unit", UNIT, 2, SLOW_UNIT),
-  smoke: files("smoke", SMOKE, 2),
+  unit: files("unit", 2, { elsewhere: SLOW_UNIT }),
+  smoke: files("smoke", 2),
   "short-simulation": (inSuite) => simulate("short simulation", inSuite, "--seeds", QUICK_SEEDS),
-  "slow-unit": files("slow-unit", SLOW_UNIT, 1),
-  fuzz: files("fuzz", ["test/fuzz"], 1),
-  raft: files("raft", ["test/raft", "core/etcd/raft"], 1, ["core/**"]),
+  "slow-unit": files("slow-unit", 1),
+  fuzz: files("fuzz", 1),
+  raft: files("raft", 1, { elsewhere: ["core/**"] }),
   async simulation(inSuite) {
-    await files("simulation", ["test/simulation"], 1)(inSuite);
+    await files("simulation", 1)(inSuite);
     // Each commit tries other seeds. A failure names its seed, which reproduces it.
     const commit = await run("git", ["rev-parse", "--short=7", "HEAD"], { quiet: true });
     const from = String(Number.parseInt(commit.output, 16) || 1);
     await simulate("simulate", inSuite, "--once-failed", "--seeds", FRESH_SEEDS, "--from", from);
   },
-  member: files("member", ["test/member", "test/released", "test/hostile", "test/crash"], 2),
-  peers: files("peers", ["test/peers", "test/kube", "test/backup", "test/live"], 2),
-  rehearsal: files("rehearsal", ["test/rehearsal"], 1),
-  shell: files("shell", ["test/shell"], 2, SMOKE),
-  packages: files("packages", ["test/packages"], 1),
-  platforms: files("platforms", ["test/platforms"], 2),
+  member: files("member", 2),
+  peers: files("peers", 2),
+  rehearsal: files("rehearsal", 1),
+  shell: files("shell", 2, { elsewhere: SMOKE }),
+  packages: files("packages", 1),
+  platforms: files("platforms", 2),
   /** In a suite, two short drills. Alone, every drill on three seeds; several at once, since they mostly wait. */
   async drills(inSuite) {
     if (!inSuite) {
       env.DRILLS ??= "all";
       env.DRILL_SEEDS ??= "1,2,3";
     }
-    await files("drills", ["test/drills", `--maxConcurrency=${inSuite ? 2 : 3}`], 1, SMOKE)(inSuite);
+    await files("drills", 1, { elsewhere: SMOKE, options: [`--maxConcurrency=${inSuite ? 2 : 3}`] })(inSuite);
   },
-  window: files("window", ["test/window", ...without(["test/window/electron.test.ts"])], 1, SMOKE),
-  electron: files("electron", ["test/window/electron.test.ts"], 1),
+  window: files("window", 1, { elsewhere: SMOKE, options: without(PATHS.electron) }),
+  electron: files("electron", 1),
 };
 const NEEDS_NO_BUILD = new Set(["static", "short-simulation", "simulation", "fuzz", "raft"]);
 let built;
 const build = () => (built ??= check("build", ["tools/build.mjs", "--if-stale"]));
 
-/** Takes parts from `names` until it is empty. Several lanes can share one list. */
-async function runParts(names, inSuite) {
-  for (let name = names.shift(); name !== undefined; name = names.shift()) {
+/** Runs parts in turn, and removes each from the queue, which other callers may share. */
+async function drain(queue, inSuite = true) {
+  for (let name = queue.shift(); name !== undefined; name = queue.shift()) {
     if (!NEEDS_NO_BUILD.has(name)) await build();
     const seconds = stopwatch();
     await parts[name](inSuite);
@@ -131,23 +122,22 @@ async function runParts(names, inSuite) {
   }
 }
 
-async function lane(...lists) {
-  for (const names of lists) await runParts(names, true);
-}
+const twice = (task) => Promise.all([task(), task()]);
 
 const suites = {
   async quick() {
     // The build regenerates the catalogues, so the committed ones are checked first.
     await check(...staticChecks.shift());
-    await Promise.all([lane(["unit"]), lane(["short-simulation", "smoke"]), lane(["static"])]);
+    await Promise.all(QUICK.map((names) => drain([...names])));
   },
-  /** Two lanes run the parts that mostly wait for processes, longest first. A third fills the gaps with computing. */
+  /**
+   * Two long parts and one computing part run at a time. When no long part is left, two of the remaining parts take
+   * the place of each one that ends, so that the cores stay busy.
+   */
   async rest() {
-    const long = ["peers", "window", "shell", "member", "rehearsal", "platforms"];
-    const short = ["drills", "packages", "electron"];
-    const computing = ["simulation", "slow-unit", "fuzz", "raft"];
-    const waiting = () => lane(long).then(() => Promise.all([lane(short, computing), lane(short, computing)]));
-    await Promise.all([waiting(), waiting(), lane(computing)]);
+    const { long, short, computing } = structuredClone(REST);
+    const finish = () => drain(short).then(() => drain(computing));
+    await Promise.all([drain(computing), twice(() => drain(long).then(() => twice(finish)))]);
   },
   async all() {
     await suites.quick();
@@ -172,7 +162,7 @@ async function runSelection(args) {
   }
   const selectsFiles = paths.length > 0 || options.length > 0;
   if (selectsFiles) await build();
-  await runParts(
+  await drain(
     args.filter((arg) => arg in parts),
     false,
   );

@@ -57,7 +57,8 @@ install_browser() {
 install_debian() {
   apt_install etcd-server etcd-client golang-etcd-server-dev golang-go python3 python3-etcd3 xvfb libgtk-3-0 \
     desktop-file-utils libglib2.0-bin strace fio iputils-ping net-tools netcat-openbsd procps openssh-client psmisc \
-    bc bsdextrautils bzip2 curl file gettext-base haproxy iproute2 jq logrotate patch rsync wget xxd xz-utils zstd wine
+    bc bsdextrautils bzip2 curl file gettext-base haproxy iproute2 jq logrotate patch rsync wget xxd xz-utils zstd wine \
+    systemd
 }
 
 unpack_kubectl() {
@@ -67,11 +68,14 @@ unpack_kubectl() {
   dpkg -x "$1"/kubernetes-client_*.deb "$1"
 }
 
-# Debian's kubectl is a reference too. It is only unpacked where another kubectl owns the same file.
+# Two references: 1.32, which our kubectl imitates, and Debian's older one. That one is only unpacked, because another
+# package may own /usr/bin/kubectl.
 install_kubectl() {
-  command -v kubectl >/dev/null || apt_install kubernetes-client
-  if is_installed kubernetes-client; then return; fi
-  cached kubectl unpack_kubectl
+  if [[ $(kubectl version --client 2>/dev/null) != *v1.32.* ]]; then
+    from_conda kubectl kubernetes-client=1.32
+    PATH=$prefix/bin:$PATH
+  fi
+  cached debian-kubectl unpack_kubectl
   export KUBECTL="kubectl:$prefix/usr/bin/kubectl"
 }
 
@@ -104,5 +108,13 @@ install_electron() {
 
 # Current etcd releases, built from their Go modules once per user.
 install_etcd() { npm run --silent real-etcd; }
+
+# with_node MAJOR: puts that version of Node on PATH, but not its dependencies, which would shadow reference programs.
+with_node() {
+  from_conda "node-$1" "nodejs=$1"
+  mkdir -p "$prefix/only-node"
+  ln -sf ../bin/node "$prefix/only-node"
+  PATH=$prefix/only-node:$PATH
+}
 
 install_everything() { needs debian browser kubectl kubernetes electron project etcd; }

@@ -71,7 +71,8 @@ run_stages() {
   case ${1:-} in --list | --help | -h) list_stages && return ;; esac
   ((!all)) || set -- "${stage_names[@]}"
   for name; do
-    [[ " ${stage_names[*]} " == *" ${name%%:*} "* ]] || usage_error "no stage is named $name; --list shows the stages"
+    [[ -n ${name%%:*} && -n ${stage_commands[${name%%:*}]:-} ]] ||
+      usage_error "no stage is named $name; --list shows the stages"
     [[ $name == *:* ]] || continue
     [ -n "${sharded:-}" ] || usage_error "$name: these stages have no shards"
     [[ ${name#*:} =~ ^([1-9][0-9]*)/([1-9][0-9]*)$ ]] && ((BASH_REMATCH[1] <= BASH_REMATCH[2])) ||
