@@ -1,8 +1,10 @@
 /**
- * Why tests of etcd 3.7's suites fail with our programs. Any other failure is a defect, or the computer was too busy
- * for the suite's timeouts.
+ * Why tests of etcd 3.7's suites fail or are skipped with our programs. Any other failure is a defect, or the computer
+ * was too busy for the suite's timeouts.
  */
-export const reasons: Readonly<Record<string, string>> = {
+import type { Result } from "./suite.ts";
+
+const FAILURES: Readonly<Record<string, string>> = {
   TestEtcdExampleConfig: "it reads a sample file that is not in the published module",
   TestForceNewCluster_BackendConsistentIndexAheadOfWAL:
     "intentional: our member starts with a database that is ahead of its WAL, as in a 3.4 backup",
@@ -10,3 +12,12 @@ export const reasons: Readonly<Record<string, string>> = {
   TestEtcdHealthyWithTinySnapshotCatchupEntries:
     "it starts etcdctl 1,000 times within 30 s, and our etcdctl, a Node.js program, starts too slowly",
 };
+
+/** @returns why a test that did not pass is no failure of the run, or undefined */
+export function knownReason(test: string, { verdict, output }: Result): string | undefined {
+  if (verdict === "SKIP") {
+    if (/^Test(Downgrade|MoveLeader|Snapshot)With\w+Auth$/.test(test)) return "etcd has not implemented this test";
+    return output.includes("make gofail-enable") ? "it needs an etcd that is built with failpoints" : undefined;
+  }
+  return FAILURES[test];
+}

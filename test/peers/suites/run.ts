@@ -1,14 +1,14 @@
 /**
  * `npm run etcd-suites -- [SUITE...] [--only PATTERN] [--real] [--at-once N]`: runs etcd 3.7's test suites against our
- * programs or, with --real, against real etcd. Prints each test that does not pass and saves its output in
- * test/results. Exits with 1 if a failure has no reason in reasons.ts.
+ * programs or, with --real, against real etcd. Saves the output of each test that does not pass in test/results.
+ * Such a test counts as skipped if reasons.ts explains it, and as failed otherwise.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { inShard } from "../../shard.ts";
 import { isBuilt, needsRelease, newestOf } from "../real-etcd/releases.ts";
-import { reasons } from "./reasons.ts";
+import { knownReason } from "./reasons.ts";
 import { runsSideBySide, Suite, type SuiteName, SUITES } from "./suite.ts";
 
 /** A passing robustness test takes about a minute. Checking the history of a failed one can exhaust the memory. */
@@ -30,32 +30,35 @@ if (missing !== undefined || names.length < positionals.length) {
   process.exit(2);
 }
 
+const counts = { passed: 0, failed: 0, skipped: 0 };
+
+async function runTest(name: SuiteName, suite: Suite, test: string): Promise<void> {
+  const started = Date.now();
+  const result = await suite.run(test, TEST_SECONDS[name], RESULTS);
+  const passed = result.verdict === "PASS";
+  const reason = passed ? undefined : knownReason(test, result);
+  counts[passed ? "passed" : reason === undefined ? "failed" : "skipped"]++;
+  if (!passed || name === "robustness")
+    writeFileSync(`${RESULTS}${name}-${test}${values.real ? "-real" : ""}.log`, result.output);
+  const note = passed ? "" : `: ${reason === undefined ? "NOT EXPECTED" : `expected, ${reason}`}`;
+  process.stdout.write(`${result.verdict} ${name} ${test} (${Math.round((Date.now() - started) / 1000)} s)${note}\n`);
+}
+
 mkdirSync(RESULTS, { recursive: true });
 for (const name of names) {
   const suite = await Suite.open(
     name,
     values.real ? newestOf("3.7").folder : fileURLToPath(new URL("../../../dist/bin", import.meta.url)),
   );
-  const counts = { PASS: 0, FAIL: 0, SKIP: 0 };
   try {
     const left = [...inShard((await suite.names()).filter((test) => new RegExp(values.only).test(test)))];
     const worker = async (): Promise<void> => {
-      for (let test = left.shift(); test !== undefined; test = left.shift()) {
-        const started = Date.now();
-        const { verdict, output } = await suite.run(test, TEST_SECONDS[name], RESULTS);
-        counts[verdict]++;
-        process.stdout.write(`${verdict} ${name} ${test} (${Math.round((Date.now() - started) / 1000)} s)\n`);
-        if (verdict === "PASS" && name !== "robustness") continue;
-        writeFileSync(`${RESULTS}${name}-${test}${values.real ? "-real" : ""}.log`, output);
-        if (verdict === "FAIL" && reasons[test] === undefined) process.exitCode = 1;
-        process.stdout.write(
-          `| ${name} | ${test} | ${verdict} | ${verdict === "FAIL" ? (reasons[test] ?? "") : ""} |\n`,
-        );
-      }
+      for (let test = left.shift(); test !== undefined; test = left.shift()) await runTest(name, suite, test);
     };
     await Promise.all(Array.from({ length: runsSideBySide ? Number(values["at-once"]) : 1 }, worker));
   } finally {
     suite.close();
   }
-  process.stdout.write(`${counts.PASS} passed, ${counts.FAIL} failed, ${counts.SKIP} skipped\n`);
 }
+process.stdout.write(`${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped\n`);
+process.exitCode = counts.failed === 0 ? 0 : 1;
