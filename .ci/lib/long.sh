@@ -17,11 +17,11 @@ long_drills() {
   DRILLS=all DRILL_SEEDS=$((CI_SEED % 3 + 1)) npm test -- test/drills/drills.test.ts --reporter=verbose
 }
 
-# long_etcd SUITE [OPTION...]
+# long_etcd SUITE: one test at a time, because the suites have short timeouts. ETCD_TESTS is a pattern for their names.
 long_etcd() {
   apt_install iproute2
   needs project etcd
-  npm run etcd-suites -- "$@"
+  npm run etcd-suites -- "$1" --at-once 1 "--only=${ETCD_TESTS:-}"
 }
 
 long_lessons() {
