@@ -4,15 +4,22 @@
  * renewal leaves consistent files, and the next opening completes the work.
  */
 import { createPrivateKey, randomBytes, X509Certificate } from "node:crypto";
-import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { replaceFile } from "../base/platform/node/replace-file.ts";
 import { unlessPathConflict } from "../base/platform/node/path-conflicts.ts";
 import { CertificateAuthority, validity } from "../base/tls/certificate-authority.ts";
 import { datedCopy } from "../base/tls/dated-copy.ts";
 import { signerOf } from "../base/tls/signed.ts";
 import { CA_DAYS, HOST_DAYS } from "./member/lab-pki.ts";
 import type { HostFiles, JournalAccess } from "../userland/world.ts";
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  replaceFile,
+  statSync,
+} from "../base/platform/confinement/fs.ts";
+import { unconfined } from "../base/platform/confinement/roots.ts";
 
 const SOON_MS = 30 * 86_400_000;
 /** CAs in the lab directory, without the .crt and .key suffixes. */
@@ -42,10 +49,10 @@ interface Renewed {
 /** @param now wall ms */
 export function renewCertificates(labFolder: string, hosts: readonly Renewed[], now: number): void {
   const authorities: CertificateAuthority[] = [];
-  const places = [
-    ...LAB_CAS.map((name) => join(labFolder, name)),
-    ...hosts.flatMap(({ files }) => KUBEADM_CAS.flatMap((path) => unlessPathConflict(() => files.real(path)) ?? [])),
-  ];
+  for (const name of LAB_CAS) authorities.push(...unconfined(() => renewCa(join(labFolder, name), authorities, now)));
+  const places = hosts.flatMap(({ files }) =>
+    KUBEADM_CAS.flatMap((path) => unlessPathConflict(() => files.real(path)) ?? []),
+  );
   for (const path of places) authorities.push(...renewCa(path, authorities, now));
   // All copies of a certificate are replaced by the same new certificate.
   const known = new Map<string, string>();

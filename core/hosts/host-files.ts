@@ -20,11 +20,11 @@ import { asUuid, idOf } from "../userland/kernel/machine.ts";
 import { PKI } from "./member/lab-pki.ts";
 import { SERVICE_NAMES_FILE } from "./member/service-names.ts";
 import { FIRST_ACCOUNTS } from "../userland/accounts.ts";
-import { replaceFile } from "../base/platform/node/replace-file.ts";
 import { CONFIG_PATH, DEFAULT_CONFIG } from "../userland/tools/openssl/config.ts";
 import { chmodSync, existsSync, mkdirSync } from "../base/platform/permissions/fs.ts";
 import { statAt, unlessPathConflict } from "../base/platform/node/path-conflicts.ts";
 import { RELEASES_DIRECTORY } from "./real-etcd/releases.ts";
+import { replaceFile } from "../base/platform/confinement/fs.ts";
 
 export const UNIT_DIRECTORY = "/etc/systemd/system";
 export const ETCD_UNIT = `${UNIT_DIRECTORY}/etcd.service`;

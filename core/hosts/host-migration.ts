@@ -1,8 +1,8 @@
 /** Migrates the files of a stored host when its lab is opened. File owners are migrated in files/host-owners.ts. */
-import { existsSync, readFileSync, rmSync } from "node:fs";
 import { unlessPathConflict } from "../base/platform/node/path-conflicts.ts";
 import type { HostFiles } from "../userland/world.ts";
 import { APISERVER_UNIT } from "./apiserver/apiserver-unit.ts";
+import { existsSync, readFileSync, rmSync } from "../base/platform/confinement/fs.ts";
 
 const ENABLED_LINK = "/etc/systemd/system/multi-user.target.wants/kube-apiserver.service";
 /** Identifies the placeholder kube-apiserver unit that some labs of lab.json version 1 have. */

@@ -18,6 +18,7 @@ import type { LabOptions } from "./startup/lab-options.ts";
 import { assemble, type LabParts } from "./startup/lab-parts.ts";
 import { type PublishedPort, PublishedPorts } from "./published-ports.ts";
 import type { Snapshots } from "./snapshots/snapshots.ts";
+import { confine } from "../base/platform/confinement/roots.ts";
 
 const POLL_MS = 50;
 const CLOSE_GRACE_MS = 3000;
@@ -25,14 +26,16 @@ const CLOSE_GRACE_MS = 3000;
 /** @throws LabDirectoryError if the directory is in use or cannot be read */
 export async function createLab(options: LabOptions): Promise<Lab> {
   const folder = await LabDirectory.take(options);
+  const endConfinement = confine();
   let lab: Lab | undefined;
   try {
-    lab = new Lab(folder, assemble(options, folder), options.clock);
+    lab = new Lab(folder, assemble(options, folder), options.clock, endConfinement);
     await lab.publish(options.published ?? []);
     return lab;
   } catch (error) {
     if (lab === undefined) folder.release();
     else await lab.close();
+    endConfinement();
     throw error;
   }
 }
@@ -54,6 +57,7 @@ export class Lab implements LabBackend {
     private readonly home: LabDirectory,
     private readonly parts: LabParts,
     private readonly clock: Clock,
+    private readonly endConfinement: () => void,
   ) {
     this.folder = home.path;
     this.hosts = parts.hosts.all;
@@ -149,7 +153,7 @@ export class Lab implements LabBackend {
    * kills them, for a lab that will not be opened again.
    */
   close(how: "keep" | "discard" = "keep"): Promise<void> {
-    this.closing ??= this.closeAll(how === "keep" ? CLOSE_GRACE_MS : 0);
+    this.closing ??= this.closeAll(how === "keep" ? CLOSE_GRACE_MS : 0).finally(this.endConfinement);
     return this.closing;
   }
 

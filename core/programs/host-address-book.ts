@@ -10,6 +10,7 @@ import { HOST_ADDRESSES, type HostAddresses } from "../base/probe/channel.ts";
 import { AddressRegister } from "../base/platform/node/address-register.ts";
 import { HostNames } from "./host-names.ts";
 import { hostStoredAddresses } from "./host-stored-addresses.ts";
+import { translatorOf } from "../base/platform/confinement/server-process.ts";
 
 /** and "*", by which some mean all addresses */
 const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
@@ -65,5 +66,6 @@ export function hostOf(env: Readonly<Record<string, string | undefined>>): HostA
 /** @throws Error as `hostOf` */
 export function addressBookOf(env: Readonly<Record<string, string | undefined>>): HostAddressBook {
   const host = hostOf(env);
-  return host === undefined ? plainAddressBook : hostAddressBook(host);
+  const socket = translatorOf(env);
+  return host === undefined ? plainAddressBook : { ...hostAddressBook(host), ...(socket && { socket }) };
 }

@@ -1,7 +1,7 @@
 /** A host's users and groups, as listed in its /etc/passwd and /etc/group. */
-import { existsSync, readFileSync } from "node:fs";
 import { ROOT, type User } from "../base/platform/permissions/user.ts";
 import type { HostFiles } from "./world.ts";
+import { existsSync, readFileSync } from "../base/platform/confinement/fs.ts";
 
 /** What a new host has. */
 export const FIRST_ACCOUNTS = {

@@ -2,8 +2,8 @@
  * Reads the configuration files that a host loads at boot or login. The host must boot and accept logins even if such a
  * path is not a readable file.
  */
-import { readFileSync, statSync } from "node:fs";
 import type { HostFiles } from "./world.ts";
+import { readFileSync, statSync } from "../base/platform/confinement/fs.ts";
 
 const BYTES_MAX = 64 * 1024;
 

@@ -1,5 +1,5 @@
 /** Whole-file locks, as in flock(2), between the lab's programs. A lock belongs to the file, not to its name. */
-import { fstatSync } from "node:fs";
+import { fstatSync } from "../base/platform/confinement/fs.ts";
 
 type Kind = "shared" | "exclusive";
 

@@ -131,6 +131,8 @@ export interface HostFiles {
   real(name: string, cwd?: string): string;
   /** converts a real path inside the tree to the host's path; returns other paths unchanged */
   shown(real: string): string;
+  /** for a container: the real root directory of its host */
+  readonly hostRoot?: string;
   /** for a container: real directories outside `root` that are mounted in its tree */
   readonly mounts?: readonly { readonly path: string; readonly real: string }[];
 }

@@ -19,6 +19,8 @@ export interface AddressBook {
    * Absent if partitions do not apply.
    */
   dialled?(connection: Connection, address: Address): void;
+  /** The real path of a Unix socket that a program on a lab host names. Absent outside a lab. */
+  socket?(path: string): string;
   /** Consult this before dialing an address that was read from etcd. Absent outside a lab. */
   readonly stored?: StoredAddresses;
 }

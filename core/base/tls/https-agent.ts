@@ -1,8 +1,9 @@
 /** An HTTPS agent that verifies the server's certificate as Go does, using the clock of the client's host. */
 import { Agent, type AgentOptions, type RequestOptions } from "node:https";
-import { type ConnectionOptions, type TLSSocket, checkServerIdentity, connect } from "node:tls";
+import { type ConnectionOptions, type TLSSocket, checkServerIdentity } from "node:tls";
 import { PURPOSE, chainProblem, peerChain } from "./chain-problem.ts";
 import { processTime } from "../platform/node/process-time.ts";
+import { connectTls } from "../platform/confinement/sockets.ts";
 
 export class HttpsAgent extends Agent {
   /** @param authorities the CA certificates (PEM) that the requests or the context use */
@@ -17,7 +18,7 @@ export class HttpsAgent extends Agent {
   /** Sessions are never resumed, because Node would then skip hostname verification. */
   override createConnection(request: RequestOptions): TLSSocket {
     const options = request as ConnectionOptions;
-    const socket = connect({ ...options, rejectUnauthorized: false });
+    const socket = connectTls({ ...options, rejectUnauthorized: false });
     if (options.rejectUnauthorized === false) return socket;
     // in the same turn in which Node would reject it, before any of the request is sent
     return socket.once("secureConnect", () => {

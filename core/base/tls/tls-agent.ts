@@ -3,9 +3,10 @@
  * messages.
  */
 import { Agent, type AgentOptions, type ClientRequestArgs } from "node:http";
-import { connect, type NetConnectOpts } from "node:net";
+import type { NetConnectOpts } from "node:net";
 import type { Duplex } from "node:stream";
 import type { TlsDialer } from "./tls-dial.ts";
+import { connect } from "../platform/confinement/sockets.ts";
 
 /** Request options that the agent reads in addition to Node's. */
 export interface SecureTarget {

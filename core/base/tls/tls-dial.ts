@@ -3,7 +3,7 @@
  * messages.
  */
 import { isIP, type Socket } from "node:net";
-import { connect, createSecureContext, type SecureContext, type TLSSocket } from "node:tls";
+import { createSecureContext, type SecureContext, type TLSSocket } from "node:tls";
 import { ALERT, TrafficSecrets } from "./alert.ts";
 import { systemCas, withoutBundledCas } from "./trust-store.ts";
 import { hostnameProblem, namesOf } from "./certificate-names.ts";
@@ -20,6 +20,7 @@ import {
 } from "./tls-info.ts";
 import { tlsErrorText } from "./tls-errors.ts";
 import { processTime } from "../platform/node/process-time.ts";
+import { connectTls } from "../platform/confinement/sockets.ts";
 
 /** The handshake failed; the message is Go's. */
 class HandshakeError extends Error {
@@ -70,7 +71,7 @@ export class TlsDialer {
     return new Promise((resolve, reject) => {
       let socket: TLSSocket;
       try {
-        socket = connect({
+        socket = connectTls({
           socket: raw,
           secureContext: this.context(),
           ...(this.protocols.length > 0 ? { ALPNProtocols: [...this.protocols] } : {}),

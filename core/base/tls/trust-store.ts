@@ -6,6 +6,7 @@ import { existsSync } from "node:fs";
 import { devNull } from "node:os";
 import { rootCertificates } from "node:tls";
 import { readTlsFile } from "./tls-info.ts";
+import { unconfined } from "../platform/confinement/roots.ts";
 
 /** The paths where Go looks for the system CA bundle. */
 const systemBundles = [
@@ -20,7 +21,10 @@ let systemPool: readonly string[] | undefined;
 
 export function systemCas(): readonly string[] {
   const file = process.env.SSL_CERT_FILE ?? systemBundles.find((name) => existsSync(name));
-  systemPool ??= file === undefined || !existsSync(file) ? rootCertificates : [readTlsFile(file).toString("latin1")];
+  systemPool ??=
+    file === undefined || !existsSync(file)
+      ? rootCertificates
+      : [unconfined(() => readTlsFile(file)).toString("latin1")];
   return systemPool;
 }
 

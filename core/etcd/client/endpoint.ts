@@ -3,6 +3,7 @@ import { goError } from "../../base/platform/errno-text.ts";
 import { type NetConnectOpts } from "node:net";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { tlsErrorText } from "../../base/tls/tls-errors.ts";
+import { socketPathOf } from "../../base/platform/confinement/sockets.ts";
 
 type Address = { readonly host: string; readonly port: number } | { readonly path: string };
 
@@ -60,7 +61,7 @@ function flawOf(address: string): string {
 
 /** Options for net.connect, with the address resolved through the address book. */
 export function dialOptions(target: Address, book: AddressBook): NetConnectOpts {
-  if ("path" in target) return { path: target.path };
+  if ("path" in target) return { path: socketPathOf(target.path, book) };
   const { host, port } = book.resolve(target);
   return { host, port, noDelay: true };
 }

@@ -3,7 +3,7 @@
  * the next call after a disconnect. A call never waits beyond its deadline. Transport errors use grpc-go's messages,
  * because tools print them.
  */
-import { connect as connectSocket, type NetConnectOpts, type Socket } from "node:net";
+import type { NetConnectOpts, Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { type AddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
 import type { Pairs } from "../../base/h2/hpack-encoder.ts";
@@ -26,6 +26,7 @@ import {
   parseEndpoint,
   prefaceFailure,
 } from "./endpoint.ts";
+import { connect as connectSocket } from "../../base/platform/confinement/sockets.ts";
 
 export interface ChannelOptions {
   readonly addressBook?: AddressBook;

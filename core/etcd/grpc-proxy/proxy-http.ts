@@ -19,6 +19,7 @@ import { allowMethod, answer, errorText, type HttpExchange } from "../rpc/http/r
 import type { Http1Server } from "../rpc/http/http1-server.ts";
 import type { Log } from "../server/log.ts";
 import type { Kv } from "./kv.ts";
+import { overSocket } from "../../base/platform/confinement/sockets.ts";
 
 /** Health check timeouts, ms. */
 const GET_MS = 1000;
@@ -108,7 +109,7 @@ export function addMemberMetrics(http: Http1Server, endpoint: string, tls: Agent
     if ("flaw" in target) return failed();
     const at =
       "path" in target
-        ? { socketPath: target.path }
+        ? overSocket(target.path, book)
         : { ...book.resolve(target), headers: { host: `${target.host}:${target.port}` }, servername: target.host };
     const options = { ...at, path: "/metrics", timeout: METRICS_MS, signal: exchange.signal };
     return new Promise<void>((resolve) => {

@@ -16,6 +16,7 @@ import { tlsErrorText } from "../../base/tls/tls-errors.ts";
 import type { PeerContext } from "./peer-context.ts";
 import { CLUSTER_ID_MISMATCH, INCOMPATIBLE_VERSION, requestHeaders } from "./peer-headers.ts";
 import type { TransportOptions } from "./transport.ts";
+import { overSocket } from "../../base/platform/confinement/sockets.ts";
 
 export type PeerErrorCode =
   | "peer.cut"
@@ -90,12 +91,16 @@ export function openRequest(
   const secure = url.protocol === "https:" || url.protocol === "unixs:";
   const written = { host: bareHost(url), port: Number(url.port || (secure ? 443 : 80)) };
   const address = options.addressBook.resolve(written);
+  let place: RequestOptions = { host: address.host, port: address.port };
+  try {
+    if (url.protocol.startsWith("unix")) place = overSocket(`${url.host}${url.pathname}`, options.addressBook);
+  } catch (error) {
+    return refusedRequest(new PeerError("peer.refused", (error as Error).message));
+  }
   const target: RequestOptions & SecureTarget = {
     method,
     path,
-    ...(url.protocol.startsWith("unix")
-      ? { socketPath: `${url.host}${url.pathname}` }
-      : { host: address.host, port: address.port }),
+    ...place,
     headers: { Host: url.host, ...requestHeaders(options), ...headers },
     agent: context.agents.of(secure, pooled),
     verifiedHost: written.host,

@@ -3,7 +3,6 @@
  * starts, so that an address in use is reported immediately; early connections wait. URLs with the same address share a
  * port, which may serve plaintext, TLS or both.
  */
-import { rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { type HostAddressBook, plainAddressBook } from "../../base/platform/address-book.ts";
 import {
@@ -20,6 +19,7 @@ import { TlsAcceptor } from "../../base/tls/tls-acceptor.ts";
 import { type TlsInfo, TlsError, isEmpty } from "../../base/tls/tls-info.ts";
 import { ClientPort } from "./client-port.ts";
 import { type ListenTarget, listenTarget } from "./listen-url.ts";
+import { freeSocket } from "../../base/platform/confinement/sockets.ts";
 
 export type Traffic = "grpc" | "http" | "grpc+http" | "metrics";
 
@@ -85,11 +85,11 @@ export class ClientListener {
   ): Promise<ClientListener> {
     const listener = new ClientListener(targets[0]!, traffic, targets, options);
     const { at } = listener.target;
-    // remove a stale socket file of an earlier process
-    if ("path" in at) rmSync(at.path, { force: true });
     try {
       await listener.port.listen(
-        "path" in at ? at : { ...socketAddress(at), ...(options.reusePort === true ? { reusePort: true } : {}) },
+        "path" in at
+          ? freeSocket(at.path, options.addressBook ?? plainAddressBook)
+          : { ...socketAddress(at), ...(options.reusePort === true ? { reusePort: true } : {}) },
       );
     } catch (error) {
       throw listenFailure(error as NodeJS.ErrnoException, listener.target.written, "path" in at ? "unix" : "tcp");

@@ -48,7 +48,7 @@ export class ApiserverService implements RunningService {
     this.process = start.spawnMember<never, ApiserverMessage>({
       program: start.program,
       args: realApiserverArgs(start.args, start.tree, start.cwd, start.book, start.isOurs),
-      env: serverEnvironment(start.environment, start.addresses),
+      env: serverEnvironment(start.environment, start),
       cwd: start.tree.real(start.cwd),
     });
     this.ready = new Promise((resolve) => {

@@ -4,15 +4,15 @@
  * certificates for clients, etcd, kubelets and extension servers.
  */
 import { createPublicKey, type KeyObject } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
-import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import { CA_DAYS, readHostCa, HOST_DAYS, type LabPki, reissue } from "../member/lab-pki.ts";
 import { type Access, kubeconfigText } from "../../kubernetes/client/kubeconfig.ts";
+import { existsSync, mkdirSync, readFileSync, replaceFile } from "../../base/platform/confinement/fs.ts";
+import { unconfined } from "../../base/platform/confinement/roots.ts";
 
 const PKI_DIRECTORY = "/etc/kubernetes/pki";
 
@@ -135,7 +135,7 @@ export class KubernetesPki {
   }
 
   private open(): Shared {
-    return (this.shared ??= openShared(join(this.labFolder, "pki", "kubernetes"), this.now()));
+    return (this.shared ??= unconfined(() => openShared(join(this.labFolder, "pki", "kubernetes"), this.now())));
   }
 
   private write(tree: HostFiles, authority: CertificateAuthority, certPath: string, keyPath: string, what: Leaf): void {

@@ -4,7 +4,6 @@
  * They run inside the lab process, because six more processes would take 400 MB.
  */
 import { createPrivateKey, randomUUID } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { createServer, type Server } from "node:https";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -25,6 +24,7 @@ import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { componentFlags, StartupError } from "./flags.ts";
 import { withConfiguration } from "./scheduler-configuration.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { readFileSync } from "../../base/platform/confinement/fs.ts";
 
 export const ELECTED_PORTS = { "kube-scheduler": 10_259, "kube-controller-manager": 10_257 } as const;
 export type ElectedName = keyof typeof ELECTED_PORTS;

@@ -4,7 +4,7 @@
  */
 import { posix } from "node:path";
 import type { HostTree } from "./host-tree.ts";
-import { existsSync } from "node:fs";
+import { existsSync } from "../../base/platform/confinement/fs.ts";
 
 export interface CertificateFiles {
   readonly certificates: readonly string[];

@@ -2,13 +2,12 @@
  * Enables file ownership and permissions on a host. A host stored without `owners/HOST.jsonl` (version 1) keeps running
  * everything as root if it refers to other users.
  */
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { chmodSync, mkdirSync } from "../../base/platform/permissions/fs.ts";
 import { Owners } from "../../base/platform/permissions/owners.ts";
 import { Accounts, ALL_ROOT } from "../../userland/accounts.ts";
 import { UnitDirectories } from "../units/unit-directories.ts";
 import type { HostTree } from "./host-tree.ts";
+import { existsSync, readdirSync, readFileSync, replaceFile, statSync } from "../../base/platform/confinement/fs.ts";
 
 const NOTE = `This host was saved by a version of Quorum Lab that did not track file owners, so everything still runs as root.
 To enforce permissions: add any missing users (useradd), give them their files (chown -R), and delete this file.

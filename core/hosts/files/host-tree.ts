@@ -4,6 +4,7 @@ import { posix } from "node:path";
 import { followLinks, type PathMapping, pathMappingUnder } from "../../base/platform/node/follow-links.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { replaceRealPaths } from "./replace-real-paths.ts";
+import { addHostRoot } from "../../base/platform/confinement/roots.ts";
 
 /** The file system of a host, or of a container. */
 export interface FileTree extends HostFiles {
@@ -25,6 +26,7 @@ export class HostTree implements FileTree {
   ) {
     // The native call expands Windows short names, such as RUNNER~1.
     this.root = realpathSync.native(root);
+    addHostRoot(this.root);
     this.places = pathMappingUnder(this.root);
   }
 

@@ -1,6 +1,6 @@
 /** Whether the program that a unit names exists on a host. */
-import { existsSync } from "node:fs";
 import type { HostFiles } from "../../userland/world.ts";
+import { existsSync } from "../../base/platform/confinement/fs.ts";
 
 const BUILT_IN = /^\/(.*\/)?(etcd|kube-(apiserver|scheduler|controller-manager|proxy)|kubelet|containerd)$/;
 

@@ -1,11 +1,11 @@
 /** The files in /var/lib/kubelet/pki in which a kubelet stores a certificate together with its key. */
 import { createPrivateKey } from "node:crypto";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { certificatesIn } from "../../base/tls/chain-problem.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { KeyPair } from "./certificate-request.ts";
+import { mkdirSync, readFileSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
 
 /**
  * @param now the host's wall clock

@@ -1,4 +1,9 @@
 /** A container's log in the CRI format, `TIME STREAM F TEXT`, in a bounded number of rotated files. */
+import { basename, dirname, join } from "node:path";
+import type { Clock } from "../../base/platform/clock.ts";
+import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
+import type { ContainerLogLine } from "../../userland/containers.ts";
+import { LineSplitter } from "../units/lines.ts";
 import {
   appendFileSync,
   existsSync,
@@ -8,12 +13,7 @@ import {
   renameSync,
   rmSync,
   statSync,
-} from "node:fs";
-import { basename, dirname, join } from "node:path";
-import type { Clock } from "../../base/platform/clock.ts";
-import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
-import type { ContainerLogLine } from "../../userland/containers.ts";
-import { LineSplitter } from "../units/lines.ts";
+} from "../../base/platform/confinement/fs.ts";
 
 const FILE_BYTES_MAX = 2 * 1024 * 1024;
 const OLD_FILES_MAX = 2;

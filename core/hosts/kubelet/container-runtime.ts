@@ -3,10 +3,8 @@
  * lab process with its own file system (mounted-tree.ts). A sandbox groups the containers of a pod and has no process.
  */
 import { randomBytes } from "node:crypto";
-import { mkdirSync, readdirSync, rmSync } from "node:fs";
 import { join, posix } from "node:path";
 import { storedPath } from "../../base/platform/node/file-names.ts";
-import { lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { isPathConflict, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { ContainerError } from "../../userland/containers.ts";
@@ -14,9 +12,11 @@ import type { FileTree } from "../files/host-tree.ts";
 import type { RunningService, ServiceExit } from "../units/service-runner.ts";
 import { ContainerLog } from "./container-log.ts";
 import { environmentOf, type Image, substitutionNote } from "./images.ts";
-import { type Mount, MountedTree } from "./mounted-tree.ts";
+import { MountedTree } from "./mounted-tree.ts";
 import { SimulatedProcess } from "./simulated-process.ts";
 import type { ContainerSpec, StaticPod } from "./static-pod.ts";
+import type { Mount } from "../../base/platform/node/follow-links.ts";
+import { lstatSync, mkdirSync, readdirSync, rmSync, symlinkSync } from "../../base/platform/confinement/fs.ts";
 
 const LAYERS = "/var/lib/containerd/io.containerd.snapshotter.v1.overlayfs/snapshots";
 const POD_LOGS = "/var/log/pods";

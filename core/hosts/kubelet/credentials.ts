@@ -3,7 +3,6 @@
  * usable client certificate, the kubelet requests one with the bootstrap kubeconfig (TLS bootstrap), or exits if there
  * is none.
  */
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { certificatesIn } from "../../base/tls/chain-problem.ts";
 import { type Access, KubeconfigError, kubeconfigText, readAccess } from "../../kubernetes/client/kubeconfig.ts";
 import { KUBELET_CLIENT } from "../../programs/kubeadm/files/kubelet.ts";
@@ -14,6 +13,7 @@ import { expiredAt, loadPair, storePair } from "./certificate-store.ts";
 import type { Klog } from "./klog.ts";
 import type { KubeletSettings } from "./settings.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { existsSync, readFileSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
 
 export interface Credentials {
   readonly access: Access;

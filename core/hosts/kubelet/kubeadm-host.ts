@@ -1,5 +1,4 @@
 /** What a kubeadm host adds to a systemd host: the container runtime, the kubelet, and etcd as a static pod. */
-import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { Clock } from "../../base/platform/clock.ts";
@@ -12,11 +11,13 @@ import { ContainerRuntime, type RuntimeOptions, type StartInContainer } from "./
 import { Packages } from "../../userland/packages.ts";
 import { Kubelet } from "./kubelet.ts";
 import { Manifests } from "./manifests.ts";
-import { type Mount, MountedTree } from "./mounted-tree.ts";
+import { MountedTree } from "./mounted-tree.ts";
 import { probeFrom } from "./probe-call.ts";
 import { ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
 import { watchDirectory } from "./watch-directory.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import type { Mount } from "../../base/platform/node/follow-links.ts";
+import { readFileSync } from "../../base/platform/confinement/fs.ts";
 
 /** How long to wait for a start or a stop. */
 const WAIT_MS = 45_000;

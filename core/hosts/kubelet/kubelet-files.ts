@@ -2,7 +2,6 @@
  * The files that kubeadm and its packages install for the kubelet: unit, configuration, kubeconfigs and static pod
  * manifests.
  */
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { posix } from "node:path";
 import type { HostFiles } from "../../userland/world.ts";
 import type { KubeIdentity } from "../apiserver/kubernetes-pki.ts";
@@ -23,6 +22,7 @@ import { COMPONENTS, manifestOf, manifestPath, type StaticPodName } from "../../
 import type { MemberPlan } from "../member/member-files.ts";
 import { archiveOf, SOURCES } from "../../userland/packages.ts";
 import { preparedPlan } from "./prepared-plan.ts";
+import { existsSync, mkdirSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
 
 const UNIT = "/usr/lib/systemd/system/kubelet.service";
 const DROP_IN = "/usr/lib/systemd/system/kubelet.service.d/10-kubeadm.conf";

@@ -2,7 +2,6 @@
  * The kubelet API on port 10250 (kubernetes pkg/kubelet/server): container logs, streams to containers, and the
  * kubelet's status pages. It accepts clients with a certificate from the cluster CA.
  */
-import { existsSync, readFileSync } from "node:fs";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { createServer, type Server } from "node:https";
 import { unescape } from "node:querystring";
@@ -17,6 +16,7 @@ import type { FileTree } from "../files/host-tree.ts";
 import type { Container, ContainerRuntime } from "./container-runtime.ts";
 import type { Klog } from "./klog.ts";
 import type { KeyPair } from "./certificate-request.ts";
+import { existsSync, readFileSync } from "../../base/platform/confinement/fs.ts";
 
 export interface KubeletServerOptions {
   readonly pair: KeyPair;

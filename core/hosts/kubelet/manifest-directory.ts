@@ -4,13 +4,13 @@
  * finds no pod in the file and stops it. Names that start with a dot are ignored; all other files are read, whatever
  * their extension.
  */
-import { readFileSync, type Stats } from "node:fs";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { namesAt, statAt } from "../../base/platform/node/path-conflicts.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import type { Klog } from "./klog.ts";
 import { fullName, ManifestError, readManifest, type StaticPod } from "./static-pod.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { readFileSync, type Stats } from "../../base/platform/confinement/fs.ts";
 
 /** fileCheckFrequency */
 const RESCAN_MS = 20_000;

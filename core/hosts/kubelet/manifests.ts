@@ -3,7 +3,6 @@
  * would be restarted immediately.) The manifest goes to /etc/kubernetes, because a reboot empties /tmp and the kubelet
  * reads every file in the watched directory.
  */
-import { existsSync, readFileSync, renameSync } from "node:fs";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { KUBELET_CONFIG } from "../../programs/kubeadm/files/kubelet.ts";
 import { MANIFESTS } from "../../programs/kubeadm/configuration.ts";
@@ -12,6 +11,7 @@ import type { ManifestPaths } from "../../userland/containers.ts";
 import { UnitError } from "../../userland/world.ts";
 import { staticPodPathOf, readConfig } from "./settings.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { existsSync, readFileSync, renameSync } from "../../base/platform/confinement/fs.ts";
 
 export class Manifests {
   constructor(

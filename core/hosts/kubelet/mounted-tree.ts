@@ -1,16 +1,8 @@
 /** A container's file system: its own layer, which is deleted with it, and host directories at its volume mounts. */
 import { posix, sep } from "node:path";
-import { storedName } from "../../base/platform/node/file-names.ts";
-import { followLinks } from "../../base/platform/node/follow-links.ts";
+import { followLinks, type Mount, pathMappingWith } from "../../base/platform/node/follow-links.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { replaceRealPaths } from "../files/replace-real-paths.ts";
-
-export interface Mount {
-  /** the mount point in the container */
-  readonly path: string;
-  /** the real path of the mounted file or directory */
-  readonly real: string;
-}
 
 export class MountedTree implements FileTree {
   /** Deepest first, so that the innermost mount matches a path. */
@@ -30,11 +22,16 @@ export class MountedTree implements FileTree {
       .sort((a, b) => b.path.length - a.path.length);
   }
 
+  get hostRoot(): string {
+    return this.host.root;
+  }
+
   real(name: string, cwd = "/"): string {
-    return followLinks(name, cwd, {
-      placeOf: (parts) => this.placeOf(parts),
-      shown: (target) => this.host.shown(target),
-    });
+    return followLinks(
+      name,
+      cwd,
+      pathMappingWith(this.root, this.mounts, (target) => this.host.shown(target)),
+    );
   }
 
   shown(real: string): string {
@@ -52,16 +49,6 @@ export class MountedTree implements FileTree {
     );
     for (const { path, real } of places) shown = replaceRealPaths(shown, real, path);
     return shown;
-  }
-
-  private placeOf(parts: readonly string[]): string {
-    const path = `/${parts.join("/")}`;
-    const mount = this.mounts.find(
-      (one) => path === one.path || path.startsWith(one.path === "/" ? "/" : `${one.path}/`),
-    );
-    if (mount === undefined) return [this.root, ...parts.map(storedName)].join(sep);
-    const below = parts.slice(mount.path.split("/").filter(Boolean).length);
-    return [mount.real, ...below.map(storedName)].join(sep);
   }
 }
 

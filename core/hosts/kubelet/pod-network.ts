@@ -2,11 +2,11 @@
  * A node's pod network is ready once a CNI plugin has written its configuration. The plugin's pod is simulated, so the
  * kubelet writes the file on its behalf.
  */
-import { mkdirSync, writeFileSync } from "node:fs";
 import { namesAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import type { PodHost } from "../../kubernetes/controllers/simulated/pods.ts";
 import { listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { HostFiles } from "../../userland/world.ts";
+import { mkdirSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
 
 const CNI_DIRECTORY = "/etc/cni/net.d";
 

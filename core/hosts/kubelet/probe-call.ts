@@ -1,11 +1,11 @@
 /** Performs a kubelet probe from a host: an HTTP request without certificate verification, or a TCP connection. */
 import { get as getHttp } from "node:http";
 import { Agent, get as getHttps } from "node:https";
-import { connect } from "node:net";
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import type { ProbeResult } from "./prober.ts";
 import type { Probe } from "./static-pod.ts";
 import { dialErrorText } from "../../base/tls/dial-errors.ts";
+import { connect } from "../../base/platform/confinement/sockets.ts";
 
 const BODY_CHARS_MAX = 1024;
 /**

@@ -2,7 +2,6 @@
  * The serving certificate of the kubelet's port 10250: self-signed, or issued by the cluster with `serverTLSBootstrap`.
  * Until it is issued, every handshake fails.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { dirname } from "node:path";
 import type { Address } from "../../base/platform/address-book.ts";
@@ -11,6 +10,7 @@ import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/ce
 import type { FileTree } from "../files/host-tree.ts";
 import type { KeyPair } from "./certificate-request.ts";
 import type { Klog } from "./klog.ts";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
 
 export const KUBELET_SERVER = "/var/lib/kubelet/pki/kubelet-server-current.pem";
 const SELF_SIGNED = "/var/lib/kubelet/pki/kubelet";

@@ -1,11 +1,11 @@
 /** Reads the kubelet's flags and configuration file, and reports settings that prevent it from starting. */
-import { existsSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
 import { at, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { componentFlags, StartupError } from "../control-plane/flags.ts";
 import type { FileTree } from "../files/host-tree.ts";
 import { SWAPS } from "../../userland/kernel/settings.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { existsSync, readFileSync } from "../../base/platform/confinement/fs.ts";
 
 export interface KubeletSettings {
   /** "" for the hostname */

@@ -2,13 +2,13 @@
  * Sets up a pod's volumes on its host (kubernetes pkg/volume/hostpath and emptydir) and resolves each container's
  * mounts.
  */
-import { mkdirSync, statSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { posix } from "node:path";
 import { isPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import type { FileTree } from "../files/host-tree.ts";
-import type { Mount } from "./mounted-tree.ts";
 import type { ContainerSpec, StaticPod, VolumeSpec } from "./static-pod.ts";
+import type { Mount } from "../../base/platform/node/follow-links.ts";
+import { mkdirSync, statSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
 
 /** A volume is unavailable. The pod waits for it. */
 export class VolumeError extends Error {

@@ -1,6 +1,6 @@
 /** Watches a directory through the OS (inotify on Linux). */
-import { watch as watchFiles } from "node:fs";
 import type { WatchDirectory } from "./manifest-directory.ts";
+import { watch as watchFiles } from "../../base/platform/confinement/fs.ts";
 
 export const watchDirectory: WatchDirectory = (folder, onName, onEnd) => {
   const watcher = watchFiles(folder, { persistent: false }, (_event, name) => onName(name ?? ""));

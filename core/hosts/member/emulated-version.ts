@@ -2,9 +2,9 @@
  * Finds the etcd version that a program file on a host declares. All such files run the same program, which emulates
  * the version named in the file. This lets users practice rolling upgrades and downgrades by replacing the file.
  */
-import { readFileSync, statSync } from "node:fs";
 import { VERSION_VARIABLE } from "../../base/platform/etcd-versions.ts";
 import type { HostFiles } from "../../userland/world.ts";
+import { readFileSync, statSync } from "../../base/platform/confinement/fs.ts";
 
 /** A lab's program files are only a few lines long. */
 const BYTES_MAX = 4096;

@@ -3,12 +3,13 @@
  * flags, environment and config file become real paths. URLs are unchanged; the member resolves them in its host's
  * address book.
  */
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import { accessSync, constants } from "../../base/platform/permissions/fs.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { mkdirSync, readFileSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
+import { unconfined } from "../../base/platform/confinement/roots.ts";
 
 /** etcd flags whose value is a path. */
 const PATH_FLAGS = new Set([
@@ -126,12 +127,16 @@ function realConfig(value: string, tree: HostFiles, cwd: string, copy: string): 
   }
   const config = parseConfig(text);
   if (config === undefined) return source;
-  mkdirSync(dirname(copy), { recursive: true });
-  // JSON is valid YAML, and a member can read it without loading a YAML parser.
-  writeFileSync(
-    copy,
-    `${JSON.stringify({ ...withRealPaths(config, tree, cwd), "enable-v2": config["enable-v2"] ?? true }, null, 2)}\n`,
-  );
+  const real = { ...withRealPaths(config, tree, cwd), "enable-v2": config["enable-v2"] ?? true };
+  // The copy is the lab's own file. JSON is valid YAML, and a member can read it without loading a YAML parser.
+  unconfined(() => {
+    mkdirSync(dirname(copy), { recursive: true });
+    writeFileSync(
+      copy,
+      `${JSON.stringify(real, null, 2)}
+`,
+    );
+  });
   return copy;
 }
 

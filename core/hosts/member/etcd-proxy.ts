@@ -75,7 +75,7 @@ export class EtcdProxy implements RunningService {
     this.process = start.spawnMember({
       program: start.program,
       args: realProxyArgs(start.args, start.tree, start.cwd),
-      env: serverEnvironment(start.environment, start.addresses),
+      env: serverEnvironment(start.environment, start),
       cwd: start.tree.real(start.cwd),
     });
     this.ready = new Promise((resolve) => {

@@ -48,7 +48,7 @@ function spawnBuiltIn(start: EtcdStart): SpawnedEtcd {
     program: start.program,
     args: command.args,
     env: {
-      ...serverEnvironment(command.env, start.addresses),
+      ...serverEnvironment(command.env, start, [start.configCopy]),
       ...Owners.around(start.tree.root)?.environment(start.user),
     },
     cwd: start.tree.real(start.cwd),

@@ -3,14 +3,14 @@
  * peer certificate (server and client), and a certificate for local clients.
  */
 import { createPublicKey, X509Certificate } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
-import { replaceFile } from "../../base/platform/node/replace-file.ts";
 import { CertificateAuthority, newPrivateKey, validity } from "../../base/tls/certificate-authority.ts";
 import { type HostAddress, namesOf } from "../addresses.ts";
 import type { HostFiles } from "../../userland/world.ts";
 import type { Flavour } from "../../contract/labs.ts";
+import { existsSync, mkdirSync, readFileSync, replaceFile, writeFileSync } from "../../base/platform/confinement/fs.ts";
+import { unconfined } from "../../base/platform/confinement/roots.ts";
 
 const PKI_DIRECTORY = "/etc/etcd/pki";
 /** paths on every host */
@@ -65,19 +65,7 @@ export class LabPki {
    * @param commonName of every certificate that it issues; absent: each has its own
    */
   static open(labFolder: string, now: () => number, flavour: Flavour = "systemd", commonName?: string): LabPki {
-    const folder = join(labFolder, "pki");
-    const [cert, key] = [join(folder, "ca.crt"), join(folder, "ca.key")];
-    if (existsSync(cert) && existsSync(key))
-      return new LabPki(
-        CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8")),
-        etcdPkiOf(flavour),
-        now,
-        commonName,
-      );
-    const authority = CertificateAuthority.make("etcd-ca", new Date(now()), CA_DAYS);
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
-    replaceFile(key, authority.keyPem, 0o600);
-    replaceFile(cert, authority.certificate);
+    const authority = unconfined(() => openAuthority(join(labFolder, "pki"), now()));
     return new LabPki(authority, etcdPkiOf(flavour), now, commonName);
   }
 
@@ -182,4 +170,15 @@ function alternativeNames(certificate: X509Certificate): string[] {
   return (certificate.subjectAltName ?? "")
     .split(", ")
     .flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []);
+}
+
+function openAuthority(folder: string, now: number): CertificateAuthority {
+  const [cert, key] = [join(folder, "ca.crt"), join(folder, "ca.key")];
+  if (existsSync(cert) && existsSync(key))
+    return CertificateAuthority.of(readFileSync(cert, "utf8"), readFileSync(key, "utf8"));
+  const authority = CertificateAuthority.make("etcd-ca", new Date(now), CA_DAYS);
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  replaceFile(key, authority.keyPem, 0o600);
+  replaceFile(cert, authority.certificate);
+  return authority;
 }

@@ -2,10 +2,10 @@
  * The names of etcd's unit and manifest on a host that resembles a user's own. The lab's controls need them to stop,
  * start and inspect the member.
  */
-import { readFileSync } from "node:fs";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import { parseEnvironmentFile } from "../units/unit-file.ts";
 import type { HostFiles } from "../../userland/world.ts";
+import { readFileSync } from "../../base/platform/confinement/fs.ts";
 
 /** A host that has this file does not get the default configuration of etcd back when its lab is opened. */
 export const SERVICE_NAMES_FILE = "/etc/default/quorum-lab";

@@ -2,7 +2,6 @@
  * A host's cron daemon (cron(8)). Once a minute it reads /var/spool/cron/crontabs, /etc/crontab and /etc/cron.d, and
  * runs due jobs in the lab's shell. Job output goes to /var/mail, as with local mail delivery.
  */
-import { appendFileSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { nextTime } from "../../base/schedule/calendar.ts";
 import { CrontabError, type CronJob, parseCrontab } from "../../base/schedule/crontab.ts";
@@ -11,6 +10,7 @@ import type { RunningService, ServiceExit } from "./service-runner.ts";
 import type { User } from "../../base/platform/permissions/user.ts";
 import { namesAt, statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { Accounts } from "../../userland/accounts.ts";
+import { appendFileSync, mkdirSync, readFileSync, statSync } from "../../base/platform/confinement/fs.ts";
 
 export interface CronContext {
   readonly tree: HostTree;

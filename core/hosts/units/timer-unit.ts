@@ -1,5 +1,4 @@
 /** One timer of a host: waits until it elapses, then starts its unit (systemd.timer(5)). */
-import { mkdirSync, utimesSync, writeFileSync } from "node:fs";
 import type { Timer } from "../../base/platform/clock.ts";
 import { statAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import { nextTime } from "../../base/schedule/calendar.ts";
@@ -8,6 +7,7 @@ import { checkLoaded, type HostUnit, loadFiles, type UnitContext } from "./host-
 import { ServiceUnit } from "./service-unit.ts";
 import { parseTimer, type TimerFile } from "./timer-file.ts";
 import type { UnitSource } from "./unit-directories.ts";
+import { mkdirSync, utimesSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
 
 const STAMPS = "/var/lib/systemd/timers";
 /** Platform timers are limited to 2^31 ms and wall clocks can jump, so check again after this long. */

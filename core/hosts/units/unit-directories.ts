@@ -2,10 +2,16 @@
  * A host's unit directories (systemd.unit(5)): the administrator's directory overrides the distribution's, drop-ins
  * extend units, symlinks under a target enable them, and symlinks to /dev/null mask them.
  */
-import { mkdirSync, readFileSync, rmSync, type Stats } from "node:fs";
-import { lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
 import { namesAt, unlessPathConflict } from "../../base/platform/node/path-conflicts.ts";
 import type { HostTree } from "../files/host-tree.ts";
+import {
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  type Stats,
+  symlinkSync,
+} from "../../base/platform/confinement/fs.ts";
 
 const OWN = "/etc/systemd/system";
 const VENDOR = "/usr/lib/systemd/system";

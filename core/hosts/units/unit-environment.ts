@@ -1,8 +1,8 @@
 /** The environment that a service is started with. */
-import { readFileSync } from "node:fs";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import { parseEnvironmentFile, type UnitFile } from "./unit-file.ts";
+import { readFileSync } from "../../base/platform/confinement/fs.ts";
 
 /** Environment= and the contents of each EnvironmentFile=. @returns the error message if a required file is missing */
 export function environmentOf(unit: UnitFile, tree: HostTree): Readonly<Record<string, string>> | string {

@@ -3,7 +3,7 @@ import type { Bucket } from "../../etcd/bbolt/bucket.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
 import { isTombstone, mainOf } from "../../etcd/mvcc/revision.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { existsSync } from "../../base/platform/permissions/fs.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { DecodeError, protobufType } from "../../kubernetes/schema/index.ts";
@@ -25,7 +25,7 @@ export function inDatabase(read: (root: Bucket, flags: FlagSet, io: ProgramIo) =
     const name = flags.string("file");
     if (name === "" || !existsSync(io.path(name))) throw failure(`file does not exist: ${name}`);
     const database = await whenUnlocked(io, () =>
-      Database.open(nodeDisk, io.path(name), { readOnly: true, shared: true }),
+      Database.open(programDisk, io.path(name), { readOnly: true, shared: true }),
     );
     const transaction = database.beginRead();
     try {

@@ -1,7 +1,7 @@
 /** bbolt compact: copies a database into a new file with full pages. */
 import type { Bucket } from "../../etcd/bbolt/bucket.ts";
 import { Database } from "../../etcd/bbolt/database.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { statSync } from "../../base/platform/permissions/fs.ts";
 import { atLeast, type Command } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
@@ -63,7 +63,7 @@ export const compactCommand: Command = {
     if (flags.string("output") === "") throw failure("output file required");
     const output = io.path(flags.string("output"));
     const target = await whenUnlocked(io, () =>
-      Database.open(nodeDisk, output, { storesFreelist: true, growth: "doubling" }),
+      Database.open(programDisk, output, { storesFreelist: true, growth: "doubling" }),
     );
     try {
       await copy(root, target, flags.int("tx-max-size"), io);

@@ -4,7 +4,7 @@ import { findMeta } from "../../etcd/bbolt/find-meta.ts";
 import type { Meta } from "../../etcd/bbolt/meta.ts";
 import { readPageHeader } from "../../etcd/bbolt/page.ts";
 import type { DiskFile } from "../../base/platform/disk.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { failure } from "./source.ts";
 
 export class PageFile {
@@ -15,7 +15,7 @@ export class PageFile {
   ) {}
 
   static async use<T>(path: string, use: (pages: PageFile) => Promise<T>): Promise<T> {
-    const file = await nodeDisk.open(path, "read");
+    const file = await programDisk.open(path, "read");
     try {
       return await use(new PageFile(file, await findMeta(file, path)));
     } finally {

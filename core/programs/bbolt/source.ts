@@ -2,7 +2,7 @@
 import { Database } from "../../etcd/bbolt/database.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { statSync } from "../../base/platform/permissions/fs.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
@@ -48,7 +48,7 @@ export function withReadTransaction(
   read: (transaction: Transaction, flags: FlagSet, io: ProgramIo, database: Database) => Promise<void> | void,
 ): NonNullable<Command["run"]> {
   return onFile(async (path, flags, io) => {
-    const database = await whenUnlocked(io, () => Database.open(nodeDisk, path, { readOnly: true, shared: true }));
+    const database = await whenUnlocked(io, () => Database.open(programDisk, path, { readOnly: true, shared: true }));
     const transaction = database.beginRead();
     try {
       await read(transaction, flags, io, database);

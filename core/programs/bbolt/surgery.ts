@@ -5,7 +5,7 @@
 import { Database } from "../../etcd/bbolt/database.ts";
 import { decodeMetaPage, encodeMetaPage, isBadMeta, type Meta } from "../../etcd/bbolt/meta.ts";
 import { pageTypeName, readPageHeader, writePageHeader } from "../../etcd/bbolt/page.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { closeSync, copyFileSync, existsSync, openSync, writeSync } from "../../base/platform/permissions/fs.ts";
 import { type Command, exactlyOne } from "../cobra/command.ts";
 import type { FlagDefinition, FlagSet } from "../cobra/flags.ts";
@@ -135,7 +135,7 @@ const rebuild = operation("rebuild", "Rebuilds the freelist from the pages that 
     pages: [],
     said: "The freelist was successfully rebuilt.\n",
     finish: async (output) =>
-      (await Database.open(nodeDisk, output, { storesFreelist: true, growth: "doubling" })).close(),
+      (await Database.open(programDisk, output, { storesFreelist: true, growth: "doubling" })).close(),
   };
 });
 

@@ -11,7 +11,7 @@ import { isRevision, mainOf } from "../../etcd/mvcc/revision.ts";
 import { isMemberLocalKey } from "../../etcd/server/storage/meta-bucket.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
 import { DiskError } from "../../base/platform/disk.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { existsSync } from "../../base/platform/permissions/fs.ts";
 import { WireError } from "../../base/proto/wire.ts";
 import { PageFile } from "../bbolt/page-file.ts";
@@ -47,7 +47,7 @@ async function reading(
   timeoutMs: number,
   read: (root: Bucket) => Promise<void> | void,
 ): Promise<void> {
-  const open = (): Promise<Database> => Database.open(nodeDisk, io.path(name), { readOnly: true, shared: true });
+  const open = (): Promise<Database> => Database.open(programDisk, io.path(name), { readOnly: true, shared: true });
   const database = await withFatalErrors("failed to open bolt DB ", () =>
     whenUnlocked(io, open, { limitMs: timeoutMs || Number.POSITIVE_INFINITY }).catch((error: unknown) => {
       throw error instanceof DiskError && error.code === "EWOULDBLOCK"

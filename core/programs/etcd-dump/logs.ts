@@ -8,7 +8,7 @@ import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
 import { readWal, validSnapshotEntries, withSegments } from "../../etcd/wal/read-records.ts";
 import { segmentsOf } from "../../etcd/wal/segment-name.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import type { ConfState, Entry, Snapshot } from "../../base/proto/gen/raftpb.ts";
 import { Metadata } from "../../base/proto/gen/v2pb.ts";
 import { printAll } from "../print-all.ts";
@@ -63,11 +63,11 @@ function confStateJson({ voters, learners, votersOutgoing, learnersNext, autoLea
 
 /** @param name of its file; undefined: the newest */
 async function snapshotIn(folder: string, name: string | undefined, io: ProgramIo): Promise<Snapshot | undefined> {
-  const file = name ?? (await nodeDisk.list(io.path(folder))).toSorted().findLast((one) => one.endsWith(".snap"));
+  const file = name ?? (await programDisk.list(io.path(folder))).toSorted().findLast((one) => one.endsWith(".snap"));
   // `load` would set a damaged one aside
   return file === undefined
     ? undefined
-    : new Snapshotter(nodeDisk, io.path(folder)).read(io.path(posix.join(folder, file)));
+    : new Snapshotter(programDisk, io.path(folder)).read(io.path(posix.join(folder, file)));
 }
 
 /** Says where the entries begin. @returns what lies before the first */
@@ -82,7 +82,7 @@ async function beginning(
     io.stdout.write(`Start dumping log entries from index ${start}.\n`);
     const index = Math.max(0, Number(start) - 1);
     // the log refuses another term where it knows of a snapshot there
-    const recorded = await withFatalErrors("Failed reading WAL: ", () => validSnapshotEntries(nodeDisk, wal));
+    const recorded = await withFatalErrors("Failed reading WAL: ", () => validSnapshotEntries(programDisk, wal));
     return recorded.find((one) => one.index === index) ?? { index, term: 0 };
   }
   const found = (
@@ -114,7 +114,7 @@ function* entryLines(entries: readonly Entry[], wanted: string): Iterable<string
 async function dumpEntries(dataDir: string, wal: string, flags: Flags, io: ProgramIo): Promise<void> {
   const after = await beginning(dataDir, wal, flags, io);
   const { metadata, hardState, entries } = await withFatalErrors("Failed reading WAL: ", () =>
-    readWal(nodeDisk, wal, after),
+    readWal(programDisk, wal, after),
   );
   const { nodeID, clusterID } = Metadata.decode(metadata ?? Buffer.alloc(0));
   const { term, commit, vote } = hardState;
@@ -142,7 +142,7 @@ async function dumpEntries(dataDir: string, wal: string, flags: Flags, io: Progr
 async function dumpRecords(wal: string, from: number, io: ProgramIo): Promise<void> {
   const lines: string[] = [];
   try {
-    await withSegments(nodeDisk, wal, segmentsOf(await nodeDisk.list(wal), wal), (decoder) => {
+    await withSegments(programDisk, wal, segmentsOf(await programDisk.list(wal), wal), (decoder) => {
       for (let record = decoder.next(); record !== undefined; record = decoder.next())
         lines.push(recordLine(record, from));
     });

@@ -16,12 +16,11 @@ import { V2Discovery } from "./v2-discovery.ts";
 import { V3Discovery } from "./v3-discovery.ts";
 import { ValueError, parseInitialCluster } from "./values.ts";
 import { readdirSync } from "../../base/platform/permissions/fs.ts";
-import { withinHost } from "../../base/platform/permissions/within-host.ts";
 
 /** A log stands there: who the members are is in it. */
 function isInitialized({ dataDir, walDir }: MemberOptions): boolean {
   try {
-    return readdirSync(walDir ?? withinHost(join(dataDir, "member", "wal"))).some((name) => name.endsWith(".wal"));
+    return readdirSync(walDir ?? join(dataDir, "member", "wal")).some((name) => name.endsWith(".wal"));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     // what it may not read is told of when the member opens its files

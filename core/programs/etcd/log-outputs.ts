@@ -3,6 +3,7 @@ import { goError } from "../../base/platform/errno-text.ts";
 import { spawn } from "node:child_process";
 import { RotatingFile } from "./rotating-file.ts";
 import { existsSync, openSync, writeSync } from "../../base/platform/permissions/fs.ts";
+import { isConfined } from "../../base/platform/confinement/roots.ts";
 
 /** An output that cannot be opened; the message is etcd's or Go's. */
 export class LogOutputError extends Error {
@@ -72,6 +73,8 @@ function rotating(name: string, rotation: RotationSettings): LogWriter {
  * such stream, systemd's own program makes one.
  */
 function journal(): LogWriter {
+  // A lab host's journal takes standard error. The computer's journal is outside the host.
+  if (isConfined()) return (line) => void process.stderr.write(line);
   if (!existsSync(JOURNAL_SOCKET))
     throw new LogOutputError(
       `can't find journal (dial unixgram ${JOURNAL_SOCKET}: connect: no such file or directory)`,

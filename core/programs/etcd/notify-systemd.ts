@@ -5,6 +5,7 @@
  */
 import { execFile } from "node:child_process";
 import type { ZapLog } from "./log.ts";
+import { isConfined } from "../../base/platform/confinement/roots.ts";
 
 const NOTIFY_MS = 5000;
 
@@ -14,7 +15,8 @@ export async function notifySystemd(
 ): Promise<void> {
   log.info("notifying init daemon");
   const { NOTIFY_SOCKET } = environment;
-  if (NOTIFY_SOCKET !== undefined && NOTIFY_SOCKET !== "") {
+  // In a lab, the variable is inherited from whatever service of the computer started the lab.
+  if (NOTIFY_SOCKET !== undefined && NOTIFY_SOCKET !== "" && !isConfined()) {
     const failure = await new Promise<Error | undefined>((resolve) => {
       execFile(
         "systemd-notify",

@@ -18,7 +18,6 @@ import {
   writeFileSync,
   writeSync,
 } from "../../base/platform/permissions/fs.ts";
-import { withinHost } from "../../base/platform/permissions/within-host.ts";
 
 const MB = 1024 * 1024;
 const DAY_MS = 24 * 3600 * 1000;
@@ -95,13 +94,13 @@ export class RotatingFile {
     const oldest = this.now().getTime() - maxAge * DAY_MS;
     for (const [at, name] of aside.entries()) {
       const path = join(folder, name);
-      if ((maxBackups > 0 && at >= maxBackups) || (maxAge > 0 && statSync(withinHost(path)).mtimeMs < oldest))
+      if ((maxBackups > 0 && at >= maxBackups) || (maxAge > 0 && statSync(path).mtimeMs < oldest))
         rmSync(path, { force: true });
       else if (compress && !name.endsWith(".gz")) {
-        gzip(readFileSync(withinHost(path)), (error, packed) => {
+        gzip(readFileSync(path), (error, packed) => {
           // what could not be compressed stays as it is: nothing is lost
           if (error !== null) return;
-          writeFileSync(withinHost(`${path}.gz`), packed, { mode: 0o600 });
+          writeFileSync(`${path}.gz`, packed, { mode: 0o600 });
           rmSync(path, { force: true });
         });
       }

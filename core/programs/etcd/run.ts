@@ -28,6 +28,7 @@ import { parseBool, ValueError } from "./values.ts";
 import { readdirSync } from "../../base/platform/permissions/fs.ts";
 import { Owners } from "../../base/platform/permissions/owners.ts";
 import { goError } from "../../base/platform/errno-text.ts";
+import { enterRoot, translatorOf } from "../../base/platform/confinement/server-process.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -43,6 +44,7 @@ function printVersion(version: string): void {
 
 /** Runs the program; the process ends with its exit code, or by the signal that stopped it. */
 export async function run(argv: readonly string[], env: Environment): Promise<void> {
+  enterRoot(env);
   Owners.inherit(env);
   if (argv[0] === "gateway" || argv[0] === "grpc-proxy") {
     // a signal ends a proxy as it is, as in etcd
@@ -183,10 +185,10 @@ function lookAtDataDir(log: ZapLog, dataDir: string): void {
 }
 
 async function start(settings: Settings, log: ZapLog, env: Environment): Promise<void> {
-  if (settings.member.dataDir === `${settings.member.name}.etcd`) {
-    log.warn("'data-dir' was empty; using default", { "data-dir": settings.member.dataDir });
-  }
-  const dataDir = resolve(settings.member.dataDir);
+  const isDefault = settings.member.dataDir === `${settings.member.name}.etcd`;
+  if (isDefault) log.warn("'data-dir' was empty; using default", { "data-dir": settings.member.dataDir });
+  // A lab translates the paths in flags, but this one comes from the member's name.
+  const dataDir = ((isDefault ? translatorOf(env) : undefined) ?? resolve)(settings.member.dataDir);
   const member = {
     ...settings.member,
     dataDir,

@@ -7,7 +7,6 @@ import { selfSigned } from "../../base/tls/self-signed.ts";
 import { TlsError } from "../../base/tls/tls-info.ts";
 import { type ZapLog, timestamp } from "./log.ts";
 import { existsSync, mkdirSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
-import { withinHost } from "../../base/platform/permissions/within-host.ts";
 
 /** There is no certificate, and none could be made. */
 export class SelfSignedError extends TlsError {
@@ -33,9 +32,9 @@ export function makeSelfSigned(
     log.warn("cannot generate cert", { error });
     throw error;
   }
-  const folder = withinHost(resolve(dataDir, "fixtures", side));
+  const folder = resolve(dataDir, "fixtures", side);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  const files = { certFile: withinHost(resolve(folder, "cert.pem")), keyFile: withinHost(resolve(folder, "key.pem")) };
+  const files = { certFile: resolve(folder, "cert.pem"), keyFile: resolve(folder, "key.pem") };
   if (existsSync(files.certFile) && existsSync(files.keyFile)) return files;
   const made = selfSigned(
     hosts.filter((host) => host !== ""),

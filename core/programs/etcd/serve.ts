@@ -7,7 +7,7 @@ import { type ClientListenOptions, type ClientListener, bindClients } from "../.
 import { Tracing } from "../../etcd/rpc/tracing.ts";
 import { type ClientService, type ServeOptions, serveClients } from "../../etcd/rpc/serve-clients.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { weakLocks } from "../../base/platform/node/file-lock.ts";
 import type { HostAddressBook } from "../../base/platform/address-book.ts";
 import type { LabChannel } from "../../base/probe/channel.ts";
@@ -81,7 +81,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       nameMembers: () => resolveInitialMembers(settings, systemResolver(addressBook), log),
     };
     running = await startMember(options, {
-      disk: nodeDisk,
+      disk: programDisk,
       clock: nodeClock,
       random,
       addressBook: loggingRefusals(addressBook, log),

@@ -11,7 +11,7 @@ import {
   STATUS_CODES,
   request as httpRequest,
 } from "node:http";
-import { connect, type Socket } from "node:net";
+import type { Socket } from "node:net";
 import { posix } from "node:path";
 import type { Duplex } from "node:stream";
 import type { AddressBook } from "../../base/platform/address-book.ts";
@@ -20,6 +20,7 @@ import { type SecureTarget, TlsAgent } from "../../base/tls/tls-agent.ts";
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { noTls } from "../../base/tls/tls-info.ts";
 import { tlsErrorText } from "../../base/tls/tls-errors.ts";
+import { connect } from "../../base/platform/confinement/sockets.ts";
 
 export interface V2Node {
   readonly key: string;

@@ -4,7 +4,7 @@ import type { Backend } from "../../etcd/backend/backend.ts";
 import type { LeaseAttachments } from "../../etcd/mvcc/api.ts";
 import { openStore } from "../../etcd/mvcc/store.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { EtcdError } from "../../base/proto/errors.ts";
 import { type Command, Exit, ExitError, exactlyOne } from "../cobra/command.ts";
 import type { FlagSet } from "../cobra/flags.ts";
@@ -29,7 +29,7 @@ async function openWaiting(io: ProgramIo, dataDir: string, shown: string, flags:
     io.stderr.write(
       `waiting for etcd to close and release its lock on ${JSON.stringify(shown)}. To defrag a running etcd instance, use \`etcdctl defrag\` instead.\n`,
     );
-  return whenUnlocked(io, () => openOfflineBackend(dataDir, interruptibleDisk(nodeDisk, io)), {
+  return whenUnlocked(io, () => openOfflineBackend(dataDir, interruptibleDisk(programDisk, io)), {
     ...lockTimeoutOf(flags),
     late: { afterMs: TOLD_AFTER_MS, tell },
   });
@@ -97,7 +97,7 @@ const hashkv: Command = {
     const answer = await withExitErrors(async () => {
       const path = io.path(flags.args[0]!);
       await existing(path, flags.args[0]!);
-      const disk = interruptibleDisk(nodeDisk, io);
+      const disk = interruptibleDisk(programDisk, io);
       const backend = await whenUnlocked(io, () => openBackend(disk, nodeClock, path), lockTimeoutOf(flags));
       try {
         const store = await openStore({ backend, clock: nodeClock, leases: unattached });

@@ -5,7 +5,7 @@
  */
 import type { Backend } from "../../etcd/backend/backend.ts";
 import { readStorageVersion, saveStorageVersion } from "../../etcd/membership/cluster-records.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { knowsSchemaOf, versionIn } from "../../base/platform/etcd-versions.ts";
 import { furthestSnapshot, readWal, validSnapshotEntries } from "../../etcd/wal/read-records.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
@@ -68,11 +68,11 @@ function detect(backend: Backend, io: ProgramIo): Version {
 /** The version that the log behind the last snapshot needs; undefined: any. */
 async function neededByLog(dataDir: string): Promise<Version | undefined> {
   const recorded = await withExitErrors(
-    () => validSnapshotEntries(nodeDisk, walOf(dataDir)),
+    () => validSnapshotEntries(programDisk, walOf(dataDir)),
     (message) => `failed to get the lastest snapshot: ${message}`,
   );
   const { entries } = await withExitErrors(
-    () => readWal(nodeDisk, walOf(dataDir), furthestSnapshot(recorded) ?? { index: 0, term: 0 }),
+    () => readWal(programDisk, walOf(dataDir), furthestSnapshot(recorded) ?? { index: 0, term: 0 }),
     (message) => `failed to read wal: ${message}`,
   );
   let needed: Version | undefined;

@@ -4,7 +4,7 @@ import type { Backend } from "../../etcd/backend/backend.ts";
 import { openBackend } from "../../etcd/backend/open-backend.ts";
 import type { Disk } from "../../base/platform/disk.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { parseSegmentName } from "../../etcd/wal/segment-name.ts";
 import { databaseOf, walOf } from "./paths.ts";
 
@@ -12,14 +12,14 @@ import { databaseOf, walOf } from "./paths.ts";
  * A real etcd that defragments itself lets its database go for a moment. Its log it keeps: so that is asked too.
  * @throws DiskError EWOULDBLOCK when a member runs
  */
-export async function openOfflineBackend(dataDir: string, disk: Disk = nodeDisk): Promise<Backend> {
+export async function openOfflineBackend(dataDir: string, disk: Disk = programDisk): Promise<Backend> {
   const backend = await openBackend(disk, nodeClock, databaseOf(dataDir));
   try {
     const wal = walOf(dataDir);
-    const newest = (await nodeDisk.exists(wal))
-      ? (await nodeDisk.list(wal)).findLast((name) => parseSegmentName(name) !== undefined)
+    const newest = (await programDisk.exists(wal))
+      ? (await programDisk.list(wal)).findLast((name) => parseSegmentName(name) !== undefined)
       : undefined;
-    if (newest !== undefined) await (await nodeDisk.lock(join(wal, newest), "segment")).release();
+    if (newest !== undefined) await (await programDisk.lock(join(wal, newest), "segment")).release();
     return backend;
   } catch (error) {
     await backend.close();

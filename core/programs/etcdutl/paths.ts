@@ -4,7 +4,7 @@
  */
 import { join } from "node:path/posix";
 import { DiskError } from "../../base/platform/disk.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 
 export const databaseOf = (dataDir: string): string => join(dataDir, "member", "snap", "db");
 export const snapOf = (dataDir: string): string => join(dataDir, "member", "snap");
@@ -12,6 +12,6 @@ export const walOf = (dataDir: string): string => join(dataDir, "member", "wal")
 
 /** @param shown as it was typed. @throws DiskError in the words of os.Stat */
 export async function existing(path: string, shown: string): Promise<void> {
-  if (!(await nodeDisk.exists(path)))
+  if (!(await programDisk.exists(path)))
     throw new DiskError("stat", path, "ENOENT", `stat ${shown}: no such file or directory`);
 }

@@ -8,7 +8,7 @@ import {
 } from "../../etcd/membership/initial-cluster.ts";
 import type { Member } from "../../etcd/membership/member.ts";
 import { nodeClock } from "../../base/platform/node/clock.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { accessSync, constants, type Stats, statSync } from "../../base/platform/permissions/fs.ts";
 import { readErrorText } from "../../base/platform/errno-text.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
@@ -88,10 +88,10 @@ function planOf(flags: FlagSet, io: ProgramIo): RestoreCall {
 }
 
 async function mustBeAbsentOrEmpty(path: string, shown: string): Promise<void> {
-  if (!(await nodeDisk.exists(path))) return;
+  if (!(await programDisk.exists(path))) return;
   let names: string[];
   try {
-    names = await nodeDisk.list(path);
+    names = await programDisk.list(path);
   } catch (error) {
     throw new ExitError(Exit.Error, `data-dir ${JSON.stringify(shown)} not empty or could not be read`, {
       cause: error,
@@ -173,13 +173,13 @@ export const restoreCommand: Command = {
       const shown = flags.string("data-dir") || `${plan.name}.etcd`;
       await mustBeAbsentOrEmpty(plan.dataDir, shown);
       const walShown = flags.string("wal-dir") || walOf(shown);
-      if (await nodeDisk.exists(plan.walDir))
+      if (await programDisk.exists(plan.walDir))
         throw new ExitError(Exit.Error, `wal-dir ${JSON.stringify(walShown)} exists`);
       const fields = { path: flags.args[0], "wal-dir": walShown, "data-dir": shown, "snap-dir": snapOf(shown) };
       const mapped = { "initial-memory-map-size": flags.int("initial-memory-map-size") || MAP_BYTES };
       consoleLog(io, "INFO", "restoring snapshot", { ...fields, ...mapped });
       mustBeFile(plan.snapshot, flags.args[0]!);
-      await restoreMember(interruptibleDisk(nodeDisk, io), nodeClock, plan, (message, said) =>
+      await restoreMember(interruptibleDisk(programDisk, io), nodeClock, plan, (message, said) =>
         consoleLog(io, "INFO", message, said),
       );
       consoleLog(io, "INFO", "restored snapshot", { ...fields, ...mapped });

@@ -4,7 +4,7 @@ import { Database } from "../../etcd/bbolt/database.ts";
 import type { Transaction } from "../../etcd/bbolt/transaction.ts";
 import { existing } from "./paths.ts";
 import { SnapshotTotals } from "./snapshot-totals.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
+import { programDisk } from "../../base/platform/node/disk.ts";
 import { type Command, Exit, ExitError } from "../cobra/command.ts";
 import { asciiTable, humanBytes } from "../go/text.ts";
 import { runSteps, type Steps } from "../long-work.ts";
@@ -42,7 +42,7 @@ function* statusOf(database: Database, transaction: Transaction): Steps<Snapshot
  * @throws BboltError, DiskError (EWOULDBLOCK: somebody writes), ExitError when the file is not sound
  */
 export async function snapshotStatus(path: string, shared = false, io?: ProgramIo): Promise<SnapshotStatus> {
-  const database = await Database.open(nodeDisk, path, { readOnly: true, shared });
+  const database = await Database.open(programDisk, path, { readOnly: true, shared });
   const transaction = database.beginRead();
   try {
     return await runSteps(io, statusOf(database, transaction));

@@ -1,7 +1,7 @@
 /** Appends the audit log to a file, or writes it to standard output. */
-import { createWriteStream, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Log } from "./log.ts";
+import { createWriteStream, mkdirSync } from "../../base/platform/confinement/fs.ts";
 
 /** Bytes that may wait for a slow disk; lines beyond are dropped and counted. */
 const WAITING_MAX = 4 * 1024 * 1024;

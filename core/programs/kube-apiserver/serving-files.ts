@@ -2,10 +2,10 @@
  * Reloads the serving certificate when its files change, so renewal needs no restart (apiserver
  * pkg/server/dynamiccertificates).
  */
-import { statSync } from "node:fs";
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { TlsError, readPair } from "../../base/tls/tls-info.ts";
 import type { Log } from "./log.ts";
+import { statSync } from "../../base/platform/confinement/fs.ts";
 
 const LOOK_MS = 15_000;
 

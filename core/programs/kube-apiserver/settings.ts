@@ -1,6 +1,5 @@
 /** Converts flags to settings, and reads and validates the files that they name. */
 import { createPrivateKey, createPublicKey, type KeyObject, randomBytes, X509Certificate } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { dirname } from "node:path";
 import { ClusterIps } from "../../kubernetes/server/registry/cluster-ips.ts";
@@ -22,6 +21,7 @@ import { type EtcdOverrides, parseOverrides } from "./etcd-overrides.ts";
 import { FlagError, type FlagName, type FlagValues, isTrue } from "./flags.ts";
 import { pluginsOf } from "./admission.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "../../base/platform/confinement/fs.ts";
 
 export interface Settings {
   readonly etcd: {

@@ -1,11 +1,11 @@
 /** The pre-flight checks. Each has the name that --ignore-preflight-errors uses. */
 import { once } from "node:events";
-import { connect } from "node:net";
 import { currentUser } from "../../base/platform/permissions/user.ts";
 import { reach } from "./cluster/etcd.ts";
 import { CRI_SOCKET, type NodeConfiguration, type Plan } from "./configuration.ts";
 import { COMPONENTS, manifestPath } from "./files/manifests.ts";
 import { failureText, isFailure, KubeadmError, type KubeadmHost } from "./host.ts";
+import { connect } from "../../base/platform/confinement/sockets.ts";
 
 export interface Check {
   readonly name: string;

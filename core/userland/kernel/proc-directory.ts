@@ -3,10 +3,17 @@
  * just before it is read. Links are never followed, and anything that blocks an entry is removed, so nothing can be
  * written outside the directory.
  */
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { linksAreFiles, lstatSync, symlinkSync } from "../../base/platform/node/links.ts";
+import { linksAreFiles } from "../../base/platform/node/links.ts";
 import type { Entry } from "./proc-files.ts";
+import {
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "../../base/platform/confinement/fs.ts";
 
 /** What is set there stays while a lab is closed, as the programs that were started by hand do not. */
 const SETTINGS: ReadonlySet<string> = new Set(["swaps", "sys"]);

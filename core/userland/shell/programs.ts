@@ -126,7 +126,7 @@ export class Programs {
         return standIns.path(name, cwd);
       },
       descriptor: (number) => descriptors.get(number),
-      addressBook: this.host.addressBook,
+      addressBook: { ...this.host.addressBook, socket: (name) => files.real(name, cwd) },
       clockSkewMs: () => this.host.clock?.skewMs ?? 0,
       signal: process.signal,
       job: {

@@ -2,11 +2,11 @@
  * Open files, pipes and the terminal. All holders of a stream share its position, and it closes when the last one
  * releases it.
  */
-import { closeSync, readSync } from "node:fs";
 import type { Socket } from "node:net";
 import type { OpenDescriptor } from "../../programs/program.ts";
 import { writeAll } from "../tools/text/write-all.ts";
 import type { ShellInput } from "../terminal.ts";
+import { closeSync, readSync } from "../../base/platform/confinement/fs.ts";
 
 export interface Input {
   readonly isTerminal: boolean;

@@ -22,6 +22,7 @@ import {
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import { openOwners } from "../../hosts/files/host-owners.ts";
 import { ETCD_VERSION } from "../../base/platform/etcd-versions.ts";
+import { confine } from "../../base/platform/confinement/roots.ts";
 
 export interface SmallWorld extends ShellWorld {
   readonly folder: string;
@@ -37,6 +38,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "quorum-shell-")));
   const calls: string[] = [];
   const owners: { close(): void }[] = [];
+  const endConfinement = confine();
   const faults = new Map<string, FaultRow>();
   const listeners = new Map<string, Set<(line: JournalLine) => void>>();
   const lines = new Map<string, JournalLine[]>();
@@ -209,6 +211,7 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
     },
     remove: () => {
       for (const one of owners) one.close();
+      endConfinement();
       rmSync(folder, { recursive: true, force: true });
     },
   };

@@ -2,8 +2,9 @@
  * Plain TCP connections from a host, for nc and bash's /dev/tcp. As with curl, nothing outside the lab is reachable.
  */
 import { once } from "node:events";
-import { connect, isIPv4, type Socket } from "node:net";
+import { isIPv4, type Socket } from "node:net";
 import type { Address, AddressBook } from "../../base/platform/address-book.ts";
+import { connect } from "../../base/platform/confinement/sockets.ts";
 
 const PORT_MAX = 65_535;
 const WORDS: Readonly<Record<string, string>> = {

@@ -10,7 +10,7 @@ import { lockFile } from "./file-lock.ts";
 import { lockByName } from "./name-lock.ts";
 import { FsyncPolicy } from "./fsync-policy.ts";
 import { mkdir, open, readdir, rename, renameSync, rm, stat } from "../permissions/fs.ts";
-import { nameWithinHost, withinHost } from "../permissions/within-host.ts";
+import { confinedPath, unconfined } from "../confinement/roots.ts";
 import { goError } from "../errno-text.ts";
 
 /** Covers both bbolt meta pages at the largest page size of any system. */
@@ -127,7 +127,7 @@ class NodeDiskFile implements DiskFile {
 }
 
 async function lock(path: string, kind: LockKind): Promise<HeldLock> {
-  const file = await lockFile(withinHost(path), kind);
+  const file = await lockFile(confinedPath(path, "open"), kind);
   if (file === undefined) throw heldElsewhere(path);
   // shared locks exclude no other reader, so they need no named lock
   const name = kind === "read" ? undefined : await lockByName(file.identity);
@@ -157,7 +157,8 @@ function voidWhenNameless(fd: number): void {
 const heldElsewhere = (path: string): DiskError =>
   new DiskError("lock", path, "EWOULDBLOCK", `lock ${path}: held by another process`);
 
-export const nodeDisk: Disk = {
+/** The disk of programs, which is confined to the hosts while they run in a lab. */
+export const programDisk: Disk = {
   open: (path, mode) =>
     guarded("open", path, async () => {
       const flags =
@@ -166,32 +167,30 @@ export const nodeDisk: Disk = {
           : mode === "write"
             ? constants.O_RDWR
             : constants.O_RDWR | constants.O_CREAT;
-      return new NodeDiskFile(path, await open(withinHost(path), flags, 0o600));
+      return new NodeDiskFile(path, await open(path, flags, 0o600));
     }),
   exists: (path) =>
     guarded("stat", path, async () => {
       try {
-        await stat(withinHost(path));
+        await stat(path);
         return true;
       } catch (error) {
         if (codeOf(error) === "ENOENT" || codeOf(error) === "ENOTDIR") return false;
         throw error;
       }
     }),
-  list: (path) => guarded("readdir", path, async () => (await readdir(withinHost(path))).sort()),
+  list: (path) => guarded("readdir", path, async () => (await readdir(path)).sort()),
   makeDirectory: (path) =>
     guarded("mkdir", path, async () => {
-      await mkdir(withinHost(path), { recursive: true, mode: 0o700 });
+      await mkdir(path, { recursive: true, mode: 0o700 });
     }),
   rename: (from, to) =>
-    guarded("rename", from, async () =>
-      (process.platform === "win32" ? renameSync : rename)(nameWithinHost(from), nameWithinHost(to)),
-    ),
-  remove: (path) => guarded("unlink", path, () => rm(nameWithinHost(path), { recursive: true, force: true })),
+    guarded("rename", from, async () => (process.platform === "win32" ? renameSync : rename)(from, to)),
+  remove: (path) => guarded("unlink", path, () => rm(path, { recursive: true, force: true })),
   syncDirectory: (path) =>
     guarded("fsync", path, async () => {
       if (process.platform === "win32") return; // directories cannot be opened there; NTFS journals its entries
-      const handle = await open(withinHost(path), constants.O_RDONLY);
+      const handle = await open(path, constants.O_RDONLY);
       try {
         await handle.sync();
       } finally {
@@ -199,4 +198,16 @@ export const nodeDisk: Disk = {
       }
     }),
   lock: (path, kind = "write") => guarded("lock", path, () => lock(path, kind)),
+};
+
+/** The disk of the lab's own code, which also reads and writes files outside the hosts. */
+export const nodeDisk: Disk = {
+  open: (path, mode) => unconfined(() => programDisk.open(path, mode)),
+  exists: (path) => unconfined(() => programDisk.exists(path)),
+  list: (path) => unconfined(() => programDisk.list(path)),
+  makeDirectory: (path) => unconfined(() => programDisk.makeDirectory(path)),
+  rename: (from, to) => unconfined(() => programDisk.rename(from, to)),
+  remove: (path) => unconfined(() => programDisk.remove(path)),
+  syncDirectory: (path) => unconfined(() => programDisk.syncDirectory(path)),
+  lock: (path, kind) => unconfined(() => programDisk.lock(path, kind)),
 };

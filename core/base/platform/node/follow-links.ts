@@ -33,6 +33,29 @@ export function pathMappingUnder(root: string): PathMapping {
   };
 }
 
+export interface Mount {
+  /** the mount point in the container, absolute and normalized */
+  readonly path: string;
+  /** the real path of the mounted file or directory */
+  readonly real: string;
+}
+
+/**
+ * The mapping of a container's tree.
+ * @param mounts deepest first, so that the innermost mount matches a path
+ */
+export function pathMappingWith(root: string, mounts: readonly Mount[], shown: PathMapping["shown"]): PathMapping {
+  return {
+    placeOf(parts) {
+      const path = `/${parts.join("/")}`;
+      const mount = mounts.find((one) => path === one.path || path.startsWith(one.path === "/" ? "/" : `${one.path}/`));
+      const below = parts.slice(mount?.path.split("/").filter(Boolean).length ?? 0);
+      return [mount?.real ?? root, ...below.map(storedName)].join(sep);
+    },
+    shown,
+  };
+}
+
 /** @returns the real path that `name` resolves to, whether or not it exists */
 export function followLinks(name: string, cwd: string, places: PathMapping): string {
   let pending = posix.resolve("/", cwd, name).split("/").filter(Boolean);

@@ -3,7 +3,7 @@
  * ~/.kube` leaves a file where a directory belongs. Programs that need the path report the error. The lab skips its own
  * automatic work there, because a lab that fails to open cannot be repaired.
  */
-import { readdirSync, type Stats, statSync } from "node:fs";
+import { readdirSync, type Stats, statSync } from "../confinement/fs.ts";
 
 interface Tree {
   real(name: string): string;

@@ -1,26 +1,19 @@
 /**
- * `node:fs` for programs that may run on a lab host. For paths on a host, the calls enforce and record ownership and
- * permissions as a kernel would, and fail with the same errors. For other paths they are plain Node calls. This is for
- * teaching; it is not a security boundary against the user at the terminal.
+ * `node:fs` for programs that may run on a lab host. Paths are confined to the hosts (`confinement/roots.ts`). On a
+ * host, the calls also enforce and record ownership and permissions as a kernel would, and fail with the same errors.
+ * Permissions are for teaching; they are not a security boundary against the user at the terminal.
  */
 import fs from "node:fs";
+import { resolve } from "node:path";
+import { confinedArguments } from "../confinement/arguments.ts";
+import { confinedPath, refusal } from "../confinement/roots.ts";
 import * as linux from "../node/linux-fs.ts";
 import * as links from "../node/links.ts";
 import { renameSync as renameOpen } from "../node/rename.ts";
 import { type AfterCall, HostFile } from "./host-file.ts";
 import { currentUser } from "./user.ts";
 
-export {
-  closeSync,
-  constants,
-  fstatSync,
-  ftruncateSync,
-  readSync,
-  realpathSync,
-  type Stats,
-  writeSync,
-  writevSync,
-} from "node:fs";
+export { closeSync, constants, fstatSync, ftruncateSync, readSync, type Stats, writeSync, writevSync } from "node:fs";
 
 const { R_OK, W_OK, O_WRONLY, O_RDWR, O_CREAT } = fs.constants;
 
@@ -39,7 +32,8 @@ function guarded<Name extends keyof typeof fs>(
   rule: Rule,
   instead?: unknown,
 ): (typeof fs)[Name] {
-  return ((path: unknown, ...rest: never[]) => {
+  return ((...args: [unknown, ...never[]]) => {
+    const [path, ...rest] = confinedArguments(name, args);
     const file = HostFile.at(path, call);
     const afterwards = file && rule(file, ...rest);
     const result = ((instead ?? fs[name]) as Call)(path, ...rest);
@@ -49,7 +43,8 @@ function guarded<Name extends keyof typeof fs>(
 }
 
 function promised<Name extends keyof typeof fs.promises>(name: Name, rule: Rule): (typeof fs.promises)[Name] {
-  return (async (path: unknown, ...rest: never[]) => {
+  return (async (...args: [unknown, ...never[]]) => {
+    const [path, ...rest] = confinedArguments(name, args);
     const file = HostFile.at(path, name);
     const afterwards = file && rule(file, ...rest);
     const result = await (fs.promises[name] as Call)(path, ...rest);
@@ -90,6 +85,7 @@ const copying: Rule = (file, to: string) => {
 export const statSync = guarded("statSync", "stat", looking);
 export const lstatSync = guarded("lstatSync", "lstat", looking, links.lstatSync);
 export const readlinkSync = guarded("readlinkSync", "readlink", looking, links.readlinkSync);
+export const realpathSync = guarded("realpathSync", "lstat", looking);
 export const openSync = guarded("openSync", "open", opening, linux.openSync);
 export const readFileSync = guarded("readFileSync", "open", reading);
 export const readdirSync = guarded("readdirSync", "open", reading, linux.readdirSync);
@@ -117,7 +113,8 @@ export const mkdir = promised("mkdir", making);
 export const rename = promised("rename", renaming);
 export const rm = promised("rm", removing);
 
-export function accessSync(path: string, rights: number): void {
+export function accessSync(name: string, rights: number): void {
+  const path = confinedPath(name, "access");
   const file = HostFile.at(path, "access");
   if (file?.stats() === undefined) fs.accessSync(path, rights);
   else file.need(rights);
@@ -131,7 +128,8 @@ export function existsSync(path: string): boolean {
   }
 }
 
-export function symlinkSync(target: string, path: string): void {
+export function symlinkSync(target: string, name: string): void {
+  const [, path] = confinedArguments("symlink", [target, name] as const);
   HostFile.at(path, "symlink")?.create(undefined);
   links.symlinkSync(target, path);
 }
@@ -139,16 +137,20 @@ export function symlinkSync(target: string, path: string): void {
 export function cpSync(from: string, to: string, options: fs.CopySyncOptions): void {
   const steps: AfterCall[] = [];
   const filter = (source: string, target: string): boolean => {
+    if (links.lstatSync(source).isSymbolicLink()) confinedArguments("symlink", ["", target]);
+    // Node would write through a link that is already there.
+    else if (confinedPath(target, "open") !== resolve(target)) throw refusal("open", target);
     const file = HostFile.at(source, "open");
     steps.push(file && copying(file, target as never));
     if (options.preserveTimestamps !== true) steps.push(() => linux.markNew(target));
     return true;
   };
-  fs.cpSync(from, to, { ...options, filter });
+  fs.cpSync(...confinedArguments("cp", [from, to] as const), { ...options, filter });
   for (const step of steps) step?.();
 }
 
-export function chmodSync(path: string, mode: number): void {
+export function chmodSync(name: string, mode: number): void {
+  const path = confinedPath(name, "chmod");
   const file = HostFile.at(path, "chmod");
   if (file?.stats() === undefined) fs.chmodSync(path, mode);
   else file.chmod(mode);
@@ -157,7 +159,7 @@ export function chmodSync(path: string, mode: number): void {
 /** Does not follow symbolic links, and never changes the real owner on disk. */
 export function chownSync(path: string, uid: number, gid: number): void {
   lstatSync(path);
-  HostFile.at(path, "chown")?.chown(uid, gid);
+  HostFile.at(confinedPath(path, "chown", "entry"), "chown")?.chown(uid, gid);
 }
 
 /** When run as root, gives a copy the owner of its original, as `cp -p`, tar and gzip do. */

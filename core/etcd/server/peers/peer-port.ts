@@ -4,7 +4,6 @@
  * peer tries the next member instead of waiting.
  */
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
-import { rmSync } from "node:fs";
 import { type ListenOptions, type Server as NetServer, type Socket, createServer as createNetServer } from "node:net";
 import type { TLSSocket } from "node:tls";
 import type { HostAddressBook } from "../../../base/platform/address-book.ts";
@@ -15,6 +14,7 @@ import { TlsAcceptor, mustHavePair } from "../../../base/tls/tls-acceptor.ts";
 import { type TlsInfo, isEmpty } from "../../../base/tls/tls-info.ts";
 import { type Log, silentLog } from "../log.ts";
 import { handoffServer } from "../../../base/platform/node/handoff-server.ts";
+import { freeSocket } from "../../../base/platform/confinement/sockets.ts";
 
 type PeerHandler = (request: IncomingMessage, response: ServerResponse) => void;
 
@@ -83,9 +83,7 @@ export class PeerPort {
         const gate = secure && tls !== undefined ? this.gate(tls, addressBook, log) : undefined;
         if (url.startsWith("unix")) {
           const path = url.slice(url.indexOf("://") + 3);
-          // remove a stale socket file of an earlier process
-          rmSync(path, { force: true });
-          await this.bind({ path }, gate, path);
+          await this.bind(freeSocket(path, addressBook), gate, path);
           continue;
         }
         const name = hostname.replace(/^\[(.*)\]$/, "$1");

@@ -10,6 +10,7 @@ import { type SecureTarget, TlsAgent } from "../../../base/tls/tls-agent.ts";
 import { TlsDialer } from "../../../base/tls/tls-dial.ts";
 import { noTls } from "../../../base/tls/tls-info.ts";
 import { tlsErrorText } from "../../../base/tls/tls-errors.ts";
+import { overSocket } from "../../../base/platform/confinement/sockets.ts";
 
 export interface RemoteResponse {
   readonly status: number;
@@ -87,7 +88,7 @@ export class RemoteClient {
     const send = (): Promise<RemoteResponse> =>
       this.send(
         {
-          ...(unix ? { socketPath: target.host } : { host: address.host, port: address.port }),
+          ...(unix ? overSocket(target.host, this.parts.addressBook) : { host: address.host, port: address.port }),
           path: target.pathname + target.search,
           headers,
           agent: secure ? this.secure : this.plain,

@@ -1,5 +1,4 @@
 /** The first step of `startMember`: creates everything that does not depend on the data directory. */
-import { readFileSync } from "node:fs";
 import { Meters } from "../../../base/platform/meters.ts";
 import { secretRandom } from "../../../base/platform/node/secret-random.ts";
 import { tokensOf } from "../../auth/token-options.ts";
@@ -12,6 +11,7 @@ import type { MemberOptions } from "../options.ts";
 import { RemoteClient } from "../peers/remote-client.ts";
 import { SkewedClock } from "../instrumentation/skewed-clock.ts";
 import { Telemetry } from "../instrumentation/telemetry.ts";
+import { readFileSync } from "../../../base/platform/confinement/fs.ts";
 
 export interface StartupContext {
   readonly options: MemberOptions;

@@ -2,10 +2,10 @@
  * Serves `kubectl port-forward` (kubelet pkg/cri/streaming/portforward). For each connection the client opens two SPDY
  * streams: first one for errors, then one for data. Static pods use the host network, so the port is a host port.
  */
-import { connect } from "node:net";
 import type { Duplex } from "node:stream";
 import type { AddressBook } from "../../../base/platform/address-book.ts";
 import { serveSpdy } from "./spdy.ts";
+import { connect } from "../../../base/platform/confinement/sockets.ts";
 
 export const PORT_FORWARD = "portforward.k8s.io";
 

@@ -3,7 +3,7 @@
  * server/etcdmain/gateway.go, server/proxy/tcpproxy). It does not inspect the traffic, so TLS passes through.
  */
 import { lookup } from "node:dns/promises";
-import { connect, createServer, isIP, type Socket } from "node:net";
+import { createServer, isIP, type Socket } from "node:net";
 import type { AddressBook, HostAddressBook } from "../../../base/platform/address-book.ts";
 import { listenFailure, listenAddressFor, socketAddress } from "../../../base/platform/listening.ts";
 import { formatDuration } from "../../go/duration.ts";
@@ -13,6 +13,7 @@ import { notifySystemd } from "../notify-systemd.ts";
 import { systemResolver } from "../srv-discovery.ts";
 import { type ProxyCommand, ProxyFailure } from "./proxy-command.ts";
 import { srvClients } from "./srv-clients.ts";
+import { connect } from "../../../base/platform/confinement/sockets.ts";
 
 const flags: readonly FlagDefinition[] = [
   { name: "listen-addr", kind: "string", default: "127.0.0.1:23790", usage: "address to listen on" },

@@ -2,13 +2,13 @@
  * `--discovery-srv` for the proxies: finds client endpoints in DNS SRV records (etcd client/pkg/srv, GetClient;
  * server/etcdmain/util.go).
  */
-import { connect } from "node:net";
 import { getServers } from "node:dns";
 import type { AddressBook } from "../../../base/platform/address-book.ts";
 import { readCaFile, TlsError } from "../../../base/tls/tls-info.ts";
 import type { ZapLog } from "../log.ts";
 import type { SrvRecord, SrvResolver } from "../srv-discovery.ts";
 import { ProxyFailure } from "./proxy-command.ts";
+import { connect } from "../../../base/platform/confinement/sockets.ts";
 
 export interface SrvClientQuery {
   /** "": nothing is asked */

@@ -17,7 +17,7 @@ import { saveMember } from "../../../etcd/membership/cluster-records.ts";
 import type { Member } from "../../../etcd/membership/member.ts";
 import { encodeV2Snapshot } from "../../../etcd/membership/v2-snapshot.ts";
 import { nodeClock } from "../../../base/platform/node/clock.ts";
-import { nodeDisk } from "../../../base/platform/node/disk.ts";
+import { programDisk } from "../../../base/platform/node/disk.ts";
 import type { Entry, HardState } from "../../../base/proto/gen/raftpb.ts";
 import { ConfState, EntryType, Snapshot, SnapshotMetadata } from "../../../base/proto/gen/raftpb.ts";
 import { Metadata } from "../../../base/proto/gen/v2pb.ts";
@@ -51,15 +51,15 @@ const termKey = Buffer.from("term");
 /** @throws BackupError the target is not empty; DiskError, WalError, SnapError, BboltError */
 export async function backup(plan: BackupPlan): Promise<void> {
   const { backupSnapDir } = plan;
-  await nodeDisk.makeDirectory(backupSnapDir);
-  const present = await nodeDisk.list(backupSnapDir);
+  await programDisk.makeDirectory(backupSnapDir);
+  const present = await programDisk.list(backupSnapDir);
   if (present.length > 0) {
     const quoted = present.map((name) => JSON.stringify(name)).join(" ");
     throw new BackupError(
       `failed creating backup snapshot dir ${backupSnapDir}: expected ${JSON.stringify(backupSnapDir)} to be empty, got [${quoted}]`,
     );
   }
-  await nodeDisk.list(plan.snapDir);
+  await programDisk.list(plan.snapDir);
   const source = join(plan.snapDir, "db");
   const lock = plan.withV3
     ? await lockDatabase(source, plan.signal, () => plan.tell(`waiting to acquire lock on ${source}`))
@@ -77,12 +77,12 @@ export class BackupError extends Error {
 
 /** The database before the log, which a running member writes first: so it is never behind. */
 async function make(plan: BackupPlan, source: string): Promise<void> {
-  const snapshot = await new Snapshotter(nodeDisk, plan.snapDir).load();
+  const snapshot = await new Snapshotter(programDisk, plan.snapDir).load();
   const { index, term } = snapshot?.metadata ?? { index: 0, term: 0 };
   const target = join(plan.backupSnapDir, "db");
-  const hasDatabase = plan.withV3 || (await nodeDisk.exists(source));
+  const hasDatabase = plan.withV3 || (await programDisk.exists(source));
   if (hasDatabase) await copyDatabase(source, target);
-  const contents = await readWal(nodeDisk, plan.walDir, { index, term });
+  const contents = await readWal(programDisk, plan.walDir, { index, term });
   if (!contents.snapshotFound) {
     plan.tell(`Failed to find the match snapshot record {Index:${index} Term:${term}} in wal ${plan.walDir}.`);
     plan.tell("etcdctl will add it back. Start auto fixing...");
@@ -99,17 +99,17 @@ async function make(plan: BackupPlan, source: string): Promise<void> {
       ...(data === undefined ? {} : { data }),
       metadata: SnapshotMetadata.create({ index, term, confState }),
     });
-    await new Snapshotter(nodeDisk, plan.backupSnapDir).save(renewed);
+    await new Snapshotter(programDisk, plan.backupSnapDir).save(renewed);
   }
   const metadata = Metadata.encode(Metadata.create({ nodeID: plan.memberId, clusterID: plan.clusterId }));
-  const wal = await Wal.create(nodeDisk, plan.backupWalDir, metadata);
+  const wal = await Wal.create(programDisk, plan.backupWalDir, metadata);
   try {
     await wal.save({ ...contents.hardState, commit }, entries);
     await wal.saveSnapshot(WalSnapshot.create({ index, term, ...(confState === undefined ? {} : { confState }) }));
   } finally {
     await wal.close();
   }
-  await nodeDisk.syncDirectory(plan.backupSnapDir);
+  await programDisk.syncDirectory(plan.backupSnapDir);
 }
 
 /**
@@ -131,7 +131,7 @@ async function writeDatabase(
   hardState: HardState,
   snapshotIndex: number,
 ): Promise<number> {
-  const backend = await openBackend(nodeDisk, nodeClock, target);
+  const backend = await openBackend(programDisk, nodeClock, target);
   const applied = Number(backend.get("meta", consistentIndexKey)?.readBigUInt64BE(0) ?? 0n);
   const commit = Math.max(hardState.commit, applied, snapshotIndex, committedAlone(backend, entries));
   let empty = false;
@@ -153,14 +153,14 @@ async function writeDatabase(
     await backend.close();
   }
   if (empty) {
-    await nodeDisk.remove(target);
+    await programDisk.remove(target);
     await writeEmptyDatabase(target, commit);
   }
   return commit;
 }
 
 async function writeEmptyDatabase(target: string, commit: number): Promise<void> {
-  const backend = await openBackend(nodeDisk, nodeClock, target);
+  const backend = await openBackend(programDisk, nodeClock, target);
   try {
     backend.put("meta", consistentIndexKey, uint64(commit));
     await backend.commit();

@@ -5,7 +5,7 @@ import { Database } from "../../../etcd/bbolt/database.ts";
 import { BboltError } from "../../../etcd/bbolt/errors.ts";
 import type { HeldLock } from "../../../base/platform/disk.ts";
 import { nodeClock } from "../../../base/platform/node/clock.ts";
-import { nodeDisk } from "../../../base/platform/node/disk.ts";
+import { programDisk } from "../../../base/platform/node/disk.ts";
 import { untilUnlocked } from "../../../base/platform/until-unlocked.ts";
 
 /** How often a copy of a database that is written meanwhile is tried, and the pause between, ms. */
@@ -16,7 +16,7 @@ const LOCK_TOLD_MS = 1000;
 
 /** Waits until no other program has the file. @param told once, when it takes long */
 export async function lockDatabase(path: string, signal: AbortSignal, told: () => void): Promise<HeldLock> {
-  return untilUnlocked(() => nodeDisk.lock(path), {
+  return untilUnlocked(() => programDisk.lock(path), {
     clock: nodeClock,
     signal,
     late: { afterMs: LOCK_TOLD_MS, tell: told },
@@ -38,11 +38,11 @@ export async function copyDatabase(from: string, to: string): Promise<void> {
 }
 
 async function copyOnce(from: string, to: string): Promise<number> {
-  const database = await Database.open(nodeDisk, from, { readOnly: true });
+  const database = await Database.open(programDisk, from, { readOnly: true });
   try {
     const { txid } = database.meta;
     const snapshot = hotCopy(database);
-    const target = await nodeDisk.open(to, "create");
+    const target = await programDisk.open(to, "create");
     try {
       let offset = 0;
       for await (const chunk of snapshot.read()) {
@@ -62,7 +62,7 @@ async function copyOnce(from: string, to: string): Promise<number> {
 }
 
 async function lastTransaction(path: string): Promise<number> {
-  const database = await Database.open(nodeDisk, path, { readOnly: true });
+  const database = await Database.open(programDisk, path, { readOnly: true });
   await database.close();
   return database.meta.txid;
 }

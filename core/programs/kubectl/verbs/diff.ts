@@ -1,5 +1,4 @@
 /** `kubectl diff`: what `apply` would change, by the server's dry run and the host's `diff`. */
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import type { KubectlCommand } from "../command.ts";
 import { pathOf } from "../connection/discovery.ts";
 import { failureText, isReason, KubectlError } from "../failures.ts";
@@ -13,6 +12,7 @@ import { FILE_FLAGS } from "./flags.ts";
 import { threeWayPatch } from "./three-way-patch.ts";
 import { create, patch } from "./write.ts";
 import { jsonValue } from "../../../kubernetes/schema/json-text.ts";
+import { mkdirSync, rmSync, writeFileSync } from "../../../base/platform/confinement/fs.ts";
 
 const DRY = { dryRun: "All" };
 

@@ -2,13 +2,13 @@
  * fallocate: creates a file of a given length. It allocates no disk space, because filling a host's disk would fill
  * your computer's disk.
  */
-import { closeSync, ftruncateSync, fstatSync } from "node:fs";
 import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { openWithUmask } from "../shared/umask.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { bytesOf } from "../shared/sizes.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { closeSync, fstatSync, ftruncateSync } from "../../../base/platform/confinement/fs.ts";
 
 /** They change what lies inside a file, which only a disk of one's own can do. */
 const INSIDE = ["c", "d", "i", "p", "z"] as const;

@@ -1,11 +1,11 @@
 /** mktemp: creates a file or, with -d, a directory with a unique name. */
 import { randomInt } from "node:crypto";
-import { closeSync } from "node:fs";
 import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { makeDirectory, maskOf, openWithUmask } from "../shared/umask.ts";
 import { lstatOf } from "../shared/file-lookup.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
+import { closeSync } from "../../../base/platform/confinement/fs.ts";
 
 const LETTERS = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
 const TRIES = 100;

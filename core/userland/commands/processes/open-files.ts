@@ -1,9 +1,9 @@
 /** Shared by lsof and fuser: the open files and sockets of a host's processes. */
-import { statSync } from "node:fs";
 import { connectionsOf, listenersOf, type Socket } from "../../kernel/sockets.ts";
 import { descriptorsOf, ifKnown } from "../../kernel/usage.ts";
 import type { ProcessRow } from "../../world.ts";
 import type { ShellControl } from "../command.ts";
+import { statSync } from "../../../base/platform/confinement/fs.ts";
 
 export interface Row {
   readonly process: ProcessRow;

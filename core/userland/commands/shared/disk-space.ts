@@ -1,7 +1,7 @@
 /** File system statistics for df, stat, findmnt and lsblk. */
-import { type StatsFs, statfsSync } from "node:fs";
 import { isDiskFull } from "./fault-effects.ts";
 import type { Tool } from "./tool.ts";
+import { statfsSync, type StatsFs } from "../../../base/platform/confinement/fs.ts";
 
 /**
  * The disk on which a file lies. One that the lab makes full is full for whoever asks here, too. @throws an error of

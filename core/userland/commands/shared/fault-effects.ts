@@ -1,8 +1,8 @@
 /** The effects of injected disk, link and clock faults on the tools that measure a host. */
-import { fdatasyncSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { pause } from "../../../base/platform/pause.ts";
 import type { ShellControl } from "../command.ts";
+import { fdatasyncSync } from "../../../base/platform/confinement/fs.ts";
 
 type Place = Pick<ShellControl, "host" | "world">;
 

@@ -1,5 +1,4 @@
 /** crontab(1): manages a user's crontab. It installs a file only if cron can parse it. */
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { CrontabError, parseCrontab } from "../../../base/schedule/crontab.ts";
 import type { Commands, ShellCommand } from "../command.ts";
@@ -9,6 +8,7 @@ import { writeWithUmask } from "../shared/umask.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import * as asCaller from "../../../base/platform/permissions/fs.ts";
 import { fileError } from "../../../base/platform/errno-text.ts";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "../../../base/platform/confinement/fs.ts";
 
 const OPTIONS = "u: l e r i";
 const USAGE = `usage: crontab [-u user] FILE     install FILE ("-": standard input)

@@ -1,11 +1,11 @@
 /** tee: copies its input to standard output and to files as it arrives. */
 import { writeAll } from "../../tools/text/write-all.ts";
-import { closeSync } from "node:fs";
 import { fileError } from "../../../base/platform/errno-text.ts";
 import type { Commands } from "../command.ts";
 import { openWithUmask } from "../shared/umask.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";
+import { closeSync } from "../../../base/platform/confinement/fs.ts";
 
 async function tee(call: Tool): Promise<void> {
   const { io } = call;

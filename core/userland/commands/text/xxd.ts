@@ -1,10 +1,10 @@
 /** xxd: prints a hex dump. */
-import { closeSync } from "node:fs";
 import { writeAll } from "../../tools/text/write-all.ts";
 import type { Commands } from "../command.ts";
 import { openWithUmask } from "../shared/umask.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { visible, Dump } from "./dump.ts";
+import { closeSync } from "../../../base/platform/confinement/fs.ts";
 
 /** What xxd wrote, as bytes again: the characters behind two blanks are for people. */
 function reverted(text: string, plain: boolean): Buffer {

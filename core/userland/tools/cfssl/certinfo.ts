@@ -1,7 +1,6 @@
 /** cfssl certinfo: prints a certificate, a server's certificate or a CSR as JSON. */
 import type { X509Certificate } from "node:crypto";
 import { isIP } from "node:net";
-import { connect } from "node:tls";
 import { partsOf, subjectKeyIdOf } from "../../../base/tls/certificate-parts.ts";
 import { readDer } from "../../../base/tls/der.ts";
 import { dialErrorText } from "../../../base/tls/dial-errors.ts";
@@ -13,6 +12,7 @@ import { type Call, readInput } from "./call.ts";
 import { certificateOf, signingRequestOf } from "./credentials.ts";
 import { CfsslError } from "./errors.ts";
 import { HOST, hostText, hostsIn, valuesOf } from "./names.ts";
+import { connectTls } from "../../../base/platform/confinement/sockets.ts";
 
 const DIAL_MS = 10_000;
 
@@ -119,7 +119,7 @@ function describeRequest({ raw, subject, publicKey, signature, algorithm, extens
 async function shownBy(io: ProgramIo, domain: string): Promise<X509Certificate> {
   const [, host = domain, port = "443"] = /^\[?(.*?)\]?:(\d+)$/.exec(domain) ?? [];
   try {
-    const socket = connect({
+    const socket = connectTls({
       ...io.addressBook.resolve({ host, port: Number(port) }),
       servername: isIP(host) === 0 ? host : "",
       rejectUnauthorized: false,

@@ -1,10 +1,10 @@
 /** The servers of one backend, with real health checks and load balancing. */
 import { once } from "node:events";
-import { connect, type Socket } from "node:net";
+import type { Socket } from "node:net";
 import { setTimeout as pause } from "node:timers/promises";
-import { connect as connectTls } from "node:tls";
 import type { Address, AddressBook } from "../../../base/platform/address-book.ts";
 import type { Proxy, Server } from "./configuration.ts";
+import { connect, connectTls } from "../../../base/platform/confinement/sockets.ts";
 
 export function dial(book: AddressBook, address: Address): Socket {
   const socket = connect(book.resolve(address)).on("error", () => undefined);

@@ -1,6 +1,6 @@
 /** openssl s_client: performs a TLS handshake with a server and prints the result. */
 import { isIP } from "node:net";
-import { connect, type TLSSocket } from "node:tls";
+import type { TLSSocket } from "node:tls";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { issuerText, subjectText } from "./name-text.ts";
 import { OpensslError, readOpenssl } from "./options.ts";
@@ -10,6 +10,7 @@ import { fileError } from "../../../base/platform/errno-text.ts";
 import { PURPOSE, SELF_SIGNED, chainProblem, peerChain, presentedChain } from "../../../base/tls/chain-problem.ts";
 import { hostTime } from "../../../programs/host-time.ts";
 import { isPlainTextAnswer, opensslAlert } from "../../../base/tls/openssl-alerts.ts";
+import { connectTls } from "../../../base/platform/confinement/sockets.ts";
 
 const CODES: Readonly<Record<string, string>> = {
   "": "0 (ok)",
@@ -43,7 +44,7 @@ export async function sClient(io: ProgramIo, argv: readonly string[]): Promise<n
   };
   const servername = options.value("servername") ?? (isIP(host) === 0 ? host : "");
   const [ca, cert, key] = ["CAfile", "cert", "key"].map(file);
-  const socket = connect({
+  const socket = connectTls({
     ...place,
     servername,
     rejectUnauthorized: false,

@@ -1,5 +1,5 @@
 /** Writes a whole buffer to a host's file. File size is capped, because the file is stored on your computer's disk. */
-import { fstatSync, writeSync } from "node:fs";
+import { fstatSync, writeSync } from "../../../base/platform/confinement/fs.ts";
 
 /** As large as etcd suggests that a database gets. `yes > file` ends here, and not where the user's disk does. */
 const FILE_BYTES_MAX = 8 * 1024 ** 3;
