@@ -8,7 +8,7 @@ const LOGGING =
 const ELECTED = `${LOGGING}(authentication|authorization|requestheader|leader-elect|permit)-.* allow-metric-labels(-manifest)? http2-max-streams-per-connection bind-address disable-http2-serving disabled-metrics emulated-version kubeconfig leader-elect master profiling secure-port show-hidden-metrics-for-version `;
 
 /** Space-separated patterns. */
-const KNOWN = {
+export const KNOWN_FLAGS = {
   "kube-scheduler": `${ELECTED}config pod-max-in-unschedulable-pods-duration write-config-to`,
   "kube-controller-manager":
     `${ELECTED}(cluster-signing|concurrent|horizontal-pod-autoscaler|mirroring|pv-recycler)-.* .*-(sync|batch)-period node-(cidr-mask-size.*|eviction-rate|(monitor|monitor-grace|startup-grace)-period) ` +
@@ -36,8 +36,11 @@ export class StartupError extends Error {
  * @returns values by flag name; "true" for a flag without a value
  * @throws StartupError
  */
-export function componentFlags(program: keyof typeof KNOWN, args: readonly string[]): ReadonlyMap<string, string> {
-  const known = new RegExp(`^(${KNOWN[program].split(" ").join("|")})$`);
+export function componentFlags(
+  program: keyof typeof KNOWN_FLAGS,
+  args: readonly string[],
+): ReadonlyMap<string, string> {
+  const known = new RegExp(`^(${KNOWN_FLAGS[program].split(" ").join("|")})$`);
   const flags = new Map<string, string>();
   for (let at = 0; at < args.length; at++) {
     const [, name, value] = /^--?([^=]+)(?:=(.*))?$/s.exec(args[at]!) ?? [];

@@ -139,7 +139,7 @@ function textOf(spec: FlagSpec, value: unknown): string {
 }
 
 /** Names of the keys in `client-transport-security` and `peer-transport-security`, by the flag that they are. */
-const securityKeys: Readonly<Record<string, string>> = {
+export const securityKeys: Readonly<Record<string, string>> = {
   "cert-file": "cert-file",
   "key-file": "key-file",
   "client-cert-file": "client-cert-file",
@@ -153,7 +153,7 @@ const securityKeys: Readonly<Record<string, string>> = {
 };
 
 /** Flags that stand in other blocks, by their paths. */
-const nested: Readonly<Record<string, string>> = {
+export const nestedKeys: Readonly<Record<string, string>> = {
   "socket-options.reuse-port": "socket-reuse-port",
   "socket-options.reuse-address": "socket-reuse-address",
   "discovery-config.token": "discovery-token",
@@ -244,8 +244,8 @@ export async function readConfigFile(path: string): Promise<Source> {
     values.set(name, written);
   };
   const setNested = (place: string, value: unknown): void => {
-    if (Object.hasOwn(nested, place)) set(nested[place]!, Array.isArray(value) ? value.join(",") : value);
-    else if (typeof value === "object" && Object.keys(nested).some((known) => known.startsWith(`${place}.`)))
+    if (Object.hasOwn(nestedKeys, place)) set(nestedKeys[place]!, Array.isArray(value) ? value.join(",") : value);
+    else if (typeof value === "object" && Object.keys(nestedKeys).some((known) => known.startsWith(`${place}.`)))
       for (const [key, inner] of Object.entries(value ?? {})) setNested(`${place}.${key}`, inner);
     else unknown(place);
   };

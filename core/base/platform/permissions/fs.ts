@@ -4,7 +4,6 @@
  * Permissions are for teaching; they are not a security boundary against the user at the terminal.
  */
 import fs from "node:fs";
-import { resolve } from "node:path";
 import { confinedArguments } from "../confinement/arguments.ts";
 import { confinedPath, refusal } from "../confinement/roots.ts";
 import * as linux from "../node/linux-fs.ts";
@@ -137,9 +136,13 @@ export function symlinkSync(target: string, name: string): void {
 export function cpSync(from: string, to: string, options: fs.CopySyncOptions): void {
   const steps: AfterCall[] = [];
   const filter = (source: string, target: string): boolean => {
-    if (links.lstatSync(source).isSymbolicLink()) confinedArguments("symlink", ["", target]);
-    // Node would write through a link that is already there.
-    else if (confinedPath(target, "open") !== resolve(target)) throw refusal("open", target);
+    const from = links.lstatSync(source);
+    if (from.isSymbolicLink()) confinedArguments("symlink", ["", target]);
+    else if (links.lstatSync(target, { throwIfNoEntry: false })?.isSymbolicLink() === true) {
+      // Depending on its version, Node would write through the link.
+      if (from.isDirectory()) throw refusal("open", target);
+      fs.unlinkSync(target);
+    }
     const file = HostFile.at(source, "open");
     steps.push(file && copying(file, target as never));
     if (options.preserveTimestamps !== true) steps.push(() => linux.markNew(target));
