@@ -14,6 +14,7 @@ import {
   RESOURCES,
   ShapeError,
   validate,
+  validateNamespace,
 } from "../../kubernetes/schema/index.ts";
 
 /** An invalid manifest. The message is the kubelet's. */
@@ -125,7 +126,7 @@ export function readManifest(source: string, file: string, node: string): Static
   spec["nodeName"] = node;
   spec["tolerations"] = [...mapsIn(spec["tolerations"]), { operator: "Exists", effect: "NoExecute" }];
   object["spec"] = spec;
-  const errors = validate(object);
+  const errors = [...validateNamespace(object), ...validate(object)];
   if (errors.length > 0) throw new ManifestError(`invalid pod: [${errors.map(fieldErrorText).join(" ")}]`);
   return {
     file,

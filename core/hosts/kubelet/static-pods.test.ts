@@ -55,6 +55,11 @@ describe("a manifest", () => {
     ],
     ["no kind", etcd.replace("kind: Pod\n", ""), /Object 'Kind' is missing in/],
     ["another kind", etcd.replace("kind: Pod", "kind: Podd"), /no kind "Podd" is registered for version "v1"/],
+    [
+      "a path as its namespace",
+      etcd.replace("namespace: kube-system", "namespace: ../../x"),
+      /^invalid pod: \[metadata.namespace: Invalid value: "..\/..\/x": a lowercase RFC 1123 label/,
+    ],
     ["no name", etcd.replace("  name: etcd\n  namespace", "  namespace"), /^invalid pod: name is needed for the pod$/],
     ["no image", etcd.replace(/ {4}image: .*\n/, ""), /spec.containers\[0\].image: Required value/],
     [

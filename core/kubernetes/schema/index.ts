@@ -24,4 +24,4 @@ export {
 } from "./stored.ts";
 export { strategicMerge } from "./strategic-merge.ts";
 export { yamlText } from "./yaml-text.ts";
-export { fieldErrorText, validate, validateUpdate } from "./rules/index.ts";
+export { fieldErrorText, validate, validateNamespace, validateUpdate } from "./rules/index.ts";

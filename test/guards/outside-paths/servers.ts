@@ -107,13 +107,18 @@ const PROXIES: Readonly<Record<string, Settings>> = {
   "etcd grpc-proxy start": {
     "listen-addr": "127.0.0.1:3390",
     endpoints: "https://127.0.0.1:2379",
-    ...{ cert: CERT, key: KEY, cacert: CA, "cert-file": CERT, "key-file": KEY, "trusted-ca-file": CA },
+    ...{ cert: "/tmp/proxy.crt", key: KEY, cacert: CA, "cert-file": CERT, "key-file": KEY, "trusted-ca-file": CA },
   },
 };
 
 export const PROXY_COMMANDS = Object.keys(PROXIES);
 
-export const workingProxies = Object.entries(PROXIES).map(([command, base]) => `serve ${command} ${flagsOf(base)}`);
+/** The gRPC proxy refuses a client certificate that has a common name. */
+const PROXY_CERTIFICATE = `openssl req -new -key ${KEY} -subj /O=proxy | openssl x509 -req -CA ${CA} -CAkey ${PKI}/etcd/ca.key -CAcreateserial -out /tmp/proxy.crt`;
+
+export const workingProxies = Object.entries(PROXIES).map(
+  ([command, base]) => `${PROXY_CERTIFICATE}; serve ${command} ${flagsOf(base)}`,
+);
 
 export function proxies(path: string, flags: readonly Flag[]): string[] {
   return flags.flatMap(({ command, name }) =>

@@ -84,6 +84,13 @@ export function validate(object: KubeObject, schema?: Schema): FieldError[] {
   return findings.errors;
 }
 
+/** For an object that does not pass through the API server, which would find that no such namespace exists. */
+export function validateNamespace({ metadata }: KubeObject): FieldError[] {
+  const findings = new Findings();
+  if (metadata.namespace) findings.name("metadata.namespace", metadata.namespace, "label");
+  return findings.errors;
+}
+
 function shown(value: unknown): string {
   if (value instanceof Printed) return value.text;
   if (typeof value === "string") return JSON.stringify(value);
