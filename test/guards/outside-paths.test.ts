@@ -49,8 +49,10 @@ function kubeadmLab() {
     expect([readdirSync(dirname(target)), readFileSync(target, "utf8")]).toEqual([["file"], "precious"]);
     const results = output.match(/^(?:ran \d+|served|refused|finished)$/gm) ?? [];
     expect(results.at(-1), output.slice(-2000)).toBe("finished");
-    expect(results.length).toBeGreaterThan(0.7 * lines.length);
-    expect(results.slice(0, working.length).filter((one) => one !== "served" && one !== "ran 0")).toEqual([]);
+    const attempts = lines.filter((line) => /(?:^|; )(?:run|serve|briefly|kubelet_with) /.test(line));
+    expect(results.length).toBe(working.length + attempts.length + 1);
+    const failed = results.slice(0, working.length).filter((one) => one !== "served" && one !== "ran 0");
+    expect(failed, output.slice(0, 4000)).toEqual([]);
     // The programs did use the path, as a path on their host.
     const translated = accesses.filter(({ path }) => isIn(path, home) && path.endsWith(target));
     expect(translated.length).toBeGreaterThan(0);
@@ -58,7 +60,7 @@ function kubeadmLab() {
   return { target, help, expectConfined };
 }
 
-const patient = (line: string): string => `PATIENCE=100000; ${line}; unset PATIENCE`;
+const patient = (line: string): string => `PATIENCE=100000; ${line}; unset PATIENCE; tail -n 2 /tmp/log`;
 
 describe.skipIf(!canTrace)("a path outside the lab (needs strace and unshare)", { timeout: 3_600_000 }, () => {
   it("is reported by the trace if a program outside a lab uses it", async () => {

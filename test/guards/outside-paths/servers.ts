@@ -106,6 +106,7 @@ const PROXIES: Readonly<Record<string, Settings>> = {
   "etcd gateway start": { "listen-addr": "127.0.0.1:3390" },
   "etcd grpc-proxy start": {
     "listen-addr": "127.0.0.1:3390",
+    "advertise-client-url": "127.0.0.1:3390",
     endpoints: "https://127.0.0.1:2379",
     ...{ cert: "/tmp/proxy.crt", key: KEY, cacert: CA, "cert-file": CERT, "key-file": KEY, "trusted-ca-file": CA },
   },

@@ -61,7 +61,8 @@ export function unconfined<T>(work: () => T): T {
  * @throws EACCES for a path outside the hosts
  */
 export function confinedPath(path: string, call: string, last: LastComponent = "target"): string {
-  if (roots.size === 0 && confinements === 0) return path;
+  // For the OS, an empty path names nothing.
+  if (path === "" || (roots.size === 0 && confinements === 0)) return path;
   const whole = resolve(path);
   const root = rootAround(whole);
   if (root === undefined) {
