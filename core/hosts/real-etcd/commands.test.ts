@@ -51,7 +51,7 @@ describe.skipIf(process.platform === "win32")("real etcd's command line", () => 
     ["--test.coverprofile=/a", "flag provided but not defined: -test.coverprofile"],
     ["--pre-vote true", "'true' is not a valid flag"],
     ["--name", "flag needs an argument: -name"],
-    ["--initial-cluster a=http://m1:1&b=unixs://a:1", "cannot connect to unixs://a:1"],
+    ["--initial-cluster a;&=http://m1:1,b=unixs://a:1", "cannot connect to unixs://a:1"],
     ["--initial-cluster a=%75nix://a:1", "cannot connect to %75nix://a:1"],
     ["--discovery-endpoints http://unix:1", "cannot connect to http://unix:1"],
     ["--discovery-endpoints passthrough:///unix:/a", "cannot connect to passthrough"],

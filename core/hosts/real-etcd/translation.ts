@@ -39,11 +39,8 @@ export function urlsToDial(urls: string, book: HostAddressBook): string {
 
 /** The value of --initial-cluster. @throws RealEtcdError */
 export function membersToDial(members: string, book: HostAddressBook): string {
-  // etcd parses it as the query of a URL, so "&" separates members too.
-  return members.replace(
-    /([^,&;=]*=)?([^,&;]*)/g,
-    (_, name: string | undefined, url: string) => (name ?? "") + urlsToDial(url, book),
-  );
+  // A name may contain any character but "," and "=".
+  return members.replace(/=([^,]*)/g, (_, url: string) => `=${urlsToDial(url, book)}`);
 }
 
 /** @throws RealEtcdError unless each is an HTTP URL with an address of this host */
