@@ -2,7 +2,7 @@
 import { best, type Progress } from "../drills/progress.ts";
 import { plain } from "./manifest.ts";
 import type { Learner } from "./roster.ts";
-import { type Outcome, outcomesOf } from "./summary.ts";
+import { groupsOf, type Outcome, outcomesOf } from "./summary.ts";
 
 const HEAD = "learner,drill,attempts,passed,best points,best seconds,hints,dangerous acts,writes lost,longest outage s";
 /** Left out if all records are from 0.2.0 or earlier, so that their output stays the same. */
@@ -12,8 +12,9 @@ type Cell = string | number;
 
 export function toCsv(learners: readonly Learner[]): string {
   const isExtended = learners.some(({ record }) => record.id !== undefined || record.version > 1 || hasChecks(record));
-  const rows = learners.flatMap(({ label, record }) =>
-    (["drill", "lesson", "exam"] as const).flatMap((kind) =>
+  const rows = learners.flatMap(({ label, record }) => {
+    const byDrill = groupsOf(record.attempts, "drill");
+    return (["drill", "lesson", "exam"] as const).flatMap((kind) =>
       [...outcomesOf(record, kind)]
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .map(([name, outcome]): Cell[] => [
@@ -22,11 +23,11 @@ export function toCsv(learners: readonly Learner[]): string {
           outcome.tries.length,
           outcome.passed ? "yes" : "no",
           kind === "lesson" ? "" : outcome.score,
-          ...(kind === "drill" ? drillCells(record, name) : ["", "", "", "", ""]),
+          ...(kind === "drill" ? drillCells({ ...record, attempts: byDrill.get(name)! }, name) : ["", "", "", "", ""]),
           ...(isExtended ? [kind, name, kind === "lesson" ? outcome.score : "", failed(outcome), record.id ?? ""] : []),
         ]),
-    ),
-  );
+    );
+  });
   const lines = [isExtended ? `${HEAD},${FURTHER_HEAD}` : HEAD, ...rows.map((row) => row.map(csvCell).join(","))];
   const text = `${lines.join("\n")}\n`;
   // Without a byte order mark, Excel assumes a legacy encoding and garbles names.
@@ -35,9 +36,10 @@ export function toCsv(learners: readonly Learner[]): string {
 
 const hasChecks = ({ attempts }: Progress): boolean => attempts.some((one) => one.failed !== undefined);
 
+/** @param record has only the attempts at this drill */
 function drillCells(record: Progress, drill: string): Cell[] {
   const { seconds, hints, lost, outageMs } = best(record, drill)!;
-  const dangers = new Set(record.attempts.flatMap((one) => (one.drill === drill ? one.dangers : [])));
+  const dangers = new Set(record.attempts.flatMap((one) => one.dangers));
   return [
     seconds,
     hints,

@@ -52,9 +52,16 @@ function grouped<Key extends string, T extends Readonly<Record<Key, string>>>(
   key: Key,
   outcome: (all: readonly T[]) => Outcome,
 ): Map<string, Outcome> {
+  return new Map([...groupsOf(entries, key)].map(([name, all]) => [name, outcome(all)]));
+}
+
+export function groupsOf<Key extends string, T extends Readonly<Record<Key, string>>>(
+  entries: readonly T[],
+  key: Key,
+): Map<string, T[]> {
   const groups = new Map<string, T[]>(entries.map((one) => [one[key], []]));
   for (const one of entries) groups.get(one[key])!.push(one);
-  return new Map([...groups].map(([name, all]) => [name, outcome(all)]));
+  return groups;
 }
 
 function scored(tries: readonly Try[]): Outcome {
