@@ -23,6 +23,7 @@ it.each([
   ["another failure", "TestKVPut", "FAIL", ""],
   ["another skip", "TestReleaseUpgrade", "SKIP", '"etcd-last-release" does not exist'],
   ["a violation", "TestRobustnessRegression", "FAIL", regression({ Issue20221: `${MISSED}\nLinearization illegal` })],
+  ["a lost event", "TestRobustnessRegression", "FAIL", `${regression({ Issue20221: MISSED })} Watch validation failed`],
   ["another scenario", "TestRobustnessRegression", "FAIL", regression({ Issue13766: MISSED })],
   ["a second cause", "TestRobustnessRegression", "FAIL", regression({ Issue20221: MISSED, Issue15271: "broke watch" })],
   ["a timeout", "TestRobustnessRegression", "FAIL", `${MISSED}\npanic: test timed out`],

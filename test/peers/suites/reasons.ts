@@ -17,7 +17,7 @@ const FAILURES: Readonly<Record<string, string>> = {
 const TIMING_SENSITIVE = /^(Issue20221|Issue15271)$/;
 
 function missedOnlyFailpoints(output: string): boolean {
-  if (output.includes("Linearization illegal")) return false;
+  if (/Linearization illegal|(Watch|Serializable) validation failed/.test(output)) return false;
   // With -test.v, the output of each scenario follows its "=== RUN" line, and the verdicts come last.
   const scenarios = output.split(/^=== RUN +TestRobustnessRegression\//m).slice(1);
   const missed = scenarios
