@@ -19,9 +19,10 @@ const HASH = " 1923854447, 7";
 type Check = readonly [line: string, ...prints: string[]];
 
 const FAULTS: readonly Check[] = [
+  // The nine of the README, and the member that it describes as killed, which d78c246f did not list.
   [
     "fault list | cut -f1 | LC_ALL=C sort | xargs",
-    "clock-skew:m2 cut:m1>m3 cut:m3>m1 delay:m1>m2 delay:m2>m1 flipped-bit:m3:1 loss:m2>m3 off:m4 slow-fsync:m2",
+    "clock-skew:m2 cut:m1>m3 cut:m3>m1 delay:m1>m2 delay:m2>m1 flipped-bit:m3:1 killed:m3 loss:m2>m3 off:m4 slow-fsync:m2",
   ],
   [
     "fault list | cut -f2 | grep -oE '[0-9]+( ms|%| hour ahead)' | LC_ALL=C sort",
