@@ -264,7 +264,7 @@ const may = {
   ],
   // From backup it needs the format of findings, the thresholds and the known bugs.
   live: ["backup", "contract", "etcd/client", "base/platform", "base/proto", "base/schedule", "base/tls"],
-  contract: ["base/probe"],
+  contract: ["base/probe", "base/platform"],
   drills: [
     "lab",
     "hosts",
@@ -362,6 +362,12 @@ module.exports = {
         path: "^(core|electron|test|tools)/",
         pathNot: "^core/contract/|^core/base/(probe/records|platform/input-text)\\.ts$",
       },
+    },
+    {
+      name: "the contract imports from the platform only what the renderer may",
+      severity: "error",
+      from: { path: "^core/contract/" },
+      to: { path: "^core/base/platform/", pathNot: "/input-text\\.ts$" },
     },
     {
       name: "core imports neither electron nor svelte",

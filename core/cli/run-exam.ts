@@ -50,7 +50,9 @@ export function runExam(args: ExamArguments, version: string, signal: AbortSigna
             : runSolutionScript(drill, { solution, json }, signal)
         ).finally(() => timer.cancel());
         exam.grade(name, report ?? "interrupted");
-        if (report !== undefined && record !== undefined) saveAttempt(record.file, record.learner, report);
+        // The exam goes on without its record, and reports at the end if its result cannot be saved either.
+        if (report !== undefined && record !== undefined)
+          tryWriting(record.file, () => saveAttempt(record.file, record.learner, report));
       });
       if (signal.aborted) return 130;
     }

@@ -177,6 +177,11 @@ describe("a recording's file", () => {
     expect(await refusal(more)).toMatchObject({ offset: bytes.length, found: "3 more bytes" });
   });
 
+  test("a deeply nested line is refused by the file's name", () => {
+    const lines = segmentText(segment(0)).replace("{", `{"extra":${"[".repeat(50_000)}${"]".repeat(50_000)},`);
+    expect(() => readSegment(lines, "a.qrec", 7)).toThrow(/^a\.qrec: .* nested more than 128 levels deep/);
+  });
+
   test("what no window could show is refused by field", async () => {
     const broken = {
       ...segment(0),

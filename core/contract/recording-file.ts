@@ -1,4 +1,5 @@
 /** The recording file format: header, segments, and the checks that reject a corrupt, truncated or foreign file. */
+import { parseInputJson } from "../base/platform/input-text.ts";
 import { CommandError } from "./backend.ts";
 import { KeyChangeLog, type RecordedKey } from "./key-change-log.ts";
 import { type PackedMember, pack, readMember, RecordingError, unpack } from "./recording-pack.ts";
@@ -10,6 +11,8 @@ const FORMAT = "quorum-lab-recording";
 const VERSION = 2;
 /** Limit on the total uncompressed size of the key parts, which the UI must hold in memory. */
 const KEYS_BYTES_MAX = 256 * 1024 * 1024;
+/** Of the JSON in one line. */
+const DEPTH_MAX = 128;
 /** Far larger than any recording that the app saves. */
 export const FILE_BYTES_MAX = 256 * 1024 * 1024;
 
@@ -29,7 +32,7 @@ export function segmentText({ key, frames }: Segment): string {
 function parsed<T>(line: string, check: (value: unknown) => T, file: string, offset: number, what: string): T {
   let value: unknown;
   try {
-    value = JSON.parse(line);
+    value = parseInputJson(line, "it", DEPTH_MAX);
   } catch (error) {
     throw new RecordingError(file, offset, `${what} as JSON`, error instanceof Error ? error.message : String(error));
   }

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { CTRL_C, hasScript, PROMPT, PseudoTerminal, STRAY_KEYS } from "./pseudo-terminal.ts";
 import { program } from "./verify-solution.ts";
 
@@ -86,6 +86,21 @@ describe.skipIf(!existsSync(program) || !hasScript)("in a terminal (npm run buil
     await terminal.sees(/Passed: 100%/);
     expect(await terminal.exit()).toEqual({ status: 0, unread: "" });
     expect(terminal.output).not.toContain("stray");
+  });
+
+  it("an exam goes on, and shows its result, if the learner's record cannot be written", async () => {
+    const data = mkdtempSync(join(tmpdir(), "quorum-pty-data-"));
+    onTestFinished(() => rmSync(data, { recursive: true }));
+    const terminal = new PseudoTerminal(["exam", "--drills", drills, "--tasks", "2", "--seed", "1"], { data });
+    for (const task of [1, 2]) {
+      await terminal.sees(new RegExp(`Task ${task} of 2`));
+      await openShell(terminal);
+      mkdirSync(join(data, "quorum-lab", "drills.json"), { recursive: true });
+      terminal.type("etcdctl put done yes; drill finish\r");
+      await terminal.sees(/drills\.json cannot be written/);
+    }
+    expect(await terminal.exit()).toEqual({ status: 1, unread: "" });
+    expect(terminal.output).toContain("Passed: 100%");
   });
 
   it("Ctrl-C ends an exam while its next task is being prepared", async () => {

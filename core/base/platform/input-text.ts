@@ -3,7 +3,7 @@
  * instead, because they must be as strict as the real ones. The UI imports this file too.
  */
 
-/** For every JSON file. The deepest of our formats, a list of results, has 5 levels. */
+/** Apart from recordings, the deepest of our formats, a list of results, has 5 levels. */
 const JSON_DEPTH_MAX = 16;
 /** Read as Latin-1: the UTF-8 of an accented letter or a symbol, or a word in another alphabet. */
 const NOT_WESTERN = /[\xc2\xc3][\x80-\xbf]|\xe2[\x80-\xbf]{2}|[\xc0-\xff]{4}|[\x81\x8d\x8f\x90\x9d]/;
@@ -56,7 +56,7 @@ function decodeWindows1252(bytes: Uint8Array): string | undefined {
 }
 
 /** JSON.parse accepts any depth, but JSON.stringify and other recursive code do not. @throws InputError, SyntaxError */
-export function parseInputJson(text: string, file: string): unknown {
+export function parseInputJson(text: string, file: string, depthMax = JSON_DEPTH_MAX): unknown {
   let depth = 0;
   let inString = false;
   for (let at = 0; at < text.length; at++) {
@@ -64,8 +64,8 @@ export function parseInputJson(text: string, file: string): unknown {
     if (char === '"') inString = !inString;
     else if (inString) at += char === "\\" ? 1 : 0;
     else if (char === "]" || char === "}") depth--;
-    else if ((char === "[" || char === "{") && ++depth > JSON_DEPTH_MAX)
-      throw new InputError(file, `is nested more than ${JSON_DEPTH_MAX} levels deep`);
+    else if ((char === "[" || char === "{") && ++depth > depthMax)
+      throw new InputError(file, `is nested more than ${depthMax} levels deep`);
   }
   return JSON.parse(text);
 }

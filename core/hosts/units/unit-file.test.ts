@@ -50,6 +50,10 @@ WantedBy=multi-user.target
       D: "ab",
     });
   });
+  it("have environment files with very long runs of spaces", () => {
+    const spaces = " ".repeat(900_000);
+    expect(parseEnvironmentFile(`A=a${spaces}b${spaces}\r\nB=${spaces}`)).toEqual({ A: `a${spaces}b`, B: "" });
+  });
   it("take the last value, and an empty one takes back what was said", () => {
     expect(parseUnit("[Service]\nExecStart=/a\nExecStart=\nExecStart=/b\nRestart=always\nRestart=no").command).toEqual([
       "/b",

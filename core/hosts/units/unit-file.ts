@@ -167,7 +167,7 @@ export function expandWords(words: readonly string[], environment: Readonly<Reco
 export function parseEnvironmentFile(text: string): Record<string, string> {
   const environment: Record<string, string> = {};
   for (const line of text.replace(/\\\n/g, "").split("\n")) {
-    const match = /^\s*(?:export\s+)?([A-Za-z_]\w*)\s*=\s*(.*?)\s*$/.exec(line);
+    const match = /^(?:export\s+)?([A-Za-z_]\w*)\s*=\s*(?!\s)(.*)$/.exec(line.trim());
     if (match === null || /^\s*[#;]/.test(line)) continue;
     environment[match[1]!] = match[2]!
       .replace(/^"((?:[^"\\]|\\.)*)"$/, (_all, inner: string) => inner.replace(/\\(.)/g, "$1"))
