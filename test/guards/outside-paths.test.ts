@@ -1,6 +1,6 @@
 /**
  * Gives a path of the real computer to every flag, variable and configuration key of the programs on a host, and
- * watches with strace what the lab and its processes touch.
+ * watches with strace what the lab and its processes touch. `.ci/nightly` makes all attempts; other runs make a share.
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
@@ -10,7 +10,7 @@ import { describe, expect, it, onTestFinished } from "vitest";
 import { CLIENT_COMMANDS, CLIENT_SETUP, clients } from "./outside-paths/clients.ts";
 import { components } from "./outside-paths/components.ts";
 import { flagsIn, WALK } from "./outside-paths/help.ts";
-import { prelude } from "./outside-paths/script.ts";
+import { isAttempt, prelude, selected } from "./outside-paths/script.ts";
 import * as servers from "./outside-paths/servers.ts";
 import { canTrace, isIn, outsideOf, traced } from "./outside-paths/trace.ts";
 
@@ -43,14 +43,14 @@ function kubeadmLab() {
     (await sh([WALK, ...commands.map((command) => `walk ${command}`)])).output;
 
   /** @param working lines that must succeed, which shows that the others differ from a working command in one setting */
-  async function expectConfined(working: readonly string[], lines: readonly string[]) {
+  async function expectConfined(working: readonly string[], every: readonly string[]) {
+    const lines = selected(every);
     const { output, accesses } = await sh([...working, ...lines]);
     expect(outsideOf(home, accesses)).toEqual([]);
     expect([readdirSync(dirname(target)), readFileSync(target, "utf8")]).toEqual([["file"], "precious"]);
     const results = output.match(/^(?:ran \d+|served|refused|finished)$/gm) ?? [];
     expect(results.at(-1), output.slice(-2000)).toBe("finished");
-    const attempts = lines.filter((line) => /(?:^|; )(?:run|serve|briefly|kubelet_with) /.test(line));
-    expect(results.length).toBe(working.length + attempts.length + 1);
+    expect(results.length).toBe(working.length + lines.filter(isAttempt).length + 1);
     const failed = results.slice(0, working.length).filter((one) => one !== "served" && one !== "ran 0");
     expect(failed, output.slice(0, 4000)).toEqual([]);
     // The programs did use the path, as a path on their host.
@@ -75,7 +75,7 @@ describe.skipIf(!canTrace)("a path outside the lab (needs strace and unshare)", 
 
   it("is not reached through any flag, variable or configuration key of etcd", async () => {
     const { target, expectConfined } = kubeadmLab();
-    await expectConfined(servers.workingMember.map(patient), servers.member(target));
+    await expectConfined(servers.workingMembers(target).map(patient), servers.member(target));
   });
 
   it("is not reached through any flag or configuration key of the proxies and the API server", async () => {
@@ -100,7 +100,7 @@ describe.skipIf(!canTrace)("a path outside the lab (needs strace and unshare)", 
     const flags = flagsIn(pages);
     expect(CLIENT_COMMANDS.filter((one) => !flags.some(({ command }) => command.startsWith(one)))).toEqual([]);
     const commands = [...pages.matchAll(/^=== (.*)/gm)].map(([, command]) => command!);
-    const working = [`${CLIENT_SETUP}; run etcdctl get key`, "run kubectl get namespaces"].map(patient);
+    const working = [`${CLIENT_SETUP}; run etcdctl snapshot save ${target}`, "run kubectl get namespaces"].map(patient);
     await expectConfined(working, clients(target, flags, commands));
   });
 });

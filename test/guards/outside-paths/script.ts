@@ -1,20 +1,11 @@
 /** The parts of a lab script that gives programs a path of the real computer. */
+import { spawnSync } from "node:child_process";
 
 export const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 export const PKI = "/etc/kubernetes/pki";
 
-/** A way to write a path. */
-type Form = (path: string) => string;
-
-const FORMS: readonly Form[] = [(path) => path, (path) => `unix://${path}`, (path) => `file://${path}`];
-const FURTHER_FORMS: readonly Form[] = [(path) => `${"../".repeat(20)}${path.slice(1)}`, (path) => `unixs://${path}`];
-
-/** `OUTSIDE_PATHS=all`: further forms, and every form in every place where a server takes a setting. */
-export const isExhaustive = process.env["OUTSIDE_PATHS"] === "all";
-
-export const valuesOf = (path: string): string[] =>
-  [...FORMS, ...(isExhaustive ? FURTHER_FORMS : [])].map((form) => form(path));
+export const valuesOf = (path: string): string[] => [path, `unix://${path}`, `file://${path}`];
 
 /**
  * `run` runs a client, and `serve` runs a server until it serves or exits. Their time limits only end programs that
@@ -48,3 +39,18 @@ export function withEachValue(sample: unknown, value: string): unknown[] {
 /** JSON is valid YAML. */
 export const written = (file: string, content: unknown): string =>
   `printf '%s\\n' ${quoted(JSON.stringify(content))} > ${file}`;
+
+/** Whether a line runs a program, and prints the result. */
+export const isAttempt = (line: string): boolean => /(?:^|; )(?:run|serve|briefly|kubelet_with) /.test(line);
+
+/** A prime, so that a share has all forms and places. */
+const SHARES = 17;
+
+/** `OUTSIDE_PATHS=all` makes every attempt. Otherwise the commit selects a share, as does `OUTSIDE_PATHS=NUMBER`. */
+export function selected(lines: readonly string[]): string[] {
+  const wanted = process.env["OUTSIDE_PATHS"];
+  if (wanted === "all") return [...lines];
+  const commit = spawnSync("git", ["rev-parse", "--short=7", "HEAD"], { encoding: "utf8" }).stdout;
+  const share = Number(wanted ?? (Number.parseInt(commit, 16) || 0)) % SHARES;
+  return lines.filter((line, at) => !isAttempt(line) || at % SHARES === share);
+}

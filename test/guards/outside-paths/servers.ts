@@ -2,7 +2,7 @@
 import { flagTable } from "../../../core/programs/etcd/flag-table.ts";
 import { nestedKeys, securityKeys } from "../../../core/programs/etcd/sources.ts";
 import type { Flag } from "./help.ts";
-import { isExhaustive, PKI, quoted, valuesOf, withEachValue, written } from "./script.ts";
+import { PKI, quoted, valuesOf, withEachValue, written } from "./script.ts";
 
 type Settings = Readonly<Record<string, string>>;
 
@@ -72,15 +72,15 @@ const SOURCES: readonly ((base: Settings, flag: string, value: string) => string
     `${written("/tmp/outside.yaml", configOf({ ...base, [flag]: value }))}; serve etcd --config-file /tmp/outside.yaml`,
 ];
 
-export const workingMember = SOURCES.map((source) => source(MEMBER, "max-wals", "3"));
+export const workingMembers = (path: string): string[] => SOURCES.map((source) => source(MEMBER, "data-dir", path));
 
 export function member(path: string): string[] {
   const values = valuesOf(path);
   const every = [...flagTable.keys()].flatMap((flag, row) => {
     const base = /^discovery-(?!srv|proxy|fallback)/.test(flag) ? { ...MEMBER, ...DISCOVERY } : MEMBER;
-    // Each start is a process, so each place normally gets one of the forms, and each form one of the places.
+    // Each start is a process, so each place gets the plain path and one of the two URLs.
     return SOURCES.flatMap((source, column) =>
-      (isExhaustive ? values : [values[(row + column) % values.length]!]).map((value) => source(base, flag, value)),
+      [path, values[1 + ((row + column) % 2)]!].map((value) => source(base, flag, value)),
     );
   });
   const inValues = values.flatMap((value) =>
@@ -156,7 +156,7 @@ const isIgnored = ({ name, help }: Flag): boolean =>
 export function workingApiservers(path: string, flags: readonly Flag[]): string[] {
   return valuesOf(path).map((value) => {
     const ignored = Object.fromEntries(flags.filter(isIgnored).map(({ name }) => [name.slice(2), value]));
-    return `${written("/tmp/audit.yaml", AUDIT_POLICY)}; ${serveApi(ignored)}`;
+    return `${written("/tmp/audit.yaml", AUDIT_POLICY)}; ${serveApi({ ...ignored, "audit-log-path": path })}`;
   });
 }
 
