@@ -38,7 +38,6 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "quorum-shell-")));
   const calls: string[] = [];
   const owners: { close(): void }[] = [];
-  const endConfinement = confine();
   const faults = new Map<string, FaultRow>();
   const listeners = new Map<string, Set<(line: JournalLine) => void>>();
   const lines = new Map<string, JournalLine[]>();
@@ -211,7 +210,6 @@ export function smallWorld(programs: Readonly<Record<string, Program>> = {}): Sm
     },
     remove: () => {
       for (const one of owners) one.close();
-      endConfinement();
       rmSync(folder, { recursive: true, force: true });
     },
   };
@@ -227,10 +225,12 @@ export interface RunResult {
 export async function runLines(world: ShellWorld, ...lines: string[]): Promise<RunResult> {
   const terminal = new CapturingTerminal();
   const session = new ShellSession({ world, host: world.host("m1")!, terminal, interactive: false });
+  // As in a lab. Not for the life of the world, because a skipped test file never removes it.
+  const endConfinement = confine();
   try {
     for (const line of lines) if (!session.ended) await session.run(line, new AbortController().signal);
     return { out: terminal.stdout.toString(), err: terminal.stderr.toString(), code: session.status };
   } finally {
-    await session.close();
+    await session.close().finally(endConfinement);
   }
 }
