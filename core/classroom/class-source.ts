@@ -39,6 +39,7 @@ export async function readClassSource(
   const report: Report = (file, line, message) => void problems.push({ file, line, message });
   const inSettings = (line: number, message: string): void => report(SETTINGS, line, message);
   const { exam, ...settings } = readClassSettings(text, inSettings);
+  reportMisnamedDirectories(directory, report);
   const lessons = new LessonLibrary(join(directory, "lessons"));
   const drills = new DrillLibrary(join(directory, "drills"));
   const labs = await readLabs(join(directory, "labs"), report);
@@ -81,6 +82,15 @@ function readSettingsText(directory: string): string {
   if (names.some((name) => name.toLowerCase() === SETTINGS))
     throw new ClassError(`${path} ${missingMessage(SETTINGS, names)}`);
   throw new ClassError(`${path} does not exist; quorum-lab class new NAME writes an example`);
+}
+
+/** Where names are case-sensitive, the class would be packed without the contents of `Lessons`. */
+function reportMisnamedDirectories(directory: string, report: Report): void {
+  const names = readdirSync(directory);
+  for (const wanted of ["lessons", "drills", "labs"]) {
+    if (!existsSync(join(directory, wanted)) && names.some((name) => name.toLowerCase() === wanted))
+      report(wanted, 0, missingMessage(wanted, names));
+  }
 }
 
 function readMaterial(

@@ -163,6 +163,12 @@ describe("packing", () => {
     await expect(pack("intro")).rejects.toThrow(`rename ${name} to ${name.toLowerCase()}`);
   });
 
+  it("packs the directory Lessons, or says to rename it where names are case-sensitive", async () => {
+    renameSync(at("intro/lessons"), at("intro/Lessons"));
+    const outcome = await pack("intro").catch((error: Error) => error.message);
+    expect(outcome).toMatch(existsSync(at("intro/lessons")) ? /\.qclass$/ : /rename Lessons to lessons/);
+  });
+
   it("accepts class.YAML, or says to rename it where names are case-sensitive", async () => {
     renameSync(at("intro/class.yaml"), at("intro/class.YAML"));
     const outcome = await pack("intro").catch((error: Error) => error.message);
