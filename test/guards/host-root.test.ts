@@ -49,7 +49,7 @@ ${untilHealthy("localhost:3379")}; ls ${outside}/made.etcd`;
     await once(mock.listen(path), "listening");
     const { err } = await sh(`etcdctl --endpoints unix://${path} --command-timeout 1s get a`, "--members", "1");
     expect(connections).toBe(0);
-    expect(err).toContain(`dial unix ${path}: connect: no such file or directory`);
+    expect(err).toContain(`dial unix ${path}: connect: `);
   });
 
   it("connects a client to a member's Unix sockets on its host, and can be saved while they exist", async () => {

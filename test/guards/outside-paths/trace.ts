@@ -46,7 +46,14 @@ export async function traced(
     { ...options, maxBuffer: 256 * 1024 * 1024 },
   );
   const lines = readFileSync(log, "utf8").split("\n");
-  return { output: stdout, accesses: lines.flatMap((line) => accessesIn(line, options.cwd)) };
+  // A relative path is resolved in the working directory that strace last showed for that thread.
+  const directories = new Map<number, string>();
+  const accesses = lines.flatMap((line) => {
+    const [thread, shown] = [Number.parseInt(line), /AT_FDCWD<([^>]*)>/.exec(line)?.[1]];
+    if (shown !== undefined) directories.set(thread, shown);
+    return accessesIn(line, directories.get(thread) ?? options.cwd);
+  });
+  return { output: stdout, accesses };
 }
 
 function accessesIn(line: string, cwd: string): Access[] {

@@ -135,6 +135,17 @@ describe("Unix sockets", () => {
     expect(() => freeSocket(join(root, "a".repeat(110)), plainAddressBook)).toThrow("ENAMETOOLONG");
   });
 
+  it("get a relative path if theirs is too long, also after the working directory was moved", () => {
+    const [deep, before] = [join(root, "a", "b".repeat(100)), process.cwd()];
+    real.mkdirSync(join(deep, "c"), { recursive: true });
+    onTestFinished(() => process.chdir(before));
+    process.chdir(join(deep, "c"));
+    expect(freeSocket(join(deep, "c", "socket"), plainAddressBook)).toEqual({ path: "./socket" });
+    real.renameSync(join(deep, "c"), join(deep, "d"));
+    expect(freeSocket(join(deep, "c", "socket"), plainAddressBook)).toEqual({ path: "./../c/socket" });
+    process.chdir(before);
+  });
+
   it("work on a host", async () => {
     const server = createServer((socket) => socket.end("hello"));
     onTestFinished(() => void server.close());

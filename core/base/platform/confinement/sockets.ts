@@ -1,4 +1,5 @@
 /** `node:net` and `node:tls`, with Unix sockets confined to the hosts as files are (`roots.ts`). */
+import { realpathSync } from "node:fs";
 import net from "node:net";
 import { relative } from "node:path";
 import tls from "node:tls";
@@ -18,9 +19,10 @@ export function socketPathOf(written: string, book: AddressBook): string {
 function confinedSocket(path: string, call: string): string {
   if (!isConfined()) return path;
   const real = confinedPath(path, call);
-  const usable = [real, relative(process.cwd(), real)].find((one) => Buffer.byteLength(one) <= PATH_BYTES_MAX);
-  // Node would take a name such as "2379" for a port.
-  if (usable !== undefined) return usable === real ? real : `./${usable}`;
+  if (Buffer.byteLength(real) <= PATH_BYTES_MAX) return real;
+  // Not process.cwd(), which Node caches: a script may have moved the directory since.
+  const short = `./${relative(realpathSync.native("."), real)}`;
+  if (Buffer.byteLength(short) <= PATH_BYTES_MAX) return short;
   throw Object.assign(new Error(`ENAMETOOLONG: name too long, ${call} '${path}'`), { code: "ENAMETOOLONG" });
 }
 
