@@ -22,6 +22,7 @@ import { createLab, type Lab } from "../../core/lab/lab.ts";
 import { LabCatalog } from "../../core/lab/library/catalog.ts";
 import { ApiServer } from "./api-server.ts";
 import { ownProgram } from "./servers.ts";
+import { addHostRoot } from "../../core/base/platform/confinement/roots.ts";
 
 /** In a lab 127.0.0.1 means the host itself, so the mock would not be reached there even without a guard. */
 const MOCK = "127.0.0.2";
@@ -109,6 +110,8 @@ describe.skipIf(process.platform !== "linux")(
       await once(mock.listen(0, MOCK), "listening");
       port = (mock.address() as AddressInfo).port;
       await production.serve("--quorum-lab-controllers=false");
+      // Its kubectl runs in this process, which the lab confines.
+      addHostRoot(production.folder);
       await open(catalogue.create("lab", { ...PLAIN_SHAPE, voters: 1, kubernetes: true }));
     }, 240_000);
 
