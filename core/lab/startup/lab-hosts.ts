@@ -25,6 +25,7 @@ import type { ProcessState } from "../../contract/state.ts";
 import type { ReplacedFile } from "../faults/file-faults.ts";
 import type { AddressMove } from "../library/address-move.ts";
 import { releasesOf } from "../../hosts/real-etcd/releases.ts";
+import { unconfined } from "../../base/platform/confinement/roots.ts";
 
 export interface HostsOptions {
   /** the lab's directory */
@@ -151,10 +152,13 @@ function furnishHosts(options: HostsOptions, listeners: readonly HostListener[])
   else if (!move.isNone) {
     for (const host of hosts) {
       move.apply(host.name, host.files, options.replaced);
-      for (const files of [host.files, ...options.replaced.map((file) => withOriginal(host.files, file))]) {
+      const readdress = (files: HostFiles): void => {
         etcd?.readdress(files, host.address);
         kubernetes.readdress(files, host.address);
-      }
+      };
+      readdress(host.files);
+      // The originals are the lab's own files, outside the hosts.
+      for (const file of options.replaced) unconfined(() => readdress(withOriginal(host.files, file)));
       host.reload();
     }
   }
