@@ -7,7 +7,7 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { run } from "../../core/programs/etcd/run.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
-import { nodeDisk } from "../../core/base/platform/node/disk.ts";
+import { programDisk } from "../../core/base/platform/node/disk.ts";
 import { Wal } from "../../core/etcd/wal/wal.ts";
 import { type CrashTrigger, CrashDisk } from "./crash-disk.ts";
 
@@ -16,9 +16,9 @@ const SEGMENT_BYTES = 8 * 1024;
 const SELDOM_MS = 30_000;
 const SOON_MS = 500;
 
-const disk = new CrashDisk({ ...nodeDisk });
+const disk = new CrashDisk({ ...programDisk });
 const calls = ["open", "exists", "list", "makeDirectory", "rename", "remove", "syncDirectory", "lock"] as const;
-for (const name of calls) Object.assign(nodeDisk, { [name]: disk[name].bind(disk) });
+for (const name of calls) Object.assign(programDisk, { [name]: disk[name].bind(disk) });
 
 const { create, open } = Wal;
 Wal.create = (on, directory, metadata, options) =>

@@ -1,6 +1,6 @@
 /** The short form of `npm run crash`. */
 import { expect, it } from "vitest";
-import { runRounds } from "./rounds.ts";
+import { missedEveryPoint, runRounds } from "./rounds.ts";
 
 const ROUNDS = 30;
 
@@ -10,4 +10,10 @@ it("members that crash at any point recover with all acknowledged writes", { tim
   expect(acknowledged).toBeGreaterThan(ROUNDS * 10);
   // the others were killed where they were
   expect([...deaths.keys()].filter((point) => point !== "").length).toBeGreaterThan(ROUNDS / 3);
+});
+
+it("a long run fails if no member crashed at a named point", () => {
+  const atRandom = new Map([["", 300]]);
+  expect(missedEveryPoint(300, atRandom)).toBe(true);
+  expect(missedEveryPoint(300, new Map([...atRandom, ["a point", 1]]))).toBe(false);
 });

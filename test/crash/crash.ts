@@ -5,7 +5,7 @@
  */
 import { parseArgs } from "node:util";
 import { points } from "./points.ts";
-import { runRounds } from "./rounds.ts";
+import { missedEveryPoint, runRounds } from "./rounds.ts";
 
 function wholeNumber(name: string, text: string): number {
   const value = Number(text);
@@ -35,5 +35,7 @@ console.log(
 );
 const missed = points.map(({ occasion, name }) => `${occasion}: ${name}`).filter((name) => !deaths.has(name));
 if (values.verbose && missed.length > 0) console.log(`nobody died at: ${missed.join("; ")}`);
+const isVoid = missedEveryPoint(rounds, deaths);
+if (isVoid) console.log("FAIL: no member crashed at a named point");
 console.log(`${rounds - failures.length} passed, ${failures.length} failed`);
-process.exitCode = failures.length === 0 ? 0 : 1;
+process.exitCode = failures.length === 0 && !isVoid ? 0 : 1;

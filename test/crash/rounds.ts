@@ -77,3 +77,10 @@ async function runRow(
 }
 
 const nameOf = ({ at }: Plan): string => (at === undefined ? "" : `${at.occasion}: ${at.point}`);
+
+/** Most rounds end at a named point. If none of this many does, the member no longer uses the wrapped disk. */
+const ROUNDS_FOR_A_POINT = 30;
+
+export function missedEveryPoint(rounds: number, deaths: ReadonlyMap<string, number>): boolean {
+  return rounds >= ROUNDS_FOR_A_POINT && [...deaths.keys()].every((point) => point === "");
+}
