@@ -28,6 +28,7 @@ export default defineConfig({
     execArgv: process.execArgv,
     // Files share a process, because loading the modules costs as much as many tests. No file may leave state behind.
     isolate: false,
+    setupFiles: [here("no-open-lab.ts")],
     sequence: { sequencer: LongestFirst },
     // For `it.concurrent`.
     maxConcurrency: 3,
