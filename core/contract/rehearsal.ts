@@ -5,7 +5,14 @@
 
 import type { BackupSummary } from "./backups.ts";
 
-export const SCENARIOS = ["total-loss", "lost-quorum", "deleted-namespace"] as const;
+export const SCENARIOS = [
+  "total-loss",
+  "lost-quorum",
+  "deleted-namespace",
+  "replace-member",
+  "nospace",
+  "expired-certificates",
+] as const;
 export type Scenario = (typeof SCENARIOS)[number];
 
 /** The name of the drill that a scenario becomes. */
@@ -17,6 +24,9 @@ export const SCENARIO_TITLES: Readonly<Record<Scenario, string>> = {
   "total-loss": "Total loss",
   "lost-quorum": "Lost quorum",
   "deleted-namespace": "Deleted namespace",
+  "replace-member": "Replace a member",
+  nospace: "NOSPACE",
+  "expired-certificates": "Expired certificates",
 };
 
 /** These manage etcd themselves, so their runbook is the vendor's procedure. */
@@ -85,6 +95,23 @@ export interface ControlPlaneProfile {
   readonly prefix: string;
 }
 
+/** A client that acts on an outage or a rollback of etcd, and should be paused first. */
+export interface Dependent {
+  readonly kind: "patroni" | "cluster-api";
+  /** Patroni's scope, or the name of a Cluster object */
+  readonly name: string;
+  /** Patroni's key prefix, such as "/service", or the Cluster's namespace */
+  readonly namespace: string;
+}
+
+/** What tells this cluster's database from another's. A snapshot does not store the cluster ID. */
+export interface ClusterIdentity {
+  /** of the namespace kube-system; "" if the backup lacks it, or does not store it as plain text */
+  readonly uid: string;
+  /** in hexadecimal, as the backup's member list has them */
+  readonly memberIds: readonly string[];
+}
+
 /** The user's cluster, as far as the backup and the configuration files show it. */
 export interface ClusterProfile {
   readonly distribution: Distribution;
@@ -92,13 +119,21 @@ export interface ClusterProfile {
   readonly etcdVersion: string;
   /** the voting members */
   readonly members: readonly MemberProfile[];
+  /** The lab leaves them out. */
+  readonly learners: readonly MemberProfile[];
   readonly service: EtcdService;
+  /** how etcd runs, such as "a StatefulSet", if the runbook has no commands for that; otherwise "" */
+  readonly unsupportedLayout: string;
+  readonly identity: ClusterIdentity;
+  readonly dependents: readonly Dependent[];
   /** etcd's tuning flags, such as its quota and timeouts, by name without dashes */
   readonly flags: Readonly<Record<string, string>>;
   /** null for an etcd without Kubernetes */
   readonly controlPlane: ControlPlaneProfile | null;
   /** what was taken from where, a sentence each */
   readonly sources: readonly string[];
+  /** where the evidence disagreed and which source was used, a sentence each */
+  readonly conflicts: readonly string[];
   /** what had to be assumed, a sentence each */
   readonly assumptions: readonly string[];
 }

@@ -56,6 +56,11 @@ export async function detectProfile(backup: Backup, options: ProfileOptions = {}
     service,
     flags: tuningFlags(evidence),
     controlPlane,
+    learners: [],
+    unsupportedLayout: "",
+    identity: { uid: "", memberIds: [] },
+    dependents: [],
+    conflicts: [],
     sources: [...notes.sources],
     assumptions: [...notes.assumptions],
   };

@@ -31,6 +31,8 @@ export interface RehearsalSource {
   readonly databasePath: string;
   readonly check: CheckReport;
   readonly profile: ClusterProfile;
+  /** the options of `backup rehearse` that led to this profile, such as ["--config", "etcd.service"] */
+  readonly profileOptions: readonly string[];
   readonly alarms: readonly string[];
   readonly authEnabled: boolean;
   readonly encrypted: boolean;
@@ -81,6 +83,7 @@ export async function readRehearsalSource(backup: Backup, options: SourceOptions
     databasePath: input.databasePath,
     check,
     profile,
+    profileOptions: [],
     alarms: [...new Set(database.metadata.alarms.map(({ alarm }) => alarm))],
     authEnabled: database.metadata.authEnabled,
     encrypted,

@@ -85,6 +85,11 @@ export function planLab({ profile, databaseBytes, realEtcd, encryptionConfig }: 
       service,
       flags: tuning.flags,
       controlPlane: controlPlane && { ...controlPlane, hosts: placed.map(({ host }) => host) },
+      learners: [],
+      unsupportedLayout: "",
+      identity: { uid: "", memberIds: [] },
+      dependents: [],
+      conflicts: [],
       sources: [],
       assumptions: [],
     };
