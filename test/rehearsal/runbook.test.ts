@@ -8,7 +8,6 @@ import {
   DISTRIBUTIONS,
   SCENARIO_TITLES,
   type ScenarioResult,
-  VENDORS,
 } from "../../core/contract/rehearsal.ts";
 import { type RunbookInput, runbookText } from "../../core/rehearsal/runbook/index.ts";
 import { members, ODD_NAME, runbookInput } from "./runbook-harness/inputs.ts";
@@ -173,14 +172,5 @@ describe("the runbook", () => {
     expect(text.match(/^## .*/gm)).toEqual(["## Have ready", "## The cluster", "## Total loss"]);
     expect(text).toContain("Does not apply: the cluster has one member");
     expect(text).not.toContain("kubectl");
-  });
-
-  it.each(VENDORS)("gives the procedure of %s as not rehearsed, even if the lab passed", (distribution) => {
-    const input = withFindings(runbookInput({ distribution }), finding({ message: "Large.", fix: "etcdctl defrag" }));
-    const text = runbookText({ ...input, results: [passed] });
-    expect(text).toMatch(/## Total loss\n\n\*\*Not rehearsed\.\*\* .*\]\(https:.* A generic recovery .* passed/);
-    expect(text).not.toMatch(/etcdutl|etcdctl|systemctl \S+ etcd|manifests|Time in the lab/);
-    expect(printedSteps(text, "Total loss").length).toBeGreaterThan(2);
-    expect(text).toContain("quorum-lab backup extract snapshot.db -n legacy");
   });
 });

@@ -1,7 +1,6 @@
 /** K3s and RKE2, which share their code for etcd. */
 import { posix } from "node:path";
 import { code } from "../../procedure/markdown.ts";
-import { BEFORE } from "../../procedure/member-data.ts";
 import { continued, HOST_DIRECTORY, moveAside, on, quote } from "../../procedure/shell.ts";
 import type { ProcedureInput } from "../../procedure/step.ts";
 import {
@@ -14,6 +13,7 @@ import {
   type VendorStep,
 } from "./vendor.ts";
 
+const BEFORE = ".before-recovery";
 const SNAPSHOT = `${HOST_DIRECTORY}/snapshot.db`;
 const PRODUCTS = {
   k3s: { unit: "k3s", page: "https://docs.k3s.io/cli/etcd-snapshot" },
