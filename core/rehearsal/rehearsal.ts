@@ -24,7 +24,10 @@ import type { ProcedureInput, Step } from "./procedure/step.ts";
 import { runbookText } from "./runbook/index.ts";
 import { scenarioDrill } from "./scenario-drill.ts";
 import { deletedNamespace } from "./scenarios/deleted-namespace.ts";
+import { expiredCertificates } from "./scenarios/expired-certificates.ts";
 import { lostQuorum } from "./scenarios/lost-quorum.ts";
+import { nospace, nospaceFlags } from "./scenarios/nospace.ts";
+import { replaceMember } from "./scenarios/replace-member.ts";
 import { LAB_BACKUP, type ScenarioContext, type ScenarioDefinition } from "./scenarios/scenario.ts";
 import { totalLoss } from "./scenarios/total-loss.ts";
 import { disarmAlarms, placeBackup, restoreMembers } from "./starting-state.ts";
@@ -34,6 +37,9 @@ const DEFINITIONS: Readonly<Record<Scenario, (context: ScenarioContext) => Scena
   "total-loss": totalLoss,
   "lost-quorum": lostQuorum,
   "deleted-namespace": deletedNamespace,
+  "replace-member": replaceMember,
+  nospace,
+  "expired-certificates": expiredCertificates,
 };
 
 /** A step may take three minutes, and one more for every 200 MB. */
@@ -79,7 +85,9 @@ export class Rehearsal {
   }
 
   get needs(): DrillNeeds {
-    const { voters, tls, kubernetes, flavour } = this.plan.shape;
+    const { voters, tls, flavour } = this.plan.shape;
+    // Not the shape's: hosts with a kubelet count as Kubernetes there, even if etcd is their only static pod.
+    const kubernetes = this.source.profile.controlPlane !== null;
     return { hosts: voters, members: voters, tls, kubernetes, flavour };
   }
 
@@ -124,7 +132,7 @@ export class Rehearsal {
     signal: AbortSignal,
   ): Promise<Pick<PreparedScenario, "run" | "runUnattended">> {
     const { source, plan, realEtcd } = this;
-    const { databaseBytes, digest } = source.check.backup;
+    const { databaseBytes } = source.check.backup;
     const name = drillNameOf(scenario);
     const problem = await spaceProblem(options.folder, [databaseBytes * (1 + COPIES_PER_MEMBER * plan.shape.voters)]);
     if (problem !== "") throw new BackupError("too-large", problem);
@@ -141,19 +149,26 @@ export class Rehearsal {
         ownLab: {
           options: { shape: plan.shape, ...(realEtcd !== undefined && { realEtcd: [realEtcd] }) },
           beforeStart: async (lab) => {
-            profile = plan.configure(lab);
+            profile = plan.configure(lab, scenario === "nospace" ? nospaceFlags(source) : {});
             definition = this.define(scenario, profile);
             unattended = { lab, clock: options.clock, timeoutMs: STEP_MS + databaseBytes * MS_PER_BYTE, signal };
             await placeBackup(lab, source);
             const failure = definition.startsRestored
-              ? await restoreMembers(profile, digest === "valid", unattended)
+              ? await restoreMembers(profile, source.check.backup, unattended)
               : "";
             if (failure !== "") throw new DrillSetupError(name, `the backup could not be restored: ${failure}`);
           },
           afterStart: async (inspector) => {
             if (definition.startsRestored && source.alarms.length > 0) await disarmAlarms(inspector, unattended);
           },
-          whenHealthy: async (lab, inspector) => definition.strike?.(lab, inspector),
+          whenHealthy: async (_, inspector) => {
+            try {
+              await definition.strike?.(inspector, unattended);
+            } catch (error) {
+              signal.throwIfAborted();
+              throw new DrillSetupError(name, (error as Error).message);
+            }
+          },
           afterClose,
         },
       },

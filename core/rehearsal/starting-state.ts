@@ -4,6 +4,7 @@ import { chmod, copyFile, link, mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { RehearsalSource } from "../backup/rehearsal/index.ts";
 import { AlarmRequest_AlarmAction as Action } from "../base/proto/gen/etcdserverpb.ts";
+import type { BackupSummary } from "../contract/backups.ts";
 import type { ClusterProfile, MemberProfile } from "../contract/rehearsal.ts";
 import type { LabInspector } from "../drills/run/lab-inspector.ts";
 import type { Lab } from "../lab/index.ts";
@@ -27,21 +28,25 @@ export async function placeBackup(lab: Lab, { databasePath, encryptionConfig }: 
 /** The revision is not bumped: this is the cluster as it was when the backup was taken. @returns why it failed, or "" */
 export async function restoreMembers(
   profile: ClusterProfile,
-  hasDigest: boolean,
+  backup: Pick<BackupSummary, "digest" | "revision">,
   options: UnattendedOptions,
 ): Promise<string> {
   const [first, ...others] = options.lab.hosts.map(({ files }) => files.real(LAB_BACKUP));
   for (const path of others) await link(first!, path).catch(() => copyFile(first!, path));
   const problems = await Promise.all(
     profile.members.map((member) =>
-      perform([{ host: member.host, commands: restoreCommands(profile, member, hasDigest) }], [], options),
+      perform([{ host: member.host, commands: restoreCommands(profile, member, backup) }], [], options),
     ),
   );
   for (const path of others) await rm(path);
   return problems.find(Boolean) ?? "";
 }
 
-function restoreCommands({ members, service }: ClusterProfile, member: MemberProfile, hasDigest: boolean): string {
+function restoreCommands(
+  { members, service }: ClusterProfile,
+  member: MemberProfile,
+  { digest, revision }: Pick<BackupSummary, "digest" | "revision">,
+): string {
   const directories = [member.dataDir, member.walDir].filter(Boolean).map(quote).join(" ");
   const flags = [
     `--name=${member.name}`,
@@ -49,7 +54,9 @@ function restoreCommands({ members, service }: ClusterProfile, member: MemberPro
     ...(member.walDir === "" ? [] : [`--wal-dir=${member.walDir}`]),
     `--initial-cluster=${members.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join(",")}`,
     `--initial-advertise-peer-urls=${member.peerUrls.join(",")}`,
-    `--skip-hash-check=${!hasDigest}`,
+    // As in the runbook, which recognizes a restored cluster by the member IDs that this token gives.
+    `--initial-cluster-token=restored-${revision}`,
+    `--skip-hash-check=${digest !== "valid"}`,
   ];
   return [
     `rm -rf ${directories}`,

@@ -27,6 +27,9 @@ export const rehearsalText = {
     "lost-quorum": () => "One member survives. Make it a cluster again, and let the others rejoin.",
     "deleted-namespace": (namespace: string) =>
       `The namespace ${namespace} was deleted. Bring it back without a rollback.`,
+    "replace-member": () => "One member's data is corrupt. Replace it while the others keep serving.",
+    nospace: () => "The database has reached its quota. Free space, and make etcd accept writes again.",
+    "expired-certificates": () => "The certificates have expired. Renew them, and restart the control plane.",
   } satisfies Record<Scenario, (namespace: string) => string>,
   whyNot: (reason: string) => `${capitalized(reason)}.`,
   states: { waiting: "Waiting", preparing: "Preparing the lab", running: "Running", checking: "Checking the result" },

@@ -143,3 +143,10 @@ it("cannot be requested by the UI", () => {
   expect(shape.rehearsal).toBe(true);
   expect(checkArgs("labs.create", { name: "a", shape }).shape).not.toHaveProperty("rehearsal");
 });
+
+it("keeps the cluster's identity, and leaves out its learners", async () => {
+  const identity = { uid: "7d1c", memberIds: ["a0", "a1"] };
+  const planned = plan({ identity, learners: [member("cp-2")] });
+  expect(planned.differences).toContain("The lab leaves out the cluster's 1 learner.");
+  expect((await configured(planned)).profile).toMatchObject({ identity, learners: [], members: [{ name: "cp-1" }] });
+});

@@ -1,26 +1,42 @@
 /** Plausible but wrong recoveries fail the check that is about their mistake. */
+import { copyFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { readRehearsalSource } from "../../core/backup/rehearsal/index.ts";
 import { TestBackups } from "../../core/backup/testing/backups.ts";
 import { kubeadmNodes } from "../../core/backup/testing/clusters.ts";
 import { nodeClock } from "../../core/base/platform/node/clock.ts";
-import type { Scenario } from "../../core/contract/rehearsal.ts";
+import type { RealEtcdRelease } from "../../core/contract/labs.ts";
+import type { ClusterProfile, EtcdService, Scenario } from "../../core/contract/rehearsal.ts";
 import { openCatalogue } from "../../core/cli/run-lab.ts";
 import { spawnNodeMember } from "../../core/lab/index.ts";
 import { Rehearsal } from "../../core/rehearsal/index.ts";
 import { withInstalledPrograms } from "../../core/userland/programs.ts";
 import { CapturingTerminal } from "../../core/userland/terminal.ts";
 import { ownProgram } from "../kube/servers.ts";
-import { userSnapshot } from "./user-cluster.ts";
+import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
+import { cluster, member, SLOW } from "./lab-harness.ts";
+import { applicationSnapshot, userSnapshot } from "./user-cluster.ts";
 
+const PKI = "/etc/kubernetes/pki/etcd";
 const LONG = { timeout: 600_000 };
 const files = new TestBackups();
 afterAll(() => files.close());
 
-async function begin(scenario: Scenario) {
-  const backup = await files.open(userSnapshot(files, ["cp-a"], kubeadmNodes(["cp-a"])));
-  const rehearsal = new Rehearsal(await readRehearsalSource(backup, { namespace: "payments" }));
+const kubeadmSnapshot = (): Promise<string> => userSnapshot(files, ["cp-a"], kubeadmNodes(["cp-a"]));
+const plainCluster = (names: readonly string[], service: EtcdService): ClusterProfile =>
+  cluster({ members: names.map((name) => member(name)), service, controlPlane: null });
+const UNIT: EtcdService = { form: "environment", path: "/etc/etcd.env", unit: "etcd", user: "" };
+
+/** @param profile replaces the one that is read from the backup */
+async function begin(
+  scenario: Scenario,
+  snapshot = kubeadmSnapshot(),
+  profile?: ClusterProfile,
+  realEtcd?: RealEtcdRelease,
+) {
+  const source = await readRehearsalSource(await files.open(snapshot), profile ? {} : { namespace: "payments" });
+  const rehearsal = new Rehearsal({ ...source, profile: profile ?? source.profile }, realEtcd);
   const { signal } = new AbortController();
   const { run } = await rehearsal.prepare(
     scenario,
@@ -35,10 +51,10 @@ async function begin(scenario: Scenario) {
     signal,
   );
   onTestFinished(() => run.close());
-  const pki = "/etc/kubernetes/pki/etcd";
-  const etcdctl = `export ETCDCTL_CACERT=${pki}/ca.crt ETCDCTL_CERT=${pki}/server.crt ETCDCTL_KEY=${pki}/server.key`;
+  const etcdctl = `export ETCDCTL_ENDPOINTS=https://m1:2379 ETCDCTL_CACERT=${PKI}/ca.crt ETCDCTL_CERT=${PKI}/server.crt ETCDCTL_KEY=${PKI}/server.key`;
   return {
-    peerUrl: run.lab.hosts[0]!.view().peerUrl,
+    run,
+    peerUrls: run.lab.hosts.map((host) => host.view().peerUrl),
     async type(script: string): Promise<void> {
       const terminal = new CapturingTerminal();
       expect(await run.solve(`set -e\n${etcdctl}\n${script}`, terminal, signal), terminal.stderr.toString()).toBe(0);
@@ -64,8 +80,13 @@ it("the runbook has the procedure for a namespace that the lab cannot rehearse, 
 });
 
 it("a restore under a running API server, without a bump and without restarts", LONG, async () => {
-  const { type, fails, peerUrl } = await begin("total-loss");
+  const {
+    type,
+    fails,
+    peerUrls: [peerUrl],
+  } = await begin("total-loss");
   await fails({
+    "same-data": "and the backup at",
     restored: "still runs on its original data",
     data: "etcd has 0 of the backup's",
     revision: "must be above",
@@ -96,4 +117,92 @@ it("a namespace that is incomplete or altered, and changes to other data", LONG,
   await type(
     `! quorum-lab backup extract ${files.fixture("plain")} -n shop 2> /tmp/said; grep -q 'no such file' /tmp/said`,
   );
+});
+
+it("members that were restored differently, in a static pod without Kubernetes", LONG, async () => {
+  const profile = {
+    ...plainCluster(["a", "b", "c"], { form: "manifest", path: "/etc/kubelet.d/store.manifest" }),
+    // With it, the member with other data would not start.
+    flags: { "feature-gates": "InitialCorruptCheck=false" },
+  };
+  const { run, type, fails, peerUrls } = await begin("total-loss", applicationSnapshot(files), profile);
+  const initial = profile.members.map(({ name }, at) => `${name}=${peerUrls[at]}`).join();
+  const manifest = "/etc/kubernetes/manifests/store.manifest";
+  const restore = (...flags: string[]): Promise<void> =>
+    type(`
+      for h in m1 m2 m3; do ssh $h 'mv ${manifest} /root/'; done
+      for h in m1 m2 m3; do ssh $h 'while pgrep -x etcd; do sleep 0.1; done; rm -r /var/lib/etcd'; done
+      ${flags.map((more, at) => `ssh m${at + 1} etcdutl snapshot restore --data-dir /var/lib/etcd --name ${"abc"[at]} --initial-cluster ${initial} --initial-advertise-peer-urls ${peerUrls[at]} ${more}`).join("\n")}
+      for h in m1 m2 m3; do ssh $h 'mv /root/store.manifest ${manifest}'; done`);
+  await type("scp snapshot.db m2:/root/; scp snapshot.db m3:/root/");
+  copyFileSync(await applicationSnapshot(files, "other"), run.lab.machine("m3").files.real("/root/other.db"));
+  const bumped = "snapshot.db --bump-revision 1000000000 --mark-compacted";
+  await restore(bumped, bumped, "snapshot.db");
+  await fails({ "same-data": "the revisions differ: 1000000004 on m1 and m2; 4 on m3" });
+  await restore(bumped, bumped, bumped.replace("snapshot.db", "other.db"));
+  await fails({ "same-data": "the data differs" });
+});
+
+it("a replaced member that would not come back, a lost quorum and a second cluster", LONG, async () => {
+  const snapshot = applicationSnapshot(files);
+  const { run, type, fails, peerUrls } = await begin("replace-member", snapshot, plainCluster(["a", "b", "c"], UNIT));
+  const down = { "one-cluster": "m3", "member-list": "m3", "same-data": "m3", healthy: "m3" };
+  await fails({ ...down, "next-start": "not running on m3" });
+  await type(`
+    etcdctl member remove $(etcdctl member list | grep ', c,' | cut -d, -f1)
+    until etcdctl member add c --peer-urls ${peerUrls[2]}; do sleep 0.5; done
+    ssh m3 'systemctl disable --now etcd; mv /var/lib/etcd /var/lib/old; sed -i s/STATE=new/STATE=existing/ /etc/etcd.env; systemctl start etcd'`);
+  await fails({ "next-start": "does not start at boot" });
+  await type("ssh m3 'systemctl enable etcd; echo ETCD_DATA_DIR=/var/lib/old >> /etc/etcd.env'");
+  await fails({ "next-start": "another --data-dir" });
+  await type("ssh m3 'sed -i /old/d /etc/etcd.env; systemctl restart etcd'");
+  await fails({});
+  await type("ssh m2 systemctl stop etcd; ssh m3 systemctl stop etcd");
+  await expect.poll(() => run.inspector.dangers(), SLOW).not.toEqual([]);
+  await type(`
+    ssh m2 systemctl start etcd
+    ssh m3 'rm -r /var/lib/etcd; sed -i s/=existing/=new/ /etc/etcd.env; echo ETCD_INITIAL_CLUSTER=c=${peerUrls[2]} >> /etc/etcd.env; systemctl start etcd'`);
+  await fails({
+    quorum: "the quorum is lost",
+    "one-cluster": "more than one",
+    "member-list": "lists differ",
+    "same-data": "revisions differ",
+  });
+});
+
+const release = newestOf("3.7");
+it.skipIf(!isBuilt(release))(
+  `a NOSPACE alarm that is only disarmed, on real etcd with a leased key (${needsRelease(release)})`,
+  LONG,
+  async () => {
+    const real = { directory: release.folder, version: release.version, hosts: [] };
+    const { run, type, fails } = await begin("nospace", applicationSnapshot(files), plainCluster(["a"], UNIT), real);
+    await fails({ alarm: "NOSPACE", room: "above 90% of its quota", write: "rejects writes" });
+    await type(`
+      etcdctl put a b 2>&1 | grep 'database space exceeded'
+      etcdctl compact --physical $(etcdctl endpoint status -w json | jq '.[0].Status.header.revision')
+      etcdctl alarm disarm`);
+    expect(await run.check()).toContainEqual(expect.objectContaining({ id: "room", passed: false }));
+    await type("etcdctl defrag; etcdctl alarm disarm");
+    await fails({});
+    expect(await run.finish()).toMatchObject({ passed: true, points: 100 });
+  },
+);
+
+it("certificates that are renewed only in part, or without restarts", LONG, async () => {
+  const { run, type, fails } = await begin("expired-certificates");
+  await type("etcdctl get a --command-timeout 1s 2>&1 | grep -i 'expired\\|deadline'");
+  const reasons = async (): Promise<Record<string, string>> =>
+    Object.fromEntries((await run.check()).map(({ id, reason }) => [id, reason]));
+  await type("kubeadm certs renew apiserver");
+  expect((await reasons()).certificates).toContain("admin.conf, apiserver-etcd-client, apiserver-kubelet-client");
+  await type("kubeadm certs renew all");
+  expect((await reasons()).restarts).toContain("etcd on m1 has been running since before");
+  await type(`
+    mv /etc/kubernetes/manifests/*.yaml /tmp/
+    while [ -n "$(crictl pods -q --state ready)" ]; do sleep 0.1; done
+    mv /tmp/*.yaml /etc/kubernetes/manifests/`);
+  await fails({ kubectl: "logged in" });
+  await type("cp /etc/kubernetes/admin.conf /root/.kube/config");
+  await fails({});
 });

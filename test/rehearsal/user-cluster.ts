@@ -4,6 +4,8 @@ import { type AddressInfo, createServer } from "node:net";
 import type { SnapshotOptions, TestBackups, Write } from "../../core/backup/testing/backups.ts";
 import { membersBucket } from "../../core/backup/testing/clusters.ts";
 import { put } from "../../core/backup/testing/writes.ts";
+import { Role, User } from "../../core/base/proto/gen/authpb.ts";
+import { Lease } from "../../core/base/proto/gen/leasepb.ts";
 
 export class MockWebhook {
   connections = 0;
@@ -41,4 +43,22 @@ export async function userSnapshot(
     .filter(({ deleted, leased }) => !deleted && !leased)
     .map((record): Write => [record.key, database.value(record)]);
   return files.snapshot([...writes, ...more], { buckets: { members: membersBucket(members), ...buckets } });
+}
+
+/** With authentication enabled, and the user root. */
+export const AUTH_BUCKETS = {
+  auth: { authEnabled: "\x01", authRevision: "\0\0\0\0\0\0\0\x04" },
+  authUsers: { root: Buffer.from(User.encode(User.create({ name: Buffer.from("root"), roles: ["root"] }))) },
+  authRoles: { root: Buffer.from(Role.encode(Role.create({ name: Buffer.from("root") }))) },
+};
+
+/** Of an etcd without Kubernetes, at revision 4. It has authentication, and one of its keys has a lease. */
+export function applicationSnapshot(files: TestBackups, value = "value"): Promise<string> {
+  const lease = { "\0\0\0\0\0\0\0\x07": Buffer.from(Lease.encode(Lease.create({ ID: 7n, TTL: 3600 }))) };
+  const writes: Write[] = [
+    ["/app/a", value],
+    ["/app/b", value],
+    ["/app/leader", "a", 7n],
+  ];
+  return files.snapshot(writes, { buckets: { ...AUTH_BUCKETS, lease } });
 }

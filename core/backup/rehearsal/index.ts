@@ -39,6 +39,8 @@ export interface RehearsalSource {
   /** the text of the user's EncryptionConfiguration */
   readonly encryptionConfig: string | undefined;
   readonly keys: KeyTally;
+  /** of the keys with a lease. The tallies leave out every key that was last written at one of them. */
+  readonly leasedRevisions: readonly number[];
   /** for the deleted-namespace scenario; or why there is none */
   readonly namespace: (DeletedNamespace & { readonly otherKeys: KeyTally }) | string;
 }
@@ -71,10 +73,12 @@ export async function readRehearsalSource(backup: Backup, options: SourceOptions
       : await chooseNamespace(backup, options.namespace, options);
   const isOfNamespace = typeof namespace === "string" ? () => false : namespaceKeyTest(namespace);
   const [keys, otherKeys] = [0, 1].map((): KeyTally => ({ count: 0, revisionSum: 0 })) as [KeyTally, KeyTally];
+  const leased = new Set<number>();
+  for (const record of database.records.latest()) if (record.leased && !record.deleted) leased.add(record.revision);
   let [done, encrypted] = [0, false];
   for (const record of database.records.latest()) {
     if (done++ % 1024 === 0) await checkpoint(options, "decoding", done, database.records.keys.length);
-    if (record.deleted || record.leased) continue;
+    if (record.deleted || leased.has(record.revision)) continue;
     encrypted ||= isEncrypted(record);
     addToTally(keys, record.revision);
     if (!isOfNamespace(record.key)) addToTally(otherKeys, record.revision);
@@ -89,6 +93,7 @@ export async function readRehearsalSource(backup: Backup, options: SourceOptions
     encrypted,
     encryptionConfig: objects.keyring.config,
     keys,
+    leasedRevisions: [...leased],
     namespace: typeof namespace === "string" ? namespace : { ...namespace, otherKeys },
   };
 }

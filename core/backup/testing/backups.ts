@@ -16,7 +16,7 @@ export const FIXTURES = join(import.meta.dirname, "../../../test/backup/fixtures
 export type Fixture = "plain" | "later" | "encrypted" | "plain-etcd34";
 
 /** One revision. An object is encoded as the API server stores it, and null deletes the key. */
-export type Write = readonly [key: string | Buffer, value: KubeObject | Buffer | string | null];
+export type Write = readonly [key: string | Buffer, value: KubeObject | Buffer | string | null, lease?: bigint];
 
 export interface SnapshotOptions {
   /** entries of the other buckets, over the defaults of a one-member cluster of etcd 3.6; keys are Latin-1 */
@@ -61,14 +61,15 @@ export class TestBackups {
     const keys = transaction.root.createBucket(Buffer.from("key"));
     const existing = new Map<string, { createRevision: number; version: number }>();
     let modRevision = 1;
-    for (const [name, content] of writes) {
+    for (const [name, content, lease = 0n] of writes) {
       const key = Buffer.from(name);
       const id = key.toString("latin1");
       const { createRevision, version } = existing.get(id) ?? { createRevision: modRevision + 1, version: 0 };
       modRevision++;
       if (content === null) existing.delete(id);
       else existing.set(id, { createRevision, version: version + 1 });
-      const pair = content === null ? { key } : { key, modRevision, ...existing.get(id), value: valueOf(content) };
+      const pair =
+        content === null ? { key } : { key, modRevision, ...existing.get(id), lease, value: valueOf(content) };
       keys.put(encodeRevision(modRevision, 0, content === null), KeyValue.encode(KeyValue.create(pair)));
     }
     await transaction.commit();

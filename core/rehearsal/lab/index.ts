@@ -5,6 +5,7 @@
  * `start`. To keep it, close it and pass its directory and its real etcd to `LabCatalog.adopt`.
  */
 import { BackupError } from "../../backup/backup-error.ts";
+import { plural } from "../../backup/format.ts";
 import { ETCD_RELEASES, minorOf } from "../../base/platform/etcd-versions.ts";
 import {
   HOSTS_MAX,
@@ -25,6 +26,7 @@ import type { Lab } from "../../lab/index.ts";
 import { configureHost } from "./host-configuration.ts";
 import { layoutOf } from "./layout.ts";
 import { tuningFor } from "./tuning-flags.ts";
+import type { Settings } from "./unit-files.ts";
 
 export interface LabPlanInput {
   readonly profile: ClusterProfile;
@@ -42,9 +44,10 @@ export interface LabPlan {
   readonly differences: readonly string[];
   /**
    * Configures the hosts of a new lab of that shape, which has not been started. When it starts, it is an empty cluster.
+   * @param overrides etcd flags that replace those of the cluster
    * @returns the profile of the lab: the user's names and paths, with the lab's hosts, addresses and certificates
    */
-  configure(lab: Lab): ClusterProfile;
+  configure(lab: Lab, overrides?: Settings): ClusterProfile;
 }
 
 type Note = (difference: string) => void;
@@ -64,30 +67,33 @@ export function planLab({ profile, databaseBytes, realEtcd, encryptionConfig }: 
     );
   if (profile.members.length > HOSTS_MAX)
     note(`The lab has only the first ${HOSTS_MAX} of ${profile.members.length} members.`);
+  if (profile.learners.length > 0)
+    note(`The lab leaves out the cluster's ${plural(profile.learners.length, "learner")}.`);
   if (profile.members.some(({ tls }) => tls === null)) note("The lab uses mutual TLS, although the cluster does not.");
   const { service, members } = layoutOf({ ...profile, members: profile.members.slice(0, HOSTS_MAX) }, flavour, note);
   const tuning = tuningFor(profile.flags, version, databaseBytes);
   tuning.differences.forEach(note);
   const encryption = controlPlane === null ? undefined : usableEncryption(encryptionConfig, note);
 
-  const configure = (lab: Lab): ClusterProfile => {
+  const configure = (lab: Lab, overrides: Settings = {}): ClusterProfile => {
+    const flags = { ...tuning.flags, ...overrides };
     const placed = members.map((member, at) => {
       const host = lab.hosts[at]!;
       return { ...member, host: host.name, peerUrls: [host.view().peerUrl] };
     });
     const initialCluster = placed.map(({ name, peerUrls }) => `${name}=${peerUrls.join()}`).join(",");
-    const common = { service, initialCluster, tuning: tuning.flags, controlPlane, encryptionConfig: encryption };
+    const common = { service, initialCluster, tuning: flags, controlPlane, encryptionConfig: encryption };
     for (const member of placed) configureHost(lab.machine(member.host), { ...common, member });
     return {
       distribution,
       etcdVersion: version,
       members: placed.map((member) => ({ ...member, clientUrl: lab.machine(member.host).clientUrl })),
       service,
-      flags: tuning.flags,
+      flags,
       controlPlane: controlPlane && { ...controlPlane, hosts: placed.map(({ host }) => host) },
       learners: [],
       unsupportedLayout: "",
-      identity: { uid: "", memberIds: [] },
+      identity: profile.identity,
       dependents: [],
       conflicts: [],
       sources: [],

@@ -58,8 +58,8 @@ const GATES = [
   { gate: "StopGRPCServiceOnDefrag", flag: "stop-grpc-service-on-defrag", since: 16 },
 ] as const;
 
-const QUOTA = "quota-backend-bytes";
-const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
+export const QUOTA = "quota-backend-bytes";
+export const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 /** For what the rehearsal writes. */
 const SPARE_BYTES = 64 * 1024 ** 2;
 const ELECTION_MS_MAX = 50_000;

@@ -1,5 +1,5 @@
 /** Checks that the lab's etcd has the data of the backup, and what was written after it. */
-import { addToTally, type KeyTally } from "../../backup/rehearsal/index.ts";
+import { addToTally, type KeyTally, type RehearsalSource } from "../../backup/rehearsal/index.ts";
 import { formatCount, plural } from "../../backup/format.ts";
 import type { CheckSpec } from "../../drills/checks/evaluate.ts";
 import { bad, good, short, type Verdict } from "../../drills/checks/verdict.ts";
@@ -20,12 +20,15 @@ export function newerKeyCheck(): CheckSpec {
   return standardCheck("newer-write", "A key that was written after the backup still exists", "key", NEWER);
 }
 
-export interface ExpectedKeys {
-  /** of the backup */
-  readonly revision: number;
+interface ExpectedKeys {
+  readonly source: RehearsalSource;
   readonly tally: KeyTally;
   /** keys that are not in the tally, and may change */
   readonly isExempt?: (key: string) => boolean;
+}
+
+export function backupKeysCheck(source: RehearsalSource): CheckSpec {
+  return unchangedKeysCheck("The keys equal those of the backup", { source, tally: source.keys });
 }
 
 /** New keys are allowed, such as one that the user writes as a test. */
@@ -44,13 +47,17 @@ export function unchangedKeysCheck(name: string, expected: ExpectedKeys): CheckS
 }
 
 async function compareKeys(inspector: LabInspector, host: string, expected: ExpectedKeys): Promise<Verdict> {
+  const { revision } = expected.source.check.backup;
+  // From the backup, because etcd 3.7 omits the leases in a response without values.
+  const leased = new Set(expected.source.leasedRevisions);
   const found: KeyTally = { count: 0, revisionSum: 0 };
   for (let from = Buffer.from([0]), more = true; more;) {
     const request = { key: from, rangeEnd: Buffer.from([0]), limit: PAGE, keysOnly: true };
     const page = await inspector.client(host).range(request, { timeoutMs: PAGE_MS });
-    for (const { key, lease, createRevision, modRevision } of page.kvs) {
-      if (lease !== 0n || createRevision > expected.revision || expected.isExempt?.(key.toString()) === true) continue;
-      if (modRevision > expected.revision)
+    for (const { key, createRevision, modRevision } of page.kvs) {
+      if (leased.has(modRevision) || createRevision > revision || expected.isExempt?.(key.toString()) === true)
+        continue;
+      if (modRevision > revision)
         return bad(`${JSON.stringify(short(key.toString()))} was changed after the backup, at revision ${modRevision}`);
       addToTally(found, modRevision);
     }

@@ -8,12 +8,14 @@ import type { LabInspector } from "../../drills/run/lab-inspector.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { jsonValue } from "../../kubernetes/schema/json-text.ts";
 import { isPlainObject, sameJson } from "../../kubernetes/server/objects/kube-object.ts";
+import { clusterChecks } from "./cluster-checks.ts";
 import { newerKeyCheck, unchangedKeysCheck, writeNewerKey } from "./data-checks.ts";
-import { clusterChecks, LAB_BACKUP, ownCheck, type ScenarioContext, type ScenarioDefinition } from "./scenario.ts";
+import { LAB_BACKUP, ownCheck, type ScenarioContext, type ScenarioDefinition } from "./scenario.ts";
 
 const DELETE_MS = 120_000;
 
-export function deletedNamespace({ source, profile }: ScenarioContext): ScenarioDefinition {
+export function deletedNamespace(context: ScenarioContext): ScenarioDefinition {
+  const { source } = context;
   const { namespace } = source;
   if (typeof namespace === "string") throw new RangeError(namespace);
   return {
@@ -26,7 +28,7 @@ export function deletedNamespace({ source, profile }: ScenarioContext): Scenario
     links: ["https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reclaiming"],
     allow: [],
     startsRestored: true,
-    async strike(_, inspector) {
+    async strike(inspector) {
       // No controller runs, so this does what the namespace controller would do.
       const client = inspector.client(inspector.hosts[0]!);
       for (const key of namespace.prefixes.map((prefix) => Buffer.from(prefix)))
@@ -37,12 +39,12 @@ export function deletedNamespace({ source, profile }: ScenarioContext): Scenario
     checks: [
       objectsCheck(namespace),
       unchangedKeysCheck("All other keys equal those of the backup", {
-        revision: source.check.backup.revision,
+        source,
         tally: namespace.otherKeys,
         isExempt: namespaceKeyTest(namespace),
       }),
       newerKeyCheck(),
-      ...clusterChecks(profile).filter(({ id }) => id === "healthy" || id === "api"),
+      ...clusterChecks(context),
     ],
   };
 }

@@ -1,15 +1,12 @@
 /** The disks of all members but the first are corrupt. The survivor has newer data than the backup. */
-import { readdirSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import type { MemberProfile } from "../../contract/rehearsal.ts";
 import { list } from "../../drills/checks/verdict.ts";
-import type { Lab } from "../../lab/index.ts";
-import { newerKeyCheck, unchangedKeysCheck, writeNewerKey } from "./data-checks.ts";
-import { clusterChecks, type ScenarioContext, type ScenarioDefinition, standardCheck } from "./scenario.ts";
+import { clusterChecks } from "./cluster-checks.ts";
+import { corruptMember } from "./corrupt-member.ts";
+import { backupKeysCheck, newerKeyCheck, writeNewerKey } from "./data-checks.ts";
+import { type ScenarioContext, type ScenarioDefinition, standardCheck } from "./scenario.ts";
 
-const GARBAGE = Buffer.alloc(64 * 1024, "corrupt ");
-
-export function lostQuorum({ source, profile }: ScenarioContext): ScenarioDefinition {
+export function lostQuorum(context: ScenarioContext): ScenarioDefinition {
+  const { source, profile } = context;
   const [survivor, ...lost] = profile.members.map(({ host }) => host);
   return {
     minutes: 25,
@@ -24,16 +21,13 @@ export function lostQuorum({ source, profile }: ScenarioContext): ScenarioDefini
     ],
     allow: ["quorum-lost"],
     startsRestored: true,
-    async strike(lab, inspector) {
+    async strike(inspector, options) {
       await writeNewerKey(inspector);
-      await Promise.all(profile.members.slice(1).map((member) => corrupt(lab, member)));
+      await Promise.all(profile.members.slice(1).map((member) => corruptMember(member, options)));
     },
     checks: [
-      ...clusterChecks(profile),
-      unchangedKeysCheck("The keys equal those of the backup", {
-        revision: source.check.backup.revision,
-        tally: source.keys,
-      }),
+      ...clusterChecks(context),
+      backupKeysCheck(source),
       newerKeyCheck(),
       standardCheck("flag", "The survivor runs without --force-new-cluster, also after its next start", "flag", {
         host: survivor,
@@ -43,18 +37,4 @@ export function lostQuorum({ source, profile }: ScenarioContext): ScenarioDefini
       }),
     ],
   };
-}
-
-/** The files are replaced before the member is killed, because a kubelet restarts it at once. */
-async function corrupt(lab: Lab, { host, dataDir, walDir }: MemberProfile): Promise<void> {
-  const { files, member } = lab.machine(host);
-  const wal = files.real(walDir || `${dataDir}/member/wal`);
-  const segments = readdirSync(wal).flatMap((name) => (name.endsWith(".wal") ? join(wal, name) : []));
-  for (const path of [files.real(`${dataDir}/member/snap/db`), ...segments]) {
-    rmSync(path);
-    writeFileSync(path, GARBAGE, { mode: 0o600 });
-  }
-  const { pid } = member;
-  await lab.execute("member.kill", { host });
-  while (member.pid === pid) await new Promise((resolve) => setTimeout(resolve, 20));
 }

@@ -6,7 +6,7 @@ import { checkKinds, type CheckSpec } from "../../drills/checks/evaluate.ts";
 import type { Verdict } from "../../drills/checks/verdict.ts";
 import type { Drill } from "../../drills/format/drill.ts";
 import type { LabInspector } from "../../drills/run/lab-inspector.ts";
-import type { Lab } from "../../lab/index.ts";
+import type { UnattendedOptions } from "../unattended.ts";
 
 /** On the first host, which also stands for the user's workstation. */
 export const LAB_BACKUP = "/root/snapshot.db";
@@ -26,7 +26,7 @@ export interface ScenarioDefinition extends Pick<
   /** Whether the members run on the backup's data before the incident. Otherwise they are empty. */
   readonly startsRestored: boolean;
   /** Causes the incident in the running cluster. */
-  readonly strike?: (lab: Lab, inspector: LabInspector) => Promise<void>;
+  readonly strike?: (inspector: LabInspector, options: UnattendedOptions) => Promise<void>;
 }
 
 /** A check of a kind that checks.yaml has. */
@@ -42,20 +42,4 @@ export function ownCheck(id: string, name: string, evaluate: (inspector: LabInsp
     args: new Args({}),
     once: false,
   };
-}
-
-export function clusterChecks({ members, controlPlane }: ClusterProfile): CheckSpec[] {
-  const names = members.map(({ name }) => name);
-  return [
-    standardCheck("members", "Every member votes, under its own name", "members", {
-      voters: names.length,
-      learners: 0,
-      names,
-    }),
-    standardCheck("healthy", "Every member is healthy", "healthy", { hosts: "all" }),
-    standardCheck("one-cluster", "The members are one cluster", "cluster", { hosts: "all" }),
-    ...(controlPlane === null
-      ? []
-      : [standardCheck("api", "The API servers are ready", "apiserver", { hosts: "all" })]),
-  ];
 }

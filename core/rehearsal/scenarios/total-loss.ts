@@ -3,21 +3,16 @@ import { formatCount } from "../../backup/format.ts";
 import type { CheckSpec } from "../../drills/checks/evaluate.ts";
 import { processOf } from "../../drills/checks/processes.ts";
 import { bad, good } from "../../drills/checks/verdict.ts";
-import { unchangedKeysCheck } from "./data-checks.ts";
-import {
-  clusterChecks,
-  LAB_BACKUP,
-  ownCheck,
-  type ScenarioContext,
-  type ScenarioDefinition,
-  standardCheck,
-} from "./scenario.ts";
+import { clusterChecks } from "./cluster-checks.ts";
+import { backupKeysCheck } from "./data-checks.ts";
+import { LAB_BACKUP, ownCheck, type ScenarioContext, type ScenarioDefinition, standardCheck } from "./scenario.ts";
 
 /** The writes between the backup and the incident. */
 const LOST_REVISIONS = 100_000;
 const COMPONENTS = ["kube-controller-manager", "kube-scheduler", "kubelet"];
 
-export function totalLoss({ source, profile }: ScenarioContext): ScenarioDefinition {
+export function totalLoss(context: ScenarioContext): ScenarioDefinition {
+  const { source, profile } = context;
   const { revision } = source.check.backup;
   const seen = revision + LOST_REVISIONS;
   const hasKubernetes = profile.controlPlane !== null;
@@ -48,8 +43,8 @@ export function totalLoss({ source, profile }: ScenarioContext): ScenarioDefinit
         "restored",
         { hosts: "all", "apiserver-stopped": hasKubernetes },
       ),
-      ...clusterChecks(profile),
-      unchangedKeysCheck("The keys equal those of the backup", { revision, tally: source.keys }),
+      ...clusterChecks(context),
+      backupKeysCheck(source),
       standardCheck("revision", "The revision is bumped, and the history is compacted", "revision", {
         above: seen,
         compacted: seen,

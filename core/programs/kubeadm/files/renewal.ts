@@ -20,7 +20,7 @@ export interface RenewableCertificate {
   readonly path: string;
 }
 
-const CERT_DATA = /(?<=^\s*client-certificate-data:\s*)\S+/m;
+export const CERT_DATA = /(?<=^\s*client-certificate-data:\s*)\S+/m;
 const KEY_DATA = /(?<=^\s*client-key-data:\s*)\S+/m;
 
 /** By name. The kubelet renews its own. */
