@@ -17,11 +17,13 @@ const configFile = record<RehearsalSettings["configFiles"][number]>({
   name: text(/^(?!\.\.?$)[^/\\:\p{Cc}]{1,200}$/u, "a file name"),
   content: base64(4 * Math.ceil(CONFIG_FILE_BYTES_MAX / 3), true),
 });
+const overrides = list(anyText(4096), 200);
 const settings = record<RehearsalSettings>({
   distribution: oneOf("", ...DISTRIBUTIONS),
   namespace: anyText(253),
   etcdDirectory: anyText(4096),
   configFiles: list(configFile, CONFIG_FILES_MAX),
+  overrides: (value, name) => (value === undefined ? undefined : overrides(value, name)),
 });
 
 export const rehearsalChecks: { readonly [K in keyof RehearsalCommands]: (args: unknown) => Args<K> } = {

@@ -14,6 +14,8 @@ export interface RehearsalSettings {
   readonly etcdDirectory: string;
   /** `content` is base64 */
   readonly configFiles: readonly { readonly name: string; readonly content: string }[];
+  /** the values of `backup rehearse --set`, each `[MEMBER:]KEY=VALUE` */
+  readonly overrides?: readonly string[] | undefined;
 }
 
 export interface ScenarioView {

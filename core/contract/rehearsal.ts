@@ -138,6 +138,10 @@ export interface ClusterProfile {
   readonly assumptions: readonly string[];
 }
 
+/** @param layout as `ClusterProfile.unsupportedLayout` */
+export const unsupportedLayoutNotice = (layout: string): string =>
+  `This etcd runs as ${layout}, for which the runbook has general guidance but no commands. The lab tests only that the data restores.`;
+
 export interface StepResult {
   readonly id: string;
   readonly title: string;

@@ -122,6 +122,8 @@ it("names the cause of bad input before it creates a lab", { timeout: 300_000 },
   const cases: [string[], number, string][] = [
     [[plain], 2, "without a terminal, rehearse needs --auto"],
     [[plain, "--auto", "--scenario", "fire"], 2, "--scenario must be one of"],
+    [[plain, "--auto", "--set", "datadir=/a"], 2, "--set datadir: no such key"],
+    [[plain, "--auto", "--set", "nobody:host=a"], 2, "no such member. The members are"],
     [[plain, "--auto", "--scenario", "lost-quorum"], 1, "the cluster has one member"],
     [[plain, "--auto", "--runbook", plain], 1, "it exists, and is not a runbook"],
     [[plain, "--auto", "--runbook", join(plain, "x", "runbook.md")], 1, "cannot write the runbook"],

@@ -2,11 +2,12 @@
 import { at, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
 import type { Backup } from "../backup.ts";
-import { readConfigFiles } from "../check/config/files.ts";
+import { type ConfigFiles, readConfigFiles } from "../check/config/files.ts";
 import { mirrorPodSettings } from "../check/config/mirror-pods.ts";
 import type { Settings } from "../check/config/settings.ts";
 import { readEach } from "../check/context.ts";
 import type { Task } from "../task.ts";
+import { hostOf, isHost, isLoopback, type Peer } from "./values.ts";
 
 const CONTROL_PLANE = /^node-role\.kubernetes\.io\/(control-?plane|master)$/;
 
@@ -28,6 +29,8 @@ export interface Evidence {
   readonly configured: readonly Settings[];
   /** "PATH: reason" */
   readonly configProblems: readonly string[];
+  readonly unusedFiles: ConfigFiles["unused"];
+  readonly workloads: ConfigFiles["workloads"];
   readonly nodes: readonly NodeFacts[];
   /** the ClusterConfiguration in the ConfigMap kubeadm-config; undefined if there is none */
   readonly kubeadm: unknown;
@@ -54,6 +57,8 @@ export async function collectEvidence(backup: Backup, configPaths: readonly stri
     mirrored: await mirrorPodSettings({ objects, task }),
     configured: config.settings,
     configProblems: config.problems,
+    unusedFiles: config.unused,
+    workloads: config.workloads,
     nodes,
     kubeadm: kubeadmConfiguration(backup),
   };
@@ -73,8 +78,15 @@ function kubeadmConfiguration({ objects }: Backup): unknown {
 export const etcdOf = (settings: readonly Settings[]): Settings[] =>
   settings.filter(({ program }) => program === "etcd");
 
+/** The node that has one of the member's peer addresses. */
+export function nodeAt({ nodes }: Evidence, { peerUrls }: Pick<Peer, "peerUrls">): NodeFacts | undefined {
+  const hosts = peerUrls.map(hostOf).filter((host) => !isLoopback(host));
+  return nodes.find(({ name, addresses }) => isHost(name) && [name, ...addresses].some((one) => hosts.includes(one)));
+}
+
 /** The sentences of a profile that say where its values come from. */
 export class Provenance {
   readonly sources = new Set<string>();
+  readonly conflicts = new Set<string>();
   readonly assumptions = new Set<string>();
 }

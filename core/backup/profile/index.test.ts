@@ -1,25 +1,13 @@
 /** What is detected about a cluster, from its backup and its configuration files. */
 import { afterAll, describe, expect, it } from "vitest";
-import { type SnapshotOptions, TestBackups, type Write } from "../testing/backups.ts";
-import { addressOf, kubeadmNodes, membersBucket, mirrorPod, node } from "../testing/clusters.ts";
-import { CLUSTER, put } from "../testing/writes.ts";
-import { detectProfile, type ProfileOptions } from "./index.ts";
+import { addressOf, kubeadmConfig, kubeadmNodes, mirrorPod, node } from "../testing/clusters.ts";
+import { TestProfiles } from "../testing/profiles.ts";
+import { CLUSTER } from "../testing/writes.ts";
+import { detectProfile } from "./index.ts";
 
-const files = new TestBackups();
+const files = new TestProfiles();
+const { profileOf } = files;
 afterAll(() => files.close());
-
-async function profileOf(
-  writes: readonly Write[],
-  members: Parameters<typeof membersBucket>[0],
-  options: ProfileOptions = {},
-  buckets: SnapshotOptions["buckets"] = {},
-) {
-  const path = files.snapshot(writes, { buckets: { members: membersBucket(members), ...buckets } });
-  return detectProfile(await files.open(path), options);
-}
-
-const kubeadmConfig = (text: string): Write =>
-  put("ConfigMap", "kube-system/kubeadm-config", { data: { ClusterConfiguration: text } });
 
 describe("a kubeadm cluster", () => {
   it("is described by its mirror pods, with paths as they are on the host, and nothing is assumed", async () => {
@@ -73,7 +61,10 @@ describe("a kubeadm cluster", () => {
     const old = { cluster: { clusterVersion: "3.5.0" }, meta: {} };
     const profile = await profileOf([...CLUSTER, ...kubeadmNodes(["cp-a"])], ["cp-a", "gone"], {}, old);
     expect([profile.etcdVersion, profile.members.map(({ name }) => name)]).toEqual(["3.5", ["cp-a"]]);
-    expect(profile.assumptions).toEqual([expect.stringMatching(/gone is left out.*no mirror pod/)]);
+    expect(profile.conflicts).toEqual([
+      expect.stringMatching(/gone at .*no mirror pod. It is left out/),
+      expect.stringContaining("images have the version 3.6.4, and the backup is of etcd 3.5"),
+    ]);
   });
 });
 
@@ -122,9 +113,9 @@ describe("etcd under systemd", () => {
 
   it("says when the configuration contradicts the backup", async () => {
     const text = "ETCD_NAME=etcd1\nETCD_DATA_DIR=/srv/etcd1/data\nETCD_ADVERTISE_CLIENT_URLS=https://192.0.2.99:2379\n";
-    const { members, assumptions } = await profileOf([], ["etcd1", "etcd2"], { configPaths: [files.file(text)] });
+    const { members, conflicts } = await profileOf([], ["etcd1", "etcd2"], { configPaths: [files.file(text)] });
     expect(members[1]!.dataDir).toBe("/srv/etcd2/data");
-    expect(assumptions).toContainEqual(expect.stringContaining("configuration says https://192.0.2.99:2379"));
+    expect(conflicts).toEqual([expect.stringContaining("says https://192.0.2.99:2379. --set etcd1:client-url=")]);
   });
 
   it("without any file, lists what it assumes", async () => {
@@ -167,6 +158,7 @@ it("drops what could not be used safely in a command, and says so", async () => 
     ["ok", "2001:db8::1", ["https://[2001:db8::1]:2380"], "/var/lib/etcd"],
   ]);
   expect(profile.flags).toEqual({});
-  expect(profile.assumptions.filter((one) => one.includes("is left out"))).toHaveLength(3);
+  expect(profile.assumptions.filter((one) => one.includes("is left out"))).toHaveLength(2);
+  expect(profile.learners.map(({ name }) => name)).toEqual(["new"]);
   expect(JSON.stringify(profile)).not.toMatch(/hush|\\n/);
 });

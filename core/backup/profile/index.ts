@@ -1,11 +1,18 @@
-/** Describes the cluster that a backup came from: from the backup where it can, else from --config, else by defaults. */
+/** Describes the cluster that a backup came from: by --set, then the backup and --config, and then by defaults. */
 import { type ClusterProfile, type Distribution, DISTRIBUTION_NAMES, isVendor } from "../../contract/rehearsal.ts";
 import { at, isPlainObject, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { Backup } from "../backup.ts";
 import type { Task } from "../task.ts";
+import { controlPlaneOf, reportOtherClusters } from "./api-servers.ts";
+import { dependentsOf } from "./dependents.ts";
 import { collectEvidence, etcdOf, type Evidence, Provenance } from "./evidence.ts";
-import { membersOf } from "./members.ts";
-import { controlPlaneOf, manifestService, unitService } from "./service.ts";
+import { identityOf } from "./identity.ts";
+import { unsupportedLayoutOf } from "./layout.ts";
+import { listMembers } from "./member-list.ts";
+import { describeMembers } from "./members.ts";
+import { type Overrides, parseOverrides } from "./overrides.ts";
+import { selectSettings } from "./selection.ts";
+import { manifestService, unitService } from "./service.ts";
 import { printable } from "./values.ts";
 import { detectVendor } from "./vendor.ts";
 
@@ -14,6 +21,8 @@ export interface ProfileOptions extends Task {
   readonly configPaths?: readonly string[] | undefined;
   /** replaces the detection */
   readonly distribution?: Distribution | undefined;
+  /** the values of --set, each `[MEMBER:]KEY=VALUE` */
+  readonly overrides?: readonly string[] | undefined;
 }
 
 /** None of these names a file or an address, or can hold a secret. */
@@ -33,37 +42,70 @@ const TUNING_FLAGS = new Map<string, RegExp>([
   ["pre-vote", /^(true|false)$/],
 ]);
 
-/** @throws BackupError if one of `configPaths` cannot be read */
+/** A directory such as /etc/kubernetes has many files that are not about etcd. */
+const UNUSED_NAMES_MAX = 10;
+
+/**
+ * @throws OverrideError; BackupError if one of `configPaths` cannot be read, or the evidence conflicts and only an
+ *   option can decide
+ */
 export async function detectProfile(backup: Backup, options: ProfileOptions = {}): Promise<ClusterProfile> {
-  const evidence = await collectEvidence(backup, options.configPaths ?? [], options);
+  const overrides = parseOverrides(options.overrides ?? []);
   const notes = new Provenance();
-  const distribution = options.distribution ?? distributionOf(evidence, notes);
+  const chosen = chosenDistribution(options.distribution, overrides, notes);
+  const collected = await collectEvidence(backup, options.configPaths ?? [], options);
+  const isKnownPod = chosen === undefined || isVendor(chosen) ? undefined : chosen === "kubeadm";
+  const evidence = selectSettings(collected, overrides, isKnownPod, notes);
+  const distribution = chosen ?? distributionOf(evidence, notes);
+  const unsupportedLayout = chosen === undefined ? unsupportedLayoutOf(evidence, notes) : "";
   const isStaticPod = distribution === "kubeadm";
-  // A vendor's procedure uses neither etcd's service nor its files, so nothing is assumed about them.
-  const details = isVendor(distribution) ? new Provenance() : notes;
-  const members = membersOf(evidence, isStaticPod, notes, details);
-  const service = isStaticPod ? manifestService(evidence, details) : unitService(evidence, details);
-  const controlPlane = controlPlaneOf(evidence, members, service, details);
-  for (const { source } of etcdOf([...evidence.mirrored, ...evidence.configured]))
-    notes.sources.add(`etcd's settings are from ${printable(source)}.`);
-  for (const problem of evidence.configProblems) notes.assumptions.add(`This was not used: ${printable(problem)}.`);
-  if (new Set(members.map(({ host }) => host)).size < members.length)
-    notes.assumptions.add("Each member has a host of its own, although several have the same address in the backup.");
+  // The runbook then uses neither etcd's service nor its files, so nothing is assumed about them.
+  const details = isVendor(distribution) || unsupportedLayout !== "" ? new Provenance() : notes;
+  const isExternal = distribution === "systemd" || at(evidence.kubeadm, "etcd.external") !== undefined;
+  const listed = listMembers(
+    evidence,
+    overrides,
+    unsupportedLayout !== "" ? "pods" : isExternal ? "hosts" : "nodes",
+    notes,
+  );
+  const { members, learners } = describeMembers(evidence, listed, overrides, isStaticPod, notes, details);
+  const service = (isStaticPod ? manifestService : unitService)(evidence, overrides, details);
+  const controlPlane = controlPlaneOf(evidence, overrides, members, service, details);
+  reportOtherClusters(evidence, notes);
+  reportFiles(evidence, notes);
+  const decided = new Set(options.overrides?.map((one) => printable(one.split("=")[0]!)));
+  if (decided.size > 0) notes.sources.add(`--set decided ${[...decided].join(", ")}.`);
   return {
     distribution,
-    etcdVersion: versionOf(evidence, notes),
+    etcdVersion: versionOf(evidence, overrides, notes),
     members,
+    learners,
     service,
+    unsupportedLayout,
+    identity: identityOf(backup),
+    dependents: dependentsOf(backup, notes),
     flags: tuningFlags(evidence),
     controlPlane,
-    learners: [],
-    unsupportedLayout: "",
-    identity: { uid: "", memberIds: [] },
-    dependents: [],
-    conflicts: [],
     sources: [...notes.sources],
+    conflicts: [...notes.conflicts],
     assumptions: [...notes.assumptions],
   };
+}
+
+/** What the options say. --set is the more specific one, but a vendor's procedure has no use for a unit or manifest. */
+function chosenDistribution(
+  named: Distribution | undefined,
+  { isStaticPod }: Overrides,
+  notes: Provenance,
+): Distribution | undefined {
+  if (isStaticPod === undefined) return named;
+  const implied = isStaticPod ? "kubeadm" : "systemd";
+  const chosen = named !== undefined && isVendor(named) ? named : implied;
+  if (named !== undefined && named !== implied)
+    notes.conflicts.add(
+      `--distribution says ${named}, but --set implies ${implied}. The runbook is for ${DISTRIBUTION_NAMES[chosen]}.`,
+    );
+  return chosen;
 }
 
 function distributionOf(evidence: Evidence, notes: Provenance): Distribution {
@@ -73,23 +115,66 @@ function distributionOf(evidence: Evidence, notes: Provenance): Distribution {
     return detected.vendor;
   }
   const known = etcdOf([...evidence.mirrored, ...evidence.configured]);
-  if (known.length > 0) return known[0]!.startedBy?.kind === "pod" ? "kubeadm" : "systemd";
-  if (evidence.kubeadm === undefined) return "systemd";
   const isExternal = at(evidence.kubeadm, "etcd.external") !== undefined;
+  if (known.some(({ startedBy }) => startedBy?.kind === "pod")) return "kubeadm";
+  if (known.length > 0 && at(evidence.kubeadm, "etcd.local") !== undefined)
+    notes.conflicts.add(
+      `etcd is a static pod according to the ConfigMap kubeadm-config, but not according to ${printable(known[0]!.source)}, which is used. --set manifest=PATH decides otherwise.`,
+    );
+  if (known.length > 0 || evidence.kubeadm === undefined) return "systemd";
   notes.sources.add(`etcd is ${isExternal ? "external" : "stacked"}, according to the ConfigMap kubeadm-config.`);
   return isExternal ? "systemd" : "kubeadm";
 }
 
+function reportFiles(
+  { mirrored, configured, configProblems, unusedFiles, workloads }: Evidence,
+  notes: Provenance,
+): void {
+  for (const { source, parts = [] } of etcdOf([...mirrored, ...configured]))
+    notes.sources.add(`etcd's settings are from ${[source, ...parts].map(printable).join(" and ")}.`);
+  const unused = (text: string): void => void notes.assumptions.add(`This was not used: ${text}.`);
+  for (const problem of configProblems) unused(printable(problem));
+  const rest: string[] = [];
+  for (const { source, named } of unusedFiles) {
+    const layout = workloads.find((one) => one.source === source)?.layout;
+    if (layout !== undefined) unused(`${printable(source)}: the settings of ${layout} are not read`);
+    else if (named) unused(`${printable(source)}: it has no settings of etcd or the API server, and no certificate`);
+    else rest.push(printable(source));
+  }
+  const more = rest.length > UNUSED_NAMES_MAX ? ` and ${rest.length - UNUSED_NAMES_MAX} more` : "";
+  if (rest.length > 0)
+    unused(
+      `${rest.slice(0, UNUSED_NAMES_MAX).join(", ")}${more}: no settings of etcd or the API server, and no certificate`,
+    );
+}
+
 /** An image tag counts only if it matches the data: a mirror pod can be older or newer than the cluster version. */
-function versionOf({ backup, mirrored, configured, kubeadm }: Evidence, notes: Provenance): string {
+function versionOf(
+  { backup, mirrored, configured, kubeadm }: Evidence,
+  { etcdVersion }: Overrides,
+  notes: Provenance,
+): string {
   const minor = backup.summary.etcdVersion;
-  const tags = [
-    ...etcdOf([...mirrored, ...configured]).map(({ version }) => version),
-    /^v?(\d+\.\d+\.\d+)/.exec(textAt(kubeadm, "etcd.local.imageTag"))?.[1] ?? "",
-  ];
-  const tag = tags.find((one) => one !== "" && (minor === "" || one.startsWith(`${minor}.`)));
+  const fits = (version: string): boolean => minor === "" || `${version}.`.startsWith(`${minor}.`);
+  if (etcdVersion !== undefined) {
+    if (!fits(etcdVersion))
+      notes.conflicts.add(`The backup is of etcd ${minor}, but --set says ${etcdVersion}, which is used.`);
+    return etcdVersion;
+  }
+  const tags = new Set(
+    [
+      ...etcdOf([...mirrored, ...configured]).map(({ version }) => version),
+      /^v?(\d+\.\d+\.\d+)/.exec(textAt(kubeadm, "etcd.local.imageTag"))?.[1] ?? "",
+    ].filter(Boolean),
+  );
+  const tag = [...tags].find(fits);
   if (tag === undefined && minor === "") notes.assumptions.add("etcd's version is 3.5. The backup does not store it.");
-  return tag ?? (minor || "3.5");
+  const version = tag ?? (minor || "3.5");
+  if ([...tags].some((one) => one !== version))
+    notes.conflicts.add(
+      `etcd's images have the version ${[...tags].join(" and ")}${minor && `, and the backup is of etcd ${minor}`}. ${version} is used; --set etcd-version=VERSION decides otherwise.`,
+    );
+  return version;
 }
 
 function tuningFlags({ mirrored, configured, kubeadm }: Evidence): Record<string, string> {

@@ -1,183 +1,126 @@
-/** The members of the user's cluster: their names, hosts, URLs, directories and certificates. */
-import { posix } from "node:path";
-import type { MemberProfile, TlsFiles } from "../../contract/rehearsal.ts";
-import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
+/** Each member's host, client URL, directories and certificates. */
+import type { ClusterProfile, MemberProfile } from "../../contract/rehearsal.ts";
 import type { Settings } from "../check/config/settings.ts";
-import { etcdOf, type Evidence, type Provenance } from "./evidence.ts";
-import { absolutePath, hostOf, isHost, isMemberName, plainUrls, printable } from "./values.ts";
-
-const DEFAULT_DATA_DIR = "/var/lib/etcd";
-const KUBEADM_PKI = "/etc/kubernetes/pki";
-
-interface Listed {
-  readonly name: string;
-  readonly peerUrls: readonly string[];
-  readonly clientUrls: readonly string[];
-}
+import { apiServerHosts, clientEndpoints } from "./api-servers.ts";
+import { etcdOf, type Evidence, nodeAt, type Provenance } from "./evidence.ts";
+import { MemberFiles } from "./member-files.ts";
+import { configures, type Listed } from "./member-list.ts";
+import { OverrideError, type Overrides, overridesByMember } from "./overrides.ts";
+import { hostOf, isHost, isLoopback, isSamePeer, printable, urlsIn } from "./values.ts";
 
 /**
  * @param isStaticPod whether etcd is known or assumed to run as kubeadm runs it
- * @param listNotes for the notes on names and URLs; `notes` gets those on files
+ * @param hostNotes for the notes on hosts; `notes` gets those on client URLs and files
+ * @throws OverrideError
  */
-export function membersOf(
+export function describeMembers(
   evidence: Evidence,
+  listed: readonly Listed[],
+  overrides: Overrides,
   isStaticPod: boolean,
-  listNotes: Provenance,
+  hostNotes: Provenance,
   notes: Provenance,
-): MemberProfile[] {
-  const all = etcdOf([...evidence.mirrored, ...evidence.configured]).filter(({ flags }) => !flags.has("config-file"));
-  return listMembers(evidence, all, listNotes).map((member) => {
-    const own = all.filter(({ flags }) => flags.get("name") === member.name);
-    const setting = (flag: string): string | undefined => pathSetting(flag, member, own, all, notes);
-    const clientUrl = clientUrlOf(member, notes);
-    const [advertised] = own.flatMap(({ flags }) => plainUrls((flags.get("advertise-client-urls") ?? "").split(",")));
-    if (advertised !== undefined && !member.clientUrls.includes(advertised) && advertised !== clientUrl)
-      notes.assumptions.add(
-        `${member.name} serves clients at ${clientUrl}, as in the backup. Its configuration says ${advertised}: if that is newer, rehearse with a new backup.`,
+): Pick<ClusterProfile, "members" | "learners"> {
+  const all = etcdOf([...evidence.mirrored, ...evidence.configured]);
+  const sets = overridesByMember(
+    overrides,
+    listed.map(({ name }) => name),
+  );
+  const profiles = listed.map((found, at): MemberProfile => {
+    const set = sets[at]!;
+    const peerUrls = set["peer-urls"]?.split(",") ?? found.peerUrls;
+    const member = { ...found, name: set.name ?? found.name, peerUrls };
+    const own = all.filter((one) => configures(evidence, one, member) || configures(evidence, one, found));
+    const host = set.host ?? hostFor(evidence, member, own, listed.length, hostNotes);
+    const clientUrl = set["client-url"] ?? clientUrlOf(evidence, member, own, listed.length, notes);
+    const files = new MemberFiles(evidence, { ...member, host }, own, set, notes);
+    const usesTls = clientUrl.startsWith("https:");
+    if (!usesTls && (set.cacert ?? set.cert ?? set.key) !== undefined)
+      notes.conflicts.add(
+        `Not used: the certificates that --set gives ${member.name}, because ${clientUrl} has no TLS.`,
       );
-    const peerHost = hostOf(member.peerUrls[0]!);
-    const node =
-      own.map(({ startedBy }) => (startedBy?.kind === "pod" ? startedBy.node : "")).find(isHost) ??
-      evidence.nodes.find(({ name, addresses }) => isHost(name) && addresses.includes(peerHost))?.name;
-    if (own.length === 0 && all.length > 0)
-      notes.assumptions.add(`${member.name} is configured like ${printable(all[0]!.source)}.`);
-    let dataDir = setting("data-dir") ?? absolutePath(textAt(evidence.kubeadm, "etcd.local.dataDir"));
-    if (dataDir === undefined) notes.assumptions.add(`The data directory is ${(dataDir = DEFAULT_DATA_DIR)}.`);
     return {
       name: member.name,
-      host: node ?? peerHost,
-      peerUrls: member.peerUrls,
+      host,
+      peerUrls,
       clientUrl,
-      dataDir,
-      walDir: setting("wal-dir") ?? "",
-      tls: clientUrl.startsWith("https:") ? tlsFiles(setting, evidence, isStaticPod, notes) : null,
+      dataDir: files.dataDir(),
+      walDir: files.walDir(),
+      tls: usesTls ? files.tls(isStaticPod) : null,
     };
   });
+  const twin = profiles.find((one, at) => profiles.slice(0, at).some((other) => isSamePeer(one, other)));
+  if (twin !== undefined)
+    throw new OverrideError(`two members have the name or a peer URL of ${twin.name}. Give each its own with --set`);
+  if (new Set(profiles.map(({ host }) => host)).size < profiles.length)
+    hostNotes.assumptions.add(
+      "Each member has a host of its own, although several have the same address in the backup.",
+    );
+  return {
+    members: profiles.filter((_, at) => !listed[at]!.isLearner),
+    learners: profiles.filter((_, at) => listed[at]!.isLearner),
+  };
 }
 
-function listMembers({ backup, mirrored }: Evidence, settings: readonly Settings[], notes: Provenance): Listed[] {
-  const listed: Listed[] = [];
-  const mirrors = etcdOf(mirrored).map(({ flags }) => flags.get("name"));
-  const stored = backup.database.metadata.members;
-  // Up to 3.5, the bucket can list members that were removed long ago.
-  const mayBeStale = /^3\.[0-5]$/.test(backup.summary.etcdVersion);
-  const configured = initialCluster(settings.filter((one) => !mirrored.includes(one)));
-  const isKnown = (name: string): boolean => mirrors.includes(name) || configured.some((one) => one.name === name);
-  const hasMirrors = stored.some(({ name }) => mirrors.includes(name));
-  for (const { id, name, isLearner, ...urls } of stored) {
-    const peerUrls = plainUrls(urls.peerUrls);
-    const isListed = (one: Listed): boolean => one.name === name || one.peerUrls.some((url) => peerUrls.includes(url));
-    let why = "";
-    if (isLearner) why = "is a learner";
-    else if (name === "") why = "has never started";
-    else if (peerUrls.length === 0) why = "has no HTTP or HTTPS peer URL";
-    else if (listed.some(isListed)) why = "has the name or a peer URL of another member";
-    else if (mayBeStale && hasMirrors && !isKnown(name)) why = "has no mirror pod, so it was probably removed";
-    if (why !== "") {
-      notes.assumptions.add(`The member ${printable(name) || id} is left out, because it ${why}.`);
-      continue;
-    }
-    const usable = isMemberName(name) ? name : `member-${id}`;
-    if (usable !== name)
-      notes.assumptions.add(
-        `The name "${printable(name)}" cannot be used in --initial-cluster, so it is ${usable} here.`,
-      );
-    listed.push({ name: usable, peerUrls, clientUrls: plainUrls(urls.clientUrls) });
-  }
-  if (listed.length > 0) {
-    notes.sources.add("Member names and URLs are from the backup's member list.");
-    if (mayBeStale && !hasMirrors && listed.length > 1)
-      notes.assumptions.add(
-        `All listed members still exist. A backup of etcd ${backup.summary.etcdVersion} can list removed ones: compare with etcdctl member list.`,
-      );
-    return listed.sort((a, b) => (a.name < b.name ? -1 : 1));
-  }
-  const fromFlags = initialCluster(settings);
-  if (fromFlags.length > 0) {
-    notes.sources.add("Member names and URLs are from --initial-cluster, because the backup lists no usable member.");
-    return fromFlags;
-  }
-  notes.assumptions.add("There is one member, with etcd's default name and URLs. The backup lists no usable member.");
-  return [{ name: "default", peerUrls: ["http://localhost:2380"], clientUrls: ["http://localhost:2379"] }];
-}
+const isRemote = (url: string): boolean => !isLoopback(hostOf(url));
 
-/** The longest list, because each member that joined later lists more of them. */
-function initialCluster(settings: readonly Settings[]): Listed[] {
-  const lists = settings.map(({ flags }) => (flags.get("initial-cluster") ?? "").split(","));
-  const byName = new Map<string, string[]>();
-  for (const entry of lists.sort((a, b) => b.length - a.length)[0] ?? []) {
-    const [name = "", url = ""] = entry.split("=");
-    for (const one of isMemberName(name) ? plainUrls([url]) : []) byName.set(name, [...(byName.get(name) ?? []), one]);
-  }
-  return [...byName].map(([name, peerUrls]) => ({ name, peerUrls, clientUrls: [] }));
-}
-
-function clientUrlOf({ clientUrls, peerUrls }: Listed, notes: Provenance): string {
-  if (clientUrls.length > 0) return clientUrls[0]!;
-  notes.assumptions.add("Members serve clients on port 2379 of their peer address.");
-  return peerUrls[0]!.replace(/\d+$/, "2379");
-}
-
-/** The path on the host, from the member's own settings or else by analogy from another member's. */
-function pathSetting(
-  flag: string,
+function hostFor(
+  evidence: Evidence,
   member: Listed,
   own: readonly Settings[],
-  all: readonly Settings[],
+  count: number,
   notes: Provenance,
-): string | undefined {
-  for (const { flags, startedBy } of own.length > 0 ? own : all) {
-    let path = absolutePath(flags.get(flag));
-    if (path === undefined) continue;
-    if (startedBy?.kind === "unit" && /%\w/.test(path)) {
-      const written = path;
-      path = path.replace(/%[Hl]/g, () => member.name).replace(/%[pN]/g, () => startedBy.file.split(".")[0]!);
-      notes.assumptions.add(`systemd expands ${written} to ${path} on ${member.name}.`);
-    }
-    if (startedBy?.kind === "pod") {
-      const inside = `${path}/`;
-      const [mount] = startedBy.mounts
-        .filter(({ mountPath }) => inside.startsWith(posix.join(mountPath, "/")))
-        .sort((a, b) => b.mountPath.length - a.mountPath.length);
-      if (mount !== undefined) path = posix.join(mount.hostPath, posix.relative(mount.mountPath, path));
-    }
-    return absolutePath(own.length > 0 ? path : renamed(path, flags.get("name") ?? "", member.name));
-  }
-  return undefined;
+): string {
+  const { name, peerUrls, clientUrls } = member;
+  const addresses = [...peerUrls, ...clientUrls];
+  const known = [
+    ...own.map(({ startedBy }) => (startedBy?.kind === "pod" ? startedBy.node : "")),
+    nodeAt(evidence, member)?.name ?? "",
+    ...addresses.map(hostOf),
+  ].find((host) => isHost(host) && !isLoopback(host));
+  if (known !== undefined) return known;
+  // Only an API server on the same machine can reach such a member.
+  const { hosts } = apiServerHosts(evidence);
+  const isBeside = count === 1 && hosts.length === 1;
+  const host = isBeside ? hosts[0]! : `host-of-${name.replace(/[^\w.-]/g, "-").slice(0, 200)}`;
+  notes.assumptions.add(
+    `${name} has only loopback addresses, so ${isBeside ? `its host is that of the API server, ${host}` : `${host} stands for its host`}. --set ${name}:host=HOST gives the real one.`,
+  );
+  return host;
 }
 
-/** Kubespray and others name a member's certificates and data directory after the member. */
-function renamed(path: string, from: string, to: string): string {
-  // A member named "etcd" does not make every "etcd" in a path its name.
-  if (!/\d/.test(from) || to.includes("/")) return path;
-  return path.replaceAll(from, () => to);
-}
-
-function tlsFiles(
-  setting: (flag: string) => string | undefined,
-  { kubeadm }: Evidence,
-  isStaticPod: boolean,
+function clientUrlOf(
+  evidence: Evidence,
+  member: Listed,
+  own: readonly Settings[],
+  count: number,
   notes: Provenance,
-): TlsFiles {
-  const [ca, cert, key] = ["trusted-ca-file", "cert-file", "key-file"].map(setting);
-  const kubeadmFiles = (directory: string): TlsFiles => ({
-    ca: `${directory}/ca.crt`,
-    cert: `${directory}/healthcheck-client.crt`,
-    key: `${directory}/healthcheck-client.key`,
-  });
-  if (ca !== undefined && cert !== undefined && key !== undefined) {
-    const directory = posix.dirname(ca);
-    if (isStaticPod && cert === `${directory}/server.crt` && ca === `${directory}/ca.crt`)
-      return kubeadmFiles(directory);
-    notes.assumptions.add(
-      "A member's server certificate is also valid for client authentication, so etcdctl can use it.",
+): string {
+  const advertised = ({ flags }: Settings): string[] => urlsIn(flags.get("advertise-client-urls"));
+  const claimOf = (one: Settings) => ({ source: printable(one.source), urls: advertised(one) });
+  const [used, ...others] = [
+    ...own.filter((one) => evidence.mirrored.includes(one)).map(claimOf),
+    { source: "the backup's member list", urls: member.clientUrls },
+    ...own.filter((one) => !evidence.mirrored.includes(one)).map(claimOf),
+  ].filter(({ urls }) => urls.length > 0);
+  const peer = member.peerUrls.find(isRemote) ?? member.peerUrls[0]!;
+  const atPeer = (url: string): string => url.replace(/\/\/.*:/, () => `//${new URL(peer).hostname}:`);
+  if (used === undefined) {
+    const endpoint = clientEndpoints(evidence).find((url) => hostOf(url) === hostOf(peer));
+    if (endpoint !== undefined) return endpoint;
+    const [like = peer.replace(/\d+$/, "2379")] = etcdOf([...evidence.mirrored, ...evidence.configured]).flatMap(
+      advertised,
     );
-    return { ca, cert, key };
+    notes.assumptions.add(`Members serve clients on port ${like.split(":").at(-1)} of their peer address.`);
+    return atPeer(like);
   }
-  const pki = absolutePath(textAt(kubeadm, "certificatesDir")) ?? KUBEADM_PKI;
-  const files = isStaticPod
-    ? kubeadmFiles(`${pki}/etcd`)
-    : { ca: "/etc/etcd/pki/ca.crt", cert: "/etc/etcd/pki/client.crt", key: "/etc/etcd/pki/client.key" };
-  notes.assumptions.add(`etcdctl uses ${files.ca}, ${files.cert} and ${files.key}.`);
-  return files;
+  const url = used.urls.find(isRemote) ?? used.urls[0]!;
+  for (const { source, urls } of others.filter((other) => !other.urls.includes(url)))
+    notes.conflicts.add(
+      `${member.name} serves clients at ${url} according to ${used.source}, which is used, but ${source} says ${urls[0]}. --set ${member.name}:client-url=URL decides otherwise.`,
+    );
+  // The runbook asks each member from the other members' hosts.
+  if (count === 1 || isRemote(url) || !isRemote(peer)) return url;
+  notes.assumptions.add(`${member.name} also serves clients at ${atPeer(url)}, although it advertises only ${url}.`);
+  return atPeer(url);
 }

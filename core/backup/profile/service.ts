@@ -1,30 +1,94 @@
-/** How etcd and the control plane are started in the user's cluster. */
-import { basename } from "node:path";
-import type { ControlPlaneProfile, EtcdService, MemberProfile } from "../../contract/rehearsal.ts";
-import type { Settings } from "../check/config/settings.ts";
+/** How etcd is started in the user's cluster, and the file that has its settings. */
+import { basename, resolve, sep } from "node:path";
+import type { EtcdService } from "../../contract/rehearsal.ts";
+import { at } from "../../kubernetes/server/objects/kube-object.ts";
+import type { Settings, StartingUnit } from "../check/config/settings.ts";
+import { clientCertificates } from "./api-servers.ts";
 import { etcdOf, type Evidence, type Provenance } from "./evidence.ts";
-import { absolutePath, hostOf, isHost, printable } from "./values.ts";
+import type { Overrides } from "./overrides.ts";
+import { unitOf } from "./selection.ts";
+import { absolutePath, isUserName } from "./values.ts";
 
-const MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
+const MANIFESTS = "/etc/kubernetes/manifests";
 const UNITS = "/etc/systemd/system";
+const KUBESPRAY = { environment: "/etc/etcd.env", certificates: "/etc/ssl/etcd/ssl/" };
+/** Nobody keeps a copy in these directories, so a file there is where etcd's host has it. */
+const INSTALLED = /^\/(etc|usr\/local\/etc|(usr\/)?lib\/systemd|opt\/etcd)\//;
 
-export function manifestService({ mirrored, configured }: Evidence, notes: Provenance): EtcdService {
-  if (!etcdOf([...mirrored, ...configured]).some(({ startedBy }) => startedBy?.kind === "pod"))
-    notes.assumptions.add(`etcd is the static pod ${MANIFEST}.`);
-  return { form: "manifest", path: MANIFEST };
+interface UnitFile {
+  readonly form: Exclude<EtcdService["form"], "manifest">;
+  readonly path: string;
 }
 
-export function unitService({ configured }: Evidence, notes: Provenance): EtcdService {
-  const settings = etcdOf(configured);
-  const started = settings.find(({ startedBy }) => startedBy?.kind === "unit");
-  if (started?.startedBy?.kind !== "unit") return withoutUnit(settings[0], notes);
-  const { file, hasFlags, environmentFile } = started.startedBy;
-  const unit = /^(\w[\w@.:-]*?)\.service(\.d\/|$)/.exec(file)?.[1] ?? "etcd";
-  const user = /^\w[\w.-]*$/.test(started.startedBy.user) ? started.startedBy.user.replace(/^root$/, "") : "";
-  const [yaml, environment] = [started.flags.get("config-file"), environmentFile].map(absolutePath);
+/** Where the host has a file of --config, if its path shows that: it is installed, or in a copy of the host's /etc. */
+function pathOnHost(source: string): string | undefined {
+  const path = resolve(source).replaceAll(sep, "/");
+  return absolutePath(INSTALLED.test(path) ? path : /^.*(\/etc\/.*)$/.exec(path)?.[1]);
+}
+
+export function manifestService(
+  { mirrored, configured }: Evidence,
+  overrides: Overrides,
+  notes: Provenance,
+): EtcdService {
+  if (overrides.owner !== undefined) notes.conflicts.add("Not used: --set owner, because etcd is a static pod.");
+  if (overrides.file?.form === "manifest") return { form: "manifest", path: overrides.file.path };
+  const given = etcdOf(configured).filter(({ startedBy }) => startedBy?.kind === "pod");
+  const [path = `${MANIFESTS}/etcd.yaml`, other] = new Set(given.flatMap(({ source }) => manifestPath(source) ?? []));
+  if (other !== undefined)
+    notes.conflicts.add(
+      `etcd's manifest is both ${path}, which is used, and ${other}. --set manifest=PATH decides otherwise.`,
+    );
+  const isKubeadms = path === `${MANIFESTS}/etcd.yaml` && given.length + etcdOf(mirrored).length > 0;
+  if (!isKubeadms && !given.some(({ source }) => resolve(source) === path))
+    notes.assumptions.add(`etcd is the static pod ${path}.`);
+  return { form: "manifest", path };
+}
+
+/** @returns undefined for a pipe, or another name that a manifest would not have */
+function manifestPath(source: string): string | undefined {
+  const path = pathOnHost(source);
+  if (path?.includes("/manifests/")) return path;
+  return /\.(ya?ml|json|manifest)$/.test(source) ? absolutePath(`${MANIFESTS}/${basename(source)}`) : undefined;
+}
+
+export function unitService(evidence: Evidence, overrides: Overrides, notes: Provenance): EtcdService {
+  const settings = etcdOf(evidence.configured);
+  const started = settings.find((one) => unitOf(one) !== undefined);
+  const startedBy = started?.startedBy?.kind === "unit" ? started.startedBy : undefined;
+  const unit = overrides.unit ?? (started && unitOf(started)) ?? "etcd";
+  const owner = overrides.owner ?? startedBy?.user ?? "";
+  const user = isUserName(owner) && owner !== "root" && owner !== "0" ? owner : "";
+  const { form, path } = overrides.file ?? {};
+  const set = form === undefined || form === "manifest" ? undefined : { form, path: path! };
+  if (startedBy !== undefined) return { ...(set ?? fileOfUnit(started!, startedBy, unit, notes)), unit, user };
+  const file = set ?? fileWithoutUnit(evidence, unit);
+  const assumed = [
+    ...(overrides.owner === undefined ? ["as root"] : []),
+    ...(overrides.unit === undefined ? ["in etcd.service"] : []),
+    ...(set === undefined ? [`with its settings in ${file.path}`] : []),
+  ];
+  if (assumed.length > 0)
+    notes.assumptions.add(
+      `etcd runs ${assumed.join(" ")}. Pass the unit and its files with --config to replace this assumption.`,
+    );
+  if (
+    settings.length === 0 &&
+    overrides.isStaticPod === undefined &&
+    at(evidence.kubeadm, "etcd.external") !== undefined
+  )
+    notes.assumptions.add(
+      `The external etcd is not a static pod. In kubeadm's guide it is one, under a kubelet that creates no mirror pod: in that case, add --set manifest=${MANIFESTS}/etcd.yaml.`,
+    );
+  return { ...file, unit, user };
+}
+
+function fileOfUnit({ flags, source }: Settings, startedBy: StartingUnit, unit: string, notes: Provenance): UnitFile {
+  const { file, hasFlags, environmentFile } = startedBy;
+  const [yaml, environment] = [flags.get("config-file"), environmentFile].map(absolutePath);
   if (yaml?.endsWith(".json") === true)
     notes.assumptions.add(`${yaml} has one setting on each line, as YAML. If it is JSON, edit it by hand.`);
-  if (yaml !== undefined) return { form: "yaml", path: yaml, unit, user };
+  if (yaml !== undefined) return { form: "yaml", path: yaml };
   if (!hasFlags) {
     // An EnvironmentFile overrides Environment= lines, but etcd rejects a flag that is also set by a variable.
     const path = environment ?? `/etc/default/${unit}`;
@@ -32,77 +96,29 @@ export function unitService({ configured }: Evidence, notes: Provenance): EtcdSe
       notes.assumptions.add(
         `${path} exists, and ${unit}.service reads it. The given unit does not: create the empty file, add EnvironmentFile=${path} to the unit, and run systemctl daemon-reload. The recovery from lost quorum writes its settings there.`,
       );
-    return { form: "environment", path, unit, user };
+    return { form: "environment", path };
   }
+  if (file === `${unit}.service` && INSTALLED.test(resolve(source)) && absolutePath(resolve(source)) !== undefined)
+    return { form: "flags", path: resolve(source) };
   // A copy of the unit does not show which of systemd's directories it came from.
-  const path =
-    absolutePath(`${UNITS}/${file.startsWith(`${unit}.service`) ? file : "etcd.service"}`) ?? `${UNITS}/etcd.service`;
+  const path = (file.startsWith(`${unit}.service`) && absolutePath(`${UNITS}/${file}`)) || `${UNITS}/${unit}.service`;
   notes.assumptions.add(`etcd's ExecStart is in ${path}; systemctl cat ${unit} shows the file.`);
-  return { form: "flags", path, unit, user };
+  return { form: "flags", path };
 }
 
-function withoutUnit(settings: Settings | undefined, notes: Provenance): EtcdService {
-  const name = basename(settings?.source ?? "");
-  const [form, path]: [Exclude<EtcdService["form"], "manifest">, string] =
-    settings === undefined || settings.startedBy !== undefined
-      ? ["flags", `${UNITS}/etcd.service`]
-      : /\.(ya?ml|json)$/.test(name)
-        ? ["yaml", `/etc/etcd/${printable(name)}`]
-        : ["environment", name === "etcd" ? "/etc/default/etcd" : `/etc/etcd/${printable(name)}`];
-  notes.assumptions.add(
-    `etcd runs as root in etcd.service, with its settings in ${path}. Pass the unit and its files with --config to replace this assumption.`,
-  );
-  return { form, path, unit: "etcd", user: "" };
-}
-
-export function controlPlaneOf(
-  evidence: Evidence,
-  members: readonly MemberProfile[],
-  service: EtcdService,
-  notes: Provenance,
-): ControlPlaneProfile | null {
-  const [prefix] = evidence.backup.summary.prefixes;
-  if (prefix === undefined) return null;
-  const servers = [...evidence.mirrored, ...evidence.configured].filter(({ program }) => program === "kube-apiserver");
-  const known = servers.find(({ startedBy }) => startedBy !== undefined)?.startedBy?.kind;
-  const arePods = known === undefined ? service.form === "manifest" || evidence.kubeadm !== undefined : known === "pod";
-  if (known === undefined && !arePods)
-    notes.assumptions.add("kube-apiserver, kube-controller-manager, kube-scheduler and the kubelet are systemd units.");
-  const hosts = controlPlaneHosts(evidence, prefix, members, notes);
-  return { form: arePods ? "static-pods" : "units", hosts, prefix: printable(prefix) };
-}
-
-function controlPlaneHosts(
-  { backup, mirrored, nodes }: Evidence,
-  prefix: string,
-  members: readonly MemberProfile[],
-  notes: Provenance,
-): string[] {
-  const { records } = backup.database;
-  const leases = `${prefix}/masterleases/`;
-  const hostAt = (address: string): string =>
-    members.find(({ peerUrls }) => peerUrls.some((url) => hostOf(url) === address))?.host ??
-    nodes.find(({ addresses }) => addresses.includes(address))?.name ??
-    address;
-  // Each source can miss an API server, and one that keeps running during a restore serves stale data.
-  const found = [
-    ...mirrored.flatMap(({ program, startedBy }) =>
-      program === "kube-apiserver" && startedBy?.kind === "pod" ? startedBy.node : [],
-    ),
-    ...nodes.flatMap(({ name, isControlPlane }) => (isControlPlane ? name : [])),
-  ].filter(isHost);
-  // An API server may advertise a load balancer's address, so the leases count only if nothing else does.
-  const hosts =
-    found.length > 0
-      ? found
-      : records.keys
-          .filter((key) => key.startsWith(leases) && !records.at(key)!.deleted)
-          .map((key) => hostAt(key.slice(leases.length)))
-          .filter(isHost);
-  if (hosts.length === 0) notes.assumptions.add("The API servers run on the members' hosts.");
-  else
-    notes.sources.add(
-      `The control-plane hosts are from ${found.length > 0 ? "the backup's nodes and mirror pods" : "the addresses that the API servers advertise"}.`,
-    );
-  return [...new Set(hosts.length > 0 ? hosts.sort() : members.map(({ host }) => host))];
+function fileWithoutUnit(evidence: Evidence, unit: string): UnitFile {
+  const settings = etcdOf(evidence.configured).find(({ startedBy }) => startedBy === undefined);
+  if (settings === undefined)
+    return clientCertificates(evidence).some(({ files }) => files.ca.startsWith(KUBESPRAY.certificates))
+      ? { form: "environment", path: KUBESPRAY.environment }
+      : { form: "flags", path: `${UNITS}/${unit}.service` };
+  const { source, flags, isConfigFile } = settings;
+  const yaml = absolutePath(flags.get("config-file"));
+  if (yaml !== undefined) return { form: "yaml", path: yaml };
+  const name = basename(source);
+  const byName = absolutePath(/^\d+$/.test(name) ? undefined : `/etc/etcd/${name}`);
+  if (isConfigFile) return { form: "yaml", path: pathOnHost(source) ?? byName ?? "/etc/etcd/etcd.conf.yml" };
+  const isKubesprays = name === "etcd.env" && flags.get("cert-file")?.startsWith("/etc/etcd/") !== true;
+  const usual = isKubesprays ? KUBESPRAY.environment : name === "etcd" ? undefined : byName;
+  return { form: "environment", path: pathOnHost(source) ?? usual ?? "/etc/default/etcd" };
 }

@@ -40,3 +40,37 @@ export function absolutePath(text: string | undefined): string | undefined {
 export function printable(text: string): string {
   return text.replace(new RegExp(INVISIBLE, "gu"), "?").slice(0, TEXT_MAX);
 }
+
+/** An address that means "this machine", and so does not tell which machine that is. */
+export function isLoopback(host: string): boolean {
+  return /^(127(\.\d+){3}|0\.0\.0\.0|::1?|localhost(\.localdomain)?|.*\.localhost)$/i.test(host);
+}
+
+/** Without ".service". */
+export const isUnitName = (name: string): boolean => name.length <= TEXT_MAX && /^\w[\w@.:-]*$/.test(name);
+
+export const isUserName = (name: string): boolean => name.length <= TEXT_MAX && /^\w[\w.-]*$/.test(name);
+
+/** The valid URLs of a comma-separated list. */
+export const urlsIn = (list: string | undefined): string[] => plainUrls((list ?? "").split(","));
+
+export interface Peer {
+  readonly name: string;
+  readonly peerUrls: readonly string[];
+}
+
+/** The valid entries of an --initial-cluster. */
+export function peersIn(list: string | undefined): Peer[] {
+  const byName = new Map<string, string[]>();
+  for (const entry of (list ?? "").split(",")) {
+    const [name = "", url = ""] = entry.trim().split("=");
+    for (const one of isMemberName(name) ? plainUrls([url]) : []) byName.set(name, [...(byName.get(name) ?? []), one]);
+  }
+  return [...byName].map(([name, peerUrls]) => ({ name, peerUrls }));
+}
+
+export const sharesUrl = (a: Pick<Peer, "peerUrls">, b: Pick<Peer, "peerUrls">): boolean =>
+  a.peerUrls.some((url) => b.peerUrls.includes(url));
+
+/** No two members of a cluster can have the same name or peer URL. */
+export const isSamePeer = (a: Peer, b: Peer): boolean => (a.name !== "" && a.name === b.name) || sharesUrl(a, b);

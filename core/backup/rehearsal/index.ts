@@ -87,7 +87,11 @@ export async function readRehearsalSource(backup: Backup, options: SourceOptions
     databasePath: input.databasePath,
     check,
     profile,
-    profileOptions: [],
+    profileOptions: [
+      ...(options.configPaths ?? []).flatMap((path) => ["--config", path]),
+      ...(options.distribution === undefined ? [] : ["--distribution", options.distribution]),
+      ...(options.overrides ?? []).flatMap((one) => ["--set", one]),
+    ],
     alarms: [...new Set(database.metadata.alarms.map(({ alarm }) => alarm))],
     authEnabled: database.metadata.authEnabled,
     encrypted,

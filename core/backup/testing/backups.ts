@@ -13,7 +13,7 @@ import { Backup, type BackupOptions } from "../backup.ts";
 
 export const FIXTURES = join(import.meta.dirname, "../../../test/backup/fixtures");
 
-export type Fixture = "plain" | "later" | "encrypted" | "plain-etcd34";
+export type Fixture = "plain" | "later" | "encrypted" | "plain-etcd34" | "kubeadm-etcd35";
 
 /** One revision. An object is encoded as the API server stores it, and null deletes the key. */
 export type Write = readonly [key: string | Buffer, value: KubeObject | Buffer | string | null, lease?: bigint];

@@ -51,3 +51,6 @@ export function kubeadmNodes(names: readonly string[], dataPath = "/var/lib/etcd
     mirrorPod("kube-apiserver", name, []),
   ]);
 }
+
+export const kubeadmConfig = (text: string): Write =>
+  put("ConfigMap", "kube-system/kubeadm-config", { data: { ClusterConfiguration: text } });

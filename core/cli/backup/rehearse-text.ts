@@ -6,6 +6,7 @@ import {
   SCENARIO_TITLES,
   type ScenarioResult,
   type StepResult,
+  unsupportedLayoutNotice,
 } from "../../contract/rehearsal.ts";
 import type { Rehearsal } from "../../rehearsal/index.ts";
 import { plainLine } from "../plain-line.ts";
@@ -15,25 +16,27 @@ const section = (title: string, items: readonly string[]): string[] =>
   items.length === 0 ? [] : ["", title, ...items.map((item) => `  - ${item}`)];
 
 export function profileText({ source: { profile, check }, plan }: Rehearsal): string {
-  const { distribution, etcdVersion, members, assumptions } = profile;
+  const { distribution, etcdVersion, members, learners, unsupportedLayout, conflicts, assumptions } = profile;
   const name = DISTRIBUTION_NAMES[distribution];
   const [nameWidth, hostWidth] = (["name", "host"] as const).map((field) =>
-    Math.max(...members.map((one) => one[field].length)),
+    Math.max(...[...members, ...learners].map((one) => one[field].length)),
   );
   return linesOf([
-    `${check.backup.file.name}: ${name}, etcd ${etcdVersion}, ${plural(members.length, "member")}`,
-    ...members.map(
+    `${check.backup.file.name}: ${unsupportedLayout || name}, etcd ${etcdVersion}, ${plural(members.length, "member")}`,
+    ...[...members, ...learners].map(
       (member, at) =>
-        `  ${member.name.padEnd(nameWidth!)}  on ${member.host.padEnd(hostWidth!)}  ${member.peerUrls[0]}  (m${at + 1} in the lab)`,
+        `  ${member.name.padEnd(nameWidth!)}  on ${member.host.padEnd(hostWidth!)}  ${member.peerUrls[0]}  (${at < members.length ? `m${at + 1} in` : "a learner, not in"} the lab)`,
     ),
     ...section(
       "Errors that backup check reports:",
       check.findings.flatMap(({ status, message }) => (status === "error" ? message : [])),
     ),
-    ...section("Assumed (--config and --distribution replace assumptions):", assumptions),
+    ...section("Conflicting evidence:", conflicts),
+    ...section("Assumed (--config, --distribution and --set replace assumptions):", assumptions),
     ...section("Different in the lab:", plan.differences),
     "",
-    ...(isVendor(distribution)
+    ...(unsupportedLayout === "" ? [] : [unsupportedLayoutNotice(unsupportedLayout)]),
+    ...(isVendor(distribution) && unsupportedLayout === ""
       ? [`The lab tests that the data restores. The runbook has ${name}'s own procedure, which is not rehearsed.`]
       : []),
     "The lab holds a full copy of your data, including its Secrets. Only your user can read it.",

@@ -2,6 +2,7 @@
 import { accessSync, constants, existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { BackupError } from "../../backup/backup-error.ts";
+import { OverrideError, parseOverrides } from "../../backup/profile/overrides.ts";
 import { readRehearsalSource } from "../../backup/rehearsal/index.ts";
 import { decodeText } from "../../base/platform/decode-text.ts";
 import { goError } from "../../base/platform/errno-text.ts";
@@ -30,6 +31,13 @@ Exits with 0 if every scenario is passed.
   --runbook FILE        write the runbook, as Markdown
   --config PATH...      etcd's manifest, or its unit with its environment or configuration file, as for check
   --distribution NAME   ${DISTRIBUTIONS.join(", ")}. Default: detected
+  --set [MEMBER:]KEY=VALUE
+                        decide a fact, whatever the backup and --config say. Repeat it for more; the last one wins
+                        for all members or one: data-dir, wal-dir, client-url, cacert, cert, key
+                        for one member: name, peer-urls, host
+                        for the cluster: members, learners (both as in --initial-cluster), unit, owner,
+                        etcd-version, control-plane-hosts, control-plane (static-pods or units), and the file
+                        with etcd's settings: manifest, flags-file, environment-file or config-file
   --etcd DIR            run the etcd, etcdctl and etcdutl in this directory, instead of the built-in ones
   -n, --namespace NAME  the namespace that deleted-namespace deletes. Default: one of typical size
   --keep                keep each scenario's lab in the library, instead of deleting it`,
@@ -39,6 +47,7 @@ Exits with 0 if every scenario is passed.
     runbook: { type: "string" },
     config: { type: "string", multiple: true },
     distribution: { type: "string" },
+    set: { type: "string", multiple: true },
     etcd: { type: "string" },
     namespace: { type: "string", short: "n" },
     keep: { type: "boolean" },
@@ -50,6 +59,13 @@ Exits with 0 if every scenario is passed.
     if (file === undefined || (morePaths.length > 0 && paths.length === 0))
       throw new UsageError("rehearse takes one FILE");
     const [scenario, distribution] = [choice(call, "scenario", SCENARIOS), choice(call, "distribution", DISTRIBUTIONS)];
+    const overrides = call.list("set");
+    // Before the backup is read, which can take minutes.
+    try {
+      parseOverrides(overrides);
+    } catch (error) {
+      rethrowAsUsage(error);
+    }
     const auto = call.flag("auto");
     if (!auto && (call.json || process.stdin.isTTY !== true))
       throw new UsageError(`${call.json ? "--json needs" : "without a terminal, rehearse needs"} --auto`);
@@ -66,8 +82,9 @@ Exits with 0 if every scenario is passed.
       ...call.task,
       configPaths: [...paths, ...morePaths],
       distribution,
+      overrides,
       namespace: call.text("namespace"),
-    });
+    }).catch(rethrowAsUsage);
     const rehearsal = new Rehearsal(source, realEtcd);
     const say = async (text: string): Promise<void> => (call.json ? undefined : call.print(text));
     if (scenario !== undefined && rehearsal.whyNot(scenario) !== "")
@@ -99,6 +116,10 @@ Exits with 0 if every scenario is passed.
     return report.passed ? 0 : 1;
   },
 };
+
+function rethrowAsUsage(error: unknown): never {
+  throw error instanceof OverrideError ? new UsageError(error.message) : error;
+}
 
 function choice<T extends string>(call: BackupCall, option: string, values: readonly T[]): T | undefined {
   const given = call.text(option);

@@ -113,7 +113,7 @@ export class BackupService {
   /** @throws CommandError */
   rehearsalSource(
     id: string,
-    { configFiles, distribution, namespace }: RehearsalSettings,
+    { configFiles, distribution, overrides, namespace }: RehearsalSettings,
   ): Promise<{ readonly source: RehearsalSource; readonly outdated: AbortSignal }> {
     return this.run([id], async (task) => {
       const session = this.find(id);
@@ -122,7 +122,13 @@ export class BackupService {
       try {
         for (const { name, content } of configFiles) await writeFile(join(directory, name), content, "base64");
         const configPaths = configFiles.map(({ name }) => join(directory, name));
-        const args = { id, configPaths, distribution: distribution || undefined, namespace: namespace || undefined };
+        const args = {
+          id,
+          configPaths,
+          overrides,
+          distribution: distribution || undefined,
+          namespace: namespace || undefined,
+        };
         const source = await this.reader!.call("backups.rehearsalSource", args, task);
         // The user knows these files by their names only.
         const inJson = JSON.stringify(directory + sep).slice(1, -1);

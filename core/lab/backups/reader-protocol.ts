@@ -18,7 +18,7 @@ export interface ReaderCommands extends Omit<BackupCommands, "backups.list" | "b
   "backups.open": { args: { id: string; path: string; name: string; temporaryDirectory: string }; reply: null };
   "backups.restoreSource": { args: { id: string }; reply: RestoreSource };
   "backups.rehearsalSource": {
-    args: { id: string } & Pick<SourceOptions, "configPaths" | "distribution" | "namespace">;
+    args: { id: string } & Pick<SourceOptions, "configPaths" | "distribution" | "overrides" | "namespace">;
     reply: RehearsalSource;
   };
 }

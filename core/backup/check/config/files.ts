@@ -19,6 +19,7 @@ import {
   type Settings,
   type StartingUnit,
 } from "./settings.ts";
+import { workloadLayout } from "./workloads.ts";
 
 const FILE_BYTES_MAX = MEBIBYTE;
 const FILES_MAX = 5000;
@@ -36,6 +37,10 @@ export interface ConfigFiles {
   readonly certificates: readonly { readonly source: string; readonly pem: string }[];
   /** the files that something was taken from */
   readonly used: readonly string[];
+  /** the other files that were read, unless `problems` has them; `named` is false for one found in a directory */
+  readonly unused: readonly { readonly source: string; readonly named: boolean }[];
+  /** the files that run etcd in a way that has no `Settings`; `layout` is a phrase such as "a StatefulSet" */
+  readonly workloads: readonly { readonly source: string; readonly layout: string }[];
   /** "PATH: reason" for each file or directory that could not be read or parsed */
   readonly problems: readonly string[];
 }
@@ -48,18 +53,29 @@ export async function readConfigFiles(paths: readonly string[], task: Task): Pro
   const units = new Map([...texts].filter(([, text]) => /^[ \t]*\[Service\]/m.test(text)));
   const others = new Map([...texts].filter(([path]) => !units.has(path)));
   const { settings, parts } = unitSettings(units, others, problems);
+  const workloads: ConfigFiles["workloads"][number][] = [];
   for (const [path, text] of others) {
     await checkpoint(task, "reading", 0, 0);
     if (parts.has(path)) continue;
     if (/^[ \t]*(export[ \t]+)?ETCD_\w+=/m.test(text) && !/^(kind|apiVersion):/m.test(text))
       settings.push(...environmentSettings(path, readEnvironmentFile(path, text, problems)));
-    else if (/^[ \t]*(\{|"?[\w+-]+"?:)/m.test(text)) settings.push(...yamlSettings(path, text, problems));
+    else if (/^[ \t]*(\{|"?[\w+-]+"?:)/m.test(text))
+      for (const document of yamlDocuments(path, text, problems)) {
+        settings.push(...documentSettings(path, document));
+        const layout = workloadLayout(document);
+        if (layout !== undefined) workloads.push({ source: path, layout });
+      }
   }
-  const sources = [...settings, ...certificates].map(({ source }) => source);
+  const used = new Set([...[...settings, ...certificates].map(({ source }) => source), ...parts]);
+  const unused = [...texts.keys()].filter(
+    (path) => !used.has(path) && !problems.some((one) => one.startsWith(`${path}: `)),
+  );
   return {
     settings,
     certificates,
-    used: [...new Set([...sources, ...parts])],
+    used: [...used],
+    unused: unused.map((source) => ({ source, named: paths.includes(source) })),
+    workloads,
     problems: [...new Set([...problems, ...settings.flatMap(invalidNumbers)])],
   };
 }
@@ -154,7 +170,7 @@ function unitSettings(
         hasFlags: unit.command.some((word) => /^--?(initial-cluster|listen-peer-urls)(=|$)/.test(word)),
         environmentFile: onHost(unit.environmentFiles.at(-1)?.path ?? ""),
       };
-      settings.push(...found.map((one) => ({ ...one, startedBy })));
+      settings.push(...found.map((one) => ({ ...one, startedBy, parts: [...dropIns, ...files] })));
       for (const part of [...dropIns, ...files]) parts.add(part);
       for (const one of missing)
         problems.push(`${path}: its EnvironmentFile ${one} was not given, and may set other flags`);
@@ -166,9 +182,9 @@ function unitSettings(
   return { settings, parts };
 }
 
-function yamlSettings(path: string, text: string, problems: string[]): Settings[] {
+function yamlDocuments(path: string, text: string, problems: string[]): unknown[] {
   // The parser's messages quote the file, which may have a token in it.
-  const invalid = (where: string): Settings[] => {
+  const invalid = (where: string): unknown[] => {
     if (/\.(ya?ml|json)$/.test(path)) problems.push(`${path}: not valid YAML${where}`);
     return [];
   };
@@ -181,7 +197,7 @@ function yamlSettings(path: string, text: string, problems: string[]): Settings[
     const [error] = document.errors;
     if (error !== undefined) return invalid(` at line ${error.linePos?.[0].line ?? 1}`);
     try {
-      return documentSettings(path, document.toJS());
+      return [document.toJS() as unknown];
     } catch {
       return invalid(": an alias cannot be resolved");
     }

@@ -16,6 +16,10 @@ export interface Settings {
   readonly version: string;
   /** undefined for a configuration or environment file that no given unit uses */
   readonly startedBy?: StartingPod | StartingUnit;
+  /** the paths of the drop-ins and other files that `source` takes flags from */
+  readonly parts?: readonly string[];
+  /** whether `source` is a file for etcd's --config-file */
+  readonly isConfigFile?: boolean;
 }
 
 export interface StartingPod {
@@ -129,7 +133,7 @@ export function documentSettings(source: string, document: unknown): Settings[] 
   if (names.some((name) => ETCD_OPTION.test(name))) {
     const client = options(at(document, "client-transport-security"));
     const peer = options(at(document, "peer-transport-security"), "peer-");
-    return [settingsOf("etcd", source, [...options(document), ...client, ...peer])];
+    return [{ ...settingsOf("etcd", source, [...options(document), ...client, ...peer]), isConfigFile: true }];
   }
   return names.some((name) => K3S_OPTION.test(name)) ? k3sSettings(source, options(document)) : [];
 }
