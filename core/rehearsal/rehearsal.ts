@@ -30,8 +30,9 @@ import { nospace, nospaceFlags } from "./scenarios/nospace.ts";
 import { replaceMember } from "./scenarios/replace-member.ts";
 import { LAB_BACKUP, type ScenarioContext, type ScenarioDefinition } from "./scenarios/scenario.ts";
 import { totalLoss } from "./scenarios/total-loss.ts";
-import { disarmAlarms, placeBackup, restoreMembers } from "./starting-state.ts";
+import { disarmAlarms, placeBackup, placePreflight, restoreMembers } from "./starting-state.ts";
 import { runSteps, type UnattendedOptions } from "./unattended.ts";
+import { preflightScript } from "./procedure/preflight/index.ts";
 
 const DEFINITIONS: Readonly<Record<Scenario, (context: ScenarioContext) => ScenarioDefinition>> = {
   "total-loss": totalLoss,
@@ -153,6 +154,7 @@ export class Rehearsal {
             definition = this.define(scenario, profile);
             unattended = { lab, clock: options.clock, timeoutMs: STEP_MS + databaseBytes * MS_PER_BYTE, signal };
             await placeBackup(lab, source);
+            await placePreflight(lab, preflightScript(this.labInput(profile)));
             const failure = definition.startsRestored
               ? await restoreMembers(profile, source.check.backup, unattended)
               : "";
@@ -214,10 +216,11 @@ export class Rehearsal {
   }
 
   private inputFor(profile: ClusterProfile): ProcedureInput {
-    const { check, alarms, authEnabled, encrypted, namespace } = this.source;
+    const { check, alarms, authEnabled, encrypted, namespace, profileOptions } = this.source;
     const { file, digest, revision, databaseBytes: bytes } = check.backup;
     return {
       profile,
+      profileOptions,
       backup: { file, hasDigest: digest === "valid", revision, bytes, alarms, authEnabled, encrypted },
       namespace: typeof namespace === "string" ? "" : namespace.name,
     };

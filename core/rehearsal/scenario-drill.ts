@@ -2,7 +2,8 @@
 import { type ClusterProfile, drillNameOf, type Scenario, SCENARIO_TITLES } from "../contract/rehearsal.ts";
 import type { Drill, DrillNeeds, SolutionStep } from "../drills/format/drill.ts";
 import { type Step, WORKSTATION } from "./procedure/step.ts";
-import type { ScenarioDefinition } from "./scenarios/scenario.ts";
+import { LAB_PREFLIGHT, type ScenarioDefinition } from "./scenarios/scenario.ts";
+import { PREFLIGHT_STEP } from "./procedure/shared-steps.ts";
 
 export interface ScenarioDrillInput {
   readonly scenario: Scenario;
@@ -17,6 +18,7 @@ export interface ScenarioDrillInput {
 
 export function scenarioDrill({ scenario, definition, needs, cluster, lab, steps }: ScenarioDrillInput): Drill {
   const { minutes, why, cause, debrief, links, allow, checks } = definition;
+  const shown = steps.map((step) => (step.id === PREFLIGHT_STEP ? fromFile(step) : step));
   return {
     ...needs,
     ...{ minutes, why, cause, debrief, links, allow, checks },
@@ -25,8 +27,8 @@ export function scenarioDrill({ scenario, definition, needs, cluster, lab, steps
     level: 4,
     topic: "backup",
     task: `${definition.task} Do not change any other existing key or object, even as a test.\n\n${hostsText(cluster, lab)}`,
-    hints: steps.map(hintOf),
-    steps: steps.flatMap(solutionOf),
+    hints: shown.map(hintOf),
+    steps: shown.flatMap(solutionOf),
     host: "m1",
     chaos: undefined,
     // A workload would add keys to the user's data.
@@ -37,6 +39,15 @@ export function scenarioDrill({ scenario, definition, needs, cluster, lab, steps
     solutions: [],
     seed: 1,
     values: {},
+  };
+}
+
+/** The preflight is too long for a hint. */
+function fromFile(step: Step): Step {
+  return {
+    ...step,
+    why: "It compares each host with the runbook, and defines the functions that the next steps use. Run it again in every new shell.",
+    actions: step.actions.map(({ host }) => ({ host, commands: `source ${LAB_PREFLIGHT}` })),
   };
 }
 

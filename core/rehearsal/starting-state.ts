@@ -9,7 +9,7 @@ import type { ClusterProfile, MemberProfile } from "../contract/rehearsal.ts";
 import type { LabInspector } from "../drills/run/lab-inspector.ts";
 import type { Lab } from "../lab/index.ts";
 import { quote } from "../userland/shell/quote.ts";
-import { LAB_BACKUP, LAB_ENCRYPTION_CONFIG } from "./scenarios/scenario.ts";
+import { LAB_BACKUP, LAB_ENCRYPTION_CONFIG, LAB_PREFLIGHT } from "./scenarios/scenario.ts";
 import { perform, type UnattendedOptions } from "./unattended.ts";
 
 const REQUEST_MS = 5000;
@@ -23,6 +23,10 @@ export async function placeBackup(lab: Lab, { databasePath, encryptionConfig }: 
   if (encryptionConfig === undefined) return;
   await mkdir(dirname(files.real(LAB_ENCRYPTION_CONFIG)), { recursive: true, mode: 0o700 });
   await writeFile(files.real(LAB_ENCRYPTION_CONFIG), encryptionConfig, { mode: 0o600 });
+}
+
+export async function placePreflight(lab: Lab, script: string): Promise<void> {
+  for (const { files } of lab.hosts) await writeFile(files.real(LAB_PREFLIGHT), `${script} && echo OK\n`);
 }
 
 /** The revision is not bumped: this is the cluster as it was when the backup was taken. @returns why it failed, or "" */
@@ -62,7 +66,7 @@ function restoreCommands(
     `rm -rf ${directories}`,
     `etcdutl snapshot restore ${LAB_BACKUP} ${flags.map(quote).join(" ")}`,
     ...(service.form !== "manifest" && service.user !== "" ? [`chown -R ${quote(service.user)}: ${directories}`] : []),
-  ].join("\n");
+  ].join(" &&\n");
 }
 
 /** An alarm from the backup would keep the cluster from serving before the incident. Retries until there is a leader. */

@@ -2,13 +2,10 @@
 import type { Clock } from "../base/platform/clock.ts";
 import type { StepResult } from "../contract/rehearsal.ts";
 import type { Lab } from "../lab/index.ts";
-import { withOwnKubectl } from "../userland/programs.ts";
-import { runScript } from "../userland/script-runner.ts";
-import { CapturingTerminal } from "../userland/terminal.ts";
-import { type Action, type Step, WORKSTATION } from "./procedure/step.ts";
+import { HostShells } from "./host-shells.ts";
+import type { Action, Step } from "./procedure/step.ts";
 
 const RETRY_MS = 300;
-const PROBLEM_CHARS = 300;
 
 export interface UnattendedOptions {
   readonly lab: Lab;
@@ -25,14 +22,19 @@ export async function runSteps(
   onStep: (step: Step, result: StepResult | undefined) => void,
 ): Promise<StepResult[]> {
   const results: StepResult[] = [];
-  for (const step of steps) {
-    onStep(step, undefined);
-    const began = options.clock.monotonic();
-    const problem = await perform(step.actions, step.verify.actions, options);
-    const seconds = Math.round((options.clock.monotonic() - began) / 100) / 10;
-    results.push({ id: step.id, title: step.title, seconds, problem });
-    onStep(step, results.at(-1));
-    if (problem !== "") break;
+  const shells = new HostShells(options.lab, options.timeoutMs);
+  try {
+    for (const step of steps) {
+      onStep(step, undefined);
+      const began = options.clock.monotonic();
+      const problem = await performIn(shells, step.actions, step.verify.actions, options);
+      const seconds = Math.round((options.clock.monotonic() - began) / 100) / 10;
+      results.push({ id: step.id, title: step.title, seconds, problem });
+      onStep(step, results.at(-1));
+      if (problem !== "") break;
+    }
+  } finally {
+    await shells.close();
   }
   return results;
 }
@@ -41,15 +43,25 @@ export async function runSteps(
 export async function perform(
   actions: readonly Action[],
   verify: readonly Action[],
-  { lab, clock, timeoutMs, signal }: UnattendedOptions,
+  options: UnattendedOptions,
+): Promise<string> {
+  const shells = new HostShells(options.lab, options.timeoutMs);
+  return performIn(shells, actions, verify, options).finally(() => shells.close());
+}
+
+async function performIn(
+  shells: HostShells,
+  actions: readonly Action[],
+  verify: readonly Action[],
+  { clock, timeoutMs, signal }: UnattendedOptions,
 ): Promise<string> {
   const late = new AbortController();
   const timer = clock.after(timeoutMs, () => late.abort("SIGTERM"));
   const stop = AbortSignal.any([signal, late.signal]);
-  let problem = await runActions(lab, actions, stop);
+  let problem = await shells.run(actions, stop);
   if (problem === "")
     while (!stop.aborted) {
-      const latest = await runActions(lab, verify, stop);
+      const latest = await shells.run(verify, stop);
       // The attempt that the timeout interrupts says less than the one before it.
       if (!stop.aborted || problem === "") problem = latest;
       if (latest === "") break;
@@ -58,17 +70,4 @@ export async function perform(
   timer.cancel();
   signal.throwIfAborted();
   return late.signal.aborted ? `timed out after ${Math.round(timeoutMs / 1000)} s: ${problem}` : problem;
-}
-
-async function runActions(lab: Lab, actions: readonly Action[], signal: AbortSignal): Promise<string> {
-  const world = withOwnKubectl(lab.world);
-  for (const action of actions) {
-    const name = action.host === WORKSTATION ? lab.hosts[0]!.name : action.host;
-    const terminal = new CapturingTerminal();
-    const code = await runScript(`set -e\n${action.commands}`, { world, host: world.host(name)!, terminal }, signal);
-    if (code === 0 && !signal.aborted) continue;
-    const said = terminal.stderr.toString().trim().split("\n").at(-1)!.slice(0, PROBLEM_CHARS);
-    return `a command on ${name} exited with ${code}${said === "" ? "" : `: ${said}`}`;
-  }
-  return "";
 }

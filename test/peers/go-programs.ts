@@ -32,3 +32,6 @@ export function pinnedIn(modules: string, name: string): GoPrograms {
 export const isBuilt = ({ folder }: GoPrograms): boolean => existsSync(folder);
 
 export const realCfssl = pinnedIn(fileURLToPath(new URL("real-cfssl", import.meta.url)), "cfssl");
+
+/** etcd 3.5.1 to 3.5.19 store a member that has joined as a learner without a name, even after its promotion. */
+export const oldEtcd = pinnedIn(fileURLToPath(new URL("old-etcd", import.meta.url)), "3.5.16");

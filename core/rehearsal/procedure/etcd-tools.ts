@@ -1,7 +1,8 @@
 /** etcdctl and etcdutl, as a member's host runs them. */
 import type { ClusterProfile, MemberProfile } from "../../contract/rehearsal.ts";
-import { continued, on, quote } from "./shell.ts";
-import type { Action } from "./step.ts";
+import { code } from "./markdown.ts";
+import { quote } from "./shell.ts";
+import type { BackupFacts } from "./step.ts";
 
 /** "3.5" */
 export const minorVersion = ({ etcdVersion }: ClusterProfile): string => etcdVersion.split(".").slice(0, 2).join(".");
@@ -19,24 +20,19 @@ export function firstWithBump(profile: ClusterProfile): string | undefined {
   ]).get(minorVersion(profile));
 }
 
-/** Variables instead of flags, because etcdctl refuses a flag whose variable is set, as it is on many hosts. */
-export function connect({ clientUrl, tls }: MemberProfile, endpoints: readonly string[] = [clientUrl]): string {
-  const files = tls === null ? {} : { CACERT: tls.ca, CERT: tls.cert, KEY: tls.key };
-  return continued(
-    `export ETCDCTL_ENDPOINTS=${quote(endpoints.join(","))}`,
-    ...Object.entries(files).map(([name, path]) => `ETCDCTL_${name}=${quote(path)}`),
-  );
-}
-
-/** Runs commands against all `members`. Not with --cluster, which skips a member that has never started. */
-export function onEndpoints(members: readonly MemberProfile[], ...commands: readonly string[]): Action[] {
-  const urls = members.map(({ clientUrl }) => clientUrl);
-  const isLocal = (url: string): boolean => /\/\/(localhost|127\.0\.0\.1|\[::1\]):/.test(url);
-  if (urls.some(isLocal)) return members.map((member) => on(member.host, connect(member), ...commands));
-  return [on(members[0]!.host, connect(members[0]!, urls), ...commands)];
-}
-
 /** The value of --initial-cluster. */
 export function initialCluster(members: readonly MemberProfile[]): string {
   return members.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join(",");
+}
+
+/** The value of --initial-cluster-token in a restore. */
+export const clusterToken = ({ revision }: BackupFacts): string => `restored-${revision}`;
+
+/** Markdown: where etcd's log is. */
+export function logOf({ service }: ClusterProfile): string {
+  return code(
+    service.form === "manifest"
+      ? "crictl logs $(crictl ps -a -q --latest --name '^etcd')"
+      : `journalctl -u ${quote(service.unit)} -n 50`,
+  );
 }

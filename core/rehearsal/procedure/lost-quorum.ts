@@ -1,167 +1,92 @@
-/** Makes the first member a cluster of one, and adds the others to it again. */
-import type { MemberProfile } from "../../contract/rehearsal.ts";
-import { areHealthy, clearAlarms, haveStarted, newBackup } from "./closing-steps.ts";
+/** Makes one member a cluster of its own, and adds the others to it again. In a rehearsal, that is the first member. */
 import { startControlPlane, stopControlPlane } from "./control-plane.ts";
-import { serviceCommands } from "./etcd-service.ts";
-import { lacksSwitch, removeSwitch, setSettings } from "./etcd-settings.ts";
-import { connect, initialCluster } from "./etcd-tools.ts";
-import { code } from "./markdown.ts";
-import { BEFORE, copyData, dataPaths, moveDataAside, moveDataBack } from "./member-data.ts";
-import { HOST_DIRECTORY, on, quote, retry } from "./shell.ts";
-import { NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
+import { placesOf } from "./places.ts";
+import { clearAlarms, finish, JOIN, orReadLog, preflightStep, promote } from "./shared-steps.ts";
+import type { ProcedureInput, Step } from "./step.ts";
 
-const FORCE = "force-new-cluster";
-
-function forceNewCluster(input: ProcedureInput, survivor: MemberProfile): Step[] {
-  const { service } = input.profile;
-  const etcd = serviceCommands(service);
-  const { host } = survivor;
-  const started = haveStarted(input, [survivor], etcd.log);
-  const stopAgain = { text: "Stop it again, and wait until it has stopped.", actions: [on(host, etcd.stop)] };
-  return [
-    {
-      id: "stop-survivor",
-      title: "Stop the survivor",
-      why: "Its data can only be copied while it is stopped.",
-      actions: [on(host, etcd.stop)],
-      verify: { expect: etcd.whenStopped, actions: [on(host, etcd.isStopped)] },
-      backOut: { text: "Start it again.", actions: [on(host, etcd.start)] },
-    },
-    {
-      id: "copy-survivor",
-      title: "Copy the survivor's data",
-      why: "The next step rewrites its membership, and this may be the only copy of the newest data.",
-      actions: [on(host, etcd.isStopped, copyData(survivor))],
-      verify: {
-        expect: "The copy has the same size.",
-        actions: dataPaths(survivor).map((path) =>
-          on(host, `du -sh --apparent-size ${quote(path)} ${quote(path + BEFORE)}`),
-        ),
-      },
-      backOut: {
-        text: "If you have gone further, this returns the survivor to the copy. It loses every write since then.",
-        actions: [on(host, etcd.isStopped, moveDataBack(survivor))],
-      },
-    },
-    {
-      id: "force-new-cluster",
-      title: "Start the survivor as a cluster of one",
-      why: `${code(`--${FORCE}`)} removes all other members and keeps the data. A copy of the edited file is kept in ${code(HOST_DIRECTORY)}.`,
-      actions: [on(host, etcd.isStopped, setSettings(service, { [FORCE]: true }), etcd.start)],
-      verify: {
-        expect: `The survivor is the leader and the only member. If not, read etcd's log: ${etcd.log}`,
-        actions: [
-          on(
-            host,
-            started.actions[0]!.commands,
-            "etcdctl member list -w table",
-            `[ "$(etcdctl member list | wc -l)" = 1 ]`,
-          ),
-        ],
-      },
-      backOut: {
-        text: "Stop it and remove the flag. The old membership returns only with the copy of the data.",
-        actions: [on(host, etcd.stop, removeSwitch(service, FORCE))],
-      },
-    },
-    {
-      id: "remove-force-new-cluster",
-      title: "Stop the survivor and remove the flag",
-      why: "**Do not skip this.** With the flag, its next restart would remove the other members again and split the cluster.",
-      actions: [on(host, etcd.stop, removeSwitch(service, FORCE))],
-      verify: {
-        expect: `The flag is gone. ${etcd.whenStopped}`,
-        actions: [on(host, lacksSwitch(service, FORCE), etcd.isStopped)],
-      },
-      backOut: NOTHING_TO_UNDO,
-    },
-    {
-      id: "start-survivor",
-      title: "Start the survivor",
-      why:
-        input.profile.controlPlane === null
-          ? "etcd serves clients again, without redundancy."
-          : "etcd serves clients again, without redundancy. If the other hosts will take long to repair, start the control plane now on the hosts that you have.",
-      actions: [on(host, etcd.start)],
-      verify: started,
-      backOut: stopAgain,
-    },
-    ...clearAlarms(input, [survivor], etcd.log),
-  ];
-}
-
-/** @param members those that have joined, and then the one that joins */
-function rejoin({ profile: { service } }: ProcedureInput, members: readonly MemberProfile[]): Step[] {
-  const etcd = serviceCommands(service);
-  const [survivor, member] = [members[0]!, members.at(-1)!];
-  // A member that has not started has no name, so it is found by its peer URL.
-  const listed = `etcdctl member list | grep -F ${quote(`${member.peerUrls[0]!},`)}`;
-  const id = `"$(${listed} | cut -d, -f1)"`;
-  const add = `etcdctl member add --learner --peer-urls=${quote(member.peerUrls.join(","))} ${member.name.startsWith("-") ? "-- " : ""}${quote(member.name)}`;
-  const isVoter = `${listed} | grep ', false$'`;
-  const settings = { "initial-cluster": initialCluster(members), "initial-cluster-state": "existing" };
-  const remove = {
-    text: "Remove the member, then stop it.",
-    actions: [on(survivor.host, connect(survivor), `etcdctl member remove ${id}`), on(member.host, etcd.disable)],
-  };
-  return [
-    {
-      id: `add-member-${members.length}`,
-      title: `Add ${member.name} as a learner`,
-      why:
-        "A learner does not vote, so a mistake here cannot cost the quorum. It must start without its old data. " +
-        "etcd refuses a new member for a few seconds after a change, so the loop tries again. " +
-        "If you could not reach this host earlier, do step 1 on it first.",
-      actions: [
-        on(survivor.host, connect(survivor), retry(listed, add)),
-        on(member.host, etcd.isStopped, moveDataAside(member, BEFORE), setSettings(service, settings), etcd.enable),
-      ],
-      verify: {
-        expect: `The member is listed as \`started\`. If not, read its log: ${etcd.log}`,
-        actions: [on(survivor.host, connect(survivor), `${listed} | grep ', started,'`)],
-      },
-      backOut: {
-        text: `${remove.text} Its old data has the suffix ${code(BEFORE)}, and its old settings are in ${code(HOST_DIRECTORY)}.`,
-        actions: remove.actions,
-      },
-    },
-    {
-      id: `promote-member-${members.length}`,
-      title: `Promote ${member.name}`,
-      why: "etcd refuses until the learner has caught up. With a large database, run the loop again.",
-      actions: [on(survivor.host, connect(survivor), retry(isVoter, `etcdctl member promote ${id}`))],
-      verify: areHealthy(members, etcd.log),
-      backOut: {
-        text: `A voting member cannot become a learner again. Back out of the previous step while it still runs${members.length === 2 ? ": a cluster of two needs both for its quorum" : ""}.`,
-        actions: [],
-      },
-    },
-  ];
-}
+const IS_ALONE = 'retry works "$CLIENT_URL" && [ "$(voter_count "$CLIENT_URL")" = 1 ]';
+const REMOVE_FLAG = 'remove_setting force-new-cluster && has_setting force-new-cluster ""';
 
 export function lostQuorum(input: ProcedureInput): Step[] {
   const { profile } = input;
-  const { members } = profile;
-  const others = members.slice(1);
-  const etcd = serviceCommands(profile.service);
+  const places = placesOf(input);
+  const survivor = places.chosen("the survivor", profile.members.slice(0, 1), "voter");
+  const rest = [...profile.members.slice(1), ...profile.learners];
+  const others = places.chosen("each of the other members", rest);
   return [
+    preflightStep(input, "every host that you can reach"),
     {
-      id: "stop-others",
-      title: "Make sure that the other members stay down",
+      id: "stop-survivor",
+      title: "Choose the survivor, stop it, and copy its data",
       why:
-        "If they came back with their old data, they could form a second cluster. Keep a host that you cannot reach " +
-        "powered off or disconnected until you have run this on it.",
-      actions: others.map(({ host }) => on(host, etcd.disable)),
-      verify: { expect: etcd.whenStopped, actions: others.map(({ host }) => on(host, etcd.isStopped)) },
+        "Run `can_be_survivor` on each voting member, and **choose the one with the highest revision**. The block refuses " +
+        "a member that is empty, from another cluster or older than the backup. If all are refused, follow [Total loss](#total-loss).",
+      actions: survivor(
+        "quorum_is_lost && can_be_survivor && can_edit_settings",
+        "stop_etcd",
+        '{ [ -e "$WORK/recovery" ] || keep_data cp -a; } && touch "$WORK/survivor"',
+      ),
+      verify: { expect: "", actions: [] },
       backOut: {
-        text: "Start them again, but only while the survivor has its old membership.",
-        actions: others.map(({ host }) => on(host, etcd.enable)),
+        text: "Return it to the copy, which loses every write since then. The cluster is then as it was before: it has a quorum only if a majority of the members can start.",
+        actions: survivor("put_data_back && start_etcd"),
       },
     },
-    ...stopControlPlane(profile, "Skip hosts that are down."),
-    ...forceNewCluster(input, members[0]!),
-    ...others.flatMap((_, index) => rejoin(input, members.slice(0, index + 2))),
-    ...startControlPlane(profile),
-    newBackup(input),
+    {
+      id: "stop-others",
+      title: "Stop the other members",
+      why:
+        "With their old data, they could form a second cluster. **Keep a host that you cannot reach powered off or " +
+        "disconnected until you have run this on it.**",
+      actions: others(
+        `{ ! works "$CLIENT_URL" 2> /dev/null || accepted quorum || refuse "$NAME has a quorum."; }`,
+        "stop_etcd",
+      ),
+      verify: { expect: "", actions: [] },
+      backOut: {
+        text: "Put their old data and settings back, and start them.",
+        actions: others("no_smaller_cluster && put_data_back && start_etcd"),
+      },
+    },
+    ...stopControlPlane(input, "Skip hosts that are down."),
+    {
+      id: "force-new-cluster",
+      title: "Make the survivor a cluster of one",
+      why:
+        "`--force-new-cluster` removes all other members and keeps the data. The block then restarts etcd without the flag, " +
+        "with which any later start would split the cluster. **If it stops early, paste it again.**",
+      actions: survivor(
+        '{ [ -e "$WORK/survivor" ] || refuse "$NAME was not chosen as the survivor."; }',
+        "others_are_down && stop_etcd",
+        "set_setting force-new-cluster true && start_etcd",
+        IS_ALONE,
+        `stop_etcd && ${REMOVE_FLAG}`,
+        `start_etcd && ${IS_ALONE}`,
+      ),
+      verify: { expect: `etcd serves clients again, without redundancy. ${orReadLog(input)}`, actions: [] },
+      backOut: {
+        text: "Stop it. Its old membership returns with the copy of its data.",
+        actions: survivor("stop_etcd"),
+      },
+    },
+    clearAlarms(survivor),
+    {
+      id: "add-members",
+      title: "Add the other members, one at a time",
+      why:
+        "Each joins without its old data as a learner, which cannot cost the quorum, and is promoted when it has caught up. " +
+        "To try again, run `stop_etcd` and paste the block; if only the promotion timed out, run `retry promote`. A host that is still down can join later.",
+      actions: others(...JOIN, promote(input)),
+      verify: {
+        expect: `All members have equal hashes and one member list. ${orReadLog(input)}`,
+        actions: survivor("retry cluster_is_whole"),
+      },
+      backOut: {
+        text: "Stop them. The survivor then has no quorum, so go on backing out to step 2.",
+        actions: others("stop_etcd"),
+      },
+    },
+    ...startControlPlane(input),
+    finish(input, places.members),
   ];
 }

@@ -5,9 +5,11 @@ import type { ClusterProfile } from "../../contract/rehearsal.ts";
 /** In place of a host: the computer that has the backup file, SSH access to all hosts, and kubectl. */
 export const WORKSTATION = "";
 
-/** Commands for a root shell on one host. They use no variable or working directory of an earlier action. */
+/** Commands for a root shell on one host. They may use what the preflight has defined there, but nothing of another action. */
 export interface Action {
   readonly host: string;
+  /** printed in place of the host, where the reader chooses it: "the survivor" */
+  readonly role?: string;
   readonly commands: string;
 }
 
@@ -19,7 +21,7 @@ export interface Step {
   readonly why: string;
   /** run in this order */
   readonly actions: readonly Action[];
-  /** The commands exit with 0 once the step has succeeded, and can be repeated. `expect` is Markdown. */
+  /** The commands exit with 0 once the step has succeeded, and can be repeated. `expect` is Markdown, and "" if the actions check their own result. */
   readonly verify: { readonly expect: string; readonly actions: readonly Action[] };
   /** `text` is Markdown. */
   readonly backOut: { readonly text: string; readonly actions: readonly Action[] };
@@ -42,6 +44,8 @@ export interface BackupFacts {
 export interface ProcedureInput {
   readonly profile: ClusterProfile;
   readonly backup: BackupFacts;
+  /** the options of `backup rehearse` that led to the profile */
+  readonly profileOptions: readonly string[];
   /** the example for the deleted-namespace scenario; "" if the backup has none */
   readonly namespace: string;
 }

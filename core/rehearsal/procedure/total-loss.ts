@@ -1,154 +1,145 @@
-/** Restores every member from the backup. */
-import { posix } from "node:path";
-import type { MemberProfile } from "../../contract/rehearsal.ts";
+/** Restores every member from the backup. The restore comes first, so a wrong file or tool is found while nothing has stopped. */
 import { databasePath, unpack } from "./backup-file.ts";
-import { clearAlarms, haveStarted, newBackup } from "./closing-steps.ts";
 import { startControlPlane, stopControlPlane } from "./control-plane.ts";
-import { serviceCommands } from "./etcd-service.ts";
-import { initialCluster, restoreTool } from "./etcd-tools.ts";
+import { clusterToken, restoreTool } from "./etcd-tools.ts";
 import { code } from "./markdown.ts";
-import {
-  ABANDONED,
-  BEFORE,
-  dataPaths,
-  hasNoData,
-  hasSeparateWal,
-  memberDirectory,
-  moveDataAside,
-  moveDataBack,
-} from "./member-data.ts";
-import { chain, continued, HOST_DIRECTORY, on, quote, remotePath } from "./shell.ts";
-import { type Action, NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
+import { placesOf } from "./places.ts";
+import { BEFORE } from "./preflight/member-data.ts";
+import { clearAlarms, finish, JOIN, orReadLog, preflightStep } from "./shared-steps.ts";
+import { continued, HOST_DIRECTORY, on, quote, remotePath } from "./shell.ts";
+import { NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
 
 const SNAPSHOT = `${HOST_DIRECTORY}/snapshot.db`;
+const CHECKSUM = `${HOST_DIRECTORY}/snapshot.sha256`;
+/** In the data directory, so that it can be moved into place. etcdutl refuses a directory that has anything in it. */
+const RESTORED = '"$DATA_DIR/restored"';
+const EXPECTED = '"$WORK/expected-revision"';
+const IS_RESTORED = `{ [ -e ${EXPECTED} -a -d ${RESTORED} ] || refuse "The backup is not restored here yet."; }`;
 /** A week of 1,500 writes a second, as in etcd's guide to disaster recovery. */
 const REVISION_BUMP = 1_000_000_000;
 
 function copyBackup({ profile, backup }: ProcedureInput): Step {
-  const tool = restoreTool(profile);
   const hosts = [...new Set(profile.members.map(({ host }) => host))];
   return {
     id: "copy-backup",
     title: "Copy the backup to every member",
-    why: "All members must restore the same file. If root cannot log in with SSH, get it to the same path in another way.",
+    why: `If root cannot log in with SSH, get it to ${code(SNAPSHOT)} in another way, and write its SHA-256 checksum to ${code(CHECKSUM)}.`,
     actions: [
-      ...hosts.map((host) => on(host, `mkdir -p -m 700 ${HOST_DIRECTORY}`)),
-      on(WORKSTATION, ...hosts.map((host) => `scp ${databasePath(backup.file)} ${remotePath(host, SNAPSHOT)}`)),
+      on(
+        WORKSTATION,
+        `backup=${databasePath(backup.file)}`,
+        `sum=$(sha256sum < "$backup")`,
+        `prepare="mkdir -p -m 700 ${HOST_DIRECTORY} && echo $sum > ${CHECKSUM}"`,
+        ...hosts.map(
+          (host) => `ssh -n ${quote(`root@${host}`)} "$prepare" && scp "$backup" ${remotePath(host, SNAPSHOT)}`,
+        ),
+      ),
     ],
-    verify: {
-      expect: `Every host prints the same checksum, and has ${code(tool)}.`,
-      actions: hosts.map((host) => on(host, `sha256sum ${SNAPSHOT}`, `${tool} version`)),
-    },
+    verify: { expect: "", actions: [] },
     backOut: NOTHING_TO_UNDO,
   };
 }
 
-/** Restores into a new directory first, because etcdutl refuses a data directory that has anything in it. */
-function restore({ profile, backup }: ProcedureInput, member: MemberProfile): string {
-  const { service, members } = profile;
-  const dataDir = quote(member.dataDir);
-  const walDir = hasSeparateWal(member)
-    ? quote(member.walDir)
-    : member.walDir && `"$new"/data/${quote(posix.relative(member.dataDir, member.walDir))}`;
-  const owned = [member.dataDir, ...dataPaths(member).slice(1)].map(quote).join(" ");
-  return chain(
-    hasNoData(member),
-    `mkdir -p -m 700 ${dataDir}`,
-    // etcdutl would create it for root only.
-    hasSeparateWal(member) ? `mkdir -p ${quote(posix.dirname(member.walDir))}` : "",
-    `new=$(mktemp -d ${quote(posix.join(member.dataDir, "restore.XXXXXX"))})`,
-    continued(
-      `${restoreTool(profile)} snapshot restore ${SNAPSHOT}`,
-      `--name=${quote(member.name)}`,
-      `--initial-advertise-peer-urls=${quote(member.peerUrls.join(","))}`,
-      `--initial-cluster=${quote(initialCluster(members))}`,
-      `--initial-cluster-token=restored-${backup.revision}`,
-      `--bump-revision=${REVISION_BUMP} --mark-compacted`,
-      backup.hasDigest ? "" : "--skip-hash-check",
-      walDir && `--wal-dir=${walDir}`,
-      `--data-dir="$new"/data`,
-    ),
-    `mv "$new"/data/member ${dataDir}/`,
-    `rmdir "$new"/data "$new"`,
-    service.form === "manifest" || service.user === "" ? "" : `chown -R -- ${quote(`${service.user}:`)} ${owned}`,
-  );
-}
-
-/** A member whose data directory is not the assumed one starts healthy on its old data, without the bump. */
-function runOnRestoredData({ expect, actions }: Step["verify"]): Step["verify"] {
-  const unbumped = `! etcdctl endpoint status -w fields | grep -E '^"Revision" : [0-9]{1,${String(REVISION_BUMP).length - 1}}$'`;
+function restore(input: ProcedureInput): Step {
+  const { profile, backup } = input;
+  const { voters } = placesOf(input);
+  const discard = `rm -rf ${RESTORED} ${EXPECTED}`;
   return {
-    expect: `No revision is printed: one below ${REVISION_BUMP} means that a member uses another data directory than the restored one. ${expect}`,
-    actions: actions.map(({ host, commands }) => on(host, commands, unbumped)),
+    id: "restore",
+    title: "Restore the backup next to the old data",
+    why:
+      "Nothing is stopped or replaced yet. The revision bump makes clients discard their caches, instead of missing changes." +
+      (backup.hasDigest ? "" : " This backup has no digest, so the restore cannot check it."),
+    actions: voters(
+      `${discard} && snapshot=$WORK/snapshot.db`,
+      `{ [ "$(sha256sum < "$snapshot" | cut -c-64)" = "$(cut -c-64 "$WORK/snapshot.sha256")" ] ||\n  refuse "The backup here is not the file that was copied."; }`,
+      'is_of_this_cluster "$snapshot" "The backup"',
+      '{ revision=$(revision_of "$snapshot") || refuse "The backup is damaged."; }',
+      continued(
+        `${restoreTool(profile)} snapshot restore "$snapshot" --data-dir=${RESTORED}`,
+        '--name="$NAME" --initial-advertise-peer-urls="$PEER_URLS"',
+        `--initial-cluster="$INITIAL_CLUSTER" --initial-cluster-token=${clusterToken(backup)}`,
+        `--bump-revision=${REVISION_BUMP} --mark-compacted${backup.hasDigest ? "" : " --skip-hash-check"}`,
+      ),
+      `echo $((revision + ${REVISION_BUMP})) > ${EXPECTED}`,
+    ),
+    verify: { expect: "", actions: [] },
+    backOut: { text: "Remove the restored copy.", actions: voters(discard) },
   };
 }
 
-export function totalLoss(input: ProcedureInput): Step[] {
-  const { profile, backup } = input;
-  const { members } = profile;
-  const etcd = serviceCommands(profile.service);
-  const onAll = (commands: (member: MemberProfile) => string): Action[] =>
-    members.map((member) => on(member.host, commands(member)));
+function swapData(input: ProcedureInput): Step {
+  const { voters } = placesOf(input);
+  const hasWalDirs = input.profile.members.some(({ walDir }) => walDir !== "");
+  const moveWal = `if [ -n "$WAL_DIR" ] && [ "$WAL_DIR" != "$DATA_DIR/member/wal" ]; then\n  mkdir -p "\${WAL_DIR%/*}" && mv -T "$DATA_DIR/member/wal" "$WAL_DIR"\nfi`;
+  return {
+    id: "move-data-aside",
+    title: "Replace the old data",
+    why: `The old data gets the suffix ${code(BEFORE)} and the time. The names and addresses stay, so no setting changes.`,
+    actions: voters(
+      IS_RESTORED,
+      "has_stopped && others_are_down && move_data_aside",
+      `mv "$DATA_DIR/restored/member" "$DATA_DIR/" && rmdir ${RESTORED}`,
+      hasWalDirs ? moveWal : "",
+      '{ [ -z "$REAL_OWNER" ] || chown -R -- "$REAL_OWNER" "$DATA_DIR" "${DATA[@]}"; } && sync',
+    ),
+    verify: { expect: "", actions: [] },
+    backOut: {
+      text: "Put the old data back, on all members or on none. The cluster is then as it was before.",
+      actions: voters("put_data_back"),
+    },
+  };
+}
+
+function addLearners(input: ProcedureInput): Step[] {
+  if (input.profile.learners.length === 0) return [];
+  const { learners } = placesOf(input);
   return [
-    ...unpack(backup.file),
+    {
+      id: "add-learners",
+      title: "Add the learners again",
+      why: "The restored cluster has only the voting members.",
+      actions: learners(...JOIN),
+      verify: { expect: `It is listed as \`started\`. ${orReadLog(input)}`, actions: [] },
+      backOut: { text: "Stop it, and put its old data back.", actions: learners("stop_etcd && put_data_back") },
+    },
+  ];
+}
+
+export function totalLoss(input: ProcedureInput): Step[] {
+  const { members, voters, learners, anyVoter } = placesOf(input);
+  return [
+    preflightStep(input, "every host"),
+    ...unpack(input.backup.file),
     copyBackup(input),
-    ...stopControlPlane(profile),
+    restore(input),
+    ...stopControlPlane(input),
     {
       id: "stop-members",
       title: "Stop every member",
-      why: "Also stop a member that is crash-looping, or that runs without data.",
-      actions: onAll(() => etcd.stop),
-      verify: { expect: etcd.whenStopped, actions: onAll(() => etcd.isStopped) },
-      backOut: { text: "Start them again.", actions: onAll(() => etcd.start) },
+      why: "Also stop a member that is crash-looping, or that runs without data. The block waits until no process has the database open.",
+      actions: [...voters(IS_RESTORED, "stop_etcd"), ...learners("stop_etcd")],
+      verify: { expect: "", actions: [] },
+      backOut: { text: "Start them again.", actions: members("start_etcd") },
     },
-    {
-      id: "move-data-aside",
-      title: "Move the old data aside",
-      why: `It gets the suffix ${code(BEFORE)}; an earlier copy is kept too, with a number. The data directory itself stays, because it may be a mount point.`,
-      actions: onAll((member) => chain(etcd.isStopped, moveDataAside(member, BEFORE))),
-      verify: { expect: "No member has data.", actions: onAll(hasNoData) },
-      backOut: {
-        text: "Move it back, on all members or on none.",
-        actions: onAll((member) => chain(etcd.isStopped, moveDataBack(member))),
-      },
-    },
-    {
-      id: "restore",
-      title: "Restore every member",
-      why: [
-        "The restore creates a new cluster with the same names and addresses, so no configuration changes.",
-        "The revision bump makes clients discard their caches, instead of missing changes.",
-        backup.hasDigest ? "" : "This backup has no digest, so the restore cannot check it.",
-        "The commands do nothing on a member that has data.",
-      ]
-        .filter(Boolean)
-        .join(" "),
-      actions: onAll((member) => restore(input, member)),
-      verify: {
-        expect: "Every member has a database and a WAL.",
-        actions: onAll((member) => {
-          const directory = memberDirectory(member);
-          return `ls -l ${quote(`${directory}/snap/db`)} ${quote(member.walDir || `${directory}/wal`)}/*.wal`;
-        }),
-      },
-      backOut: {
-        text: "Move the restored data aside. You can then restore again, for example from another backup.",
-        actions: onAll((member) => chain(etcd.isStopped, moveDataAside(member, ABANDONED))),
-      },
-    },
+    swapData(input),
     {
       id: "start-members",
       title: "Start every member",
-      why:
-        members.length > 1
-          ? "Do not wait for one before you start the next: none is ready until a majority runs."
-          : "It starts on the restored data.",
-      actions: onAll(() => etcd.start),
-      verify: runOnRestoredData(haveStarted(input, members, etcd.log)),
-      backOut: { text: "Stop them again, and wait until they have stopped.", actions: onAll(() => etcd.stop) },
+      why: "Start them all before you verify: none is ready until a majority runs.",
+      actions: voters(
+        `{ [ -e ${EXPECTED} -a ! -e ${RESTORED} ] || refuse "The old data is not replaced here yet."; }`,
+        "start_etcd",
+      ),
+      verify: {
+        expect: `All members have the bumped revision, equal hashes and one member list. ${orReadLog(input)}`,
+        actions: anyVoter("retry cluster_is_whole"),
+      },
+      backOut: { text: "Stop them again.", actions: voters("stop_etcd") },
     },
-    ...clearAlarms(input, members, etcd.log),
-    ...startControlPlane(profile),
-    newBackup(input),
+    clearAlarms(anyVoter),
+    ...addLearners(input),
+    ...startControlPlane(input),
+    finish(input, members),
   ];
 }

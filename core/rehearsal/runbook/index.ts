@@ -1,51 +1,57 @@
 /** Writes the runbook: one Markdown file for the team's wiki. Pure. */
 import { formatBytes } from "../../backup/format.ts";
-import { isVendor, RUNBOOK_HEADING, type Scenario, SCENARIO_TITLES, SCENARIOS } from "../../contract/rehearsal.ts";
+import { RUNBOOK_HEADING, SCENARIO_TITLES } from "../../contract/rehearsal.ts";
 import { whyNotApplicable } from "../procedure/index.ts";
 import { code, plain, table } from "../procedure/markdown.ts";
+import { pauseFirst } from "./dependents.ts";
 import type { RunbookInput } from "./input.ts";
+import { preflightSection } from "./preflight.ts";
 import { haveReady, theCluster } from "./preparation.ts";
 import { scenarioSection } from "./scenarios.ts";
-import { VENDOR_PROCEDURES } from "./vendors/index.ts";
+import { SYMPTOMS, triageCommand } from "./triage.ts";
+import { managedRunbook } from "./vendors/index.ts";
 
 export type { RunbookInput } from "./input.ts";
 
-const SITUATIONS: Readonly<Record<Scenario, string>> = {
-  "total-loss": "No member has usable data",
-  "lost-quorum": "The majority is gone for good, but one member has its data",
-  "deleted-namespace": "etcd is healthy, but a namespace was deleted",
-};
-
 const HOW_TO_USE =
   "Paste each block into bash on the hosts named above it, as root. **The workstation** is the computer that has the " +
-  "backup; it needs no root. A block stops at its first error: **go on only if it prints `OK`**. Repeat a " +
-  "step's **Verify** blocks until they do. To back out, undo the steps in reverse order. Times were measured in the lab, and leave out " +
-  "typing, your network and your disks.";
+  "backup. **Go on only if a block prints `OK`.** To back out, undo the steps in reverse order.";
+
+const anchorOf = (title: string): string => title.toLowerCase().replaceAll(" ", "-");
 
 export function runbookText(input: RunbookInput): string {
   const { profile, backup, check } = input;
-  const vendor = isVendor(profile.distribution) ? VENDOR_PROCEDURES[profile.distribution](input) : undefined;
-  const scenarios = SCENARIOS.map((scenario) => {
+  const managed = managedRunbook(input);
+  const scenarios = SYMPTOMS.map(([scenario, symptom]) => {
     const title = SCENARIO_TITLES[scenario];
     const reason = whyNotApplicable(scenario, input);
-    if (reason !== "") return { row: [SITUATIONS[scenario], title, `Does not apply: ${plain(reason)}`], blocks: [] };
-    const { status, blocks } = scenarioSection(scenario, input, vendor);
-    return { row: [SITUATIONS[scenario], `[${title}](#${scenario})`, status], blocks };
+    const isGeneric = managed === undefined || scenario === "deleted-namespace";
+    const section =
+      reason !== "" ? undefined : isGeneric ? scenarioSection(scenario, input) : managed.section(scenario);
+    if (section === undefined)
+      return { row: [symptom, title, reason === "" ? "Not covered" : `Not covered: ${plain(reason)}`], blocks: [] };
+    return { row: [symptom, `[${title}](#${anchorOf(title)})`, section.status], blocks: section.blocks };
   });
+  const pause = pauseFirst(profile.dependents);
   const day = new Date(input.writtenAt).toISOString().slice(0, 10);
   const blocks = [
     RUNBOOK_HEADING,
-    `Written on ${day} by Quorum Lab ${plain(input.version)} from ${code(backup.file.name)} (revision ${backup.revision}, ` +
-      `${formatBytes(backup.bytes)}). Rehearse again when the members, their addresses or the version change.`,
     ...(check.restores ? [] : [`**This backup cannot be used.** ${plain(check.verdict)}`]),
-    table([["What happened", "Procedure", "Rehearsal"], ...scenarios.map(({ row }) => row)]),
-    ...(profile.members.length > 2
-      ? ["If a majority of the members still works, do not restore: repair or replace the others, one at a time."]
-      : []),
+    "## Triage",
+    ...(managed?.triage ?? triageCommand(profile, backup.authEnabled)),
+    table([["The first row that fits", "Procedure", "Rehearsal"], ...scenarios.map(({ row }) => row)]),
     HOW_TO_USE,
-    ...haveReady(input, vendor),
-    ...theCluster(input),
+    `Written on ${day} by Quorum Lab ${plain(input.version)} from ${code(backup.file.name)} (revision ${backup.revision}, ` +
+      `${formatBytes(backup.bytes)}). Rehearse again when the members, their addresses or the version change. Times were ` +
+      "measured in the lab, and leave out typing, your network and your disks." +
+      (managed === undefined
+        ? " **Run the [preflight](#preflight) today**: only it compares this runbook with your hosts."
+        : ""),
+    ...(pause.length === 0 ? [] : ["## Pause first", ...pause]),
+    ...(managed === undefined ? preflightSection(input) : []),
     ...scenarios.flatMap((scenario) => scenario.blocks),
+    ...haveReady(input, managed?.needs),
+    ...theCluster(input, managed === undefined),
   ];
   return `${blocks.join("\n\n")}\n`;
 }

@@ -1,13 +1,12 @@
 /** The parts of the runbook to read before an incident: what to have ready, and what it takes the cluster to be. */
 import { formatBytes } from "../../backup/format.ts";
 import type { Finding } from "../../contract/backups.ts";
-import { type ClusterProfile, DISTRIBUTION_NAMES, isVendor } from "../../contract/rehearsal.ts";
+import { type ClusterProfile, DISTRIBUTION_NAMES } from "../../contract/rehearsal.ts";
 import { UNPACKERS } from "../procedure/backup-file.ts";
 import { firstWithBump, minorVersion, restoreTool } from "../procedure/etcd-tools.ts";
 import { code, plain, table } from "../procedure/markdown.ts";
 import type { RunbookInput } from "./input.ts";
 import { listOf } from "./steps.ts";
-import type { VendorProcedures } from "./vendors/vendor.ts";
 
 const bullets = (items: readonly string[]): string => items.map((item) => `- ${item}`).join("\n");
 const section = (title: string, items: readonly string[]): string[] =>
@@ -18,21 +17,16 @@ function genericNeeds({ profile, backup }: RunbookInput): string[] {
   const minor = plain(minorVersion(profile));
   const since = firstWithBump(profile);
   const isPod = profile.service.form === "manifest";
-  const needs = [
+  return [
     "Root access with SSH to every host below, in a way that does not depend on this cluster.",
     `On every member's host: ${tool === "etcdctl" ? "`etcdctl`" : "`etcdctl` and `etcdutl`"} ${minor}, from [etcd's releases](https://github.com/etcd-io/etcd/releases).` +
-      (isPod ? " **kubeadm does not install these.** `crictl` must work there too." : "") +
+      (isPod ? " **kubeadm does not install these.**" : "") +
       (since === undefined
         ? ""
         : ` The restore needs ${since} or later for \`--bump-revision\`, even if the members are older.`),
     `On every member's host: free space for three copies of the database (${formatBytes(3 * backup.bytes)}).`,
     `A copy of every member's ${code(profile.service.path)}${profile.members.some(({ tls }) => tls !== null) ? " and certificates" : ""}, kept outside the cluster.`,
-  ];
-  if (!backup.authEnabled) return needs;
-  return [
-    ...needs,
-    "etcd has authentication enabled, with the users and passwords from the time of the backup. Unless the client " +
-      "certificate's common name is `root`, run `export ETCDCTL_USER=root` in each shell, and `etcdctl` asks for the password.",
+    ...(backup.authEnabled ? ["The password of etcd's user `root`, as of the time of the backup."] : []),
   ];
 }
 
@@ -42,7 +36,8 @@ function findingLine({ status, message, fix }: Finding, isManaged: boolean): str
   return `**${status === "error" ? "Error" : "Warning"}:** ${plain(message)} ${plain(shownFix)}`.trim();
 }
 
-export function haveReady(input: RunbookInput, vendor: VendorProcedures | undefined): string[] {
+/** @param managedNeeds undefined if the generic procedures apply */
+export function haveReady(input: RunbookInput, managedNeeds: readonly string[] | undefined): string[] {
   const { profile, backup, check } = input;
   const programs = [
     ...(profile.controlPlane === null ? [] : ["kubectl", "quorum-lab"]),
@@ -54,7 +49,7 @@ export function haveReady(input: RunbookInput, vendor: VendorProcedures | undefi
     bullets([
       "This runbook and the newest backup, stored outside the cluster.",
       ...check.keep.map((item) => `Besides the backup: ${plain(item)}.`),
-      ...(vendor?.needs ?? genericNeeds(input)),
+      ...(managedNeeds ?? genericNeeds(input)),
       ...(programs.length === 0
         ? []
         : [
@@ -63,7 +58,7 @@ export function haveReady(input: RunbookInput, vendor: VendorProcedures | undefi
     ]),
     ...section(
       "Findings of the backup check",
-      findings.map((finding) => findingLine(finding, vendor !== undefined)),
+      findings.map((finding) => findingLine(finding, managedNeeds !== undefined)),
     ),
   ];
 }
@@ -74,9 +69,9 @@ function serviceLine({ service }: ClusterProfile): string {
   return `etcd runs as ${code(service.user || "root")} in ${code(`${service.unit}.service`)}, with its ${settings} in ${code(service.path)}.`;
 }
 
-export function theCluster({ profile, labDifferences }: RunbookInput): string[] {
-  const { members, controlPlane, distribution } = profile;
-  const isGeneric = !isVendor(distribution);
+export function theCluster({ profile, labDifferences }: RunbookInput, isGeneric: boolean): string[] {
+  const { learners, controlPlane, distribution } = profile;
+  const members = [...profile.members, ...learners];
   const hasWalDirs = isGeneric && members.some(({ walDir }) => walDir !== "");
   const flags = Object.entries(profile.flags).map(([name, value]) => code(`--${name}=${value}`));
   return [
@@ -98,11 +93,13 @@ export function theCluster({ profile, labDifferences }: RunbookInput): string[] 
       ]),
     ]),
     bullets([
-      `etcd ${plain(profile.etcdVersion)}, managed by ${DISTRIBUTION_NAMES[distribution]}.`,
+      `etcd ${plain(profile.etcdVersion)}, managed by ${plain(profile.unsupportedLayout) || DISTRIBUTION_NAMES[distribution]}.`,
       ...(isGeneric ? [serviceLine(profile)] : []),
+      ...(learners.length > 0 ? [`Learners: ${listOf(learners.map(({ name }) => code(name)))}.`] : []),
       ...(flags.length > 0 ? [`Tuning: ${flags.join(", ")}.`] : []),
       ...(controlPlane === null ? [] : [`The control plane runs on ${listOf(controlPlane.hosts.map(code))}.`]),
     ]),
+    ...section("Where the evidence disagreed", profile.conflicts.map(plain)),
     ...section("Assumptions to check before you need this runbook", profile.assumptions.map(plain)),
     ...section("Sources", profile.sources.map(plain)),
     ...section("How the lab differed", labDifferences.map(plain)),

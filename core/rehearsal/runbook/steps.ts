@@ -1,6 +1,5 @@
 /** A procedure's steps as Markdown. */
 import { code, codeBlock, plain } from "../procedure/markdown.ts";
-import { chain } from "../procedure/shell.ts";
 import { type Action, type Step, WORKSTATION } from "../procedure/step.ts";
 
 export function listOf(items: readonly string[]): string {
@@ -9,15 +8,19 @@ export function listOf(items: readonly string[]): string {
 
 /** Consecutive actions with the same commands are printed once. A person sees no exit status, so each says OK. */
 export function actionBlocks(actions: readonly Action[]): string[] {
-  const groups: { readonly hosts: string[]; readonly commands: string }[] = [];
-  for (const { host, commands } of actions) {
+  const groups: { readonly hosts: string[]; readonly first: Action }[] = [];
+  for (const action of actions) {
     const last = groups.at(-1);
-    if (last?.commands !== commands) groups.push({ hosts: [host], commands });
-    else if (!last.hosts.includes(host)) last.hosts.push(host);
+    if (last?.first.commands !== action.commands || last.first.role !== action.role)
+      groups.push({ hosts: [action.host], first: action });
+    else if (!last.hosts.includes(action.host)) last.hosts.push(action.host);
   }
-  return groups.flatMap(({ hosts, commands }) => {
+  return groups.flatMap(({ hosts, first: { role, commands } }) => {
     const names = hosts.map((host) => (host === WORKSTATION ? "the workstation" : code(host)));
-    return [`On ${hosts.length > 1 ? "each of " : ""}${listOf(names)}:`, codeBlock(chain(commands, "echo OK"))];
+    return [
+      `On ${role ?? `${hosts.length > 1 ? "each of " : ""}${listOf(names)}`}:`,
+      codeBlock(`${commands} && echo OK`),
+    ];
   });
 }
 
@@ -30,8 +33,7 @@ export function stepBlocks(number: number, step: Omit<Step, "id">, inLab: string
     `### ${number}. ${plain(title)}`,
     `${why} ${inLab}`.trim(),
     ...actionBlocks(actions),
-    `**Verify:** ${verify.expect}`,
-    ...actionBlocks(verify.actions),
+    ...(verify.expect === "" ? [] : [`**Verify:** ${verify.expect}`, ...actionBlocks(verify.actions)]),
     quoted.replace(/^/gm, "> ").replace(/^> $/gm, ">"),
   ];
 }

@@ -10,6 +10,8 @@ import type { UnattendedOptions } from "../unattended.ts";
 
 /** On the first host, which also stands for the user's workstation. */
 export const LAB_BACKUP = "/root/snapshot.db";
+/** On every host, for a rehearsal by hand. */
+export const LAB_PREFLIGHT = "/root/preflight.sh";
 /** Where the runbook expects it. */
 export const LAB_ENCRYPTION_CONFIG = "/root/etcd-recovery/encryption-config.yaml";
 

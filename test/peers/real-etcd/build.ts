@@ -6,7 +6,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { SUITE_FROM, buildSuite } from "../e2e-suite.ts";
-import { type GoPrograms, isBuilt, realCfssl } from "../go-programs.ts";
+import { type GoPrograms, isBuilt, oldEtcd, realCfssl } from "../go-programs.ts";
 import { allReleases } from "./releases.ts";
 
 /** @returns why there are no programs, or undefined */
@@ -39,6 +39,7 @@ function build(programs: GoPrograms): string | undefined {
 
 for (const [name, programs] of [
   ...allReleases.map((release) => [`etcd ${release.version}`, release] as const),
+  ["etcd 3.5.16", oldEtcd] as const,
   ["cfssl", realCfssl] as const,
 ]) {
   const failure = isBuilt(programs) ? undefined : build(programs);

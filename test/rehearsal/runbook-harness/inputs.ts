@@ -63,6 +63,7 @@ export function runbookInput(
       ...profile,
     },
     backup: facts,
+    profileOptions: [],
     namespace: "legacy",
     check: {
       restores: true,

@@ -1,0 +1,56 @@
+/** Renews the certificates that kubeadm has issued. etcd reads its certificates for each connection, so it keeps running. */
+import { posix } from "node:path";
+import { START_CONTROL_PLANE, STOP_CONTROL_PLANE } from "./control-plane.ts";
+import { placesOf } from "./places.ts";
+import { orReadLog, preflightStep } from "./shared-steps.ts";
+import { quote } from "./shell.ts";
+import { NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
+
+const DEFAULT_PKI = "/etc/kubernetes/pki";
+const OLD = '"$WORK/before-renewal"';
+const KUBELET_PAGE =
+  "https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/#kubelet-client-cert";
+
+export function expiredCertificates(input: ProcedureInput): Step[] {
+  const { controlPlane, anyVoter } = placesOf(input, true);
+  const ca = input.profile.members[0]!.tls?.ca ?? "";
+  const directory = ca.endsWith("/etcd/ca.crt") ? posix.dirname(posix.dirname(ca)) : DEFAULT_PKI;
+  const pki = quote(directory);
+  const option = directory === DEFAULT_PKI ? "" : ` --cert-dir=${pki}`;
+  return [
+    preflightStep(input, "every control-plane host"),
+    {
+      id: "renew",
+      title: "Renew the certificates",
+      why: "kubeadm signs them again with your CAs, so it cannot help if a CA has expired, or if its key is kept elsewhere. The old files are copied first.",
+      actions: controlPlane(
+        `{ (for ca in ca etcd/ca; do\n    [ -s ${pki}/$ca.key ] && openssl x509 -noout -checkend 0 -in ${pki}/$ca.crt > /dev/null || exit\n  done) || refuse "A CA has expired, or its key is not on this host."; }`,
+        `mkdir -p -m 700 "$WORK" && old=$(mktemp -d ${OLD}.XXXXXX) && ln -sfn "$old" ${OLD}`,
+        `cp -a ${pki} "$old/pki" && cp -a /etc/kubernetes/*.conf "$old/"`,
+        `kubeadm certs renew all${option}`,
+        'openssl x509 -noout -enddate -checkend 86400 -in "$ETCDCTL_CERT"',
+      ),
+      verify: {
+        expect: `etcd uses the new certificates without a restart. ${orReadLog(input)}`,
+        actions: anyVoter("retry cluster_is_whole"),
+      },
+      backOut: {
+        text: "Put the old files back. **If they have expired, this does not return to a working state.**",
+        actions: controlPlane(`cp -a ${OLD}/pki/. ${pki}/ && cp -a ${OLD}/*.conf /etc/kubernetes/`),
+      },
+    },
+    {
+      id: "restart-control-plane",
+      title: "Restart the control plane, one host at a time",
+      why: "Its components do not reload all of their certificates. This can take a minute on each host.",
+      actions: controlPlane(STOP_CONTROL_PLANE, START_CONTROL_PLANE),
+      verify: {
+        expect:
+          "The API server answers. **Replace every copy of `/etc/kubernetes/admin.conf`**, such as `~/.kube/config`. " +
+          `If a node stays \`NotReady\`, [its kubelet's certificate](${KUBELET_PAGE}) may have expired too.`,
+        actions: anyVoter("retry kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes"),
+      },
+      backOut: NOTHING_TO_UNDO,
+    },
+  ];
+}

@@ -1,0 +1,84 @@
+/** Frees space in a database that has reached its quota, as etcd's guide to maintenance does, and raises the quota if need be. */
+import { placesOf } from "./places.ts";
+import { orReadLog, preflightStep } from "./shared-steps.ts";
+import { NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
+
+const OLD_SETTINGS = '"$WORK/settings.before-quota"';
+
+export function nospace(input: ProcedureInput): Step[] {
+  const { members, learners } = input.profile;
+  const { voters, anyVoter } = placesOf(input);
+  const restart = (change: string): string =>
+    [
+      // Fewer than three members lose their quorum in any restart.
+      `${members.length > 2 ? "others_have_quorum && " : ""}stop_etcd`,
+      change,
+      'start_etcd && retry works "$CLIENT_URL"',
+    ].join(" &&\n  ");
+  return [
+    preflightStep(
+      input,
+      "every voting member's host",
+      members.map(({ host }) => host),
+    ),
+    {
+      id: "compact",
+      title: "Take a backup, and compact the history",
+      why: "Compaction drops old revisions, and keeps the current value of every key. Clients that watch from an old revision have to list again.",
+      actions: anyVoter(
+        '{ has_alarm NOSPACE || refuse "The cluster reports no NOSPACE alarm."; }',
+        "has_no_alarm CORRUPT",
+        'mkdir -p -m 700 "$WORK" && etcdctl snapshot save "$WORK/before-compaction.db"',
+        "compact",
+      ),
+      verify: { expect: "", actions: [] },
+      backOut: { text: "A compaction cannot be undone. The backup has the history.", actions: [] },
+    },
+    {
+      id: "defragment",
+      title: "Defragment the members, one at a time",
+      why:
+        "Only this makes the file smaller. A member serves no requests meanwhile, so take the leader last." +
+        (learners.length === 0
+          ? ""
+          : " A learner cannot be defragmented while it runs: [replace it](#replace-a-member)."),
+      actions: voters("etcdctl defrag --command-timeout=10m"),
+      verify: { expect: "", actions: [] },
+      backOut: NOTHING_TO_UNDO,
+    },
+    {
+      id: "raise-quota",
+      title: "Raise the quota where it is still too small, one member at a time",
+      why:
+        "If the database still takes more than 90% of the quota, the block doubles `--quota-backend-bytes` and restarts the " +
+        "member. Otherwise it changes nothing. etcd suggests at most 8 GiB. `quorum-lab backup size` shows what takes the space.",
+      actions: voters(
+        "read_quota",
+        `if ! has_room; then\n  can_edit_settings && mkdir -p -m 700 "$WORK" && cp -p "$(settings_file)" ${OLD_SETTINGS} &&\n  ${restart("set_setting quota-backend-bytes $((2 * QUOTA))")}\nfi`,
+      ),
+      verify: { expect: `The member has a leader. ${orReadLog(input)}`, actions: [] },
+      backOut: {
+        text: "Put the old settings back. The cluster then refuses writes again.",
+        actions: voters(
+          `if [ -e ${OLD_SETTINGS} ]; then\n  ${restart(`put_settings_back ${OLD_SETTINGS} && rm ${OLD_SETTINGS}`)}\nfi`,
+        ),
+      },
+    },
+    {
+      id: "disarm",
+      title: "Disarm the alarm",
+      why: "Granting a lease tests a write without changing a key. **Then find the cause**: check that compaction runs, or the alarm will return.",
+      actions: voters(
+        `read_quota && { has_room || refuse "Repeat the previous step here."; }`,
+        "has_no_alarm CORRUPT && etcdctl alarm disarm",
+        "etcdctl lease grant 5 && has_no_alarm",
+        `rm -f ${OLD_SETTINGS}`,
+      ),
+      verify: {
+        expect: "All members have equal hashes and one member list.",
+        actions: anyVoter("retry cluster_is_whole && has_no_alarm"),
+      },
+      backOut: { text: "The new quota cannot be backed out after this step.", actions: [] },
+    },
+  ];
+}

@@ -1,0 +1,73 @@
+/** Shell functions that stop and start etcd and the control plane on a host, and observe that it happened. */
+import type { ClusterProfile, ControlPlaneProfile } from "../../../contract/rehearsal.ts";
+import { sh } from "./script.ts";
+
+/** A unit that does not exist is inactive too, so only the processes show that etcd has stopped. */
+const PROCESSES = sh`
+# This member's processes: those that have its database open, and any etcd with its peer URLs.
+member_pids() {
+  local fd pid SETTINGS
+  { for fd in /proc/[0-9]*/fd/*; do [ "$fd" -ef "$DATA_DIR/member/snap/db" ] && fd=\${fd#/proc/} && echo "\${fd%%/*}"; done
+    for pid in $(pgrep -x etcd); do read_settings "$pid"; [ "$(peer_setting)" = "\${1:-$PEER_URLS}" ] && echo "$pid"; done
+  } 2> /dev/null | sort -u
+}
+is_started() { if [[ $1 = /* ]]; then [ -e "$1" ]; else systemctl show -p ActiveState "$1" | grep -qvE '=(inactive|failed)$'; fi; }
+has_stopped() {
+  local pids=$(member_pids | xargs)
+  [ -z "$pids" ] || refuse "etcd has not stopped: process $pids runs, or has $DATA_DIR/member/snap/db open." || return
+  ! is_started "$SERVICE" || refuse "etcd has not stopped: $SERVICE can start it at any time."
+}
+`;
+
+/** The kubelet would run a copy in its own directory, so a stopped pod's manifest is next to that. */
+const PODS = sh`
+stop_pod() { mkdir -p "\${1%/*}.stopped" && { [ ! -e "$1" ] || mv "$1" "\${1%/*}.stopped/"; }; }
+start_pod() { [ -e "$1" ] || mv "$(manifest_file "$1")" "$1"; }
+`;
+
+const ETCD_POD = sh`
+stop_etcd() { stop_pod "$SERVICE" && retry has_stopped; }
+start_etcd() { start_pod "$SERVICE"; }
+`;
+
+/**
+ * The unit is disabled while it is stopped, because a reboot in the middle of a recovery could bootstrap an empty cluster.
+ * One that has crashed too often does not start until its failure is reset.
+ */
+const ETCD_UNIT = sh`
+stop_etcd() {
+  if systemctl is-enabled --quiet "$SERVICE"; then mkdir -p -m 700 "$WORK" && touch "$WORK/enable-$SERVICE" && systemctl disable "$SERVICE"; fi &&
+  systemctl stop "$SERVICE" && retry has_stopped
+}
+start_etcd() {
+  if [ -e "$WORK/enable-$SERVICE" ]; then systemctl enable "$SERVICE" && rm "$WORK/enable-$SERVICE"; fi &&
+  { systemctl reset-failed "$SERVICE" 2> /dev/null; systemctl start --no-block "$SERVICE"; }
+}
+`;
+
+const CONTROL_PLANE: Readonly<Record<ControlPlaneProfile["form"], string>> = {
+  "static-pods": sh`
+CONTROL_PLANE=static-pods
+control_plane() { local name; for name in apiserver controller-manager scheduler; do "$1_pod" "/etc/kubernetes/manifests/kube-$name.yaml" || return; done; }
+`,
+  // The controller manager and the scheduler need not run on every host that has an API server.
+  units: sh`
+CONTROL_PLANE=units
+control_plane() { systemctl "$1" kube-apiserver && { systemctl "$1" kube-controller-manager kube-scheduler || true; }; }
+`,
+};
+
+/** The kernel keeps 15 characters of a process's name. */
+const CONTROL_PLANE_PROCESSES = sh`
+control_plane_has_stopped() { ! pgrep -l '^kube-(apiserver|controller|scheduler)' || refuse "These processes still run."; }
+`;
+
+export function serviceFunctions({ service, controlPlane }: ClusterProfile): string {
+  const isPod = service.form === "manifest";
+  return [
+    PROCESSES,
+    ...(isPod || controlPlane?.form === "static-pods" ? [PODS] : []),
+    isPod ? ETCD_POD : ETCD_UNIT,
+    ...(controlPlane === null ? [] : [CONTROL_PLANE[controlPlane.form], CONTROL_PLANE_PROCESSES]),
+  ].join("\n");
+}

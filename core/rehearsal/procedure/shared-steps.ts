@@ -1,0 +1,84 @@
+/** Steps that several procedures have. */
+import { logOf } from "./etcd-tools.ts";
+import { code } from "./markdown.ts";
+import { type Places, placesOf } from "./places.ts";
+import { preflightScript } from "./preflight/index.ts";
+import { BEFORE } from "./preflight/member-data.ts";
+import { HOST_DIRECTORY, on } from "./shell.ts";
+import { NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
+
+/** The runbook prints this step's block once, for all procedures. */
+export const PREFLIGHT_STEP = "preflight";
+
+/** Every host of the cluster. */
+export function allHosts({ profile: { members, learners, controlPlane } }: ProcedureInput): string[] {
+  return [...new Set([...[...members, ...learners].map(({ host }) => host), ...(controlPlane?.hosts ?? [])])];
+}
+
+/** @param where Markdown: continues "Paste the preflight into a root shell on" */
+export function preflightStep(input: ProcedureInput, where: string, hosts = allHosts(input)): Step {
+  const script = preflightScript(input);
+  return {
+    id: PREFLIGHT_STEP,
+    title: "Run the preflight",
+    why: `Paste the [preflight](#preflight) into a root shell on ${where}, and use these shells for all steps. **Go on only when it has printed \`OK\` on all of them.**`,
+    actions: hosts.map((host) => on(host, script)),
+    verify: { expect: "", actions: [] },
+    backOut: NOTHING_TO_UNDO,
+  };
+}
+
+/** The commands with which a stopped member becomes a learner. They replace a member with its peer URL. */
+export const JOIN = [
+  "has_stopped && can_join",
+  "retry leave",
+  "retry add_learner",
+  "move_data_aside",
+  'cluster=$(joining_cluster) && set_setting initial-cluster "$cluster"',
+  "set_setting initial-cluster-state existing",
+  "start_etcd && retry has_joined",
+];
+
+export function promote({ profile }: ProcedureInput): string {
+  return profile.learners.length === 0 ? "retry promote" : "if [[ $ROLES = *voter* ]]; then retry promote; fi";
+}
+
+/** A backup keeps the alarms of its cluster, and so does a survivor. */
+export function clearAlarms(place: Places["anyVoter"]): Step {
+  return {
+    id: "clear-alarms",
+    title: "Clear the alarms",
+    why: "Alarms are part of the data, and etcd refuses writes while it has one. `CORRUPT` means that the members disagreed, so this copy may be the wrong one.",
+    actions: place(
+      "etcdctl alarm list",
+      "if has_alarm NOSPACE; then compact && etcdctl defrag --cluster --command-timeout=10m; fi",
+      "etcdctl alarm disarm",
+      "etcdctl lease grant 5 && has_no_alarm",
+    ),
+    verify: {
+      expect: "A write succeeds. If `NOSPACE` returns, the data needs a larger [quota](#nospace).",
+      actions: [],
+    },
+    backOut: { text: "This cannot be undone, and need not be.", actions: [] },
+  };
+}
+
+/** @param place the members whose data or settings were changed */
+export function finish(input: ProcedureInput, place: Places["members"]): Step {
+  return {
+    id: "new-backup",
+    title: "Finish, and take a new backup",
+    why:
+      "Copy it to your backup storage. Once you trust the cluster, delete " +
+      `${code(HOST_DIRECTORY)} and the ${code(`*${BEFORE}*`)} and ${code("*.abandoned*")} directories: they hold all your data.`,
+    actions: [
+      ...place("cluster_is_whole && finish"),
+      ...placesOf(input).anyVoter('mkdir -p -m 700 "$WORK" && etcdctl snapshot save "$WORK/after-recovery.db"'),
+    ],
+    verify: { expect: "", actions: [] },
+    backOut: { text: "The recovery cannot be backed out after this step.", actions: [] },
+  };
+}
+
+/** Markdown. */
+export const orReadLog = ({ profile }: ProcedureInput): string => `If not, read etcd's log: ${logOf(profile)}`;
