@@ -112,6 +112,20 @@ export interface ClusterIdentity {
   readonly memberIds: readonly string[];
 }
 
+/** What a vendor's procedure needs to know. A fact is missing if it is unknown, or not of that vendor. */
+export interface VendorFacts {
+  /** K3s, RKE2: the servers' `data-dir` */
+  readonly dataDir?: string;
+  /** K3s, RKE2: Rancher manages the cluster, and may have provisioned it */
+  readonly hasRancher?: boolean;
+  /** K3s, RKE2, kOps: with or without etcd; `address` is "" if the node has none */
+  readonly controlPlaneNodes?: readonly { readonly name: string; readonly address: string }[];
+  /** OpenShift: "4.18.3" */
+  readonly release?: string;
+  /** k0s: from the k0s.yaml in the archive */
+  readonly peerAddress?: string;
+}
+
 /** The user's cluster, as far as the backup and the configuration files show it. */
 export interface ClusterProfile {
   readonly distribution: Distribution;
@@ -130,6 +144,8 @@ export interface ClusterProfile {
   readonly flags: Readonly<Record<string, string>>;
   /** null for an etcd without Kubernetes */
   readonly controlPlane: ControlPlaneProfile | null;
+  /** only for a distribution that manages etcd itself */
+  readonly vendor?: VendorFacts;
   /** what was taken from where, a sentence each */
   readonly sources: readonly string[];
   /** where the evidence disagreed and which source was used, a sentence each */

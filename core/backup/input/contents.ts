@@ -30,6 +30,8 @@ export class Contents {
   readonly segments = new Map<string, string>();
   /** the database that `addDatabase` last asked for */
   copy: RegularFile | undefined;
+  /** the text of the k0s.yaml in an archive of `k0s backup` */
+  k0sConfig: string | undefined;
   private databases: Location[] = [];
   private problem: string | undefined;
 

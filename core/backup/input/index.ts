@@ -29,6 +29,8 @@ export interface BackupInput {
   readonly producer: string;
   /** the paths of the other files in the archive or directory, such as `pki/ca.key`; at most 1,000 */
   readonly otherEntries: readonly string[];
+  /** the text of the k0s.yaml in an archive of `k0s backup` */
+  readonly k0sConfig?: string | undefined;
   /** A container that is cut off or fails its checksum; the database is what could be unpacked. */
   readonly problems: readonly string[];
   /**
@@ -112,6 +114,7 @@ async function find(
     databasePath: file.path,
     producer: producerOf(archived ? entry : "", otherEntries),
     otherEntries: otherEntries.slice(0, NAMES_MAX),
+    k0sConfig: contents.k0sConfig,
     problems: problems.flat(),
     walAfter: async (appliedIndex) => {
       if (!counted.has(appliedIndex)) counted.set(appliedIndex, await countWrites(appliedIndex));

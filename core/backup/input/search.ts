@@ -1,5 +1,6 @@
 /** Looks through a file and the containers in it for databases. Names are recorded, but never used as paths. */
 import { posix } from "node:path";
+import { text } from "node:stream/consumers";
 import { yieldIfDue } from "../../base/platform/time-slice.ts";
 import type { BackupContainer } from "../../contract/backups.ts";
 import { decodeMetaPage, isBadMeta } from "../../etcd/bbolt/meta.ts";
@@ -18,6 +19,7 @@ import { decompressZstd } from "./zstd.ts";
 const LIMIT_BYTES = 32 * 1024 ** 3;
 /** A zip of a tar.gz of gzipped snapshots has four. */
 const CONTAINERS_MAX = 5;
+const CONFIG_BYTES_MAX = 1024 ** 2;
 const NAME_LENGTH_MAX = 1024;
 /** The attributes that macOS adds to archives. */
 const APPLE_DOUBLE = /(^|\/)(__MACOSX\/|\._[^/]*$)/;
@@ -125,7 +127,10 @@ export class Search {
       const [at, report] = withProblems({ ...archive, entry, archived: true });
       this.contents.addName(entry);
       if (typeof content === "string") this.contents.addOther(content, at);
-      else {
+      else if (own === "k0s.yaml" && bytes <= CONFIG_BYTES_MAX && at.containers.at(-1) === "tar") {
+        this.contents.k0sConfig = await text(content(report));
+        this.contents.noteProblems(at);
+      } else {
         // The data of a tar archive has been counted already, as part of the stream around it.
         const chunks = archive.containers.at(-1) === "zip" ? this.counted(content(report)) : content(report);
         await this.visit({ chunks, declaredBytes: bytes }, at);

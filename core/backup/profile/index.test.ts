@@ -127,17 +127,17 @@ describe("etcd under systemd", () => {
 });
 
 it.each([
-  ["k3s", {}, { kubeletVersion: "v1.32.1+k3s1" }],
-  ["rke2", {}, { kubeletVersion: "v1.32.1+rke2r1" }],
-  ["k0s", {}, { kubeletVersion: "v1.32.1+k0s" }],
-  ["talos", {}, { osImage: "Talos (v1.11.0)" }],
-  ["kops", { "kops.k8s.io/instancegroup": "control-plane" }, {}],
-])("detects %s from its nodes, unless another distribution is named", async (vendor, labels, info) => {
+  ["k3s", {}, { kubeletVersion: "v1.32.1+k3s1" }, ["data-dir", "no control-plane node"]],
+  ["rke2", {}, { kubeletVersion: "v1.32.1+rke2r1" }, ["data-dir", "no control-plane node"]],
+  ["k0s", {}, { kubeletVersion: "v1.32.1+k0s" }, ["/var/lib/k0s", "peerAddress"]],
+  ["talos", {}, { osImage: "Talos (v1.11.0)" }, []],
+  ["kops", { "kops.k8s.io/instancegroup": "control-plane" }, {}, ["no control-plane node"]],
+])("detects %s from its nodes, unless another distribution is named", async (vendor, labels, info, assumed) => {
   const writes = [...CLUSTER, node("server-1", addressOf(0), labels, info)];
   expect(await profileOf(writes, ["server-1-5c1e"])).toMatchObject({
     distribution: vendor,
     members: [{ host: "server-1" }],
-    assumptions: [],
+    assumptions: assumed.map((text): unknown => expect.stringContaining(text)),
   });
   expect((await profileOf(writes, ["a"], { distribution: "rke1" })).distribution).toBe("rke1");
 });

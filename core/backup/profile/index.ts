@@ -14,6 +14,7 @@ import { type Overrides, parseOverrides } from "./overrides.ts";
 import { selectSettings } from "./selection.ts";
 import { manifestService, unitService } from "./service.ts";
 import { printable } from "./values.ts";
+import { vendorFactsOf } from "./vendor-facts.ts";
 import { detectVendor } from "./vendor.ts";
 
 export interface ProfileOptions extends Task {
@@ -86,6 +87,7 @@ export async function detectProfile(backup: Backup, options: ProfileOptions = {}
     dependents: dependentsOf(backup, notes),
     flags: tuningFlags(evidence),
     controlPlane,
+    ...(isVendor(distribution) && { vendor: vendorFactsOf(distribution, evidence, notes) }),
     sources: [...notes.sources],
     conflicts: [...notes.conflicts],
     assumptions: [...notes.assumptions],

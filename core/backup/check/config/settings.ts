@@ -14,6 +14,8 @@ export interface Settings {
   readonly flags: ReadonlyMap<string, string>;
   /** "3.5.16", from the tag of its image; "" if it is not known */
   readonly version: string;
+  /** the `data-dir` of K3s or RKE2, if `source` sets it */
+  readonly serverDataDir?: string | undefined;
   /** undefined for a configuration or environment file that no given unit uses */
   readonly startedBy?: StartingPod | StartingUnit;
   /** the paths of the drop-ins and other files that `source` takes flags from */
@@ -47,7 +49,7 @@ type Flag = readonly [name: string, value: string];
 /** Options that only etcd's configuration file has at its top level; K3s has `data-dir` too. */
 const ETCD_OPTION = /^(listen-(client|peer)-urls|advertise-client-urls|initial-cluster|quota-backend-bytes)$/;
 const K3S_OPTION =
-  /^(etcd-.*|kube-apiserver-arg\+?|cluster-init|tls-san|token|write-kubeconfig-mode|secrets-encryption)$/;
+  /^(etcd-.*|kube-apiserver-arg\+?|cluster-init|tls-san|token|write-kubeconfig-mode|secrets-encryption|server|disable-(etcd|apiserver))$/;
 
 /** The flags of etcd that rules compare with a threshold. */
 const NUMERIC_FLAGS = ["quota-backend-bytes", "max-request-bytes", "heartbeat-interval", "election-timeout"];
@@ -135,14 +137,18 @@ export function documentSettings(source: string, document: unknown): Settings[] 
     const peer = options(at(document, "peer-transport-security"), "peer-");
     return [{ ...settingsOf("etcd", source, [...options(document), ...client, ...peer]), isConfigFile: true }];
   }
-  return names.some((name) => K3S_OPTION.test(name)) ? k3sSettings(source, options(document)) : [];
+  // A drop-in may have nothing but the directory.
+  return names.some((name) => K3S_OPTION.test(name)) || names.join() === "data-dir"
+    ? k3sSettings(source, options(document))
+    : [];
 }
 
 /** K3s and RKE2 pass each `etcd-arg` and `kube-apiserver-arg` on as a flag. */
 function k3sSettings(source: string, options: readonly Flag[]): Settings[] {
   return PROGRAMS.map((program) => {
     const words = options.filter(([name]) => name === `${program}-arg`).map(([, one]) => one.replace(/^-*/, "--"));
-    return settingsOf(program, source, flagsOf(words));
+    const serverDataDir = options.findLast(([name]) => name === "data-dir" || name === "d")?.[1];
+    return { ...settingsOf(program, source, flagsOf(words)), serverDataDir };
   });
 }
 
