@@ -60,6 +60,7 @@ function inputWith(distribution: Distribution, text: string): RunbookInput {
         distribution === "kubeadm" ? { form: "manifest", path } : { form: "flags", path, unit: text, user: text },
       controlPlane: { form: "units", hosts: [`h${text}`], prefix: path },
       flags: { [text]: text },
+      vendor: { controlPlaneNodes: [{ name: `h0${text}`, address: "" }] },
       sources: [text],
       assumptions: [`# ${text}`, `1. ${text}`],
     },

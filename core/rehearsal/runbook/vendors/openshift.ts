@@ -1,10 +1,39 @@
 import { posix } from "node:path";
-import { continued, localPath, on, quote, remotePath } from "../../procedure/shell.ts";
-import { NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "../../procedure/step.ts";
-import { CANNOT_UNDO, hostsOf, onEach, type VendorProcedures } from "./vendor.ts";
+import { plain } from "../../procedure/markdown.ts";
+import { chain, continued, localPath, on, quote } from "../../procedure/shell.ts";
+import { NOTHING_TO_UNDO, type Step, WORKSTATION } from "../../procedure/step.ts";
+import type { RunbookInput } from "../input.ts";
+import { isClosed, isNotOlder, isSet, refuseUnless } from "./guards.ts";
+import {
+  CANNOT_UNDO,
+  hostsOf,
+  onChosenNode,
+  onEach,
+  READ_STATUS,
+  ROLES,
+  type VendorRunbook,
+  type VendorStep,
+} from "./vendor.ts";
 
+const DOCS = "https://docs.redhat.com/en/documentation/openshift_container_platform";
+const DEFRAGMENTING =
+  "https://github.com/openshift/openshift-docs/blob/00e91b245d31bf57e5d816c3cdf13b815315306d/modules/etcd-defrag.adoc";
+/** The first minor release of OpenShift 4 with disable-etcd.sh and quorum-restore.sh. */
+const FIRST_WITH_SCRIPTS = 18;
 const DIRECTORY = "/home/core/etcd-recovery";
+
 const script = (name: string): string => `sudo -E /usr/local/bin/${name}.sh`;
+const hasScript = (name: string): string =>
+  refuseUnless(
+    `[ -x /usr/local/bin/${name}.sh ]`,
+    `This host has no ${name}.sh. Follow the documentation of its release.`,
+  );
+
+/** In the container that has etcdctl's settings. `oc rsh` would need a working API server. */
+const inContainer = (command: string): string => `crictl exec "$(crictl ps -q --name '^etcdctl$')" ${command}`;
+const onLocalMember = (command: string): string =>
+  continued(inContainer("env -u ETCDCTL_ENDPOINTS"), `etcdctl --endpoints=https://localhost:2379 ${command}`);
+
 const overrides = (value: object | null): string =>
   continued(
     "oc patch etcd/cluster --type=merge",
@@ -16,85 +45,188 @@ const API_ANSWERS: Step["verify"] = {
   actions: [on(WORKSTATION, "oc get nodes")],
 };
 const IS_STABLE: Step["verify"] = {
-  expect: "The cluster becomes stable, which can take 15 minutes.",
+  expect:
+    "The cluster becomes stable, which can take 15 minutes. If the etcd pods do not roll out, force it: " +
+    '`oc patch etcd cluster --type=merge -p "{\\"spec\\":{\\"forceRedeploymentReason\\":\\"recovery-$(date +%s)\\"}}"`.',
   actions: [on(WORKSTATION, "oc adm wait-for-stable-cluster")],
 };
 
 /** The two files of one backup have the same timestamp in their names. */
-function backupFiles({ backup: { file } }: ProcedureInput): string[] {
+function backupFiles({ backup: { file } }: RunbookInput): string[] {
   const snapshot = posix.join(file.name, file.entry);
   const stamp = /^snapshot_(.+)\.db$/.exec(posix.basename(snapshot))?.[1];
-  if (stamp === undefined || file.containers.length > 0)
-    return ["snapshot_TIMESTAMP.db", "static_kuberesources_TIMESTAMP.tar.gz"];
+  if (stamp === undefined || file.containers.length > 0) return ["snapshot_*.db", "static_kuberesources_*.tar.gz"];
   return [snapshot, posix.join(posix.dirname(snapshot), `static_kuberesources_${stamp}.tar.gz`)].map(localPath);
 }
 
-export function openshift(input: ProcedureInput): VendorProcedures {
-  const hosts = hostsOf(input);
-  const [first] = hosts;
-  const guardOn = on(WORKSTATION, overrides(null));
+/** cluster-restore.sh takes the last file of each kind, whether or not they belong together. */
+const HAS_ONE_BACKUP = chain(
+  `stamp=$(ls ${DIRECTORY} | sed -n 's/^snapshot_\\(.*\\)\\.db$/\\1/p')`,
+  refuseUnless(
+    `[ "$(ls ${DIRECTORY} | xargs)" = "snapshot_$stamp.db static_kuberesources_$stamp.tar.gz" ]`,
+    `${DIRECTORY} must have the two files of one backup, and no others.`,
+  ),
+);
+
+function disable(title: string, why: string, hosts: readonly string[]): VendorStep {
   return {
-    page: "https://docs.redhat.com/en/documentation/openshift_container_platform/4.19/html/etcd/backing-up-and-restoring-etcd-data",
+    title,
+    why,
+    actions: onEach(hosts, hasScript("disable-etcd"), script("disable-etcd")),
+    verify: {
+      expect: "No process has the database open.",
+      actions: onEach(hosts, isClosed("/var/lib/etcd/member/snap/db")),
+    },
+    backOut: {
+      text: "Only before the next step: put back the manifest that the script moved.",
+      actions: onEach(hosts, "mv -n /home/core/assets/manifests-stopped/etcd-pod.yaml /etc/kubernetes/manifests/"),
+    },
+  };
+}
+
+function totalLoss(input: RunbookInput): VendorStep[] {
+  return [
+    {
+      title: "Copy the backup",
+      why: "**Open an SSH session to every control-plane host now**: `oc debug` will stop working.",
+      actions: [
+        on(ROLES.restored, hasScript("disable-etcd"), `install -d -m 700 -o core ${DIRECTORY}`),
+        on(WORKSTATION, isSet("NODE"), continued("scp", ...backupFiles(input), onChosenNode(`${DIRECTORY}/`, "core"))),
+      ],
+      verify: { expect: "The directory has both files of one backup.", actions: [on(ROLES.restored, HAS_ONE_BACKUP)] },
+      backOut: NOTHING_TO_UNDO,
+    },
+    disable("Disable etcd", "A host that you cannot reach must be deleted and recreated afterward.", hostsOf(input)),
+    {
+      title: "Restore on one host",
+      why: "The etcd Operator adds the other members.",
+      actions: [on(ROLES.restored, HAS_ONE_BACKUP, `${script("cluster-restore")} ${DIRECTORY}`)],
+      verify: API_ANSWERS,
+      backOut: CANNOT_UNDO,
+    },
+    {
+      title: "Turn the quorum guard off",
+      why: "It would keep the Operator from rolling out etcd.",
+      actions: [on(WORKSTATION, overrides({ useUnsupportedUnsafeNonHANonProductionUnstableEtcd: true }))],
+      verify: IS_STABLE,
+      backOut: { text: "Do the next step.", actions: [] },
+    },
+    {
+      title: "Turn the quorum guard on",
+      why: "**Do not skip this.** Without the guard, a rollout can cost the quorum.",
+      actions: [on(WORKSTATION, overrides(null))],
+      verify: { expect: "Every Operator is available.", actions: [on(WORKSTATION, "oc get clusteroperators")] },
+      backOut: NOTHING_TO_UNDO,
+    },
+  ];
+}
+
+function lostQuorum(input: RunbookInput): VendorStep[] {
+  const count = input.profile.members.length;
+  const majority = Math.floor(count / 2) + 1;
+  const isSurvivor = chain(
+    hasScript("quorum-restore"),
+    `status=$(${onLocalMember("endpoint status -w fields")})`,
+    refuseUnless(`grep -q '"IsLearner" : false' <<< "$status"`, "This member is a learner."),
+    `revision=$(awk '/"Revision"/ { print $3; exit }' <<< "$status")`,
+    isNotOlder('"$revision"', input),
+  );
+  return [
+    {
+      title: "Check the survivor",
+      why: "If several members run, choose the one with the highest `RaftIndex`.",
+      actions: [on(ROLES.survivor, isSurvivor, 'grep RaftIndex <<< "$status"')],
+      verify: { expect: "The block prints `OK`. If no member passes, follow [Total loss](#total-loss).", actions: [] },
+      backOut: NOTHING_TO_UNDO,
+    },
+    disable(
+      "Disable etcd on the other hosts",
+      `**etcd must be down on at least ${majority} of the ${count} hosts, or the cluster can split.** Power off those that you cannot reach.`,
+      [ROLES.others],
+    ),
+    {
+      title: "Restore the quorum",
+      why: "Hosts that are online rejoin by themselves.",
+      actions: [
+        on(
+          ROLES.survivor,
+          isSurvivor,
+          `running=$(${inContainer("etcdctl endpoint status")} 2> /dev/null | wc -l)`,
+          refuseUnless(
+            `[ "$running" -le ${count - majority} ]`,
+            "The cluster could split. Members that still run:",
+            '"$running"',
+          ),
+          script("quorum-restore"),
+        ),
+      ],
+      verify: API_ANSWERS,
+      backOut: CANNOT_UNDO,
+    },
+    {
+      title: "Replace the hosts that are offline",
+      why: "Delete and recreate their machines one at a time, as the vendor's page describes for your platform. **Do not delete the survivor's.**",
+      actions: [on(WORKSTATION, "oc get machines -n openshift-machine-api -o wide")],
+      verify: IS_STABLE,
+      backOut: CANNOT_UNDO,
+    },
+  ];
+}
+
+function freeSpace(hosts: readonly string[]): VendorStep[] {
+  return [
+    {
+      title: "Defragment each member",
+      why: "One at a time, a minute apart, and the leader last. The member does not answer meanwhile. After a timeout, try a longer one.",
+      actions: onEach(hosts, onLocalMember("--command-timeout=30s defrag")),
+      verify: {
+        expect: "Every `DB SIZE` is well below the quota.",
+        actions: [on(ROLES.healthy, inContainer("etcdctl endpoint status -w table"))],
+      },
+      backOut: NOTHING_TO_UNDO,
+    },
+    {
+      title: "Disarm the alarm",
+      why: "etcd refuses writes until then.",
+      actions: [on(ROLES.healthy, inContainer("etcdctl alarm disarm"))],
+      verify: { expect: "No alarm is listed.", actions: [on(ROLES.healthy, inContainer("etcdctl alarm list"))] },
+      backOut: NOTHING_TO_UNDO,
+    },
+  ];
+}
+
+export function openshift(input: RunbookInput): VendorRunbook {
+  const hosts = hostsOf(input);
+  const release = input.profile.vendor?.release;
+  const minor = Number(/^4\.(\d+)/.exec(release ?? "")?.[1] ?? Infinity);
+  // The chapter moved in 4.19.
+  const page =
+    minor > FIRST_WITH_SCRIPTS
+      ? `${DOCS}/4.19/html/etcd/backing-up-and-restoring-etcd-data`
+      : `${DOCS}/${minor === FIRST_WITH_SCRIPTS ? "4.18" : "4.16"}/html/backup_and_restore/control-plane-backup-and-restore`;
+  const follow = (what: string): string =>
+    `Follow "${what}" in [the OpenShift documentation](${page}), after selecting your release there.`;
+  const runs = release === undefined ? "" : `This cluster runs OpenShift ${plain(release)}. `;
+  let noSteps = "";
+  if (minor < FIRST_WITH_SCRIPTS)
+    noSteps = "This runbook has commands only for 4.18 and later, whose recovery scripts this release lacks.";
+  else if (hosts.length < 3) noSteps = "This runbook has commands only for three or more control-plane hosts.";
+  const pageOnly = noSteps && `${runs}${noSteps} ${follow("Disaster recovery")}`;
+  return {
     needs: [
-      "Both files of one backup, with their original names, taken on the cluster's current patch release.",
+      `Both files of one backup, with their original names, taken on the cluster's current patch release. ${runs}`.trim(),
       "SSH access as `core` to every control-plane host, and `oc` with a certificate-based kubeconfig, such as the installer's.",
-      "The vendor's page for your release. These steps are for 4.19; older releases, single-node and two-node clusters differ.",
     ],
-    totalLoss: [
-      {
-        title: "Copy the backup to the recovery host",
-        why: "**Open an SSH session to every control-plane host now**: `oc debug` will stop working.",
-        actions: [
-          on(first, `install -d -m 700 -o core ${DIRECTORY}`),
-          on(WORKSTATION, continued("scp", ...backupFiles(input), remotePath(first, `${DIRECTORY}/`, "core"))),
-        ],
-        verify: { expect: "The directory has these two files only.", actions: [on(first, `ls -l ${DIRECTORY}`)] },
-        backOut: NOTHING_TO_UNDO,
+    triage: { actions: onEach(hosts, onLocalMember("endpoint status -w table")), reading: READ_STATUS },
+    procedures: {
+      "total-loss": pageOnly || {
+        page,
+        note: `${runs}On the workstation, set \`NODE\` to the name or address of the control-plane host to restore on.`,
+        steps: totalLoss(input),
       },
-      {
-        title: "Disable etcd",
-        why: "A host that you cannot reach must be deleted and recreated afterward.",
-        actions: onEach(hosts, script("disable-etcd")),
-        verify: { expect: "The script reports that each container has stopped.", actions: [] },
-        backOut: { text: "The vendor documents no way back: go on with the restore.", actions: [] },
-      },
-      {
-        title: "Restore on the recovery host",
-        why: "The etcd Operator adds the other members.",
-        actions: [on(first, `${script("cluster-restore")} ${DIRECTORY}`)],
-        verify: API_ANSWERS,
-        backOut: CANNOT_UNDO,
-      },
-      {
-        title: "Turn the quorum guard off",
-        why: "It would keep the Operator from rolling out etcd.",
-        actions: [on(WORKSTATION, overrides({ useUnsupportedUnsafeNonHANonProductionUnstableEtcd: true }))],
-        verify: IS_STABLE,
-        backOut: { text: "Do the next step.", actions: [] },
-      },
-      {
-        title: "Turn the quorum guard on",
-        why: "**Do not skip this.** Without the guard, a rollout can cost the quorum.",
-        actions: [guardOn],
-        verify: { expect: "Every Operator is available.", actions: [on(WORKSTATION, "oc get clusteroperators")] },
-        backOut: NOTHING_TO_UNDO,
-      },
-    ],
-    lostQuorum: [
-      {
-        title: "Restore the quorum on the survivor",
-        why: "Choose a member that is not a learner and has the highest Raft index. Hosts that are online rejoin by themselves.",
-        actions: [on(first, script("quorum-restore"))],
-        verify: API_ANSWERS,
-        backOut: CANNOT_UNDO,
-      },
-      {
-        title: "Replace the hosts that are offline",
-        why: "Delete and recreate their machines one at a time, as the vendor's page describes for your platform. **Do not delete the survivor's.**",
-        actions: [on(WORKSTATION, "oc get machines -n openshift-machine-api -o wide")],
-        verify: IS_STABLE,
-        backOut: CANNOT_UNDO,
-      },
-    ],
+      "lost-quorum": pageOnly || { page, note: runs, steps: lostQuorum(input) },
+      "replace-member": `The steps depend on the release, the platform and whether the machine still runs. ${follow("Replacing an unhealthy etcd member")}`,
+      nospace: { page: DEFRAGMENTING, steps: freeSpace(hosts) },
+    },
   };
 }

@@ -1,7 +1,8 @@
 import { posix } from "node:path";
 import { backupName } from "../../procedure/backup-file.ts";
 import { HOST_DIRECTORY, localPath, on, quote } from "../../procedure/shell.ts";
-import { NOTHING_TO_UNDO, type ProcedureInput, WORKSTATION } from "../../procedure/step.ts";
+import { NOTHING_TO_UNDO, WORKSTATION } from "../../procedure/step.ts";
+import type { RunbookInput } from "../input.ts";
 import {
   CANNOT_UNDO,
   copyDatabaseTo,
@@ -10,41 +11,93 @@ import {
   needsDigest,
   NODES_ARE_READY,
   onEach,
-  type VendorProcedures,
+  READ_STATUS,
+  ROLES,
+  type VendorRunbook,
+  type VendorStep,
 } from "./vendor.ts";
 
+const RANCHER_DOCS = "https://ranchermanager.docs.rancher.com";
+export const RANCHER_RESTORE = `${RANCHER_DOCS}/how-to-guides/new-user-guides/backup-restore-and-disaster-recovery/restore-rancher-launched-kubernetes-clusters-from-backup`;
 const SNAPSHOTS = "/opt/rke/etcd-snapshots";
 const COPY = `${HOST_DIRECTORY}/backup`;
 
-export function rke1(input: ProcedureInput): VendorProcedures {
+const etcdctl = (command: string): string => `docker exec etcd etcdctl ${command}`;
+
+function freeSpace(hosts: readonly string[]): VendorStep[] {
+  return [
+    {
+      title: "Compact the history",
+      why: "If etcd says that the revision has been compacted already, go on.",
+      actions: [
+        on(
+          ROLES.healthy,
+          `revision=$(${etcdctl("endpoint status -w fields")} | awk '/"Revision"/ { print $3; exit }')`,
+          etcdctl('compact "$revision"'),
+        ),
+      ],
+      verify: { expect: "It prints `compacted revision`.", actions: [] },
+      backOut: CANNOT_UNDO,
+    },
+    {
+      title: "Defragment each member",
+      why: "One at a time. The member does not answer meanwhile.",
+      actions: onEach(hosts, etcdctl("defrag")),
+      verify: {
+        expect: "`DB SIZE` is well below the quota.",
+        actions: onEach(hosts, etcdctl("endpoint status -w table")),
+      },
+      backOut: NOTHING_TO_UNDO,
+    },
+    {
+      title: "Disarm the alarm",
+      why: "etcd refuses writes until then.",
+      actions: [on(ROLES.healthy, etcdctl("alarm disarm"))],
+      verify: { expect: "No alarm is listed.", actions: [on(ROLES.healthy, etcdctl("alarm list"))] },
+      backOut: NOTHING_TO_UNDO,
+    },
+  ];
+}
+
+export function rke1(input: RunbookInput): VendorRunbook {
   const { file } = input.backup;
   const hosts = hostsOf(input);
   // RKE looks for /backup/NAME inside NAME.zip, so a renamed archive gets its name back.
   const own = file.containers.join() === "zip" ? /^\/?backup\/([^/]+)$/.exec(file.entry)?.[1] : undefined;
   const name = own ?? "recovery";
   const path = quote(posix.join(SNAPSHOTS, own === undefined ? name : `${name}.zip`));
+  const steps: VendorStep[] = [
+    ...(own === undefined ? copyDatabaseTo(hosts, input, COPY) : [copyTo(hosts, localPath(backupName(file)), COPY)]),
+    {
+      title: "Put it where RKE looks for it",
+      why: "RKE compares the file on all etcd nodes.",
+      actions: onEach(hosts, `mkdir -p ${SNAPSHOTS}`, `cp --backup=numbered ${COPY} ${path}`),
+      verify: { expect: "Every host prints the same checksum.", actions: onEach(hosts, `sha256sum ${path}`) },
+      backOut: NOTHING_TO_UNDO,
+    },
+    {
+      title: "Restore the cluster",
+      why: "**This removes the whole Kubernetes cluster and builds it again.** Run it in the directory of `cluster.yml`, after replacing dead nodes in that file.",
+      actions: [on(WORKSTATION, `rke etcd snapshot-restore --config cluster.yml --name=${quote(name)}`)],
+      verify: NODES_ARE_READY,
+      backOut: CANNOT_UNDO,
+    },
+  ];
   return {
-    page: "https://rke.docs.rancher.com/etcd-snapshots/restoring-from-backup",
     needs: [
-      "On the workstation: `rke`, and the cluster's `cluster.yml` and `cluster.rkestate`. If Rancher created the cluster, restore it in Rancher instead.",
+      `On the workstation: \`rke\`, and the cluster's \`cluster.yml\` and \`cluster.rkestate\`. If Rancher created the cluster, [restore it in Rancher](${RANCHER_RESTORE}) instead.`,
       ...needsDigest(input),
     ],
-    totalLoss: [
-      ...(own === undefined ? copyDatabaseTo(hosts, input, COPY) : [copyTo(hosts, localPath(backupName(file)), COPY)]),
-      {
-        title: "Put it where RKE looks for it",
-        why: "RKE compares the file on all etcd nodes.",
-        actions: onEach(hosts, `mkdir -p ${SNAPSHOTS}`, `cp --backup=numbered ${COPY} ${path}`),
-        verify: { expect: "Every host prints the same checksum.", actions: onEach(hosts, `sha256sum ${path}`) },
-        backOut: NOTHING_TO_UNDO,
+    triage: { actions: onEach(hosts, etcdctl("endpoint status -w table")), reading: READ_STATUS },
+    procedures: {
+      "total-loss": { page: "https://rke.docs.rancher.com/etcd-snapshots/restoring-from-backup", steps },
+      "lost-quorum": `Otherwise follow [Total loss](#total-loss), or "Recovering etcd without a Snapshot" in [Rancher's documentation](${RANCHER_RESTORE}).`,
+      "replace-member":
+        "Remove the node from `cluster.yml` and run `rke up`, then add a clean node and run it again, as in [RKE's documentation](https://rke.docs.rancher.com/managing-clusters).",
+      nospace: {
+        page: `${RANCHER_DOCS}/troubleshooting/kubernetes-components/troubleshooting-etcd-nodes`,
+        steps: freeSpace(hosts),
       },
-      {
-        title: "Restore the cluster",
-        why: "**This removes the whole Kubernetes cluster and builds it again.** Run it in the directory of `cluster.yml`, after replacing dead nodes in that file.",
-        actions: [on(WORKSTATION, `rke etcd snapshot-restore --config cluster.yml --name=${quote(name)}`)],
-        verify: NODES_ARE_READY,
-        backOut: CANNOT_UNDO,
-      },
-    ],
+    },
   };
 }

@@ -1,27 +1,63 @@
 /** A vendor's procedures, after its documentation. No rehearsal runs them. */
+import type { TlsFiles } from "../../../contract/rehearsal.ts";
 import { databasePath, unpack } from "../../procedure/backup-file.ts";
-import { HOST_DIRECTORY, on, remotePath } from "../../procedure/shell.ts";
-import { type Action, NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "../../procedure/step.ts";
+import { continued, HOST_DIRECTORY, on, quote, remotePath } from "../../procedure/shell.ts";
+import { type Action, NOTHING_TO_UNDO, type Step, WORKSTATION } from "../../procedure/step.ts";
+import type { RunbookInput } from "../input.ts";
+import { isSet } from "./guards.ts";
 
 /** A step without a time in the lab. */
 export type VendorStep = Omit<Step, "id">;
 
-export interface VendorProcedures {
-  /** the vendor's documentation */
+export interface VendorProcedure {
+  /** the documentation that the steps follow */
   readonly page: string;
+  /** Markdown: what to know or to set before the first step */
+  readonly note?: string;
+  readonly steps: readonly VendorStep[];
+}
+
+export const COVERED = ["total-loss", "lost-quorum", "replace-member", "nospace"] as const;
+export type Covered = (typeof COVERED)[number];
+
+export interface VendorRunbook {
   /** Markdown: what to have ready */
   readonly needs: readonly string[];
-  readonly totalLoss: readonly VendorStep[];
-  /** undefined: the vendor documents no recovery from a survivor */
-  readonly lostQuorum?: readonly VendorStep[];
+  /** a read-only command, and Markdown on how to read its output */
+  readonly triage: { readonly actions: readonly Action[]; readonly reading: string };
+  /** Where there are no steps to print, Markdown with a link. */
+  readonly procedures: Readonly<Record<Covered, VendorProcedure | string>>;
+}
+
+/** In place of a host that is chosen during the incident. No host name has a space. */
+export const ROLES = {
+  survivor: "the survivor",
+  restored: "the host that you restore on",
+  others: "each of the other members",
+  controlPlane: "each control-plane node",
+  healthy: "one healthy member",
+  replaced: "the host that you replace",
+} as const;
+
+export const ETCD_GUIDE = "https://etcd.io/docs/v3.6/op-guide";
+export const FREE_SPACE = `compact, defragment every member and disarm the alarm, as in [etcd's guide](${ETCD_GUIDE}/maintenance/#space-quota)`;
+
+export const READ_STATUS =
+  "A member that does not answer is down. `ERRORS` shows `no leader` if the quorum is lost, and any alarm, such as `NOSPACE`.";
+
+/** Variables instead of flags, because etcdctl refuses a flag whose variable is set. */
+export function localStatus(port: number, { ca, cert, key }: TlsFiles): string {
+  return continued(
+    `ETCDCTL_CACERT=${quote(ca)}`,
+    `ETCDCTL_CERT=${quote(cert)}`,
+    `ETCDCTL_KEY=${quote(key)}`,
+    `ETCDCTL_ENDPOINTS=https://127.0.0.1:${port} etcdctl endpoint status -w table`,
+  );
 }
 
 export const CANNOT_UNDO: Step["backOut"] = { text: "This cannot be undone.", actions: [] };
 
-export const hostsOf = ({ profile }: ProcedureInput): [string, ...string[]] => [
-  profile.members[0]!.host,
-  ...profile.members.slice(1).map(({ host }) => host),
-];
+export const hostsOf = ({ profile }: RunbookInput): string[] => profile.members.map(({ host }) => host);
 
 export const onEach = (hosts: readonly string[], ...commands: readonly string[]): Action[] =>
   hosts.map((host) => on(host, ...commands));
@@ -31,25 +67,37 @@ export const NODES_ARE_READY: Step["verify"] = {
   actions: [on(WORKSTATION, "kubectl get nodes")],
 };
 
-/** @param source a shell word on the workstation */
-export function copyTo(hosts: readonly string[], source: string, path: string): VendorStep {
+/** A target for scp on the host in the variable `NODE`. `path` must be plain. */
+export const onChosenNode = (path: string, user = "root"): string => `"${user}@[$NODE]:${path}"`;
+
+/**
+ * @param source a shell word on the workstation
+ * @param hosts undefined for the host in the variable `NODE`
+ */
+export function copyTo(hosts: readonly string[] | undefined, source: string, path: string): VendorStep {
+  const targets = hosts?.map((host) => remotePath(host, path)) ?? [onChosenNode(path)];
+  const receivers = hosts ?? [ROLES.restored];
   return {
     title: "Copy the backup",
     why: "If root cannot log in with SSH, get it to the same path in another way.",
     actions: [
-      ...onEach(hosts, `mkdir -p -m 700 ${HOST_DIRECTORY}`),
-      on(WORKSTATION, ...hosts.map((host) => `scp ${source} ${remotePath(host, path)}`)),
+      ...onEach(receivers, `mkdir -p -m 700 ${HOST_DIRECTORY}`),
+      on(WORKSTATION, hosts === undefined ? isSet("NODE") : "", ...targets.map((target) => `scp ${source} ${target}`)),
     ],
-    verify: { expect: "The file has the backup's size.", actions: onEach(hosts, `ls -l ${path}`) },
+    verify: { expect: "The file has the backup's size.", actions: onEach(receivers, `ls -l ${path}`) },
     backOut: NOTHING_TO_UNDO,
   };
 }
 
-export function copyDatabaseTo(hosts: readonly string[], { backup }: ProcedureInput, path: string): VendorStep[] {
+export function copyDatabaseTo(
+  hosts: readonly string[] | undefined,
+  { backup }: RunbookInput,
+  path: string,
+): VendorStep[] {
   return [...unpack(backup.file), copyTo(hosts, databasePath(backup.file), path)];
 }
 
 /** For a vendor whose restore cannot skip the check of the digest. */
-export function needsDigest({ backup }: ProcedureInput): string[] {
+export function needsDigest({ backup }: RunbookInput): string[] {
   return backup.hasDigest ? [] : ["**A snapshot with a digest.** This backup has none, so the restore will refuse it."];
 }
