@@ -4,6 +4,7 @@ import {
   DISTRIBUTION_NAMES,
   type Scenario,
   type ScenarioResult,
+  unsupportedLayoutNotice,
 } from "../../core/contract/rehearsal.ts";
 import { capitalized, plural } from "./wording.ts";
 
@@ -16,6 +17,7 @@ export const rehearsalText = {
     "Each scenario runs in a private lab with your members' names and paths. The lab holds a full copy of your data, including Secrets, and is deleted afterward. It connects to no address in the data.",
   vendor: ({ distribution }: ClusterProfile) =>
     `The lab tests that the data restores. The runbook has ${DISTRIBUTION_NAMES[distribution]}'s own procedure, which is not rehearsed.`,
+  unsupported: ({ unsupportedLayout }: ClusterProfile) => unsupportedLayoutNotice(unsupportedLayout),
   runAll: "Run all scenarios",
   cancel: "Cancel",
   run: "Run",
@@ -48,9 +50,11 @@ export const rehearsalText = {
   },
   cluster: {
     title: "Your cluster",
-    summary: ({ distribution, etcdVersion, members }: ClusterProfile) =>
-      `${DISTRIBUTION_NAMES[distribution]}, etcd ${etcdVersion}, ${plural(members.length, "member")}`,
+    summary: ({ distribution, unsupportedLayout, etcdVersion, members }: ClusterProfile) =>
+      `${capitalized(unsupportedLayout) || DISTRIBUTION_NAMES[distribution]}, etcd ${etcdVersion}, ${plural(members.length, "member")}`,
     on: (host: string) => `on ${host}`,
+    learner: "(learner)",
+    conflicts: "Conflicting evidence",
     assumptions: "Assumed",
     differences: (n: number) => `${plural(n, "difference")} in the lab`,
     sources: "Where this comes from",
@@ -70,6 +74,10 @@ export const rehearsalText = {
     anyNamespace: "One of typical size",
     etcd: "Directory of your own etcd, etcdctl and etcdutl",
     builtIn: "The built-in etcd",
+    overrides: "Facts that override the backup and the files, one on each line",
+    overridesExample: "data-dir=/mnt/etcd\nMEMBER:host=db1.example.com",
+    overridesHint:
+      "As for --set of backup rehearse: [MEMBER:]KEY=VALUE. The runbook's preflight prints the ones that you need.",
     discards: "Applying the settings discards the results so far.",
     apply: "Apply",
   },

@@ -8,7 +8,7 @@ import { dependentsOf } from "./dependents.ts";
 import { collectEvidence, etcdOf, type Evidence, Provenance } from "./evidence.ts";
 import { identityOf } from "./identity.ts";
 import { unsupportedLayoutOf } from "./layout.ts";
-import { listMembers } from "./member-list.ts";
+import { listMembers, reportUnlisted } from "./member-list.ts";
 import { describeMembers } from "./members.ts";
 import { type Overrides, parseOverrides } from "./overrides.ts";
 import { selectSettings } from "./selection.ts";
@@ -72,6 +72,7 @@ export async function detectProfile(backup: Backup, options: ProfileOptions = {}
   const { members, learners } = describeMembers(evidence, listed, overrides, isStaticPod, notes, details);
   const service = (isStaticPod ? manifestService : unitService)(evidence, overrides, details);
   const controlPlane = controlPlaneOf(evidence, overrides, members, service, details);
+  if (overrides.members === undefined) reportUnlisted(evidence, [...members, ...learners], notes);
   reportOtherClusters(evidence, notes);
   reportFiles(evidence, notes);
   const decided = new Set(options.overrides?.map((one) => printable(one.split("=")[0]!)));

@@ -39,8 +39,13 @@ export class MemberFiles {
   dataDir(): string {
     const fromKubeadm = absolutePath(textAt(this.evidence.kubeadm, "etcd.local.dataDir"));
     const path = this.set["data-dir"] ?? this.directory("data-dir", fromKubeadm);
-    if (path === undefined) this.notes.assumptions.add(`The data directory is ${DEFAULT_DATA_DIR}.`);
-    return path ?? DEFAULT_DATA_DIR;
+    if (path !== undefined) return path;
+    // Without the flag, etcd creates NAME.etcd in its working directory.
+    const startedBy = this.settings[0]?.startedBy;
+    const directory = startedBy?.kind === "unit" ? startedBy.workingDirectory : "";
+    const assumed = (directory && absolutePath(`${directory}/${this.member.name}.etcd`)) || DEFAULT_DATA_DIR;
+    this.notes.assumptions.add(`The data directory is ${assumed}.`);
+    return assumed;
   }
 
   walDir(): string {
@@ -107,7 +112,11 @@ export class MemberFiles {
   private onHost(settings: Settings, flag: string): string | undefined {
     const { flags, startedBy } = settings;
     const { name, host } = this.member;
-    let path = absolutePath(flags.get(flag));
+    const directory = startedBy?.kind === "unit" ? startedBy.workingDirectory : "";
+    const given = flags.get(flag) ?? "";
+    let path = absolutePath(
+      given === "" || given.startsWith("/") || directory === "" ? given : `${directory}/${given}`,
+    );
     if (path === undefined) return undefined;
     if (startedBy?.kind === "unit" && /%\w/.test(path)) {
       const written = path;
@@ -115,7 +124,7 @@ export class MemberFiles {
       this.notes.assumptions.add(`systemd expands ${written} to ${path} on ${name}.`);
     }
     const inside = `${path}/`;
-    const [mount] = (startedBy?.kind === "pod" ? startedBy.mounts : [])
+    const [mount] = (startedBy?.mounts ?? [])
       .filter(({ mountPath }) => inside.startsWith(posix.join(mountPath, "/")))
       .sort((a, b) => b.mountPath.length - a.mountPath.length);
     if (mount !== undefined) path = posix.join(mount.hostPath, posix.relative(mount.mountPath, path));

@@ -104,7 +104,7 @@ describe("a member that is listed twice", () => {
 it("takes a peer URL from the mirror pod rather than from the member list", async () => {
   const { members, conflicts } = await profileOf([...CLUSTER, mirror("n1", peerUrl(5))], ["n1"]);
   expect(members[0]!.peerUrls).toEqual([peerUrl(5)]);
-  expect(conflicts).toEqual([expect.stringContaining(`its mirror pod says ${peerUrl(5)}, which is used`)]);
+  expect(conflicts).toEqual([expect.stringContaining(`its mirror pod says ${peerUrl(5)}, which takes precedence`)]);
 });
 
 it("keeps a member of etcd 3.5 without a mirror pod if a control-plane node has its address", async () => {
@@ -129,6 +129,17 @@ it("reports mirror pods, --config entries and endpoints that the member list lac
       expect.stringContaining(text),
     ),
   );
+});
+
+it("no longer reports what --set has decided", async () => {
+  const configPaths = files.tree({ etcd: `ETCD_INITIAL_CLUSTER=n1=${peerUrl(7)}\n` });
+  const stored = ["n1", { name: "", isLearner: true }];
+  const notesWith = async (...overrides: string[]): Promise<string[]> => {
+    const { conflicts, assumptions } = await profileOf([], stored, { configPaths, overrides });
+    return [...conflicts, ...assumptions.filter((one) => one.includes("is named"))];
+  };
+  expect(await notesWith()).toHaveLength(2);
+  expect(await notesWith(`n1:peer-urls=${peerUrl(7)}`, "member-a1:name=n2")).toEqual([]);
 });
 
 describe("a loopback address", () => {

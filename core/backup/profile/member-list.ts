@@ -10,6 +10,8 @@ import { hostOf, isMemberName, isSamePeer, type Peer, peersIn, plainUrls, printa
 export interface Listed extends Peer {
   readonly clientUrls: readonly string[];
   readonly isLearner: boolean;
+  /** a sentence, if the name had to be made up */
+  readonly nameAssumption?: string;
 }
 
 interface Stored extends Listed {
@@ -51,7 +53,7 @@ export function listMembers(
     (one) => !decided.some((peer) => isSamePeer(peer, one)) && (overrides.members === undefined || one.isLearner),
   );
   let found: Listed[];
-  if (overrides.members !== undefined) found = open.map((one) => withUsableName(evidence, one, notes));
+  if (overrides.members !== undefined) found = open.map((one) => withUsableName(evidence, one));
   else if (stored.length > 0) found = compared(evidence, withoutTwins(evidence, open, notes), placement, notes);
   else found = withoutMemberList(evidence, notes).filter((one) => !decided.some((peer) => isSamePeer(peer, one)));
   const all = [...decided, ...found.filter(({ isLearner }) => !isLearner || overrides.learners === undefined)];
@@ -61,7 +63,6 @@ export function listMembers(
       ? new BackupError("invalid", message)
       : new OverrideError(`--set learners: ${message}`);
   }
-  if (overrides.members === undefined && stored.length > 0) reportUnlisted(evidence, all, notes);
   return all.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -180,11 +181,11 @@ function compared(evidence: Evidence, stored: readonly Stored[], placement: Plac
     }
     if (peer !== undefined && peer.peerUrls.length > 0 && !sharesUrl(peer, one)) {
       notes.conflicts.add(
-        `The backup lists ${described(one)}, but its mirror pod says ${peer.peerUrls[0]}, which is used.`,
+        `The backup lists ${described(one)}, but its mirror pod says ${peer.peerUrls[0]}, which takes precedence.`,
       );
       member = { ...member, peerUrls: peer.peerUrls };
     }
-    return withUsableName(evidence, member, notes);
+    return withUsableName(evidence, member);
   });
   notes.sources.add("Member names and URLs are from the backup's member list.");
   if (mayBeStale && !hasMirrors && listed.length > 1)
@@ -194,17 +195,16 @@ function compared(evidence: Evidence, stored: readonly Stored[], placement: Plac
   return listed;
 }
 
-function withUsableName(evidence: Evidence, member: Stored, notes: Provenance): Listed {
+function withUsableName(evidence: Evidence, member: Stored): Listed {
   if (isMemberName(member.name)) return member;
   const node = member.name === "" ? nodeAt(evidence, member)?.name : undefined;
   const isTaken = evidence.backup.database.metadata.members.some(({ name }) => name === node);
   const name = node === undefined || isTaken ? `member-${member.id}` : node;
-  notes.assumptions.add(
+  const nameAssumption =
     member.name === ""
       ? `The member at ${member.peerUrls[0]} is named ${name}. The backup has no name for it; --set ${name}:name=NAME gives the real one.`
-      : `The name "${printable(member.name)}" cannot be used in --initial-cluster, so it is ${name} here.`,
-  );
-  return { ...member, name };
+      : `The name "${printable(member.name)}" cannot be used in --initial-cluster, so it is ${name} here.`;
+  return { ...member, name, nameAssumption };
 }
 
 function withoutMemberList({ mirrored, configured }: Evidence, notes: Provenance): Listed[] {
@@ -223,14 +223,14 @@ function withoutMemberList({ mirrored, configured }: Evidence, notes: Provenance
 }
 
 /** The member list wins over --initial-cluster, which etcd reads only at a member's first start. */
-function reportUnlisted(evidence: Evidence, members: readonly Listed[], notes: Provenance): void {
+export function reportUnlisted(evidence: Evidence, members: readonly Peer[], notes: Provenance): void {
   for (const settings of etcdOf(evidence.configured))
     for (const peer of peersOf(settings).filter(({ name, peerUrls }) => name !== "" && peerUrls.length > 0)) {
       const member = members.find((one) => sharesUrl(one, peer)) ?? members.find(({ name }) => name === peer.name);
       if (member?.name === peer.name && sharesUrl(member, peer)) continue;
       const listed = member === undefined ? "does not list it" : `has ${member.name} at ${member.peerUrls[0]}`;
       notes.conflicts.add(
-        `--config has ${peer.name} at ${peer.peerUrls[0]}, but the backup ${listed}. The backup is used; ${SET_MEMBERS} decides otherwise.`,
+        `--config has ${peer.name} at ${peer.peerUrls[0]}, but the member list ${listed}. The member list is used; ${SET_MEMBERS} decides otherwise.`,
       );
     }
   const hosts = new Set(clientEndpoints(evidence).map(hostOf));

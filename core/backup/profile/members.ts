@@ -10,7 +10,7 @@ import { hostOf, isHost, isLoopback, isSamePeer, printable, urlsIn } from "./val
 
 /**
  * @param isStaticPod whether etcd is known or assumed to run as kubeadm runs it
- * @param hostNotes for the notes on hosts; `notes` gets those on client URLs and files
+ * @param hostNotes for the notes on names and hosts; `notes` gets those on client URLs and files
  * @throws OverrideError
  */
 export function describeMembers(
@@ -30,6 +30,7 @@ export function describeMembers(
     const set = sets[at]!;
     const peerUrls = set["peer-urls"]?.split(",") ?? found.peerUrls;
     const member = { ...found, name: set.name ?? found.name, peerUrls };
+    if (set.name === undefined && found.nameAssumption !== undefined) hostNotes.assumptions.add(found.nameAssumption);
     const own = all.filter((one) => configures(evidence, one, member) || configures(evidence, one, found));
     const host = set.host ?? hostFor(evidence, member, own, listed.length, hostNotes);
     const clientUrl = set["client-url"] ?? clientUrlOf(evidence, member, own, listed.length, notes);

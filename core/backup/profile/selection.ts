@@ -64,6 +64,14 @@ export function selectSettings(
     (one) => `${notListed(one)}. If it is a member, list all of them with --set members=NAME=URL,..`,
   );
 
+  const isListedUrl = (one: Settings): boolean => members.some((member) => sharesUrl(peerOf(one), member));
+  const listedNames = mirrored.filter(isListedUrl).map((one) => peerOf(one).name);
+  mirrored = without(
+    mirrored,
+    (one) => peerOf(one).peerUrls.length > 0 && !isListedUrl(one) && listedNames.includes(peerOf(one).name),
+    () => "another mirror pod has that member's name and its peer URL",
+  );
+
   if (configured.some((one) => unitOf(one) !== undefined && unitOf(one) === overrides.unit))
     configured = without(
       configured,

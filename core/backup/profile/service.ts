@@ -39,11 +39,16 @@ export function manifestService(
     notes.conflicts.add(
       `etcd's manifest is both ${path}, which is used, and ${other}. --set manifest=PATH decides otherwise.`,
     );
-  const isKubeadms = path === `${MANIFESTS}/etcd.yaml` && given.length + etcdOf(mirrored).length > 0;
+  const isKubeadms =
+    path === `${MANIFESTS}/etcd.yaml` && [...given, ...etcdOf(mirrored).filter(hasKubeadmsName)].length > 0;
   if (!isKubeadms && !given.some(({ source }) => resolve(source) === path))
     notes.assumptions.add(`etcd is the static pod ${path}.`);
   return { form: "manifest", path };
 }
+
+/** A mirror pod does not show its manifest's name. kubeadm's pod is "etcd", to which the kubelet adds the node. */
+const hasKubeadmsName = ({ source, startedBy }: Settings): boolean =>
+  startedBy?.kind === "pod" && source.endsWith(`/etcd-${startedBy.node}`);
 
 /** @returns undefined for a pipe, or another name that a manifest would not have */
 function manifestPath(source: string): string | undefined {
@@ -89,6 +94,10 @@ function fileOfUnit({ flags, source }: Settings, startedBy: StartingUnit, unit: 
   if (yaml?.endsWith(".json") === true)
     notes.assumptions.add(`${yaml} has one setting on each line, as YAML. If it is JSON, edit it by hand.`);
   if (yaml !== undefined) return { form: "yaml", path: yaml };
+  if (startedBy.hasFlagsInVariable)
+    notes.assumptions.add(
+      `The member's settings are ETCD_ variables. ${unit}.service gets them as flags from a variable instead, and etcd rejects a setting that is both: rewrite --initial-cluster and --initial-cluster-state as ETCD_INITIAL_CLUSTER and ETCD_INITIAL_CLUSTER_STATE before you follow the runbook.`,
+    );
   if (!hasFlags) {
     // An EnvironmentFile overrides Environment= lines, but etcd rejects a flag that is also set by a variable.
     const path = environment ?? `/etc/default/${unit}`;

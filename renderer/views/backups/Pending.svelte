@@ -1,5 +1,6 @@
 <!-- Takes the place of a report that has not arrived: its progress, or why it failed. -->
 <script lang="ts">
+  import type { Snippet } from "svelte";
   import Empty from "../../parts/Empty.svelte";
   import { lab } from "../../state/app.ts";
   import { backupsText as t } from "../../text/backups.ts";
@@ -14,8 +15,10 @@
     /** The backups that the report is about. */
     readonly ids: readonly string[];
     readonly onretry: () => unknown;
+    /** Further buttons for a failure. */
+    readonly children?: Snippet;
   }
-  const { query, title, ids, onretry }: Props = $props();
+  const { query, title, ids, onretry, children }: Props = $props();
   const progress = $derived(backups.all?.find((one) => ids.includes(one.id) && one.progress !== null)?.progress);
 </script>
 
@@ -28,6 +31,7 @@
       hint={query.canceled ? "" : capitalized(query.failure)}
     >
       <button type="button" class="btn" disabled={!lab.online} onclick={() => void onretry()}>{t.retry}</button>
+      {@render children?.()}
     </Empty>
   </div>
 {/if}

@@ -20,6 +20,7 @@ import {
   type StartingUnit,
 } from "./settings.ts";
 import { workloadLayout } from "./workloads.ts";
+import { unwrap } from "./wrappers.ts";
 
 const FILE_BYTES_MAX = MEBIBYTE;
 const FILES_MAX = 5000;
@@ -30,6 +31,7 @@ const FILES_MAX = 5000;
 const SKIPPED = /^\.|^tmp$|[.-]key(\.pem)?$|~$|\.(bak|old|orig|rpmsave|dpkg-\w+)$/;
 /** A unit of this host, so the paths in it are this host's too. */
 const INSTALLED_UNIT = /^\/(etc|run|lib|usr\/(local\/)?lib)\/systemd\//;
+const MEMBER_FLAG = /^--?(initial-cluster|listen-peer-urls)(=|$)/;
 
 export interface ConfigFiles {
   readonly settings: readonly Settings[];
@@ -160,14 +162,19 @@ function unitSettings(
       const environment = { ...unit.environment };
       for (const one of files) Object.assign(environment, readEnvironmentFile(one, others.get(one)!, problems));
       // The parser leaves the first word alone, but Debian's unit starts `$DAEMON`.
-      const found = commandSettings(path, expandWords(["", ...unit.command], environment).slice(1), environment);
+      const { words, mounts, ...inner } = unwrap(expandWords(["", ...unit.command], environment).slice(1));
+      const found = commandSettings(path, words, { ...environment, ...inner.environment });
+      const hasFlags = unwrap(unit.command).words.some((word) => MEMBER_FLAG.test(word));
       if (found.length === 0) continue;
       const override = dropIns.findLast((one) => /^[ \t]*ExecStart\s*=\s*\S/m.test(units.get(one)!));
       const startedBy: StartingUnit = {
         kind: "unit",
         file: override === undefined ? basename(path) : `${basename(path)}.d/${basename(override)}`,
         user: unit.user,
-        hasFlags: unit.command.some((word) => /^--?(initial-cluster|listen-peer-urls)(=|$)/.test(word)),
+        hasFlags,
+        hasFlagsInVariable: !hasFlags && words.some((word) => MEMBER_FLAG.test(word)),
+        workingDirectory: mounts === undefined && missing.length === 0 ? unit.workingDirectory : "",
+        mounts: mounts ?? [],
         environmentFile: onHost(unit.environmentFiles.at(-1)?.path ?? ""),
       };
       settings.push(...found.map((one) => ({ ...one, startedBy, parts: [...dropIns, ...files] })));

@@ -4,8 +4,8 @@ import { podSettings, type Settings } from "./settings.ts";
 
 const MIRROR = "kubernetes.io/config.mirror";
 const NAMESPACES = ["kube-system", "openshift-etcd", "openshift-kube-apiserver"];
-/** Not etcd-events, which is another cluster. */
-const NAME = /^(etcd-(?!events-)|kube-apiserver-)/;
+/** Not etcd-events or etcd-server-events, which are another cluster. */
+const NAME = /^(etcd-(?!(server-)?events-)|kube-apiserver-)/;
 
 export async function mirrorPodSettings(context: Pick<CheckContext, "objects" | "task">): Promise<Settings[]> {
   const pods = context.objects

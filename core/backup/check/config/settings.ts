@@ -29,7 +29,12 @@ export interface StartingPod {
   /** "" for a manifest */
   readonly node: string;
   /** the container's hostPath volumes */
-  readonly mounts: readonly { readonly mountPath: string; readonly hostPath: string }[];
+  readonly mounts: readonly Mount[];
+}
+
+export interface Mount {
+  readonly mountPath: string;
+  readonly hostPath: string;
 }
 
 export interface StartingUnit {
@@ -41,6 +46,12 @@ export interface StartingUnit {
   readonly hasFlags: boolean;
   /** its last EnvironmentFile, as a path on the host; "" if it has none */
   readonly environmentFile: string;
+  /** "" if it runs in a container, or a file that may set its data directory was not given */
+  readonly workingDirectory: string;
+  /** those of its container, if it has one */
+  readonly mounts: readonly Mount[];
+  /** whether a variable in ExecStart, such as $DAEMON_ARGS, expands to the member's settings */
+  readonly hasFlagsInVariable: boolean;
 }
 
 type Environment = Readonly<Record<string, string>>;
@@ -110,7 +121,7 @@ export function podSettings(source: string, pod: unknown): Settings[] {
   });
 }
 
-function mountsOf(pod: unknown, container: unknown): StartingPod["mounts"] {
+function mountsOf(pod: unknown, container: unknown): Mount[] {
   return listAt(container, "volumeMounts").flatMap((mount) => {
     const volume = listAt(pod, "spec.volumes").find((one) => textAt(one, "name") === textAt(mount, "name"));
     const path = textAt(volume, "hostPath.path");

@@ -17,14 +17,21 @@
 <h2>{t.title}</h2>
 <p data-testid="rehearsal-cluster">{t.summary(cluster)}</p>
 <ul class="members small">
-  {#each cluster.members as { name, host, peerUrls } (name)}
+  {#each [...cluster.members, ...cluster.learners] as { name, host, peerUrls }, at (name)}
     <li>
       <span class="strong">{name}</span>
       {#if host !== name}<span class="muted">{t.on(host)}</span>{/if}
+      {#if at >= cluster.members.length}<span class="muted">{t.learner}</span>{/if}
       <span class="mono muted url">{peerUrls[0]}</span>
     </li>
   {/each}
 </ul>
+{#if cluster.conflicts.length > 0}
+  <div data-testid="rehearsal-conflicts">
+    <h3 class="small warn">{t.conflicts}</h3>
+    {@render sentences(cluster.conflicts)}
+  </div>
+{/if}
 {#if cluster.assumptions.length > 0}
   <div data-testid="rehearsal-assumptions">
     <h3 class="small warn">{t.assumptions}</h3>

@@ -47,8 +47,23 @@
   }
 </script>
 
+{#snippet settingsButton()}
+  <button
+    class="btn"
+    aria-haspopup="dialog"
+    data-testid="rehearsal-settings"
+    disabled={!lab.online}
+    onclick={() => (dialog = "settings")}
+  >
+    {t.cluster.change}
+  </button>
+{/snippet}
+
 {#if view === null}
-  <Pending query={rehearsal.query} title={t.planning} ids={[id]} onretry={() => rehearsal.load()} />
+  <Pending query={rehearsal.query} title={t.planning} ids={[id]} onretry={() => rehearsal.load()}>
+    <!-- If the evidence conflicts, there is no plan until a setting decides. -->
+    {@render settingsButton()}
+  </Pending>
 {:else}
   <div class="page scroll" data-testid="rehearsal">
     <div class="columns">
@@ -66,7 +81,11 @@
             <Icon name={isRunning ? "stop" : "play"} size={14} />{isRunning ? t.cancel : t.runAll}
           </button>
           <p class="small muted">{t.about}</p>
-          {#if isVendor(view.cluster.distribution)}<p class="small warn">{t.vendor(view.cluster)}</p>{/if}
+          {#if view.cluster.unsupportedLayout !== ""}
+            <p class="small warn" data-testid="rehearsal-unsupported">{t.unsupported(view.cluster)}</p>
+          {:else if isVendor(view.cluster.distribution)}
+            <p class="small warn">{t.vendor(view.cluster)}</p>
+          {/if}
         </div>
         {#each view.scenarios as one (one.scenario)}
           <ScenarioCard
@@ -98,15 +117,7 @@
         </div>
         <div class="box">
           <ClusterFacts {view} />
-          <button
-            class="btn"
-            aria-haspopup="dialog"
-            data-testid="rehearsal-settings"
-            disabled={!lab.online}
-            onclick={() => (dialog = "settings")}
-          >
-            {t.cluster.change}
-          </button>
+          {@render settingsButton()}
         </div>
       </div>
     </div>

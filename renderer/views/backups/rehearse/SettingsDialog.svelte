@@ -15,6 +15,7 @@
   const t = rehearsalText.settings;
   const attempt = new Attempt();
   const settings = $state({ ...untrack(() => rehearsal.settings) });
+  let overrideLines = $state(untrack(() => settings.overrides ?? []).join("\n"));
   let picker: HTMLInputElement;
   let addButton: HTMLButtonElement;
 
@@ -37,7 +38,8 @@
 
   async function apply(): Promise<void> {
     const { namespace, etcdDirectory, ...rest } = $state.snapshot(settings);
-    await rehearsal.plan({ ...rest, namespace: namespace.trim(), etcdDirectory: etcdDirectory.trim() });
+    const overrides = overrideLines.split("\n").flatMap((line) => line.trim().replace(/^--set\s+/, "") || []);
+    await rehearsal.plan({ ...rest, overrides, namespace: namespace.trim(), etcdDirectory: etcdDirectory.trim() });
     onclose();
   }
 </script>
@@ -84,6 +86,17 @@
         {t.etcd}
         <input class="field" bind:value={settings.etcdDirectory} placeholder={t.builtIn} spellcheck="false" />
       </label>
+      <label class="whole">
+        {t.overrides}
+        <textarea
+          class="field mono"
+          rows="3"
+          bind:value={overrideLines}
+          placeholder={t.overridesExample}
+          spellcheck="false"
+          data-testid="rehearsal-overrides"></textarea>
+        <span class="muted">{t.overridesHint}</span>
+      </label>
     </div>
     <p class="small {attempt.failure === '' ? 'muted' : 'bad'}" role="status">
       {capitalized(attempt.failure) || t.discards}
@@ -126,6 +139,11 @@
   .field {
     color: var(--ink);
     width: 100%;
+  }
+  textarea {
+    height: auto;
+    padding-block: var(--s1);
+    resize: vertical;
   }
   [aria-disabled="true"] {
     opacity: 0.55;
