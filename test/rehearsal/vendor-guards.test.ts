@@ -110,10 +110,10 @@ onLinux.each(["k3s", "rke2"] as const)("%s (needs bash)", (program) => {
     host.write(flag, "");
     expect(host.paste(rejoin)).toMatch(/^STOP: This is the server that you reset/);
     host.remove(flag);
-    host.remove(token);
-    expect(host.paste(rejoin)).toMatch(/^STOP: \/data\/r is not the data-dir/);
+    host.remove("/data/r/server/db");
+    expect(host.paste(rejoin)).toMatch(/^STOP: This host has no \/data\/r\/server\/db\./);
     expect(host.calls).not.toContain("systemctl start");
-    host.write(token, "made-up");
+    host.write(db, "old");
     expect(host.paste(rejoin)).toBe("OK");
     expect([host.read(db), host.read(db.replace("/db/", "/db.before-recovery/"))]).toEqual([undefined, "old"]);
   });

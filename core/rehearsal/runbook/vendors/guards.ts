@@ -2,8 +2,6 @@
 import { chain, quote } from "../../procedure/shell.ts";
 import type { RunbookInput } from "../input.ts";
 
-export const REGENERATE = "Write the runbook again from a new backup.";
-
 /** @param found a shell word to print after the problem */
 export function refuseUnless(test: string, problem: string, found = ""): string {
   return `{ ${test} ||\n  ! echo ${quote(`STOP: ${problem}`)}${found && ` ${found}`}; }`;

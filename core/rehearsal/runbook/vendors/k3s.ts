@@ -11,7 +11,7 @@ import {
 } from "../../procedure/shell.ts";
 import { NOTHING_TO_UNDO, WORKSTATION } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";
-import { isClosed, isSet, isSurvivor, REGENERATE, refuseUnless } from "./guards.ts";
+import { isClosed, isSet, isSurvivor, refuseUnless } from "./guards.ts";
 import { RANCHER_RESTORE } from "./rke1.ts";
 import {
   copyDatabaseTo,
@@ -29,6 +29,7 @@ import {
 } from "./vendor.ts";
 
 const SNAPSHOT = `${HOST_DIRECTORY}/snapshot.db`;
+const REGENERATE = "Rehearse again, with the unit and the configuration of this server as --config.";
 const BEFORE = ".before-recovery";
 const MEMBER_CONTROLLER = "https://github.com/k3s-io/k3s/blob/v1.27.9%2Bk3s1/pkg/etcd/member_controller.go";
 const PRODUCTS = {
@@ -99,12 +100,9 @@ function stopServers({ program, unit, dataDir, database, withEtcd, withoutEtcd }
     why:
       "Keep a server that you cannot reach powered off until you have moved its data aside." +
       (isRke2
-        ? " etcd's container outlives the unit, so `rke2-killall.sh` follows. **It kills every pod on the host.**"
+        ? " The containers of etcd and the API server outlive the unit, so `rke2-killall.sh` follows. **It kills every pod on the host.**"
         : ""),
-    actions: [
-      ...onEach(withEtcd, `systemctl stop ${unit}`, isRke2 ? `RKE2_DATA_DIR=${quote(dataDir)} rke2-killall.sh` : ""),
-      ...onEach(withoutEtcd, `systemctl stop ${unit}`),
-    ],
+    actions: onEach(all, `systemctl stop ${unit}`, isRke2 ? `RKE2_DATA_DIR=${quote(dataDir)} rke2-killall.sh` : ""),
     verify: {
       expect: "The unit is not `active`, and no process has the database open.",
       actions: onEach(all, `! systemctl is-active ${unit}`, isClosed(database)),
@@ -195,7 +193,7 @@ function reset({ program, unit, dataDir, db, database, configFiles }: Servers, h
   ];
 }
 
-function rejoin({ program, unit, dataDir, db, database, configFiles, withEtcd, withoutEtcd }: Servers): VendorStep[] {
+function rejoin({ program, unit, db, database, configFiles, withEtcd, withoutEtcd }: Servers): VendorStep[] {
   const unitFiles = `/etc/systemd/system/${unit}.service.env /etc/default/${unit} /etc/sysconfig/${unit}`;
   const joins =
     `grep -qsE ${SERVER_OPTION} ${configFiles} ||\n  systemctl cat ${unit} | grep -e --server ||\n` +
@@ -213,7 +211,7 @@ function rejoin({ program, unit, dataDir, db, database, configFiles, withEtcd, w
     actions: [
       on(
         ROLES.others,
-        refuseUnless(`[ -s ${quote(`${dataDir}/server/token`)} ]`, `${dataDir} is not the data-dir of a server.`),
+        refuseUnless(`[ -d ${quote(db)} ]`, `This host has no ${db}. Only if it was rebuilt, create that directory.`),
         refuseUnless(joins, "Set server: in config.yaml first."),
         refuseUnless(`[ ! -e ${quote(`${db}/reset-flag`)} ]`, "This is the server that you reset."),
         isClosed(database),
