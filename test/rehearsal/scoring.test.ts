@@ -197,12 +197,11 @@ it("certificates that are renewed only in part, or without restarts", LONG, asyn
   await type("kubeadm certs renew apiserver");
   expect((await reasons()).certificates).toContain("admin.conf, apiserver-etcd-client, apiserver-kubelet-client");
   await type("kubeadm certs renew all");
-  expect((await reasons()).restarts).toContain("etcd on m1 has been running since before");
+  await type("crictl stop $(crictl ps -q --name kube-apiserver)");
+  await fails({ restarts: "kube-controller-manager on m1 has been running since before" });
   await type(`
-    mv /etc/kubernetes/manifests/*.yaml /tmp/
-    while [ -n "$(crictl pods -q --state ready)" ]; do sleep 0.1; done
+    mv /etc/kubernetes/manifests/kube-*.yaml /tmp/
+    while pgrep '^kube-'; do sleep 0.1; done
     mv /tmp/*.yaml /etc/kubernetes/manifests/`);
-  await fails({ kubectl: "logged in" });
-  await type("cp /etc/kubernetes/admin.conf /root/.kube/config");
   await fails({});
 });

@@ -5,7 +5,7 @@ import { expiredCopy } from "../../base/tls/expired-copy.ts";
 import { changedSince, processOf } from "../../drills/checks/processes.ts";
 import { bad, good, list, type Verdict } from "../../drills/checks/verdict.ts";
 import type { LabInspector } from "../../drills/run/lab-inspector.ts";
-import { KUBE_PKI, ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
+import { ADMIN_CONFIG, KUBE_PKI, ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
 import { DEFAULT_CLUSTER } from "../../programs/kubeadm/configuration.ts";
 import { kubeconfigPath } from "../../programs/kubeadm/files/certificates.ts";
@@ -17,9 +17,8 @@ import { waitUntil } from "./wait.ts";
 
 const TARGETS = renewalTargets(DEFAULT_CLUSTER);
 const LEAVES = TARGETS.filter(({ authority }) => authority !== "");
-/** The certificates and kubeconfigs that each static pod reads when it starts. */
+/** What each component reads when it starts. etcd is left out, because it reads its files for each connection. */
 const READERS: Readonly<Record<string, readonly string[]>> = {
-  etcd: LEAVES.filter(({ name }) => name === "etcd-server" || name === "etcd-peer").map(({ path }) => path),
   "kube-apiserver": [KUBE_PKI.apiserverCert, KUBE_PKI.etcdClientCert, KUBE_PKI.kubeletClientCert],
   "kube-controller-manager": [kubeconfigPath("controller-manager")],
   "kube-scheduler": [kubeconfigPath("scheduler")],
@@ -29,10 +28,10 @@ export function expiredCertificates(context: ScenarioContext): ScenarioDefinitio
   return {
     minutes: 15,
     why: "kubeadm's certificates are valid for a year. Once they expire, the members reject each other and their clients, although the data is intact.",
-    task: "The certificates of etcd and the control plane expired yesterday, on every host. The CAs are still valid. Renew the certificates, and make every component use the new ones. `kubectl` must work again on m1.",
+    task: "The certificates of etcd and the control plane expired yesterday, on every host. The CAs are still valid. Renew the certificates, and make every component use the new ones.",
     cause: "The certificates that kubeadm had issued for etcd, the control plane and the administrator had expired.",
     debrief:
-      "`kubeadm certs renew all` needs only the CAs' keys, and no running cluster. It renews the files of one host, and restarts nothing: move each manifest away until its pod has stopped, and back. A copy of `admin.conf`, such as `~/.kube/config`, is not renewed.",
+      "`kubeadm certs renew all` needs only the CAs' keys, and no running cluster. It renews the files of one host, and restarts nothing. etcd reads its new certificates by itself. For the other components, move each manifest away until its pod has stopped, and back. A copy of `admin.conf`, such as `~/.kube/config`, is not renewed.",
     links: ["https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/#manual-certificate-renewal"],
     // The members cannot reach each other anyway.
     allow: ["quorum-lost"],
@@ -41,7 +40,7 @@ export function expiredCertificates(context: ScenarioContext): ScenarioDefinitio
       await writeNewerKey(inspector);
       for (const host of options.lab.hosts) expireCertificates(host, new Date(options.clock.now()));
       // An open connection outlives its certificates, so every component is restarted.
-      const programs = Object.keys(READERS);
+      const programs = ["etcd", ...Object.keys(READERS)];
       const restart = async (host: string): Promise<void> => {
         const pids = (): (number | undefined)[] => programs.map((name) => processOf(inspector, host, name)?.pid);
         const before = pids();
@@ -53,11 +52,14 @@ export function expiredCertificates(context: ScenarioContext): ScenarioDefinitio
     },
     checks: [
       ownCheck("certificates", "No certificate on any host has expired", (one) => Promise.resolve(checkDates(one))),
-      ownCheck("restarts", "etcd and the control plane were restarted after the renewal", (one) =>
+      ownCheck("restarts", "The control plane was restarted after the renewal", (one) =>
         Promise.resolve(checkRestarts(one)),
       ),
-      ownCheck("kubectl", "kubectl works on m1", async (inspector) => {
-        const { status, err } = await inspector.run(inspector.hosts[0]!, "kubectl get namespaces --request-timeout=5s");
+      ownCheck("kubectl", "kubectl works with admin.conf", async (inspector) => {
+        const { status, err } = await inspector.run(
+          inspector.hosts[0]!,
+          `kubectl --kubeconfig=${ADMIN_CONFIG} --request-timeout=5s get namespaces`,
+        );
         return status === 0
           ? good("kubectl lists the namespaces")
           : bad(err.trim().split("\n").at(-1) || "it timed out");

@@ -121,7 +121,7 @@ compare_members() {
   local url list said real unknown=() known=" \${VOTER_PEERS[*]} \${LEARNER_PEERS[*]} " version
   [[ -z $ETCDCTL_USER || $ETCDCTL_USER = *:* || -n $ETCDCTL_PASSWORD ]] || { differs password "ETCDCTL_USER is set, but ETCDCTL_PASSWORD is not"; return; }
   [ -z "$ETCDCTL_CERT" ] || ! openssl x509 -noout -checkend 0 -in "$ETCDCTL_CERT" 2> /dev/null | grep -q 'will expire' || EXPIRED=$ETCDCTL_CERT
-  if find_working && list=$(ask "$WORKING" member list 2> /dev/null); then
+  if [ -z "$EXPIRED" ] && find_working && list=$(ask "$WORKING" member list 2> /dev/null); then
     version=$(status "$WORKING" Version | tr -d '"'); compare etcd-version "$(cut -d. -f1,2 <<< "$version")" "$VERSION"
     for url in $(cut -d, -f4- <<< "$list" | sed 's/, .*//; s/,/ /g'); do [[ $known = *" $url "* ]] || unknown+=("$url"); done
     real=$(peers_in false "$list" | paste -sd, -)
@@ -130,7 +130,7 @@ compare_members() {
     else differs members "$(cut -d, -f3,4 <<< "$list" | xargs -d '\n' | sed 's/^ //') in the cluster, but $INITIAL_CLUSTER in the runbook" "members=$real" "learners=$(peers_in true "$list" | paste -sd, -)"; fi
     return
   fi
-  for url in "\${VOTERS[@]}"; do ! listens "$url" || said+=$(ask "$url" endpoint status 2>&1 > /dev/null); done
+  [ -n "$EXPIRED" ] || for url in "\${VOTERS[@]}"; do ! listens "$url" || said+=$(ask "$url" endpoint status 2>&1 > /dev/null); done
   [[ $said != *'certificate has expired'* ]] || EXPIRED=\${EXPIRED:-"a member's certificate"}
   said=$(grep -oE '(x509: |tls: |etcdserver: (auth|user|permission))[^"\\]*' <<< "$said" | head -1)
   [[ -z $said || -n $EXPIRED ]] || differs credentials "the members refuse etcdctl, or it refuses them: $said"
