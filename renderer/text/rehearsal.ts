@@ -45,6 +45,7 @@ export const rehearsalText = {
     title: "Runbook",
     about:
       "One Markdown file with the commands for your own hosts. It contains no secret, and says which scenarios were rehearsed.",
+    aboutGuidance: "One Markdown file with general guidance. It contains no secret.",
     save: "Save runbook",
     preview: "Preview",
   },

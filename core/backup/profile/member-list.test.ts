@@ -70,7 +70,9 @@ describe("members that joined under etcd 3.5.1 to 3.5.19", () => {
 
   it("stay learners if only the others have mirror pods, or if etcd is 3.6", async () => {
     const writes = [...CLUSTER, ...kubeadmNodes(["n1", "n2"])];
-    expect(namesOf(await profileOf(writes, STORED, {}, ETCD_35))).toEqual(["n1,n2", "member-a2"]);
+    const profile = await profileOf(writes, STORED, {}, ETCD_35);
+    expect(namesOf(profile)).toEqual(["n1,n2", "member-a2"]);
+    expect(profile.assumptions).toContainEqual(expect.stringContaining("is still a learner"));
     expect(namesOf(await profileOf(writes, ["n1", JOINED]))).toEqual(["n1", "n2"]);
   });
 });

@@ -168,6 +168,10 @@ function compared(evidence: Evidence, stored: readonly Stored[], placement: Plac
       notes.conflicts.add(
         `The backup lists ${described(one)} as a ${one.isLearner ? "learner" : "member"} without a name, but ${witness}. It counts as a voting member, because ${NAMELESS}.`,
       );
+    } else if (!one.isNamed && mayLackNames && one.isLearner) {
+      notes.assumptions.add(
+        `${described(one)} is still a learner, because it has no mirror pod, although ${NAMELESS}. ${SET_MEMBERS} decides otherwise.`,
+      );
     } else if (!one.isNamed && !one.isLearner && mirrorOf(one) === undefined) {
       notes.assumptions.add(`The member ${described(one)} is left out, because it has never started.`);
       return [];

@@ -46,6 +46,11 @@ it("splits at the last colon, because a member's name can have one", async () =>
   expect(members[0]!.dataDir).toBe("/one");
 });
 
+it("keeps the facts of a renamed member when the members are then listed by their new names", async () => {
+  const overrides = ["a:data-dir=/one", "a:name=b", "members=b=http://b:2380"];
+  expect((await files.profileOf([], ["a"], { overrides })).members).toMatchObject([{ name: "b", dataDir: "/one" }]);
+});
+
 it("replaces the voters and the learners", async () => {
   const namesOf = async (...overrides: string[]) => {
     const { members, learners } = await files.profileOf([], ["a", "b", { name: "c", isLearner: true }], { overrides });
@@ -107,6 +112,7 @@ it.each([
   ["cp-a:name=cp-b", "two members have the name or a peer URL of cp-b"],
   ["cp-a:peer-urls=https://a:2380,b", "HTTP or HTTPS URLs"],
   ["client-url=unix:///run/etcd", "one HTTP or HTTPS URL"],
+  ["client-url=https://root:hush@a:2379", "must not have a user name or password"],
   ["members=", "a list such as"],
   ["members=a=http://a:2380,b=http://a:2380", "each URL once"],
   [`learners=${NAMES.map((name) => `${name}=http://${name}:2380`).join()}`, "no voting member is left"],

@@ -146,6 +146,8 @@ export function parseOverrides(texts: readonly string[]): Overrides {
       throw new OverrideError(`--set ${printable(target ?? text)}: ${why}`);
     };
     if (target === undefined) return refuse(`expected [MEMBER:]KEY=VALUE. ${KEYS}`);
+    // The runbook prints these options.
+    if (/:\/\/[^/,]*@/.test(value)) refuse("a URL must not have a user name or password");
     const colon = target.lastIndexOf(":");
     const [member, key] = [colon < 0 ? undefined : target.slice(0, colon), target.slice(colon + 1)];
     const parsed = <T>({ wanted, parse }: ValueType<T>): T => parse(value) ?? refuse(`the value must be ${wanted}`);
@@ -165,14 +167,17 @@ const isMemberKey = (key: string): key is MemberKey => Object.hasOwn(FOR_MEMBERS
 export type MemberOverrides = Partial<Record<MemberKey, string>>;
 
 /**
- * A renamed member is also known by its new name, which is the one that the runbook shows.
+ * A renamed member is known by both names: the runbook shows the new one, and so does a later `--set members`.
  * @returns what is set for each of `names` @throws OverrideError
  */
 export function overridesByMember({ forMembers }: Overrides, names: readonly string[]): MemberOverrides[] {
   const all = names.map((): MemberOverrides => ({}));
+  const newName = (member: string): string =>
+    forMembers.findLast((one) => one.member === member && one.key === "name")?.value ?? "";
+  const find = (member: string): MemberOverrides | undefined =>
+    all[names.indexOf(member)] ?? all.find(({ name }) => name === member) ?? all[names.indexOf(newName(member))];
   for (const { member, key, value } of forMembers) {
-    const named =
-      member === undefined ? undefined : (all[names.indexOf(member)] ?? all.find(({ name }) => name === member));
+    const named = member === undefined ? undefined : find(member);
     if (member !== undefined && named === undefined)
       throw new OverrideError(
         `--set ${printable(member)}:${key}: no such member. The members are ${names.join(", ")}.`,

@@ -99,7 +99,7 @@
       <div class="side">
         <div class="box">
           <h2>{t.runbook.title}</h2>
-          <p class="small muted">{t.runbook.about}</p>
+          <p class="small muted">{view.cluster.unsupportedLayout === "" ? t.runbook.about : t.runbook.aboutGuidance}</p>
           <div class="buttons">
             <button class="btn" data-testid="runbook-save" disabled={!lab.online} onclick={saveRunbook}>
               <Icon name="save" size={14} />{t.runbook.save}
