@@ -204,6 +204,9 @@ export class Rehearsal {
       results: [...this.results.values()],
       labDifferences: [
         ...this.plan.differences,
+        ...(this.results.has("nospace")
+          ? ["For NOSPACE, the lab's quota was a little above the database's size."]
+          : []),
         ...(isUnrehearsable ? [`The lab cannot rehearse a deleted namespace, because ${namespace}.`] : []),
       ],
       writtenAt: now,

@@ -58,6 +58,8 @@ it(
       ["total-loss", 100],
       ["lost-quorum", 100],
       ["deleted-namespace", 100],
+      ["replace-member", 100],
+      ["nospace", 100],
     ]);
     const encryptionConfig = readFileSync(keys, "utf8");
     const original = await files.open(snapshot, { encryptionConfig });
@@ -70,7 +72,7 @@ it(
           encryptionConfig,
         });
         const [expected, actual] = [valuesOf(original), valuesOf(restored)];
-        actual.delete("/quorum-lab/written-after-the-backup");
+        for (const key of actual.keys()) if (key.startsWith("/quorum-lab/")) actual.delete(key);
         if (scenarios[at]!.scenario === "deleted-namespace") {
           // They came back through the API server, so their UIDs and status are new.
           expect((await exportOf(restored)).yaml).toBe(exported.yaml);
@@ -106,6 +108,9 @@ it(
       "Total loss: passed, 100 points",
       "Lost quorum: skipped, because the cluster has one member",
       "Deleted namespace: skipped, because the backup has no Kubernetes objects",
+      "Replace a member: skipped, because the cluster has fewer than three members",
+      "NOSPACE: passed, 100 points",
+      "Expired certificates: skipped, because its procedure is for kubeadm",
       "full copy of your data",
     ])
       expect(stdout).toContain(line);

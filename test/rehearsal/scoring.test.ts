@@ -74,9 +74,9 @@ async function begin(
 it("the runbook has the procedure for a namespace that the lab cannot rehearse, and the reason", async () => {
   const rehearsal = new Rehearsal(await readRehearsalSource(await files.open(files.fixture("encrypted"))));
   expect(rehearsal.whyNot("deleted-namespace")).toContain("without the encryption configuration");
-  expect(rehearsal.runbook("test", 0)).toMatch(
-    /without the encryption configuration.*## Deleted namespace.*backup extract/s,
-  );
+  const runbook = rehearsal.runbook("test", 0);
+  expect(runbook).toMatch(/## Deleted namespace.*backup extract/s);
+  expect(runbook).toMatch(/cannot rehearse a deleted namespace, because .* without the encryption configuration/);
 });
 
 it("a restore under a running API server, without a bump and without restarts", LONG, async () => {

@@ -224,7 +224,14 @@ describe.skipIf(!canUseSets)("data stored by d78c246f (Linux; npm run build)", {
     const before = text("files/runbook.md");
     const report = await json("backup rehearse backup.db.gz --auto --keep -n shop --runbook runbook.md --json");
     expect(report).toMatchObject({
-      scenarios: ["total-loss", "lost-quorum", "deleted-namespace"].map((scenario) => ({ scenario, passed: true })),
+      scenarios: [
+        "total-loss",
+        "lost-quorum",
+        "deleted-namespace",
+        "replace-member",
+        "nospace",
+        "expired-certificates",
+      ].map((scenario) => ({ scenario, passed: true })),
     });
     expectFieldsOf("backup-rehearse.json", report);
     expect(text("files/runbook.md")).not.toBe(before);

@@ -10,6 +10,7 @@ import {
   lstatSync,
   mkdirSync,
   readdirSync,
+  readlinkSync,
   rmSync,
   symlinkSync,
   writeFileSync,
@@ -60,13 +61,18 @@ export class ProcDirectory {
     }
   }
 
+  private targetOf(link: string): string {
+    return link.startsWith("/") && !linksAreFiles ? this.root + link : link;
+  }
+
   private write(path: string, entry: Entry): void {
     const there = lstatSync(path, { throwIfNoEntry: false });
     if ("folder" in entry ? there?.isDirectory() : "kept" in entry && there?.isFile()) return;
+    // A script that reads each descriptor would otherwise rewrite all of them each time.
+    if ("link" in entry && there?.isSymbolicLink() === true && readlinkSync(path) === this.targetOf(entry.link)) return;
     if (there !== undefined) remove(path);
     if ("folder" in entry) mkdirSync(path);
-    else if ("link" in entry)
-      symlinkSync(entry.link.startsWith("/") && !linksAreFiles ? this.root + entry.link : entry.link, path);
+    else if ("link" in entry) symlinkSync(this.targetOf(entry.link), path);
     else writeFileSync(path, entry.text, { flag: "wx", mode: entry.secret ? 0o600 : 0o644 });
   }
 }

@@ -25,6 +25,7 @@ export const lstatSync = confined("lstatSync", links.lstatSync);
 export const mkdirSync = confined("mkdirSync");
 export const readdirSync = confined("readdirSync");
 export const readFileSync = confined("readFileSync");
+export const readlinkSync = confined("readlinkSync", links.readlinkSync);
 export const renameSync = confined("renameSync");
 export const rmSync = confined("rmSync");
 export const statfsSync = confined("statfsSync");
