@@ -299,6 +299,7 @@ const may = {
     "kubernetes/server",
     "kubernetes/upstream",
     "etcd/client",
+    "etcd/membership",
     "base/tls",
     "base/platform",
     "base/proto",

@@ -11,6 +11,7 @@ import type { Lab } from "../lab/index.ts";
 import { quote } from "../userland/shell/quote.ts";
 import { LAB_BACKUP, LAB_ENCRYPTION_CONFIG, LAB_PREFLIGHT } from "./scenarios/scenario.ts";
 import { perform, type UnattendedOptions } from "./unattended.ts";
+import { clusterToken } from "./procedure/etcd-tools.ts";
 
 const REQUEST_MS = 5000;
 const RETRY_MS = 200;
@@ -59,7 +60,7 @@ function restoreCommands(
     `--initial-cluster=${members.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join(",")}`,
     `--initial-advertise-peer-urls=${member.peerUrls.join(",")}`,
     // As in the runbook, which recognizes a restored cluster by the member IDs that this token gives.
-    `--initial-cluster-token=restored-${revision}`,
+    `--initial-cluster-token=${clusterToken({ revision })}`,
     `--skip-hash-check=${digest !== "valid"}`,
   ];
   return [

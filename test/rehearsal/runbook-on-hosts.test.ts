@@ -1,270 +1,284 @@
-/** The runbook outside the lab: its Markdown, pasted into real bash, recovers real etcd for a real API server. */
-import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { gunzipSync } from "node:zlib";
-import { describe, it, type TestContext, vi } from "vitest";
-import { FIXTURES, fixtureBytes } from "../../core/backup/testing/backups.ts";
-import { type RunbookInput, runbookText } from "../../core/rehearsal/runbook/index.ts";
-import { realKubectl, realKubectls } from "../kube/real-kubectl.ts";
-import { ourEtcd } from "../peers/harness/programs.ts";
-import { run } from "../peers/harness/run.ts";
-import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
-import { members, runbookInput } from "./runbook-harness/inputs.ts";
-import { type Block, type PrintedStep, printedSteps, WORKSTATION } from "./runbook-harness/markdown-steps.ts";
-import { bootCluster, installCluster, ipv4, ipv6, PKI } from "./runbook-harness/test-cluster.ts";
-import { hasNamespaces, HOME, isRoot, needsNamespaces, type TestHosts } from "./runbook-harness/test-hosts.ts";
+/** The runbook outside the lab: written from a cluster's own backup, and pasted into real bash, it recovers real etcd. */
+import { X509Certificate } from "node:crypto";
+import { existsSync } from "node:fs";
+import { describe, type ExpectStatic, it } from "vitest";
+import { CertificateAuthority, newPrivateKey } from "../../core/base/tls/certificate-authority.ts";
+import { realKubectls } from "../kube/real-kubectl.ts";
+import * as layouts from "./runbook-harness/layouts.ts";
+import { WORKSTATION } from "./runbook-harness/markdown-steps.ts";
+import { Operator } from "./runbook-harness/operator.ts";
+import { hasNamespaces, needsNamespaces } from "./runbook-harness/test-hosts.ts";
 
-const apiserver = process.env["PEER_KUBE_APISERVER"];
-const PATIENCE = { timeout: 120_000, interval: 300 };
-const LIMIT_MS = 600_000;
+const LIMIT_MS = 1_800_000;
 
-interface KubeObject {
-  readonly kind: string;
-  readonly metadata: { readonly name: string; readonly namespace?: string; readonly uid: string };
-  readonly data?: unknown;
-}
-
-/** A cluster on test hosts, and an administrator with its runbook. */
-class Recovery {
-  readonly hosts: TestHosts;
-  private readonly runbook: string;
-
+/** Causes each incident in a cluster, and checks the recovery without the runbook's help. */
+class Incidents {
   constructor(
-    private readonly input: RunbookInput,
-    private readonly context: TestContext,
-  ) {
-    this.runbook = runbookText(input);
-    this.hosts = installCluster(input.profile);
-    context.onTestFinished(() => this.hosts.close());
+    private readonly operator: Operator,
+    readonly expect: ExpectStatic,
+  ) {}
+
+  get cluster(): Operator["cluster"] {
+    return this.operator.cluster;
   }
 
-  /** Starts a cluster that has only the key "before". */
-  async start(): Promise<void> {
-    const { profile } = this.input;
-    const programs =
-      profile.controlPlane === null
-        ? {}
-        : {
-            "kube-apiserver": apiserver!,
-            kubectl: (await run("bash", ["-c", 'command -v "$0"', realKubectl.program])).stdout.trim(),
-            "quorum-lab": join(dirname(await ourEtcd()), "quorum-lab"),
-          };
-    await this.hosts.start(newestOf(profile.etcdVersion).folder, programs);
-    await bootCluster(this.hosts, profile);
-    await this.etcdctl(0, "put before 1");
-  }
-
-  /** Tries until the member answers. */
-  etcdctl(index: number, args: string): Promise<string> {
-    const { host, clientUrl, tls } = this.input.profile.members[index]!;
-    const files = tls === null ? "" : `--cacert ${PKI}/ca.crt --cert ${PKI}/host.crt --key ${PKI}/host.key`;
-    return vi.waitFor(() => this.hosts.run(host, `etcdctl --endpoints '${clientUrl}' ${files} ${args}`), PATIENCE);
-  }
-
-  steps(scenario: string): PrintedStep[] {
-    const steps = printedSteps(this.runbook, scenario);
-    this.context.expect(steps).not.toEqual([]);
-    return steps;
-  }
-
-  async paste(blocks: readonly Block[]): Promise<void> {
-    for (const { host, commands } of blocks) this.context.expect(await this.hosts.run(host, commands)).toMatch(/OK\n$/);
-  }
-
-  async verify({ verify }: PrintedStep): Promise<void> {
-    for (const { host, commands } of verify) await vi.waitFor(() => this.hosts.run(host, commands), PATIENCE);
-  }
-
-  async follow(steps: readonly PrintedStep[]): Promise<void> {
-    for (const step of steps) {
-      await this.paste(step.actions);
-      await this.verify(step);
+  /** Every voter accepts a write, and has these values and the same members. None will force a new cluster. */
+  async expectWorking(values: Readonly<Record<string, string>>): Promise<string[]> {
+    const { cluster, expect } = this;
+    const { members, settingsFile } = cluster.layout;
+    const ids: string[][] = [];
+    for (const [index, { host }] of cluster.voters.entries()) {
+      await cluster.etcdctl(index, "put probe 1");
+      for (const [key, value] of Object.entries(values)) expect(await cluster.value(index, key)).toBe(value);
+      const list = await cluster.memberList(index);
+      expect(list.map(({ name, peerURLs, isLearner }) => [name, peerURLs.sort(), isLearner === true]).sort()).toEqual(
+        members.map(({ name, peerUrls, isLearner }) => [name, peerUrls.toSorted(), isLearner === true]).sort(),
+      );
+      ids.push(list.map(({ ID }) => ID).sort());
+      expect(cluster.hosts.read(host, settingsFile)).not.toMatch(/force.new/i);
+      if (cluster.layout.unit !== undefined)
+        await cluster.hosts.run(host, `systemctl is-enabled ${cluster.layout.unit}`);
     }
+    expect(ids).toEqual(ids.map(() => ids[0]));
+    return ids[0]!;
   }
 
-  /** The second member keeps its data, and the third loses it. The kubelet restarts pods, so their data is damaged. */
-  async loseQuorum(): Promise<void> {
-    const { service, members: all } = this.input.profile;
-    const isPod = service.form === "manifest";
-    const pid = `pid=$(cat /var/run/${isPod ? "pod-etcd" : service.unit}.pid)`;
-    for (const [index, { host, dataDir, walDir }] of [...all.entries()].slice(1)) {
-      const lose = `rm -r '${dataDir}/member' ${walDir && `'${walDir}'`}`;
-      const damage = isPod ? `seq 10000 > '${dataDir}/member/snap/db'` : "true";
-      await this.hosts.run(host, `${pid} && kill -STOP $pid && ${index === 2 ? lose : damage} && kill -KILL $pid`);
-    }
-    await this.etcdctl(0, "endpoint status | grep 'no leader'");
+  async today(): Promise<void> {
+    const { cluster, operator, expect } = this;
+    const files = (): Promise<string[]> =>
+      Promise.all(
+        operator.allHosts.map((host) =>
+          cluster.hosts.run(host, "find /etc /var -path '/var/lib/etcd*' -prune -o -print | sort"),
+        ),
+      );
+    const before = [await cluster.fingerprint(), await files()];
+    expect(await operator.preflightAll()).not.toMatch(/not checked|DIFFERS|bash:|awk:/);
+    expect([await cluster.fingerprint(), await files()]).toEqual(before);
   }
 
-  /** The members are those of the profile, all vote, and none will force a new cluster at its next start. */
-  async expectMembers(): Promise<void> {
-    const { expect } = this.context;
-    const { members: expected, service } = this.input.profile;
-    const list = JSON.parse(await this.etcdctl(2, "member list -w json")) as {
-      members: { name: string; peerURLs: string[]; isLearner?: boolean }[];
+  /** First the history fills the database, and then current keys do. */
+  async nospace(): Promise<void> {
+    const { cluster, operator, expect } = this;
+    const quotas = (): string[] =>
+      cluster.voters.map(
+        ({ host }) => /quota.backend.bytes\W+(\d+)/i.exec(cluster.hosts.read(host, cluster.layout.settingsFile))![1]!,
+      );
+    const fill = async (key: string): Promise<void> => {
+      const put = `printf %0100000d 0 | ${cluster.etcdctlLine(cluster.voters[0]!)} put ${key}`;
+      await cluster.hosts.run(cluster.voters[0]!.host, `while ${put}; do :; done`);
+      await operator.triageShows(0, /alarm:NOSPACE/);
+      await operator.preflightAll();
     };
-    expect(list.members.map(({ name, peerURLs, isLearner }) => [name, peerURLs.sort(), isLearner]).sort()).toEqual(
-      expected.map(({ name, peerUrls }) => [name, peerUrls.toSorted(), undefined]).sort(),
-    );
-    expect(readFileSync(this.hosts.path(expected[0]!.host, service.path), "utf8")).not.toMatch(/force.new/i);
+    await fill("large");
+    await operator.follow(operator.steps("NOSPACE"));
+    await this.expectWorking({ before: "backup" });
+    expect(new Set(quotas())).toEqual(new Set([String(layouts.QUOTA)]));
+
+    await fill("large/$RANDOM$RANDOM");
+    // A defragmentation could leave these a little under the limit.
+    await operator.follow(operator.steps("NOSPACE", "Take a backup"));
+    const raise = [operator.step("NOSPACE", "Raise the quota")];
+    await operator.follow(raise);
+    await operator.backOut(raise);
+    expect(new Set(quotas())).toEqual(new Set([String(layouts.QUOTA)]));
+    await operator.follow([...raise, operator.step("NOSPACE", "Disarm")]);
+    expect(new Set(quotas())).toEqual(new Set([String(2 * layouts.QUOTA)]));
+    await this.expectWorking({ before: "backup" });
+    await cluster.etcdctl(0, "del --prefix large");
   }
 
-  /** The API server serves what the API server of the backup's cluster served. */
-  async expectObjects(): Promise<void> {
-    const itemsOf = (json: string): unknown[] =>
-      (JSON.parse(json) as { items: KubeObject[] }).items
-        .filter(({ kind, metadata }) => metadata.namespace === "shop" && /^(ConfigMap|Secret|Deployment)$/.test(kind))
-        .map(({ kind, metadata, data }) => [`${kind}/${metadata.name}`, metadata.uid, data])
-        .sort();
-    const expected = itemsOf(gunzipSync(readFileSync(join(FIXTURES, "truth-plain.json.gz"))).toString());
-    this.context.expect(expected.length).toBeGreaterThan(3);
-    const served = await this.hosts.run(WORKSTATION, "kubectl get configmaps,secrets,deployments -n shop -o json");
-    this.context.expect(itemsOf(served)).toEqual(expected);
+  async replaceMember(index: number, incident: "corrupt" | "wipe"): Promise<void> {
+    const { cluster, operator, expect } = this;
+    const ids = await this.expectWorking({});
+    const { host } = cluster.voters[(operator.chosen = index)]!;
+    await operator.preflightAll([host]);
+    const stop = operator.steps("Replace a member", "Stop the broken member");
+    await operator.follow(stop);
+    await operator.backOut(stop);
+    expect(await this.expectWorking({})).toEqual(ids);
+
+    await cluster[incident](index);
+    await cluster.etcdctl((index + 1) % 3, "put while broken");
+    await operator.preflightAll([host]);
+    const promote = operator.steps("Replace a member", "Promote it");
+    await operator.follow(promote);
+    await operator.backOut(promote.slice(-2));
+    expect(await cluster.memberList((index + 1) % 3)).toHaveLength(2);
+    await cluster.etcdctl((index + 1) % 3, "put after back-out");
+    await operator.preflightAll([host]);
+    await operator.follow(operator.steps("Replace a member").slice(2));
+    const after = await this.expectWorking({ while: "broken", after: "back-out" });
+    expect(after.filter((id) => ids.includes(id))).toHaveLength(2);
   }
 
-  async expectRestored(): Promise<void> {
-    for (const index of [0, 1, 2]) {
-      const { header, kvs } = JSON.parse(await this.etcdctl(index, "get before -w json")) as {
-        header: { revision: number };
-        kvs?: unknown;
-      };
-      this.context.expect([header.revision > 1e9, kvs]).toEqual([true, undefined]);
+  /** The second member survives. The first time, the others turn out to be intact. */
+  async lostQuorum(): Promise<void> {
+    const { cluster, operator, expect } = this;
+    operator.chosen = 1;
+    await cluster.etcdctl(1, "put newer write");
+    const ids = await this.expectWorking({ newer: "write" });
+    const lose = async (): Promise<void> => {
+      for (const index of [0, 2]) await cluster.corrupt(index);
+      // With a password, etcdctl cannot log in without a quorum.
+      await operator.triageShows(
+        1,
+        cluster.layout.password === undefined ? /no leader/ : /deadline exceeded|no leader/,
+      );
+      await operator.preflightAll();
+    };
+    await lose();
+    const steps = operator.steps("Lost quorum");
+    await operator.follow(steps.slice(0, -1));
+    await operator.preflightAll();
+    await operator.backOut(steps.slice(0, -1));
+    for (const index of [0, 2]) await cluster.repair(index);
+    expect(await this.expectWorking({ newer: "write" })).toEqual(ids);
+
+    await lose();
+    await operator.follow(steps);
+    const after = await this.expectWorking({ newer: "write" });
+    expect(after.filter((id) => ids.includes(id))).toHaveLength(1);
+  }
+
+  /** The first time, the old data is intact. The second time, every member runs without data. */
+  async totalLoss(): Promise<void> {
+    const { cluster, operator, expect } = this;
+    await cluster.etcdctl(0, "put newer write");
+    const ids = await this.expectWorking({ newer: "write" });
+    await operator.preflightAll();
+    const steps = operator.steps("Total loss");
+    await operator.follow(steps.slice(0, -1));
+    expect(await this.expectWorking({ before: "backup", newer: "" })).not.toEqual(ids);
+    // Pasted again by mistake, this leaves a running member alone.
+    expect(await operator.refusal([operator.step("Total loss", "Replace the old data")])).toContain("REFUSED");
+    await operator.preflightAll();
+    await operator.backOut(steps.slice(0, -1));
+    expect(await this.expectWorking({ newer: "write" })).toEqual(ids);
+
+    for (const index of cluster.voters.keys()) await cluster.stopMember(index);
+    for (const [index, { host, dataDir, walDir }] of cluster.voters.entries()) {
+      await cluster.hosts.run(host, `rm -r '${dataDir}/member' ${walDir && `'${walDir}'`}`);
+      await cluster.startMember(index);
     }
-    await this.expectMembers();
+    await operator.preflightAll();
+    await operator.follow(steps);
+    await this.expectWorking({ before: "backup", newer: "" });
+    for (const index of cluster.voters.keys())
+      expect(
+        Number(/"Revision" : (\d+)/.exec(await cluster.etcdctl(index, "get before -w fields"))![1]),
+      ).toBeGreaterThan(1e9);
   }
 
-  async recoverKubernetes(): Promise<void> {
-    await this.follow(this.steps("Total loss"));
-    await this.expectRestored();
-    await this.expectObjects();
-    await this.hosts.run(WORKSTATION, "kubectl create configmap newer --from-literal=than=backup");
-    // A linearizable read, so the survivor has that write.
-    await this.etcdctl(0, "get before");
-    await this.loseQuorum();
-    await this.follow(this.steps("Lost quorum"));
-    await this.expectMembers();
-    await this.expectObjects();
-    this.context
-      .expect(await this.hosts.run(WORKSTATION, "kubectl get configmap newer -o yaml"))
-      .toContain("than: backup");
+  async all(): Promise<void> {
+    await this.today();
+    await this.nospace();
+    await this.totalLoss();
+    await this.lostQuorum();
+    await this.replaceMember(0, "wipe");
+  }
+
+  async expiredCertificates(): Promise<void> {
+    const { cluster, operator, expect } = this;
+    const { hosts } = cluster;
+    const pki = "/etc/kubernetes/pki";
+    const leaves = ["etcd/server", "etcd/peer", "etcd/healthcheck-client", "apiserver-etcd-client", "apiserver"];
+    const ends = (): number[] =>
+      cluster.voters.flatMap(({ host }) =>
+        leaves.map((name) => Date.parse(new X509Certificate(hosts.read(host, `${pki}/${name}.crt`)).validTo)),
+      );
+    for (const { host } of cluster.voters)
+      for (const name of leaves) {
+        const [ca, caKey] = ["crt", "key"].map((end) =>
+          hosts.read(host, `${pki}/${name === "apiserver" ? "" : "etcd/"}ca.${end}`),
+        );
+        const old = new X509Certificate(hosts.read(host, `${pki}/${name}.crt`));
+        const { publicKey, pem } = newPrivateKey();
+        const certificate = CertificateAuthority.of(ca!, caKey!).issue({
+          name: /CN=(.*)/.exec(old.subject)![1]!,
+          publicKey,
+          hosts: old.subjectAltName?.split(", ").map((one) => one.replace(/^[^:]*:/, "")) ?? [],
+          usages: ["server", "client"],
+          notBefore: new Date(Date.now() - 7_200_000),
+          notAfter: new Date(Date.now() - 3_600_000),
+        });
+        hosts.write(host, `${pki}/${name}.key`, pem);
+        hosts.write(host, `${pki}/${name}.crt`, certificate);
+      }
+    for (const index of [0, 1]) await cluster.whileStopped(index, "true");
+    await operator.triageShows(0, /certificate has expired/);
+    expect(await operator.preflightAll()).toContain("EXPIRED");
+    expect(await operator.refusal(operator.steps("Lost quorum"))).toContain("Renew the expired certificates first");
+    const renew = operator.step("Expired certificates", "Renew");
+    await hosts.run("cp1", `mv ${pki}/etcd/ca.key .`);
+    expect(await operator.refusal([renew])).toContain("its key is not on this host");
+    await hosts.run("cp1", `mv ca.key ${pki}/etcd/`);
+    await operator.paste(renew.actions);
+    await operator.backOut([renew]);
+    expect(Math.max(...ends())).toBeLessThan(Date.now());
+    await operator.follow(operator.steps("Expired certificates"));
+    expect(Math.min(...ends())).toBeGreaterThan(Date.now());
+    await this.expectWorking({ before: "backup" });
+  }
+
+  async deletedNamespace(): Promise<void> {
+    const { cluster, operator, expect } = this;
+    const kubectl = (args: string): Promise<string> => cluster.until(WORKSTATION, `kubectl ${args}`);
+    await kubectl("create namespace shop");
+    await kubectl("create secret generic password -n shop --from-literal=made=up");
+    await operator.backUpAgain();
+    // No controller runs that would empty it.
+    for (const key of ["namespaces/shop", "secrets/shop/password"]) await cluster.etcdctl(0, `del /registry/${key}`);
+    await cluster.until(WORKSTATION, "! kubectl get namespace shop");
+    const steps = operator.steps("Deleted namespace");
+    await operator.follow(steps);
+    expect(await kubectl("get secret password -n shop -o jsonpath={.data.made}")).toBe("dXA=");
   }
 }
 
-const hasKubernetes = apiserver !== undefined && realKubectls.length > 0;
-const needs = (minor: string, kubernetes: boolean): string =>
-  `${needsNamespaces}; ${needsRelease(newestOf(minor))}${kubernetes ? "; PEER_KUBE_APISERVER and kubectl" : ""}`;
-const canRun = (minor: string): boolean => hasNamespaces && isBuilt(newestOf(minor));
+const hasKubernetes = layouts.kubeadm !== undefined && existsSync(layouts.kubeadm) && realKubectls.length > 0;
 
-describe.concurrent("the runbook's commands", () => {
-  it.runIf(canRun("3.6") && hasKubernetes)(
-    `recover a kubeadm cluster in all three scenarios (${needs("3.6", true)})`,
-    async (context) => {
-      const name = "-last night: it's.db.gz";
-      const recovery = new Recovery(runbookInput({}, { name, containers: ["gzip"] }), context);
-      recovery.hosts.write(WORKSTATION, `${HOME}/${name}`, readFileSync(join(FIXTURES, "plain.db.gz")));
-      await recovery.start();
-      await recovery.recoverKubernetes();
-      const steps = recovery.steps("Deleted namespace");
-      await recovery.follow(steps.slice(0, 1));
-      // The review: an API server older than the fixture's rejects this value.
-      await recovery.hosts.run(WORKSTATION, "sed -i /trafficDistribution:/d etcd-recovery/namespace.yaml");
-      await recovery.follow(steps.slice(1));
-      context
-        .expect(await recovery.hosts.run(WORKSTATION, "kubectl get secrets -n legacy -o name"))
-        .toContain("db-password");
-    },
+function onHosts(title: string, layout: layouts.Layout, test: (incidents: Incidents) => Promise<void>): void {
+  const needsKubernetes = layout === layouts.kubeadmStacked || layout === layouts.kubeadmExternal;
+  it.runIf(hasNamespaces && existsSync(layout.etcd) && (hasKubernetes || !needsKubernetes))(
+    `${title} (${needsNamespaces}; npm run real-etcd${needsKubernetes ? "; PEER_KUBE_APISERVER, kubeadm and kubectl" : ""})`,
+    async (context) => test(new Incidents(await Operator.of(layout, context), context.expect)),
     LIMIT_MS,
   );
+}
 
-  it.runIf(canRun("3.7") && hasKubernetes)(
-    `recover systemd units with flags, IPv6, two peer URLs and a WAL directory from a data directory (${needs("3.7", true)})`,
-    async (context) => {
-      const input = runbookInput(
-        {
-          distribution: "systemd",
-          etcdVersion: "3.7",
-          members: members((index) => ({
-            host: ipv6(index),
-            peerUrls: [`https://[${ipv6(index)}]:2380`, `https://${ipv4(index)}:2380`],
-            clientUrl: `https://[${ipv6(index)}]:2379`,
-            dataDir: "/var/lib/etcd data",
-            walDir: "/var/fast disk/wal",
-          })),
-          service: {
-            form: "flags",
-            path: "/etc/systemd/system/etcd.service",
-            unit: "etcd",
-            user: isRoot ? "etcd" : "",
-          },
-          controlPlane: { form: "units", hosts: [0, 1, 2].map(ipv6), prefix: "/registry" },
-        },
-        { name: "copy", kind: "data-directory", entry: "member/snap/db" },
-        { hasDigest: false },
+describe.concurrent("every procedure and back-out of the runbook works", () => {
+  onHosts(
+    "on stacked kubeadm with etcd 3.5.16, whose members joined as learners",
+    layouts.kubeadmStacked,
+    async (incidents) => {
+      await incidents.all();
+      await incidents.expiredCertificates();
+      await incidents.deletedNamespace();
+    },
+  );
+
+  onHosts("on kubeadm with external etcd 3.6", layouts.kubeadmExternal, (incidents) => incidents.all());
+
+  onHosts("on Kubespray with etcd 3.5, and leaves the events cluster alone", layouts.kubespray, async (incidents) => {
+    const { hosts } = incidents.cluster;
+    const events = (): Promise<string[]> =>
+      Promise.all(
+        layouts.EVENTS.map(({ host, dataDir }) =>
+          hosts.run(host, `ls -i ${dataDir} && pid=$(cat /var/run/etcd-events.pid) && kill -0 $pid && echo $pid`),
+        ),
       );
-      const recovery = new Recovery(input, context);
-      recovery.hosts.write(WORKSTATION, `${HOME}/copy/member/snap/db`, fixtureBytes("plain").subarray(0, -32));
-      await recovery.start();
-      await recovery.recoverKubernetes();
-    },
-    LIMIT_MS,
+    const before = await events();
+    await incidents.all();
+    incidents.expect(await events()).toEqual(before);
+  });
+
+  onHosts("with etcd 3.7, a configuration file, TLS and authentication", layouts.withAuthentication, (incidents) =>
+    incidents.all(),
   );
 
-  it.runIf(canRun("3.5"))(
-    `back out of a restore, clear NOSPACE, and edit an environment file (${needs("3.5", false)})`,
-    async (context) => {
-      const { expect } = context;
-      const input = runbookInput(
-        {
-          distribution: "systemd",
-          etcdVersion: "3.5",
-          members: members((index) => ({
-            peerUrls: [`http://${ipv4(index)}:2380`],
-            clientUrl: `http://${ipv4(index)}:2379`,
-            walDir: "/var/wal/etcd",
-            tls: null,
-          })),
-          service: { form: "environment", path: "/etc/default/etcd", unit: "etcd", user: "" },
-          flags: { "quota-backend-bytes": "1000000" },
-          controlPlane: null,
-        },
-        { name: "backup.tgz", containers: ["gzip", "tar"], entry: "backups/etcd.db" },
-        { alarms: ["NOSPACE"] },
-      );
-      const recovery = new Recovery(input, context);
-      const { hosts } = recovery;
-      await recovery.start();
-      await recovery.etcdctl(0, "del before");
-      await recovery.etcdctl(0, "put saved 1");
-      const put = "etcdctl --endpoints 10.20.0.1:2379 put large < <(printf %0300000d 0) 2>&1 | grep 'space exceeded'";
-      await vi.waitFor(() => hosts.run("cp1", put), PATIENCE);
-      expect(await recovery.etcdctl(0, "alarm list")).toContain("NOSPACE");
-      await recovery.etcdctl(0, "snapshot save etcd.db");
-      hosts.write(WORKSTATION, `${HOME}/backups/etcd.db`, readFileSync(hosts.path("cp1", `${HOME}/etcd.db`)));
-      await hosts.run(WORKSTATION, "tar -czf backup.tgz ./backups");
-      const identity = async (index: number): Promise<string[]> =>
-        (await recovery.etcdctl(index, "get saved -w fields")).match(/"(ClusterID|MemberID|Value)" : .*/g)!;
-      const identities = (): Promise<string[][]> => Promise.all([0, 1, 2].map(identity));
-      const before = await identities();
-
-      const steps = recovery.steps("Total loss");
-      const at = (title: string): number => steps.findIndex((step) => step.title === title);
-      const done = steps.slice(0, at("Start every member") + 1);
-      await recovery.follow(done);
-      expect(await identities()).not.toEqual(before);
-      // Pasted again by mistake, these leave a running member alone.
-      for (const title of ["Move the old data aside", "Restore every member"])
-        for (const { host, commands } of steps[at(title)]!.actions)
-          expect((await hosts.paste(host, commands)).status).not.toBe(0);
-      for (const { backOut } of done.toReversed()) await recovery.paste([...backOut, ...backOut]);
-      expect(await identities()).toEqual(before);
-
-      await recovery.follow(steps);
-      await recovery.expectRestored();
-      await recovery.etcdctl(0, "put newer 2");
-      await recovery.loseQuorum();
-      await recovery.follow(recovery.steps("Lost quorum"));
-      await recovery.expectMembers();
-      for (const index of [0, 1, 2]) expect(await recovery.etcdctl(index, "get newer t")).toBe("newer\n2\nsaved\n1\n");
-    },
-    LIMIT_MS,
-  );
+  onHosts("with IPv6, two peer URLs, unusual names and a learner", layouts.unusualUnits, async (incidents) => {
+    await incidents.today();
+    await incidents.totalLoss();
+    await incidents.lostQuorum();
+  });
 });

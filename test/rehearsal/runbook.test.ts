@@ -11,12 +11,17 @@ import {
 } from "../../core/contract/rehearsal.ts";
 import { type RunbookInput, runbookText } from "../../core/rehearsal/runbook/index.ts";
 import { members, ODD_NAME, runbookInput } from "./runbook-harness/inputs.ts";
-import { type Block, printedSteps } from "./runbook-harness/markdown-steps.ts";
+import { type Block, printedCode, printedSteps } from "./runbook-harness/markdown-steps.ts";
 
 const blocksOf = (runbook: string): Block[] =>
   Object.values(SCENARIO_TITLES)
     .flatMap((title) => printedSteps(runbook, title))
-    .flatMap(({ actions, verify, backOut }) => [...actions, ...verify, ...backOut]);
+    .flatMap(({ actions, verify, backOut }) => [...actions, ...verify, ...backOut])
+    .concat(
+      ["Triage", "Preflight"]
+        .flatMap((title) => printedCode(runbook, title))
+        .map((commands) => ({ host: "", commands })),
+    );
 
 const finding = (change: Partial<Finding>): Finding => ({
   rule: "rule",
@@ -62,6 +67,8 @@ function inputWith(distribution: Distribution, text: string): RunbookInput {
       flags: { [text]: text },
       vendor: { controlPlaneNodes: [{ name: `h0${text}`, address: "" }] },
       sources: [text],
+      conflicts: [text],
+      identity: { uid: text, memberIds: [] },
       assumptions: [`# ${text}`, `1. ${text}`],
     },
     { name: `${text}\n\n# a`, containers: ["zip"], entry: `/backup/${text.replaceAll("/", "")}\n\`\`\`\n` },
@@ -75,7 +82,7 @@ function inputWith(distribution: Distribution, text: string): RunbookInput {
     findings: [finding({ message: text, fix: text })],
   };
   const results = [{ ...passed, passed: false, checks: [{ id: "a", name: text, passed: false, reason: "" }] }];
-  return { ...input, check, results, namespace: text, labDifferences: [`- ${text}`] };
+  return { ...input, check, results, namespace: text, profileOptions: ["--set", text], labDifferences: [`- ${text}`] };
 }
 
 describe.each(DISTRIBUTIONS)("a runbook for %s", (distribution) => {
@@ -91,10 +98,10 @@ describe.each(DISTRIBUTIONS)("a runbook for %s", (distribution) => {
   });
 
   it.runIf(process.platform === "linux")("has valid commands, with names only inside quotes (needs bash)", () => {
-    const commands = [...new Set(blocksOf(runbook).map((block) => block.commands))].join("\n");
-    const { status, stderr } = spawnSync("bash", ["-n"], { input: commands, encoding: "utf8" });
+    const commands = [...new Set(blocksOf(runbook).map((block) => block.commands))];
+    const { status, stderr } = spawnSync("bash", ["-n"], { input: commands.join("\n"), encoding: "utf8" });
     expect([status, stderr]).toEqual([0, ""]);
-    expect(withoutQuoted(commands)).not.toContain("touch");
+    expect(commands.map(withoutQuoted).join("\n")).not.toMatch(/touch\\? [xy]/);
   });
 });
 
@@ -109,7 +116,7 @@ describe("a rehearsal's result", () => {
 
   it("labels times as times in the lab", () => {
     expect(totalLoss(passed)).toMatch(/Rehearsed, and passed.*Time in the lab: 2 min 10 s\./);
-    expect(totalLoss(passed)).toMatch(/Restore every member\n\n.*Time in the lab: 12 s\./);
+    expect(totalLoss(passed)).toMatch(/Restore the backup next to the old data\n\n.*Time in the lab: 12 s\./);
   });
 
   it("says when these commands were not what ran", () => {
@@ -147,10 +154,38 @@ describe("the runbook", () => {
     expect(text).not.toMatch(/hunter2|It is small/);
   });
 
-  it("prints identical commands once", () => {
-    expect(runbookText(runbookInput())).toContain(
-      "On each of `cp1`, `cp2` and `cp3`:\n\n```sh\nsystemctl restart kubelet &&\necho OK\n```",
-    );
+  it("opens with one command, and a table that links to every procedure", () => {
+    const text = runbookText(runbookInput());
+    const firstScreen = text.slice(0, text.indexOf("## Preflight"));
+    expect(firstScreen.split("\n").length).toBeLessThan(32);
+    expect(printedCode(text, "Triage")).toEqual([expect.stringMatching(/etcdctl endpoint status -w table$/)]);
+    const headings = text.match(/(?<=^## ).*/gm)!.map((title) => title.toLowerCase().replaceAll(" ", "-"));
+    expect(headings).toEqual(expect.arrayContaining(text.match(/(?<=\]\(#)[^)]*/g)!));
+    for (const title of Object.values(SCENARIO_TITLES)) expect(firstScreen).toContain(`[${title}](#`);
+  });
+
+  it("writes each step once, however many members there are", () => {
+    const lengths = (count: number): number[] => {
+      const all = Array.from({ length: count }, (_, index) => ({
+        ...members()[0]!,
+        name: `n${index}`,
+        host: `h${index}`,
+      }));
+      const controlPlane = { form: "static-pods", hosts: all.map(({ host }) => host), prefix: "/registry" } as const;
+      const text = runbookText(runbookInput({ members: all, controlPlane }));
+      return text
+        .slice(text.indexOf("## Expired"), text.indexOf("## Have ready"))
+        .split("\n## ")
+        .map((one) => one.match(/```sh/g)!.length);
+    };
+    expect(lengths(5)).toEqual(lengths(3));
+  });
+
+  it("says what to pause in the procedures that stop every member", () => {
+    const text = runbookText(runbookInput({ dependents: [{ kind: "patroni", name: "pg", namespace: "/service" }] }));
+    expect(text).toMatch(/## Pause first\n\n.*Patroni/);
+    const sections = text.split("\n## ").filter((one) => one.includes("(#pause-first)"));
+    expect(sections.map((one) => one.split("\n")[0])).toEqual(["Lost quorum", "Total loss"]);
   });
 
   it("stops an external control plane on its own hosts", () => {
@@ -170,8 +205,10 @@ describe("the runbook", () => {
 
   it("leaves out the scenarios that cannot occur, and says why", () => {
     const text = runbookText(runbookInput({ members: members().slice(0, 1), controlPlane: null }));
-    expect(text.match(/^## .*/gm)).toEqual(["## Have ready", "## The cluster", "## Total loss"]);
-    expect(text).toContain("Does not apply: the cluster has one member");
+    expect(text.match(/^## .*/gm)).toEqual(
+      ["Triage", "Preflight", "NOSPACE", "Total loss", "Have ready", "The cluster"].map((title) => `## ${title}`),
+    );
+    expect(text).toContain("Not covered: the cluster has one member");
     expect(text).not.toContain("kubectl");
   });
 });

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { BackupContainer, BackupFile } from "../../contract/backups.ts";
 import { localPath, on, quote, WORKSTATION_DIRECTORY } from "./shell.ts";
-import { NOTHING_TO_UNDO, type Step, WORKSTATION } from "./step.ts";
+import { CHECKS_ITSELF, NOTHING_TO_UNDO, type Step, WORKSTATION } from "./step.ts";
 
 const UNPACKED = `${WORKSTATION_DIRECTORY}/unpacked.db`;
 /** Separates a nested archive from the path inside it. */
@@ -64,11 +64,8 @@ export function unpack(file: BackupFile): Step[] {
       id: "unpack",
       title: "Unpack the backup",
       why: `A restore needs the database itself. Delete \`${WORKSTATION_DIRECTORY}\` after the recovery: it holds all your data.`,
-      actions: [on(WORKSTATION, ...commands)],
-      verify: {
-        expect: "The file is not empty.",
-        actions: [on(WORKSTATION, `ls -l ${UNPACKED}`, `[ -s ${UNPACKED} ]`)],
-      },
+      actions: [on(WORKSTATION, ...commands, `[ -s ${UNPACKED} ]`)],
+      verify: CHECKS_ITSELF,
       backOut: NOTHING_TO_UNDO,
     },
   ];

@@ -2,7 +2,7 @@
 import type { ClusterProfile } from "../../contract/rehearsal.ts";
 import { placesOf } from "./places.ts";
 import { on } from "./shell.ts";
-import { type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
+import { CHECKS_ITSELF, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
 
 export const STOP_CONTROL_PLANE = "control_plane stop && retry control_plane_has_stopped";
 export const START_CONTROL_PLANE = "control_plane start && retry pgrep -x kube-apiserver";
@@ -22,7 +22,7 @@ export function stopControlPlane(input: ProcedureInput, note = ""): Step[] {
       title: "Stop the control plane",
       why: `It caches state that etcd may no longer have. Workloads keep running. This can take a minute. ${note}`.trim(),
       actions: controlPlane(STOP_CONTROL_PLANE),
-      verify: { expect: "", actions: [] },
+      verify: CHECKS_ITSELF,
       backOut: { text: "Start it again.", actions: controlPlane("control_plane start") },
     },
   ];

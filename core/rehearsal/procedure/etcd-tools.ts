@@ -26,7 +26,7 @@ export function initialCluster(members: readonly MemberProfile[]): string {
 }
 
 /** The value of --initial-cluster-token in a restore. */
-export const clusterToken = ({ revision }: BackupFacts): string => `restored-${revision}`;
+export const clusterToken = ({ revision }: Pick<BackupFacts, "revision">): string => `restored-${revision}`;
 
 /** Markdown: where etcd's log is. */
 export function logOf({ service }: ClusterProfile): string {

@@ -1,10 +1,10 @@
-/** Renews the certificates that kubeadm has issued. etcd reads its certificates for each connection, so it keeps running. */
+/** Renews the certificates that kubeadm has issued. etcd reads them for each connection, so it has a quorum again before any restart. */
 import { posix } from "node:path";
 import { START_CONTROL_PLANE, STOP_CONTROL_PLANE } from "./control-plane.ts";
 import { placesOf } from "./places.ts";
 import { orReadLog, preflightStep } from "./shared-steps.ts";
 import { quote } from "./shell.ts";
-import { NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
+import { type ProcedureInput, type Step } from "./step.ts";
 
 const DEFAULT_PKI = "/etc/kubernetes/pki";
 const OLD = '"$WORK/before-renewal"';
@@ -31,7 +31,7 @@ export function expiredCertificates(input: ProcedureInput): Step[] {
         'openssl x509 -noout -enddate -checkend 86400 -in "$ETCDCTL_CERT"',
       ),
       verify: {
-        expect: `etcd uses the new certificates without a restart. ${orReadLog(input)}`,
+        expect: `The members reach each other with the new certificates. ${orReadLog(input)}`,
         actions: anyVoter("retry cluster_is_whole"),
       },
       backOut: {
@@ -41,16 +41,24 @@ export function expiredCertificates(input: ProcedureInput): Step[] {
     },
     {
       id: "restart-control-plane",
-      title: "Restart the control plane, one host at a time",
-      why: "Its components do not reload all of their certificates. This can take a minute on each host.",
-      actions: controlPlane(STOP_CONTROL_PLANE, START_CONTROL_PLANE),
+      title: "Restart etcd and the control plane, one host at a time",
+      why: "kubeadm requires it, because not every certificate is reloaded. This can take a minute on each host.",
+      actions: controlPlane(
+        input.profile.members.length > 2 ? "others_have_quorum" : "",
+        STOP_CONTROL_PLANE,
+        'stop_etcd && start_etcd && retry works "$CLIENT_URL"',
+        START_CONTROL_PLANE,
+      ),
       verify: {
         expect:
           "The API server answers. **Replace every copy of `/etc/kubernetes/admin.conf`**, such as `~/.kube/config`. " +
           `If a node stays \`NotReady\`, [its kubelet's certificate](${KUBELET_PAGE}) may have expired too.`,
         actions: anyVoter("retry kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes"),
       },
-      backOut: NOTHING_TO_UNDO,
+      backOut: {
+        text: "If the block stopped early, start them again.",
+        actions: controlPlane("start_etcd && control_plane start"),
+      },
     },
   ];
 }

@@ -2,7 +2,7 @@
 import { startControlPlane, stopControlPlane } from "./control-plane.ts";
 import { placesOf } from "./places.ts";
 import { clearAlarms, finish, JOIN, orReadLog, preflightStep, promote } from "./shared-steps.ts";
-import type { ProcedureInput, Step } from "./step.ts";
+import { CHECKS_ITSELF, type ProcedureInput, type Step } from "./step.ts";
 
 const IS_ALONE = 'retry works "$CLIENT_URL" && [ "$(voter_count "$CLIENT_URL")" = 1 ]';
 const REMOVE_FLAG = 'remove_setting force-new-cluster && has_setting force-new-cluster ""';
@@ -26,7 +26,7 @@ export function lostQuorum(input: ProcedureInput): Step[] {
         "stop_etcd",
         '{ [ -e "$WORK/recovery" ] || keep_data cp -a; } && touch "$WORK/survivor"',
       ),
-      verify: { expect: "", actions: [] },
+      verify: CHECKS_ITSELF,
       backOut: {
         text: "Return it to the copy, which loses every write since then. The cluster is then as it was before: it has a quorum only if a majority of the members can start.",
         actions: survivor("put_data_back && start_etcd"),
@@ -42,7 +42,7 @@ export function lostQuorum(input: ProcedureInput): Step[] {
         `{ ! works "$CLIENT_URL" 2> /dev/null || accepted quorum || refuse "$NAME has a quorum."; }`,
         "stop_etcd",
       ),
-      verify: { expect: "", actions: [] },
+      verify: CHECKS_ITSELF,
       backOut: {
         text: "Put their old data and settings back, and start them.",
         actions: others("no_smaller_cluster && put_data_back && start_etcd"),

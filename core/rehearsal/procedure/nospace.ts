@@ -1,7 +1,7 @@
 /** Frees space in a database that has reached its quota, as etcd's guide to maintenance does, and raises the quota if need be. */
 import { placesOf } from "./places.ts";
 import { orReadLog, preflightStep } from "./shared-steps.ts";
-import { NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
+import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
 
 const OLD_SETTINGS = '"$WORK/settings.before-quota"';
 
@@ -31,7 +31,7 @@ export function nospace(input: ProcedureInput): Step[] {
         'mkdir -p -m 700 "$WORK" && etcdctl snapshot save "$WORK/before-compaction.db"',
         "compact",
       ),
-      verify: { expect: "", actions: [] },
+      verify: CHECKS_ITSELF,
       backOut: { text: "A compaction cannot be undone. The backup has the history.", actions: [] },
     },
     {
@@ -43,17 +43,16 @@ export function nospace(input: ProcedureInput): Step[] {
           ? ""
           : " A learner cannot be defragmented while it runs: [replace it](#replace-a-member)."),
       actions: voters("etcdctl defrag --command-timeout=10m"),
-      verify: { expect: "", actions: [] },
+      verify: CHECKS_ITSELF,
       backOut: NOTHING_TO_UNDO,
     },
     {
       id: "raise-quota",
       title: "Raise the quota where it is still too small, one member at a time",
       why:
-        "If the database still takes more than 90% of the quota, the block doubles `--quota-backend-bytes` and restarts the " +
+        "If any member's database still takes more than 90% of the quota, the block doubles `--quota-backend-bytes` and restarts the " +
         "member. Otherwise it changes nothing. etcd suggests at most 8 GiB. `quorum-lab backup size` shows what takes the space.",
       actions: voters(
-        "read_quota",
         `if ! has_room; then\n  can_edit_settings && mkdir -p -m 700 "$WORK" && cp -p "$(settings_file)" ${OLD_SETTINGS} &&\n  ${restart("set_setting quota-backend-bytes $((2 * QUOTA))")}\nfi`,
       ),
       verify: { expect: `The member has a leader. ${orReadLog(input)}`, actions: [] },
@@ -69,7 +68,7 @@ export function nospace(input: ProcedureInput): Step[] {
       title: "Disarm the alarm",
       why: "Granting a lease tests a write without changing a key. **Then find the cause**: check that compaction runs, or the alarm will return.",
       actions: voters(
-        `read_quota && { has_room || refuse "Repeat the previous step here."; }`,
+        `{ has_room || refuse "Repeat the previous step here."; }`,
         "has_no_alarm CORRUPT && etcdctl alarm disarm",
         "etcdctl lease grant 5 && has_no_alarm",
         `rm -f ${OLD_SETTINGS}`,

@@ -24,7 +24,11 @@ export function placesOf(input: ProcedureInput, isRenewal = false): Places {
   const place =
     (hosts: readonly string[], kind: string, role?: string): Place =>
     (...commands) =>
-      hosts.map((host) => ({ host, commands: chain(guard(kind), ...commands), ...(role !== undefined && { role }) }));
+      hosts.map((host) => ({
+        host,
+        commands: `${guard(kind)} && ${chain(...commands)}`,
+        ...(role !== undefined && { role }),
+      }));
   return {
     members: place(hostsOf([...members, ...learners]), "member"),
     voters: place(hostsOf(members), "voter"),

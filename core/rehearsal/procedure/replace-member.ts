@@ -2,7 +2,7 @@
 import { isStacked, START_CONTROL_PLANE, STOP_CONTROL_PLANE } from "./control-plane.ts";
 import { placesOf } from "./places.ts";
 import { JOIN, orReadLog, preflightStep, promote } from "./shared-steps.ts";
-import { NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
+import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
 
 const ROLE = "the host of the broken member";
 
@@ -25,7 +25,7 @@ export function replaceMember(input: ProcedureInput): Step[] {
         "The block refuses unless the other members have a quorum without it, and equal data." +
         (stop === "" ? "" : " It also stops this host's control plane, which may have cached the wrong data."),
       actions: broken("can_join", "stop_etcd", stop!),
-      verify: { expect: "", actions: [] },
+      verify: CHECKS_ITSELF,
       backOut: { text: "Start it again, unless the next step has begun.", actions: broken("start_etcd", start!) },
     },
     {
@@ -60,7 +60,7 @@ export function replaceMember(input: ProcedureInput): Step[] {
         start!,
         "finish",
       ),
-      verify: { expect: "", actions: [] },
+      verify: CHECKS_ITSELF,
       backOut: NOTHING_TO_UNDO,
     },
   ];

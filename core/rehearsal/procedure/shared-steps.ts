@@ -5,7 +5,7 @@ import { type Places, placesOf } from "./places.ts";
 import { preflightScript } from "./preflight/index.ts";
 import { BEFORE } from "./preflight/member-data.ts";
 import { HOST_DIRECTORY, on } from "./shell.ts";
-import { NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
+import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step } from "./step.ts";
 
 /** The runbook prints this step's block once, for all procedures. */
 export const PREFLIGHT_STEP = "preflight";
@@ -23,7 +23,7 @@ export function preflightStep(input: ProcedureInput, where: string, hosts = allH
     title: "Run the preflight",
     why: `Paste the [preflight](#preflight) into a root shell on ${where}, and use these shells for all steps. **Go on only when it has printed \`OK\` on all of them.**`,
     actions: hosts.map((host) => on(host, script)),
-    verify: { expect: "", actions: [] },
+    verify: CHECKS_ITSELF,
     backOut: NOTHING_TO_UNDO,
   };
 }
@@ -33,14 +33,15 @@ export const JOIN = [
   "has_stopped && can_join",
   "retry leave",
   "retry add_learner",
-  "move_data_aside",
+  "move_data_aside && give_to_owner",
   'cluster=$(joining_cluster) && set_setting initial-cluster "$cluster"',
   "set_setting initial-cluster-state existing",
   "start_etcd && retry has_joined",
 ];
 
 export function promote({ profile }: ProcedureInput): string {
-  return profile.learners.length === 0 ? "retry promote" : "if [[ $ROLES = *voter* ]]; then retry promote; fi";
+  const commands = 'retry works "$CLIENT_URL" && retry promote';
+  return profile.learners.length === 0 ? commands : `if [[ $ROLES = *voter* ]]; then ${commands}; fi`;
 }
 
 /** A backup keeps the alarms of its cluster, and so does a survivor. */
@@ -75,7 +76,7 @@ export function finish(input: ProcedureInput, place: Places["members"]): Step {
       ...place("cluster_is_whole && finish"),
       ...placesOf(input).anyVoter('mkdir -p -m 700 "$WORK" && etcdctl snapshot save "$WORK/after-recovery.db"'),
     ],
-    verify: { expect: "", actions: [] },
+    verify: CHECKS_ITSELF,
     backOut: { text: "The recovery cannot be backed out after this step.", actions: [] },
   };
 }

@@ -21,7 +21,7 @@ export interface Step {
   readonly why: string;
   /** run in this order */
   readonly actions: readonly Action[];
-  /** The commands exit with 0 once the step has succeeded, and can be repeated. `expect` is Markdown, and "" if the actions check their own result. */
+  /** The commands exit with 0 once the step has succeeded, and can be repeated. `expect` is Markdown. */
   readonly verify: { readonly expect: string; readonly actions: readonly Action[] };
   /** `text` is Markdown. */
   readonly backOut: { readonly text: string; readonly actions: readonly Action[] };
@@ -51,3 +51,4 @@ export interface ProcedureInput {
 }
 
 export const NOTHING_TO_UNDO: Step["backOut"] = { text: "There is nothing to undo.", actions: [] };
+export const CHECKS_ITSELF: Step["verify"] = { expect: "", actions: [] };

@@ -7,7 +7,7 @@ import { placesOf } from "./places.ts";
 import { BEFORE } from "./preflight/member-data.ts";
 import { clearAlarms, finish, JOIN, orReadLog, preflightStep } from "./shared-steps.ts";
 import { continued, HOST_DIRECTORY, on, quote, remotePath } from "./shell.ts";
-import { NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
+import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
 
 const SNAPSHOT = `${HOST_DIRECTORY}/snapshot.db`;
 const CHECKSUM = `${HOST_DIRECTORY}/snapshot.sha256`;
@@ -35,7 +35,7 @@ function copyBackup({ profile, backup }: ProcedureInput): Step {
         ),
       ),
     ],
-    verify: { expect: "", actions: [] },
+    verify: CHECKS_ITSELF,
     backOut: NOTHING_TO_UNDO,
   };
 }
@@ -63,7 +63,7 @@ function restore(input: ProcedureInput): Step {
       ),
       `echo $((revision + ${REVISION_BUMP})) > ${EXPECTED}`,
     ),
-    verify: { expect: "", actions: [] },
+    verify: CHECKS_ITSELF,
     backOut: { text: "Remove the restored copy.", actions: voters(discard) },
   };
 }
@@ -81,9 +81,9 @@ function swapData(input: ProcedureInput): Step {
       "has_stopped && others_are_down && move_data_aside",
       `mv "$DATA_DIR/restored/member" "$DATA_DIR/" && rmdir ${RESTORED}`,
       hasWalDirs ? moveWal : "",
-      '{ [ -z "$REAL_OWNER" ] || chown -R -- "$REAL_OWNER" "$DATA_DIR" "${DATA[@]}"; } && sync',
+      'give_to_owner && sync -f "${DATA[@]}"',
     ),
-    verify: { expect: "", actions: [] },
+    verify: CHECKS_ITSELF,
     backOut: {
       text: "Put the old data back, on all members or on none. The cluster is then as it was before.",
       actions: voters("put_data_back"),
@@ -119,7 +119,7 @@ export function totalLoss(input: ProcedureInput): Step[] {
       title: "Stop every member",
       why: "Also stop a member that is crash-looping, or that runs without data. The block waits until no process has the database open.",
       actions: [...voters(IS_RESTORED, "stop_etcd"), ...learners("stop_etcd")],
-      verify: { expect: "", actions: [] },
+      verify: CHECKS_ITSELF,
       backOut: { text: "Start them again.", actions: members("start_etcd") },
     },
     swapData(input),

@@ -15,7 +15,7 @@ export type { RunbookInput } from "./input.ts";
 
 const HOW_TO_USE =
   "Paste each block into bash on the hosts named above it, as root. **The workstation** is the computer that has the " +
-  "backup. **Go on only if a block prints `OK`.** To back out, undo the steps in reverse order.";
+  "backup. **Go on only if a block prints `OK`.** To back out, undo the steps in reverse order; one that says nothing about that needs no undoing.";
 
 const anchorOf = (title: string): string => title.toLowerCase().replaceAll(" ", "-");
 

@@ -1,6 +1,6 @@
 /** A procedure's steps as Markdown. */
 import { code, codeBlock, plain } from "../procedure/markdown.ts";
-import { type Action, type Step, WORKSTATION } from "../procedure/step.ts";
+import { type Action, NOTHING_TO_UNDO, type Step, WORKSTATION } from "../procedure/step.ts";
 
 export function listOf(items: readonly string[]): string {
   return items.length < 2 ? items.join("") : `${items.slice(0, -1).join(", ")} and ${items.at(-1)!}`;
@@ -34,6 +34,6 @@ export function stepBlocks(number: number, step: Omit<Step, "id">, inLab: string
     `${why} ${inLab}`.trim(),
     ...actionBlocks(actions),
     ...(verify.expect === "" ? [] : [`**Verify:** ${verify.expect}`, ...actionBlocks(verify.actions)]),
-    quoted.replace(/^/gm, "> ").replace(/^> $/gm, ">"),
+    ...(backOut === NOTHING_TO_UNDO ? [] : [quoted.replace(/^/gm, "> ").replace(/^> $/gm, ">")]),
   ];
 }

@@ -31,7 +31,7 @@ export function triageCommand(profile: ClusterProfile, hasAuthentication: boolea
   const endpoints = quote(profile.members.map(({ clientUrl }) => clientUrl).join(","));
   const login = hasAuthentication ? ", after you have [logged in](#preflight)" : "";
   return [
-    `Run this as root on any member's host${login}. It changes nothing.`,
+    `Run this as root on any member's host${login}. It changes nothing, and waits 5 s for each member that does not answer.`,
     codeBlock(continued(...tlsVariables(profile), `ETCDCTL_ENDPOINTS=${endpoints} etcdctl endpoint status -w table`)),
   ];
 }

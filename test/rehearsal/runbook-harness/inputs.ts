@@ -3,7 +3,9 @@ import type { BackupFile } from "../../../core/contract/backups.ts";
 import type { ClusterProfile, MemberProfile } from "../../../core/contract/rehearsal.ts";
 import type { BackupFacts } from "../../../core/rehearsal/procedure/step.ts";
 import type { RunbookInput } from "../../../core/rehearsal/runbook/index.ts";
-import { ipv4, PKI } from "./test-cluster.ts";
+import { ipv4 } from "./host-files.ts";
+
+const PKI = "/etc/pki";
 
 /** Means something to bash, sed, systemd, YAML, the kubelet and Markdown. */
 export const ODD_NAME = 'it\'s "b" $(touch x) ```y` $$ ${z} !! %i \\1 & | # <i>[a](b) *é*';

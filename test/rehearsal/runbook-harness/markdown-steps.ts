@@ -4,6 +4,7 @@ import { marked, type Token, type Tokens } from "marked";
 export const WORKSTATION = "workstation";
 
 export interface Block {
+  /** or the words for those that the reader chooses, such as "the survivor" */
   readonly host: string;
   readonly commands: string;
 }
@@ -22,7 +23,10 @@ function blocksOf(tokens: readonly Token[]): Block[] {
     const label = content[index - 1] as Tokens.Paragraph;
     if (!/^On .*:$/.test(label.text)) throw new Error(`A block names no host: ${token.raw}`);
     const named = label.tokens.filter((part): part is Tokens.Codespan => part.type === "codespan");
-    const hosts = label.text === "On the workstation:" ? [WORKSTATION] : named.map(({ text }) => text);
+    const hosts =
+      named.length > 0
+        ? named.map(({ text }) => text)
+        : [label.text.slice(3, -1).replace("the workstation", WORKSTATION)];
     return hosts.map((host) => ({ host, commands: (token as Tokens.Code).text }));
   });
 }
@@ -43,13 +47,19 @@ export function printedSteps(runbook: string, scenario: string): PrintedStep[] {
   return sections(section?.tokens ?? [], 3)
     .filter(({ title }) => /^\d+\. /.test(title))
     .map(({ title, tokens }) => {
-      const verifyAt = tokens.findIndex(({ raw }) => raw.startsWith("**Verify:**"));
-      const quote = tokens.find((token): token is Tokens.Blockquote => token.type === "blockquote")!;
+      const verifyAt = [...tokens.map(({ raw }) => raw.startsWith("**Verify:**")), true].indexOf(true);
+      const quote = tokens.find((token): token is Tokens.Blockquote => token.type === "blockquote");
       return {
         title: title.replace(/^\d+\. /, ""),
         actions: blocksOf(tokens.slice(0, verifyAt)),
         verify: blocksOf(tokens.slice(verifyAt)),
-        backOut: blocksOf(quote.tokens),
+        backOut: blocksOf(quote?.tokens ?? []),
       };
     });
+}
+
+/** The text of each code block in a section without steps. */
+export function printedCode(runbook: string, title: string): string[] {
+  const section = sections(marked.lexer(runbook), 2).find((one) => one.title === title);
+  return (section?.tokens ?? []).flatMap((token) => (token.type === "code" ? (token as Tokens.Code).text : []));
 }

@@ -1,8 +1,7 @@
-/** systemctl, the kubelet and crictl of a test host. They read its real units and manifests, and start real processes. */
+/** systemctl and the kubelet of a test host. They read its real units and manifests, and start real processes. */
 import { spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, openSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { parseArgs } from "node:util";
 import { parse } from "yaml";
 import { type Service, serviceOf } from "./unit-file.ts";
 
@@ -13,6 +12,8 @@ const LOADED = "/var/run/units";
 const PODS = "/var/run/pods";
 /** An API server without etcd does not exit on SIGTERM for a minute. */
 const GRACE_MS = 2000;
+/** between two starts of a container that keeps crashing */
+const BACK_OFF_MS = 2000;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -53,38 +54,15 @@ async function stop(name: string): Promise<void> {
   clearTimeout(timer);
 }
 
-async function systemctl(args: string[]): Promise<number> {
-  const flag = { type: "boolean" } as const;
-  const options = { now: flag, quiet: flag, "no-block": flag, p: { type: "string", short: "p" } } as const;
-  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
-  const [verb, ...units] = positionals;
-  const state = (unit: string): string => (pidOf(unit) === undefined ? "inactive" : "active");
-  switch (verb) {
-    case "daemon-reload":
-      cpSync("/etc/systemd/system", LOADED, { recursive: true });
-      return 0;
-    case "is-active":
-      if (values.quiet !== true) print(units.map(state).join("\n"));
-      return units.some((unit) => state(unit) === "active") ? 0 : 3;
-    case "is-failed":
-      return 1;
-    case "show":
-      print(`${values.p}=${state(units[0]!)}`);
-      return 0;
-    case "start":
-    case "stop":
-    case "restart":
-    case "enable":
-    case "disable":
-    case "reset-failed":
-      for (const unit of units) {
-        const service = serviceOf(readFileSync(`${LOADED}/${unit}.service`, "utf8"));
-        if (verb === "stop" || verb === "restart" || (verb === "disable" && values.now === true)) await stop(unit);
-        if (verb === "start" || verb === "restart") start(unit, service);
-      }
-      return 0;
-    default:
-      throw new Error(`systemctl ${verb} has no stand-in`);
+/** The verbs that start or stop processes. test-hosts.ts has the others. */
+async function systemctl(args: readonly string[]): Promise<void> {
+  const [verb = "", ...units] = args.filter((word) => word !== "--no-block");
+  if (verb === "daemon-reload") return cpSync("/etc/systemd/system", LOADED, { recursive: true });
+  if (!["start", "stop", "restart"].includes(verb)) throw new Error(`systemctl ${verb} has no stand-in`);
+  for (const unit of units) {
+    const service = serviceOf(readFileSync(`${LOADED}/${unit}.service`, "utf8"));
+    if (verb !== "start") await stop(unit);
+    if (verb !== "stop") start(unit, service);
   }
 }
 
@@ -103,6 +81,7 @@ function wantedPods(): Map<string, string> {
 }
 
 async function kubelet(): Promise<never> {
+  const startedAt = new Map<string, number>();
   for (; ; await sleep(200)) {
     let wanted: Map<string, string>;
     try {
@@ -116,31 +95,22 @@ async function kubelet(): Promise<never> {
       if (wanted.get(name) === readFileSync(`${PODS}/${name}`, "utf8")) continue;
       await stop(`pod-${name}`);
       rmSync(`${PODS}/${name}`);
+      startedAt.delete(name);
     }
     for (const [name, text] of wanted) {
       if (!existsSync(`${PODS}/${name}`)) writeFileSync(`${PODS}/${name}`, text);
+      if (pidOf(`pod-${name}`) !== undefined || Date.now() - (startedAt.get(name) ?? 0) < BACK_OFF_MS) continue;
+      startedAt.set(name, Date.now());
       const command = (JSON.parse(text) as string[]).map((word) => word.replaceAll("$$", "$"));
       start(`pod-${name}`, { command, environment: {}, user: "" });
     }
   }
 }
 
-function crictl(args: string[]): number {
-  const text = { type: "string" } as const;
-  const options = { q: { type: "boolean", short: "q" }, state: text, label: text, name: text } as const;
-  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
-  const isListed = (name: string): boolean =>
-    positionals[0] === "pods"
-      ? values.label === `component=${name}`
-      : new RegExp(values.name!).test(name) && pidOf(`pod-${name}`) !== undefined;
-  for (const name of readdirSync(PODS).filter(isListed)) print(name);
-  return 0;
-}
-
 async function main([program, ...args]: string[]): Promise<void> {
   mkdirSync(PODS, { recursive: true });
   if (program === "kubelet") await kubelet();
-  process.exitCode = program === "crictl" ? crictl(args) : await systemctl(args);
+  await systemctl(args);
 }
 
 void main(process.argv.slice(2));

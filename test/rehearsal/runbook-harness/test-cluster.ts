@@ -1,150 +1,159 @@
-/** Installs the cluster that a profile describes on test hosts, the way its administrator would have. */
-import { stringify } from "yaml";
-import { CertificateAuthority, newPrivateKey, validity } from "../../../core/base/tls/certificate-authority.ts";
-import type { ClusterProfile, MemberProfile } from "../../../core/contract/rehearsal.ts";
-import { HOME, TestHosts } from "./test-hosts.ts";
+/** A real etcd cluster on test hosts: what a test does to it, and observes of it, without the runbook. */
+import { dirname, join } from "node:path";
+import { vi } from "vitest";
+import { parse } from "yaml";
+import { realKubectl } from "../../kube/real-kubectl.ts";
+import { ourEtcd } from "../../peers/harness/programs.ts";
+import { run } from "../../peers/harness/run.ts";
+import { COMPONENTS, ipv4, ipv6, MANIFESTS, unit, UNITS } from "./host-files.ts";
+import { apiserver, kubeadm, type Layout, type TestMember } from "./layouts.ts";
 import { WORKSTATION } from "./markdown-steps.ts";
+import { HOME, TestHosts } from "./test-hosts.ts";
 
-export const PKI = "/etc/pki";
-const COMPONENTS = ["kube-apiserver", "kube-controller-manager", "kube-scheduler"];
+export const PATIENCE = { timeout: 300_000, interval: 300 };
 
-/** The nth member's host has both of these addresses. */
-export const ipv4 = (index: number): string => `10.20.0.${index + 1}`;
-export const ipv6 = (index: number): string => `fd00::${index + 1}`;
-
-function etcdFlags({ members, flags }: ClusterProfile, member: MemberProfile): Record<string, string> {
-  const tls = (prefix: string): Record<string, string> => ({
-    [`${prefix}cert-file`]: `${PKI}/host.crt`,
-    [`${prefix}key-file`]: `${PKI}/host.key`,
-    [`${prefix}trusted-ca-file`]: `${PKI}/ca.crt`,
-    [`${prefix}client-cert-auth`]: "true",
-  });
-  return {
-    name: member.name,
-    "data-dir": member.dataDir,
-    ...(member.walDir === "" ? {} : { "wal-dir": member.walDir }),
-    "advertise-client-urls": member.clientUrl,
-    "listen-client-urls": member.clientUrl,
-    "initial-advertise-peer-urls": member.peerUrls.join(","),
-    "listen-peer-urls": member.peerUrls.join(","),
-    "initial-cluster": members.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join(","),
-    ...(member.tls === null ? {} : { ...tls(""), ...tls("peer-") }),
-    ...flags,
-  };
+export interface Listed {
+  readonly ID: string;
+  readonly name: string;
+  readonly peerURLs: string[];
+  readonly isLearner?: boolean;
 }
 
-function apiServer(member: MemberProfile, index: number): string[] {
-  return [
-    "kube-apiserver",
-    `--advertise-address=${ipv4(index)}`,
-    `--etcd-servers=${member.clientUrl}`,
-    `--etcd-cafile=${PKI}/ca.crt`,
-    `--etcd-certfile=${PKI}/host.crt`,
-    `--etcd-keyfile=${PKI}/host.key`,
-    `--client-ca-file=${PKI}/ca.crt`,
-    `--tls-cert-file=${PKI}/host.crt`,
-    `--tls-private-key-file=${PKI}/host.key`,
-    `--service-account-key-file=${PKI}/host.key`,
-    `--service-account-signing-key-file=${PKI}/host.key`,
-    "--service-account-issuer=https://kubernetes.default.svc",
-    "--service-cluster-ip-range=10.96.0.0/12",
-    "--etcd-compaction-interval=0",
-  ];
-}
+export class TestCluster {
+  readonly hosts: TestHosts;
+  readonly voters: readonly TestMember[];
 
-const asArguments = (flags: Record<string, string>): string[] =>
-  Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
-
-function manifest(name: string, words: readonly string[]): string {
-  const command = words.map((word) => word.replaceAll("$", "$$$$"));
-  const pod = { apiVersion: "v1", kind: "Pod", metadata: { name }, spec: { containers: [{ name, command }] } };
-  return stringify(pod, { indentSeq: false, lineWidth: 0 });
-}
-
-function unit(command: readonly string[], ...settings: readonly string[]): string {
-  const word = (text: string): string =>
-    /^[\w=:,./-]+$/.test(text) ? text : JSON.stringify(text.replace(/[%$]/g, "$&$&"));
-  return ["[Service]", ...settings, `ExecStart=${command.map(word).join(" \\\n  ")}`, ""].join("\n");
-}
-
-/** @returns the files of a member's host, by path */
-function hostFiles(profile: ClusterProfile, member: MemberProfile, index: number): Record<string, string> {
-  const { service, controlPlane, members } = profile;
-  const flags = etcdFlags(profile, member);
-  const files: Record<string, string> = {};
-  if (service.form === "manifest") {
-    files[service.path] = manifest("etcd", ["etcd", ...asArguments(flags)]);
-    files["/etc/systemd/system/kubelet.service"] = unit(["kubelet"]);
-  } else if (service.form === "flags") {
-    files[service.path] = unit(["etcd", ...asArguments(flags)], `User=${service.user}`);
-  } else {
-    files[`/etc/systemd/system/${service.unit}.service`] = unit(["etcd"], `EnvironmentFile=${service.path}`);
-    files[service.path] = Object.entries(flags)
-      .map(([name, value]) => `ETCD_${name.toUpperCase().replaceAll("-", "_")}="${value.replace(/[\\"$`]/g, "\\$&")}"`)
-      .join("\n");
+  /** Every data directory is a mount point. */
+  constructor(readonly layout: Layout) {
+    const { members, otherHosts = [] } = layout;
+    this.voters = members.filter(({ isLearner }) => isLearner !== true);
+    this.hosts = new TestHosts([
+      ...[...members.map(({ host }) => host), ...otherHosts].map((name, index) => ({
+        name,
+        addresses: [`${ipv4(index)}/24`, `${ipv6(index)}/64`],
+        mounts: index < members.length ? [`'${members[index]!.dataDir}'`] : [],
+      })),
+      { name: WORKSTATION, addresses: ["10.20.0.100/24"], mounts: [] },
+    ]);
   }
-  for (const name of controlPlane === null ? [] : COMPONENTS) {
-    // One real API server is enough. It uses the last member, which has to rejoin after a lost quorum.
-    const isReal = name === "kube-apiserver" && index === members.length - 1;
-    const command = isReal ? apiServer(member, index) : ["sleep", "infinity"];
-    if (controlPlane?.form === "units") files[`/etc/systemd/system/${name}.service`] = unit(command);
-    else files[`/etc/kubernetes/manifests/${name}.yaml`] = manifest(name, command);
-  }
-  return files;
-}
 
-/** Every data directory is a mount point. */
-export function installCluster(profile: ClusterProfile): TestHosts {
-  const { members } = profile;
-  const hosts = new TestHosts([
-    ...members.map(({ host, dataDir }, index) => ({
-      name: host,
-      addresses: [`${ipv4(index)}/24`, `${ipv6(index)}/64`],
-      mounts: [`'${dataDir}'`],
-    })),
-    { name: WORKSTATION, addresses: ["10.20.0.100/24"], mounts: [] },
-  ]);
-  const now = new Date();
-  const authority = CertificateAuthority.make("ca", now, 1);
-  const writeCertificates = (host: string, addresses: string[]): void => {
-    const { publicKey, pem } = newPrivateKey();
-    const subject = { name: host, organizations: ["system:masters"], publicKey, hosts: addresses };
-    hosts.write(host, `${PKI}/ca.crt`, authority.certificate);
-    hosts.write(host, `${PKI}/host.key`, pem);
-    hosts.write(
-      host,
-      `${PKI}/host.crt`,
-      authority.issue({ ...subject, usages: ["server", "client"], ...validity(now, 1) }),
-    );
-  };
-  for (const [index, member] of members.entries()) {
-    writeCertificates(member.host, [ipv4(index), ipv6(index)]);
-    for (const [path, text] of Object.entries(hostFiles(profile, member, index))) hosts.write(member.host, path, text);
+  async start(): Promise<void> {
+    const { layout, hosts } = this;
+    const real = async (): Promise<Record<string, string>> => ({
+      "kube-apiserver": apiserver!,
+      kubectl: (await run("bash", ["-c", 'command -v "$0"', realKubectl.program])).stdout.trim(),
+      "quorum-lab": join(dirname(await ourEtcd()), "quorum-lab"),
+    });
+    const programs = layout.hasRealKubernetes === true ? await real() : { kubectl: "/bin/true" };
+    await hosts.start(layout.etcd, { ...programs, ...(kubeadm && { kubeadm }) });
+    await layout.install(this);
+    await this.etcdctl(0, "put before backup");
+    // A new cluster has the version 3.0 for its first seconds, and a snapshot would say so.
+    const { host, clientUrl, tls } = layout.members[0]!;
+    const files = tls === null ? "" : `--cacert ${tls.ca} --cert ${tls.cert} --key ${tls.key}`;
+    await this.until(host, `curl -sg ${files} '${clientUrl}/version' | grep 'cluster":"3\\.[4-9]'`);
   }
-  writeCertificates(WORKSTATION, []);
-  const cluster = { server: `https://${ipv4(members.length - 1)}:6443`, "certificate-authority": `${PKI}/ca.crt` };
-  const kubeconfig = {
-    apiVersion: "v1",
-    kind: "Config",
-    "current-context": "test",
-    contexts: [{ name: "test", context: { cluster: "test", user: "admin" } }],
-    clusters: [{ name: "test", cluster }],
-    users: [{ name: "admin", user: { "client-certificate": `${PKI}/host.crt`, "client-key": `${PKI}/host.key` } }],
-  };
-  hosts.write(WORKSTATION, `${HOME}/.kube/config`, stringify(kubeconfig));
-  return hosts;
-}
 
-/** Starts an empty etcd cluster and its control plane. */
-export async function bootCluster(hosts: TestHosts, { members, service, controlPlane }: ClusterProfile): Promise<void> {
-  const units =
-    service.form === "manifest" ? ["kubelet"] : [service.unit, ...(controlPlane === null ? [] : COMPONENTS)];
-  for (const { host, dataDir, walDir } of members) {
-    const directories = `'${dataDir}' ${walDir === "" ? "" : `"$(dirname '${walDir}')"`}`;
-    const owner = service.form === "manifest" || service.user === "" ? "root" : service.user;
-    await hosts.run(
-      host,
-      `install -d -m 700 -o ${owner} ${directories} && systemctl daemon-reload && systemctl start ${units.join(" ")}`,
-    );
+  async startUnit(host: string, name: string, text: string): Promise<void> {
+    this.hosts.write(host, `${UNITS}/${name}.service`, text);
+    await this.hosts.run(host, `systemctl daemon-reload && systemctl enable ${name} && systemctl start ${name}`);
+  }
+
+  async startKubelet(host: string): Promise<void> {
+    const links = COMPONENTS.map((name) => `ln -sf /bin/sleep /var/idle/${name}`);
+    await this.hosts.run(host, [`mkdir -p /var/idle ${MANIFESTS}`, ...links].join(" && "));
+    await this.startUnit(host, "kubelet", unit(["kubelet"]));
+  }
+
+  /** What a kubelet would publish for a static pod. */
+  mirrorPod(host: string, name: string): object {
+    const pod = parse(this.hosts.read(host, `${MANIFESTS}/${name}.yaml`)) as { spec: object };
+    const annotations = { "kubernetes.io/config.mirror": "hash" };
+    const metadata = { name: `${name}-${host}`, namespace: "kube-system", annotations };
+    return { ...pod, metadata, spec: { ...pod.spec, nodeName: host } };
+  }
+
+  /** Repeats the commands until they succeed. */
+  until(host: string, commands: string): Promise<string> {
+    return vi.waitFor(() => this.hosts.run(host, commands), PATIENCE);
+  }
+
+  /** It ignores the variables that the runbook has exported. */
+  etcdctlLine({ clientUrl, tls }: TestMember): string {
+    const files = tls === null ? "" : `--cacert ${tls.ca} --cert ${tls.cert} --key ${tls.key}`;
+    const user = this.layout.password === undefined ? "" : `--user 'root:${this.layout.password}'`;
+    return `env -i "PATH=$PATH" etcdctl --endpoints '${clientUrl}' ${files} ${user}`;
+  }
+
+  /** Tries until the member answers. */
+  etcdctl(index: number, args: string): Promise<string> {
+    const member = this.layout.members[index]!;
+    return this.until(member.host, `${this.etcdctlLine(member)} ${args}`);
+  }
+
+  async value(index: number, key: string): Promise<string> {
+    return (await this.etcdctl(index, `get ${key} --print-value-only`)).trim();
+  }
+
+  /** The IDs are strings, because JSON's numbers would round them. */
+  async memberList(index: number): Promise<Listed[]> {
+    const json = (await this.etcdctl(index, "member list -w json")).replace(/"ID":(\d+)/g, '"ID":"$1"');
+    return (JSON.parse(json) as { members: Listed[] }).members;
+  }
+
+  /** Saves a snapshot on the workstation. @returns where this process finds it */
+  async backUp(name: string): Promise<string> {
+    await this.etcdctl(0, `snapshot save ${HOME}/taken.db`);
+    const [from, to] = [this.hosts.path(this.voters[0]!.host, HOME), this.hosts.path(WORKSTATION, `${HOME}/${name}`)];
+    await run("cp", [join(from, "taken.db"), to]);
+    return to;
+  }
+
+  /** Stops a member as its operator would, until `startMember`. */
+  async stopMember(index: number): Promise<void> {
+    const { unit: name, settingsFile } = this.layout;
+    const { host } = this.layout.members[index]!;
+    if (name !== undefined) await this.hosts.run(host, `systemctl stop ${name}`);
+    else await this.until(host, `{ mv ${settingsFile} ${HOME}/held.yaml; ! pgrep -x etcd; } 2> /dev/null`);
+  }
+
+  async startMember(index: number): Promise<void> {
+    const { unit: name, settingsFile } = this.layout;
+    const command = name === undefined ? `mv ${HOME}/held.yaml ${settingsFile}` : `systemctl start ${name}`;
+    await this.hosts.run(this.layout.members[index]!.host, command);
+  }
+
+  /** Runs commands while the member is stopped, and starts it again. `$data` is its data directory. */
+  async whileStopped(index: number, commands: string): Promise<void> {
+    const { host, dataDir } = this.layout.members[index]!;
+    await this.stopMember(index);
+    await this.hosts.run(host, `data='${dataDir}' && ${commands}`);
+    await this.startMember(index);
+  }
+
+  /** The member keeps crashing. `repair` undoes it. */
+  corrupt(index: number): Promise<void> {
+    return this.whileStopped(index, 'cp -p "$data/member/snap/db" intact.db && seq 10000 > "$data/member/snap/db"');
+  }
+
+  repair(index: number): Promise<void> {
+    return this.whileStopped(index, 'cat intact.db > "$data/member/snap/db"');
+  }
+
+  /** The member starts again without data. */
+  wipe(index: number): Promise<void> {
+    const { walDir } = this.layout.members[index]!;
+    return this.whileStopped(index, `rm -r "$data/member" ${walDir && `'${walDir}'`}`);
+  }
+
+  /** Every etcd process with its start time, and the identity of every database and settings file. */
+  async fingerprint(): Promise<string[]> {
+    const { members, settingsFile } = this.layout;
+    const of = ({ host, dataDir }: TestMember): Promise<string> =>
+      this.hosts.run(
+        host,
+        `pgrep -a '^(etcd|kube-)'; stat -c '%n %i' '${dataDir}'/member* /var/lib/etcd*/member/snap/db; cksum ${settingsFile}; true`,
+      );
+    return Promise.all(members.map(of));
   }
 }

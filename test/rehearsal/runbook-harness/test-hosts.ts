@@ -1,5 +1,5 @@
 /**
- * Hosts made of Linux namespaces. Each has its own /etc, /var and network interface, on a bridge in an outer namespace
+ * Hosts made of Linux namespaces. Each has its own /etc, /var, processes and network interface, on a bridge in an outer namespace
  * that has no other interface. All their processes exit with the outer one, which exits when this process does.
  */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
@@ -19,7 +19,8 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { build } from "esbuild";
-import { runUntilExit } from "../../peers/harness/run.ts";
+import { WORKSTATION } from "./markdown-steps.ts";
+import { OpenShell, type Pasted } from "./open-shell.ts";
 
 /** Otherwise a user namespace makes this user root, and there is no other user. */
 export const isRoot = process.getuid?.() === 0;
@@ -36,7 +37,7 @@ const SYSTEM_PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
 export const HOME = "/var/root";
 
 const PROBE =
-  "type nsenter setpriv setsid && ip link add br0 type bridge && ip link add type veth && ip address add fd00::1/64 dev br0";
+  "type nsenter setpriv setsid pgrep openssl curl && ip link add br0 type bridge && ip link add type veth && ip address add fd00::1/64 dev br0";
 export const hasNamespaces =
   process.platform === "linux" &&
   spawnSync("unshare", [...UNSHARE, "bash", "-c", PROBE], { env: { PATH: SYSTEM_PATH } }).status === 0;
@@ -50,34 +51,46 @@ export interface TestHost {
   readonly mounts: readonly string[];
 }
 
-export interface Pasted {
-  readonly status: number;
-  readonly stdout: string;
-  readonly stderr: string;
-}
-
-/** A host is known only once its mounts are in place, so no command can reach this computer's /etc or /var. */
+/**
+ * A host is known only once its mounts are in place, so no command can reach this computer's /etc or /var. The
+ * workstation shares the outer processes, because it could not enter the other hosts from a namespace of its own.
+ */
 const SCRIPTS = {
   "boot-host": `set -e
 name=$1; shift
 mount --bind "$ROOT/hosts/$name/etc" /etc
 mount --bind "$ROOT/hosts/$name/var" /var
 for directory; do mkdir -p "$directory"; mount --bind "$directory" "$directory"; done
-echo $$ > "$ROOT/hosts/$name/pid"
-exec sleep infinity`,
+hostname "\${name//:/-}"
+touch "$ROOT/hosts/$name/booted"
+while true; do sleep infinity & wait; done`,
   "on-host": `pid=$(cat "$ROOT/hosts/$1/pid") || exit 255
 shift
-exec nsenter --target "$pid" --mount --net --wd=/ "$@"`,
+exec nsenter --target "$pid" --mount --net --uts --pid="/proc/$pid/ns/pid_for_children" --wd=/ "$@"`,
+  ssh: `[[ $# = 3 && $1 = -n && $2 = root@* ]] || exit 2
+on-host "\${2#root@}" bash -c "$3" < /dev/null`,
   scp: `[[ $# = 2 && $2 =~ ^root@(\\[(.*)\\]|([^:]*)):(/.*)$ ]] || exit 2
 on-host "\${BASH_REMATCH[2]}\${BASH_REMATCH[3]}" tee "\${BASH_REMATCH[4]}" < "$1" > /dev/null`,
-  systemctl: `exec node "$ROOT/stand-ins.cjs" systemctl "$@"`,
-  crictl: `exec node "$ROOT/stand-ins.cjs" crictl "$@"`,
+  // Node starts too slowly for the many questions of a preflight. As in systemd, a unit that does not exist is inactive.
+  systemctl: `unit=\${!#}; state=inactive
+[ -s "/var/run/$unit.pid" ] && [ -d "/proc/$(< "/var/run/$unit.pid")" ] && state=active
+case $1 in
+  cat) [ -e "/etc/systemd/system/$unit.service" ] && echo "# /etc/systemd/system/$unit.service" && cat "/etc/systemd/system/$unit.service" ;;
+  show) echo "ActiveState=$state" ;;
+  is-active) [ $state = active ] ;;
+  is-enabled) [ -e "/var/run/enabled/$unit" ] ;;
+  enable) mkdir -p /var/run/enabled && touch "/var/run/enabled/$unit" ;;
+  disable) rm -f "/var/run/enabled/$unit" ;;
+  reset-failed) ;;
+  *) exec node "$ROOT/stand-ins.cjs" systemctl "$@" ;;
+esac`,
   kubelet: `exec node "$ROOT/stand-ins.cjs" kubelet`,
 };
 
 export class TestHosts {
   private readonly root = mkdtempSync(join(tmpdir(), "test-hosts-"));
   private readonly env = { PATH: `${this.root}/bin:${this.root}/etcd:${SYSTEM_PATH}`, HOME, GOMAXPROCS: "2" };
+  private readonly shells = new Map<string, OpenShell>();
   private outer: ChildProcess | undefined;
 
   constructor(private readonly hosts: readonly TestHost[]) {
@@ -105,6 +118,10 @@ export class TestHosts {
     writeFileSync(this.path(host, path), content);
   }
 
+  read(host: string, path: string): string {
+    return readFileSync(this.path(host, path), "utf8");
+  }
+
   /** @param etcd the directory of a release @param programs paths, by their name on the hosts */
   async start(etcd: string, programs: Readonly<Record<string, string>>): Promise<void> {
     const { root } = this;
@@ -115,14 +132,17 @@ export class TestHosts {
     for (const [name, path] of Object.entries({ ...programs, node: process.execPath }))
       symlinkSync(path, join(root, "bin", name));
     const boot = this.hosts.flatMap(({ name, addresses, mounts }, index) => [
-      `unshare --net --mount boot-host ${name} ${mounts.join(" ")} &`,
-      `until [ -s '${this.path(name, "pid")}' ]; do kill -0 $!; sleep 0.02; done`,
+      `unshare --net --mount --uts ${name === WORKSTATION ? "" : "--pid --fork --mount-proc"} boot-host ${name} ${mounts.join(" ")} &`,
+      `until [ -e '${this.path(name, "booted")}' ]; do kill -0 $!; sleep 0.02; done`,
+      `echo $! > '${this.path(name, "pid")}'`,
       `ip link add host${index} master bridge0 up type veth peer name eth0 netns $!`,
       ...addresses.map(
         (address) => `on-host ${name} ip address add ${address} dev eth0 ${address.includes(":") ? "nodad" : ""}`,
       ),
       `on-host ${name} ip link set lo up`,
       `on-host ${name} ip link set eth0 up`,
+      // kubeadm needs one.
+      `on-host ${name} ip route add default dev eth0`,
     ]);
     // The mount lets the service user run etcd, which may be in a private home directory.
     const script = [
@@ -145,8 +165,22 @@ export class TestHosts {
     });
   }
 
-  /** Types the text into an interactive bash, with its history expansion, and asks that shell for the status. */
+  /** Types the text into the host's interactive bash, which stays open. */
   async paste(host: string, text: string): Promise<Pasted> {
+    if (!this.shells.has(host)) {
+      this.shells.set(host, this.newShell(host));
+      await this.shells.get(host)!.paste("PS1= PS2=; cd");
+    }
+    return this.shells.get(host)!.paste(text);
+  }
+
+  /** The next paste on that host is into a new shell. */
+  logOut(host: string): void {
+    this.shells.get(host)?.close();
+    this.shells.delete(host);
+  }
+
+  private newShell(host: string): OpenShell {
     const pid = this.outer!.pid!;
     const enter = [
       ...(isRoot ? [] : ["--user", "--preserve-credentials"]),
@@ -155,19 +189,14 @@ export class TestHosts {
       "--mount",
       `--pid=/proc/${pid}/ns/pid_for_children`,
     ];
-    const shell = ["on-host", host, "setsid", "--wait", "bash", "--norc", "--noediting", "-i"];
-    const input = `cd\n${text}\necho "status $?"\n`;
-    const env = { ...this.env, PS1: "", PS2: "", LANG: "C.UTF-8" };
-    const { stdout, stderr } = await runUntilExit("nsenter", [...enter, ...shell], { env, input });
-    const end = /status (\d+)\n$/.exec(stdout);
-    if (end === null) throw new Error(`The shell on ${host} did not survive:\n${text}\n${stdout}${stderr}`);
-    return { status: Number(end[1]), stdout: stdout.slice(0, end.index), stderr };
+    return new OpenShell(["nsenter", ...enter, "on-host", host], this.env);
   }
 
   /** @returns the standard output @throws unless the status is 0 */
   async run(host: string, text: string): Promise<string> {
     const { status, stdout, stderr } = await this.paste(host, text);
-    if (status !== 0) throw new Error(`Status ${status} on ${host}:\n${text}\n${stdout}${stderr}\n${this.logs(host)}`);
+    if (status !== 0)
+      throw new Error(`Status ${status} on ${host}:\n${text.slice(-1500)}\n${stdout}${stderr}\n${this.logs(host)}`);
     return stdout;
   }
 
@@ -179,6 +208,7 @@ export class TestHosts {
   }
 
   async close(): Promise<void> {
+    for (const shell of this.shells.values()) shell.close();
     if (this.outer?.exitCode === null) {
       this.outer.stdin!.end();
       await once(this.outer, "exit");

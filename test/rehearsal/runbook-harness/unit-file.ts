@@ -34,6 +34,6 @@ export function serviceOf(unit: string): Service {
   return {
     command: wordsOf(setting("ExecStart")),
     environment: file === "" ? {} : environmentOf(readFileSync(file, "utf8")),
-    user: setting("User"),
+    user: setting("User").replace(/^root$/, ""),
   };
 }

@@ -3,35 +3,39 @@ import { sh } from "./script.ts";
 
 /**
  * A member "works" if it has a leader and is not older than the backup: one that has bootstrapped an empty cluster has a
- * leader too. Hashes are compared at the highest revision, so that a member that lacks the newest writes fails. Directly
- * after a restore that revision is compacted, and some releases then hash only the current one.
+ * leader too. Hashes are compared at the highest revision, which works while clients write, and else at the current one.
+ * The first fails if the cluster was compacted at that very revision: a member then refuses, or answers with the hash
+ * that it computed during the compaction, unless it has restarted since.
  */
 export const CLUSTER = sh`
 # Asks the members.
 ask() { ETCDCTL_ENDPOINTS=$1 etcdctl "\${@:2}" < /dev/null; }
 listens() { local at=\${1#*://}; at=\${at//[][]/}; timeout 3 bash -c ': < "/dev/tcp/$0/$1"' "\${at%:*}" "\${at##*:}" 2> /dev/null; }
-status() { listens "$1" && ask "$1" endpoint status -w fields 2> /dev/null | sed -n "s/^\"$2\" : //p" | grep .; }
+read_status() { STATUS=$(listens "$1" && ask "$1" endpoint status -w fields 2> /dev/null); }
+status() { sed -n "s/^\"$1\" : //p" <<< "$STATUS"; }
 works() {
-  local leader=$(status "$1" Leader)
-  [ "\${leader:-0}" != 0 ] && [ "$(status "$1" Revision || echo 0)" -ge "$BACKUP_REVISION" ] || refuse "$1 does not answer, has no leader, or is older than the backup."
+  read_status "$1" && [ "$(status Leader)" != 0 ] && [ "$(status Revision)" -ge "$BACKUP_REVISION" ] ||
+    refuse "$1 does not answer, has no leader, or is older than the backup."
 }
 find_working() { local url; WORKING=(); for url in "\${VOTERS[@]}"; do [ "$url" != "$1" ] && works "$url" 2> /dev/null && WORKING+=("$url"); done; [ -n "$WORKING" ]; }
 voter_count() { ask "$1" member list | grep -c ', false$'; }
+have_same_hash() {
+  local url hash first
+  for url in "\${@:2}"; do
+    hash=$(ask "$url" endpoint hashkv --command-timeout=10m --rev="$1" | cut -d, -f2 | grep .) && echo "$url has the hash$hash" &&
+    [ "$hash" = "\${first:=$hash}" ] || refuse "$url and $2 have different data." || return
+  done
+}
 agree() {
-  local url revision highest=0 lowest=$(cat "$WORK/expected-revision" 2> /dev/null) list hash seen first
+  local url revision highest=0 lowest=$(cat "$WORK/expected-revision" 2> /dev/null) list seen first
   for url; do
-    works "$url" && revision=$(status "$url" Revision) || return
+    works "$url" && revision=$(status Revision) && list=$(ask "$url" member list) || return
     [ "$revision" -ge "\${lowest:-0}" ] || refuse "$url is at revision $revision, and not at $lowest or later: it does not run on the restored data." || return
     [ "$revision" -le "$highest" ] || highest=$revision
+    seen="cluster $(status ClusterID), members $(cut -d, -f1 <<< "$list" | sort | xargs)"; echo "$url: revision $revision, $seen"
+    [ "$seen" = "\${first:=$seen}" ] || refuse "$url and $1 are not in one cluster." || return
   done
-  for url; do
-    list=$(ask "$url" member list) || return
-    hash=$(ask "$url" endpoint hashkv --command-timeout=10m --rev="$highest" 2>&1) ||
-      { [[ $hash = *compacted* ]] && hash=$(ask "$url" endpoint hashkv --command-timeout=10m); } || refuse "$url has no hash at revision $highest: $hash" || return
-    seen="cluster $(status "$url" ClusterID), hash$(tail -1 <<< "$hash" | cut -d, -f2), members $(cut -d, -f1 <<< "$list" | sort | xargs)"
-    echo "$url: $seen"
-    [ "$seen" = "\${first:=$seen}" ] || refuse "$url and $1 differ in their cluster, their data or their members." || return
-  done
+  have_same_hash "$highest" "$@" 2> /dev/null || have_same_hash 0 "$@"
 }
 cluster_is_whole() {
   agree "\${VOTERS[@]}" && ask "$VOTERS" member list -w table &&
@@ -49,9 +53,12 @@ others_are_down() {
 }
 has_alarm() { local alarms; alarms=$(etcdctl alarm list) && [[ $alarms = *"alarm:$1"* ]]; }
 has_no_alarm() { local alarms; alarms=$(etcdctl alarm list) && { [[ $alarms != *"alarm:$1"* ]] || refuse "The cluster has an alarm: $alarms"; }; }
-read_quota() { read_settings "$SERVICE"; QUOTA=$(setting quota-backend-bytes); [ "\${QUOTA:-0}" != 0 ] || QUOTA=2147483648; SIZE=$(status "$CLIENT_URL" DBSize); }
-has_room() { echo "$NAME uses $SIZE of $QUOTA bytes."; [ $((SIZE * 10)) -le $((QUOTA * 9)) ]; }
-compact() { local said; said=$(etcdctl compact --physical --command-timeout=10m "$(status "$CLIENT_URL" Revision)" 2>&1) || [[ $said = *"has been compacted"* ]] || refuse "$said"; }
+has_room() {
+  local url size=0; read_settings "$SERVICE"; QUOTA=$(setting quota-backend-bytes); [ "\${QUOTA:-0}" != 0 ] || QUOTA=2147483648
+  for url in "\${VOTERS[@]}"; do read_status "$url" && [ "$(status DBSize)" -gt "$size" ] && size=$(status DBSize); done
+  echo "The largest database has $size bytes, and the quota here is $QUOTA."; [ $((size * 10)) -le $((QUOTA * 9)) ]
+}
+compact() { local said; read_status "$CLIENT_URL" && said=$(etcdctl compact --physical --command-timeout=10m "$(status Revision)" 2>&1) || [[ $said = *"has been compacted"* ]] || refuse "$said"; }
 `;
 
 /** These run on the host of the member that joins. One that has not started has no name, so it is found by its peer URL. */
@@ -74,7 +81,7 @@ joining_cluster() {
 quorum_is_lost() {
   local url listening=0 answering=0; accepted quorum && return
   ! find_working || refuse "The cluster has a quorum: $WORKING has a leader. Replace the broken members instead." || return
-  for url in "\${VOTERS[@]}"; do listens "$url" && listening=$((listening + 1)) && status "$url" Leader > /dev/null && answering=1; done
+  for url in "\${VOTERS[@]}"; do listens "$url" && listening=$((listening + 1)) && read_status "$url" && answering=1; done
   [ "$answering" = 1 ] || [ $((2 * listening)) -le \${#VOTERS[@]} ] || refuse "A majority of the members runs, but none answers etcdctl, so the cluster may have a quorum."
 }
 no_smaller_cluster() { ! find_working || [ "$(voter_count "$WORKING")" = \${#VOTERS[@]} ] || refuse "$WORKING runs as a new cluster. Stop it first."; }

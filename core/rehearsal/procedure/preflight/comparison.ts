@@ -89,15 +89,17 @@ compare_service() {
 /** A restore needs room for the restored copy, and for one more while it, or a defragmentation, runs. */
 const TOOLS = sh`
 compare_tools() {
-  local tool version file directory free bytes=$(stat -c %s "$DATA_DIR/member/snap/db" 2> /dev/null)
+  local tool version file real directory free bytes=$(stat -c %s "$DATA_DIR/member/snap/db" 2> /dev/null)
   for tool in $(printf '%s\n' etcdctl "$RESTORE_TOOL" | sort -u); do
     version=$("$tool" version 2> /dev/null | sed -n 's/^etcd.tl version: //p')
     if [[ $version = "$VERSION".* ]] && { [ "$tool" != "$RESTORE_TOOL" ] || printf '%s\n' "$OLDEST_TOOL" "$version" | sort -V | head -1 | grep -qxF "$OLDEST_TOOL"; }
     then found same "$tool" "$version"
     else differs "$tool" "\${version:-not installed} here. Install a release of $VERSION, $OLDEST_TOOL or later, from https://github.com/etcd-io/etcd/releases"; fi
   done
-  for file in cacert="$ETCDCTL_CACERT" cert="$ETCDCTL_CERT" key="$ETCDCTL_KEY"; do
-    [[ $file = *= ]] || [ -r "\${file#*=}" ] || differs "\${file%%=*}" "\${file#*=} does not exist. Give the file for etcdctl in place of PATH" "$NAME:\${file%%=*}=PATH"
+  for file in cacert:trusted-ca-file="$ETCDCTL_CACERT" cert:cert-file="$ETCDCTL_CERT" key:key-file="$ETCDCTL_KEY"; do
+    [[ $file != *= && ! -r \${file#*=} ]] || continue
+    real=\${file%%=*}; real=$(setting "\${real#*:}")
+    differs "\${file%%:*}" "\${file#*=} does not exist. \${real:+etcd itself uses $real. }etcdctl needs such a file" "$NAME:\${file%%:*}=\${real:-PATH}"
   done
   [ "\${bytes:-0}" -gt "$BACKUP_BYTES" ] || bytes=$BACKUP_BYTES
   [ -e "$WORK/recovery" ] || for directory in "$DATA_DIR" "$WORK"; do
@@ -122,17 +124,20 @@ compare_members() {
   [[ -z $ETCDCTL_USER || $ETCDCTL_USER = *:* || -n $ETCDCTL_PASSWORD ]] || { differs password "ETCDCTL_USER is set, but ETCDCTL_PASSWORD is not"; return; }
   [ -z "$ETCDCTL_CERT" ] || ! openssl x509 -noout -checkend 0 -in "$ETCDCTL_CERT" 2> /dev/null | grep -q 'will expire' || EXPIRED=$ETCDCTL_CERT
   if [ -z "$EXPIRED" ] && find_working && list=$(ask "$WORKING" member list 2> /dev/null); then
-    version=$(status "$WORKING" Version | tr -d '"'); compare etcd-version "$(cut -d. -f1,2 <<< "$version")" "$VERSION"
+    read_status "$WORKING"; version=$(status Version | tr -d '"'); compare etcd-version "$(cut -d. -f1,2 <<< "$version")" "$VERSION"
     for url in $(cut -d, -f4- <<< "$list" | sed 's/, .*//; s/,/ /g'); do [[ $known = *" $url "* ]] || unknown+=("$url"); done
     real=$(peers_in false "$list" | paste -sd, -)
     if [ -z "$unknown" ] && [ "$(peers_in false "$list" | sed 's/.*=//' | sort)" = "$(printf '%s\n' "\${VOTER_PEERS[@]}" | sort)" ]; then found same members "$real"
     elif [ -z "$unknown" ] && [[ -e $WORK/recovery || ( -z $PIDS && $list != *"\${PEER_URLS%%,*},"* ) ]]; then found incomplete members "$real"
-    else differs members "$(cut -d, -f3,4 <<< "$list" | xargs -d '\n' | sed 's/^ //') in the cluster, but $INITIAL_CLUSTER in the runbook" "members=$real" "learners=$(peers_in true "$list" | paste -sd, -)"; fi
+    else
+      list=$(peers_in true "$list" | paste -sd, -)
+      differs members "$real\${list:+ and the learners $list} in the cluster, but $INITIAL_CLUSTER in the runbook" "members=$real" "learners=$list"
+    fi
     return
   fi
   [ -n "$EXPIRED" ] || for url in "\${VOTERS[@]}"; do ! listens "$url" || said+=$(ask "$url" endpoint status 2>&1 > /dev/null); done
   [[ $said != *'certificate has expired'* ]] || EXPIRED=\${EXPIRED:-"a member's certificate"}
-  said=$(grep -oE '(x509: |tls: |etcdserver: (auth|user|permission))[^"\\]*' <<< "$said" | head -1)
+  said=$(grep -oE '(x509: |tls: |etcdserver: (authentication failed|user name|permission))[^"\\]*' <<< "$said" | head -1)
   [[ -z $said || -n $EXPIRED ]] || differs credentials "the members refuse etcdctl, or it refuses them: $said"
   real=$(setting initial-cluster)
   for url in $(tr , '\n' <<< "$real" | sed 's/.*=//'); do [[ $known = *" $url "* || $url != http*:[0-9]* ]] || unknown+=("$url"); done
@@ -173,6 +178,7 @@ preflight() {
     DATA=("$DATA_DIR/member"); [[ -z $WAL_DIR || $WAL_DIR = "$DATA"/* ]] || DATA+=("$WAL_DIR")
     unset ETCDCTL_API ETCDCTL_COMMAND_TIMEOUT ETCDCTL_WRITE_OUT
     export ETCDCTL_ENDPOINTS=$CLIENT_URL ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY
+    [ -n "$ETCDCTL_CACERT" ] || unset ETCDCTL_CACERT ETCDCTL_CERT ETCDCTL_KEY
     compare_service; compare_tools; compare_members; ROLES="member $ROLES"
   else ${withoutMember}; fi${controlPlane === null ? "" : "\n  compare_control_plane"}
   [ -z "$FIXES" ] || printf 'To correct the runbook, run this where the backup is:\n  %s\n' "$REGENERATE$FIXES"

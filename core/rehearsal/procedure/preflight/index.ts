@@ -39,7 +39,7 @@ export function preflightDefinitions(input: ProcedureInput): string {
   const { profile } = input;
   const hasPeers = profile.members.length + profile.learners.length > 1;
   return [
-    `# The runbook's facts.\nRUNBOOK=${runbookId(input)}\n${facts(input)}\n${GUARDS}`,
+    `# What the runbook believes.\nRUNBOOK=${runbookId(input)}\n${facts(input)}\n${GUARDS}`,
     READ_SETTINGS,
     serviceFunctions(profile),
     editFunctions(profile.service),

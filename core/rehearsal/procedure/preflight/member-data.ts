@@ -11,9 +11,9 @@ export const MEMBER_DATA = sh`
 # Keeps the old data and settings, and puts them back. Nothing is deleted.
 keep_data() {
   local path suffix=${BEFORE}-$(date +%Y%m%d-%H%M%S)
-  has_stopped && mkdir -p -m 700 "$WORK" && cp -p "$(settings_file)" "$WORK/settings$suffix" || return
+  has_stopped && mkdir -p -m 700 "$WORK" "$DATA_DIR" && cp -p "$(settings_file)" "$WORK/settings$suffix" || return
   for path in "\${DATA[@]}"; do [ ! -e "$path" ] || "$@" -T "$path" "$path$suffix" || return; done
-  echo "$suffix" > "$WORK/recovery" && sync
+  echo "$suffix" > "$WORK/recovery" && sync -f "$WORK" "$DATA_DIR"
 }
 abandon_data() {
   local path; has_stopped || return
@@ -25,6 +25,10 @@ put_data_back() {
   suffix=$(cat "$WORK/recovery") && abandon_data && put_settings_back "$WORK/settings$suffix" || return
   for path in "\${DATA[@]}"; do [ ! -e "$path$suffix" ] || mv -T "$path$suffix" "$path" || return; done
   finish
+}
+give_to_owner() {
+  local path; [ -n "$REAL_OWNER" ] || return 0
+  chown -- "$REAL_OWNER" "$DATA_DIR" && for path in "\${DATA[@]}"; do [ ! -e "$path" ] || chown -R -- "$REAL_OWNER" "$path" || return; done
 }
 finish() { rm -f "$WORK/recovery" "$WORK/survivor" "$WORK/expected-revision"; }
 revision_of() { "$RESTORE_TOOL" snapshot status "$1" -w json | sed -n 's/.*"revision":\([0-9]*\).*/\1/p' | grep .; }

@@ -43,6 +43,7 @@ read_settings() {
       if (sub(/^ExecStart=/, "")) { count = 0; words($0); flags_file = file }
       else if (sub(/^Environment=/, "")) { n = count; words($0); while (count > n) define(list[count--]) }
       else if (sub(/^EnvironmentFile=-?/, "")) files[++file_count] = $0
+      else if (sub(/^WorkingDirectory=-?/, "")) directory = $0
       else if (sub(/^User=/, "")) set[".user"] = $0
       next }
     sub(/^ *- +--/, "--") { list[++count] = value($0); next }
@@ -59,20 +60,27 @@ read_settings() {
           sub(/\r$/, "", line); while (sub(/\\$/, "", line) && (getline text < files[i]) > 0) line = line text
           if (match(line, /^[ \t]*[A-Za-z0-9_]+=/)) { n = RLENGTH; name = substr(line, 1, n); sub(/^[ \t]+/, "", name); define(name value(substr(line, n + 1))) } }
         if (status == 0 && set[".file"] != "environment-file=" expected) set[".file"] = "environment-file=" files[i] }
-      for (name in env) if (name ~ /^ETCD_/) { flag = tolower(substr(name, 6)); gsub(/_/, "-", flag); set[flag] = source ~ /^\// ? expand(env[name]) : env[name] }
       for (i = 1; i <= count; i++) {
         if (list[i] ~ /^[$][A-Z_]+$/) words(env[substr(list[i], 2)])
+        if (list[i] ~ /^[^-].* --/) words(list[i])
+        if (list[i - 1] ~ /^(-e|--env)$/ && match(list[i], /^ETCD_[A-Z_]+=/)) define(list[i])
+        if (list[i] ~ /^--volume=/ || list[i - 1] ~ /^(-v|--volume)$/) { split(expand(list[i]), part, ":"); sub(/^--volume=/, "", part[1]); mount[i] = part[2]; volume[i] = part[1] }
         if (!match(list[i], /^--?[a-z-]+/)) continue
         n = RLENGTH; flag = substr(list[i], 1, n); sub(/^-+/, "", flag)
         set[flag] = expand(n < length(list[i]) ? substr(list[i], n + 2) : i < count && list[i + 1] !~ /^-/ ? list[i + 1] : "true")
         if (flag == "listen-peer-urls" || set[".file"] == "") set[".file"] = "flags-file=" flags_file }
+      for (name in env) if (name ~ /^ETCD_/) { flag = tolower(substr(name, 6)); gsub(/_/, "-", flag); if (!(flag in set)) set[flag] = source ~ /^\// ? expand(env[name]) : env[name] }
       if (source ~ /^\//) set[".file"] = "manifest=" source
       if ((config = on_host(set["config-file"])) != "") {
         for (flag in set) if (flag !~ /^\./) set[flag] = ""
         if (source !~ /^\//) set[".file"] = "config-file=" config
         while ((getline line < config) > 0) if (match(line, /^([a-z-]+|[ \t]*"[a-z-]+") *:/)) {
           n = RLENGTH; flag = substr(line, 1, n); gsub(/[^a-z-]/, "", flag); sub(/\r$/, "", line); set[flag] = value(substr(line, n + 1)) } }
-      for (flag in set) { if (flag ~ /-dir$/ && set[flag] != "") { set[flag] = on_host(set[flag]); sub(/\/+$/, "", set[flag]) }; print flag "=" set[flag] } }')
+      if (source !~ /^(\/|[0-9]+$)/ && count > 0 && set["data-dir"] == "" && set["name"] != "") set["data-dir"] = set["name"] ".etcd"
+      for (flag in set) {
+        if (flag ~ /-dir$/ && set[flag] != "") {
+          set[flag] = on_host(set[flag] ~ /^[\/$]/ ? set[flag] : directory "/" set[flag]); gsub(/\/(\.?\/)+/, "/", set[flag]); sub(/\/$/, "", set[flag]) }
+        print flag "=" set[flag] } }')
 }
 setting() { sed -n "s/^$1=//p" <<< "$SETTINGS"; }
 peer_setting() { setting initial-advertise-peer-urls | tr , '\n' | LC_ALL=C sort | paste -sd, -; }

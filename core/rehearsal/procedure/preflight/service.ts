@@ -57,9 +57,9 @@ control_plane() { systemctl "$1" kube-apiserver && { systemctl "$1" kube-control
 `,
 };
 
-/** The kernel keeps 15 characters of a process's name. */
+/** By command line: the kernel keeps 15 characters of a name, which Calico's kube-controllers has too. */
 const CONTROL_PLANE_PROCESSES = sh`
-control_plane_has_stopped() { ! pgrep -l '^kube-(apiserver|controller|scheduler)' || refuse "These processes still run."; }
+control_plane_has_stopped() { ! pgrep -lf '^([^ ]*/)?kube-(apiserver|controller-manager|scheduler)( |$)' || refuse "These processes still run."; }
 `;
 
 export function serviceFunctions({ service, controlPlane }: ClusterProfile): string {
