@@ -12,6 +12,13 @@ export function endpointProblem(endpoint: string): string | undefined {
   return isValid ? undefined : `"${endpoint}" is not an endpoint such as https://HOST:2379`;
 }
 
+/** @returns why it cannot be used; undefined if it can */
+export function metricsUrlProblem(url: string): string | undefined {
+  if (url.includes("@")) return "a URL cannot contain a user or password";
+  const isValid = /^https?:\/\/[^/]/.test(url) && URL.canParse(url);
+  return isValid ? undefined : `"${url}" is not a URL such as http://HOST:2381`;
+}
+
 /** Whatever their schemes. */
 export function isSameAddress(a: string, b: string): boolean {
   return parseEndpoint(a).authority.toLowerCase() === parseEndpoint(b).authority.toLowerCase();

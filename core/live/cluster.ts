@@ -1,6 +1,6 @@
 /** An observation as the rules use it: one answer for each member, names for IDs, and the count of working voters. */
 import { isSameAddress } from "./addresses.ts";
-import type { Answer, ListedMember, Observation } from "./observation.ts";
+import type { Answer, ListedMember, Metrics, Observation } from "./observation.ts";
 
 /** working: it served a linearizable read. unknown: it was not contacted, or it refused the credentials. */
 export type VoterState = "working" | "failing" | "unreachable" | "not started" | "unknown";
@@ -25,7 +25,12 @@ export class Cluster {
 
   /** Whether any member served a linearizable read, which proves a quorum. */
   get hasQuorum(): boolean {
-    return this.answers.some(({ readError }) => readError === "");
+    return this.withQuorum.length > 0;
+  }
+
+  /** The voters through which a change can be made. */
+  get withQuorum(): readonly Answer[] {
+    return this.answers.filter(({ readError }) => readError === "");
   }
 
   get voters(): readonly ListedMember[] {
@@ -34,6 +39,11 @@ export class Cluster {
 
   answerOf(id: string): Answer | undefined {
     return this.answers.find(({ status }) => status.memberId === id);
+  }
+
+  metricsOf(id: string): Metrics | undefined {
+    const metrics = this.answerOf(id)?.metrics;
+    return typeof metrics === "string" ? undefined : metrics;
   }
 
   /** The member's name, or else its ID. */
@@ -50,7 +60,8 @@ export class Cluster {
   stateOf({ id, name, clientUrls }: ListedMember): VoterState {
     const answer = this.answerOf(id);
     if (answer !== undefined) return answer.readError === "" ? "working" : "failing";
-    if (name === "") return "not started";
+    // A restore gives a member its name, but only its first start publishes its client URLs.
+    if (name === "" || clientUrls.length === 0) return "not started";
     const isUnreachable = this.observation.failures.some(
       ({ endpoint, kind }) => kind === "network" && clientUrls.some((url) => isSameAddress(url, endpoint)),
     );

@@ -23,7 +23,18 @@ export interface Status {
   readonly inUseBytes: number;
   /** 0 before etcd 3.6; negative if the quota is disabled */
   readonly quotaBytes: number;
+  /** the minor version of a downgrade that is enabled; "" if none is, and before etcd 3.6 */
+  readonly downgradeTo: string;
+  /** the member ID is "0" if etcd could not tell which member it is */
   readonly alarms: readonly { readonly type: string; readonly memberId: string }[];
+}
+
+export type Position = Pick<Status, "revision" | "committedIndex" | "appliedIndex">;
+
+export interface KeyHash {
+  readonly hash: number;
+  readonly revision: number;
+  readonly compactRevision: number;
 }
 
 export interface ListedMember {
@@ -39,6 +50,11 @@ export interface ListedMember {
 export type Histogram = readonly (readonly [bound: number, count: number])[];
 
 export interface Metrics {
+  /** undefined if they are not etcd's */
+  readonly memberId: string | undefined;
+  /** the IDs of the peers that it is connected to */
+  readonly activePeers: readonly string[];
+  readonly leaderChanges: number | undefined;
   readonly startedAtMs: number | undefined;
   readonly quotaBytes: number | undefined;
   readonly walFsync: Histogram;
@@ -61,9 +77,22 @@ export interface Answer extends Sample {
   readonly readError: string | undefined;
   /** or why there are none */
   readonly metrics: Metrics | string;
+  /** from all of its Status responses, each of which was requested after the previous one had arrived */
+  readonly positions: readonly Position[];
+  /** or why there is none; undefined if it was not asked for one */
+  readonly hash: KeyHash | string | undefined;
+}
+
+/** How a command in a fix connects as the check did. Both are shell syntax, and have no password. */
+export interface Etcdctl {
+  readonly program: string;
+  readonly flags: readonly string[];
 }
 
 export interface Observation {
+  readonly etcdctl: Etcdctl;
+  /** the URLs of --metrics-urls that gave no metrics of a checked member */
+  readonly metricsFailures: readonly { readonly url: string; readonly cause: string }[];
   readonly atMs: number;
   readonly answers: readonly Answer[];
   readonly failures: readonly (Failure & { readonly endpoint: string })[];

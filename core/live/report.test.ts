@@ -20,6 +20,22 @@ const sized = (mib: number, inUseMib = mib): Partial<Status> => ({
   inUseBytes: inUseMib * MIB,
 });
 const at = (index: number): Partial<Status> => ({ committedIndex: index, appliedIndex: index });
+const hashed = (hash: number, compactRevision = -1): Partial<Answer> => ({
+  hash: { hash, revision: 9, compactRevision },
+});
+const hashing = (changes: Partial<Answer>): Observation =>
+  observation([answer(1, {}, hashed(7)), answer(2, {}, hashed(7)), answer(3, {}, changes)]);
+/** Each step is a revision, a committed index and an applied index. */
+const moving = (...steps: [number, number, number][]): Partial<Answer> => ({
+  positions: steps.map(([revision, committedIndex, appliedIndex]) => ({ revision, committedIndex, appliedIndex })),
+});
+const fsyncs = (count: number, slow: number): Metrics["walFsync"] => [
+  [0.004, count - slow],
+  [0.256, count - slow],
+  [0.512, count],
+  [Infinity, count],
+];
+const withoutMetrics = { metrics: "HTTP status 404" };
 const cutOff = { readError: "timed out" };
 
 const ca = CertificateAuthority.make("ca", new Date(NOW), 3650);
@@ -37,11 +53,50 @@ it("passes every rule on a healthy cluster", () => {
 });
 
 describe("a rule fires, with evidence, a threshold and a fix", () => {
+  const withLearner = all({}, { members: [...memberList(3), listed(4, { isLearner: true })] });
+  const learnerAt = (index: number): Answer =>
+    answer(4, { isLearner: true, ...at(index) }, { members: undefined, readError: undefined });
   const unapplied = { appliedIndex: 94_999 };
   it.each<[string, Finding["status"], string, Observation]>([
     ["cluster-id", "error", "cluster c2: https://m3.test:2379", third({ clusterId: "c2" })],
     ["alarms", "error", "etcdctl compact 90000", third({ alarms: [{ type: "NOSPACE", memberId: "a2" }] })],
     ["alarms", "error", "CORRUPT on m2", third({ alarms: [{ type: "CORRUPT", memberId: "a2" }] })],
+    [
+      "alarms",
+      "error",
+      "on a member that etcd could not identify",
+      third({ alarms: [{ type: "CORRUPT", memberId: "0" }] }),
+    ],
+    ["data", "error", "m3: revision 89999 at applied index 100000", third({ revision: 89_999 })],
+    ["data", "error", "member remove a3", third({ revision: 1_000_090_000 })],
+    ["data", "error", "different revisions", third({}, moving([89_000, 99_100, 99_050], [89_010, 99_200, 99_150]))],
+    ["data", "error", "different hashes", hashing(hashed(8))],
+    ["data", "error", "Then restore all members", observation([1, 2, 3].map((n) => answer(n, { revision: n })))],
+    ["peer-links", "warning", "m2 and m3 are not connected", measuring({ activePeers: ["a1"] })],
+    [
+      "elections",
+      "warning",
+      "m3 saw 4 leader changes in 10min",
+      measuring({ leaderChanges: 5, startedAtMs: NOW - 600_000 }),
+    ],
+    ["elections", "info", "m3 saw 4 leader changes in 1 day", measuring({ leaderChanges: 5 })],
+    ["metrics", "info", "--metrics-urls", third({}, withoutMetrics)],
+    [
+      "metrics",
+      "warning",
+      "http://a: timed out",
+      observation(all(), { metricsFailures: [{ url: "http://a", cause: "timed out" }] }),
+    ],
+    ["wal-fsync", "warning", "203 of 367,535 fsyncs on m3", measuring({ walFsync: fsyncs(367_535, 203) })],
+    ["wal-fsync", "warning", "30 of 9,000,000 fsyncs", measuring({ walFsync: fsyncs(9_000_000, 30) })],
+    ["wal-fsync", "info", "20 of 9,000,000 fsyncs", measuring({ walFsync: fsyncs(9_000_000, 20) })],
+    ["wal-fsync", "info", "9 of 1,000 fsyncs", measuring({ walFsync: fsyncs(1000, 9) })],
+    [
+      "version-skew",
+      "warning",
+      "Finish the downgrade to 3.5",
+      observation([answer(1, { version: "3.5.37" }), answer(2, { downgradeTo: "3.5" })]),
+    ],
     ["quorum", "error", "m3: answers, but a linearizable read failed: timed out", third({}, cutOff)],
     ["quorum", "warning", "m3: unreachable", observation([answer(1), answer(2)], { failures: [failure(3)] })],
     ["quorum", "warning", "a4: not started", listing([...memberList(3), listed(4, { name: "", clientUrls: [] })])],
@@ -66,7 +121,9 @@ describe("a rule fires, with evidence, a threshold and a fix", () => {
     ["members", "warning", "etcdctl member remove a4", listing([...memberList(3), listed(4, { name: "" })])],
     ["members", "warning", "an even number", listing(memberList(4))],
     ["members", "warning", "slows every write", listing(memberList(9))],
-    ["members", "info", "etcdctl member promote a4", listing([...memberList(3), listed(4, { isLearner: true })])],
+    ["members", "info", "m4 was not checked", observation(withLearner)],
+    ["members", "info", "etcdctl member promote a4", observation([...withLearner, learnerAt(100_000)])],
+    ["members", "info", "Wait until m4", observation([...withLearner, learnerAt(5)])],
     ["quota", "warning", "m3 has 1.8 GB, 83% of the quota of 2 GiB", third(sized(1700))],
     [
       "quota",
@@ -75,7 +132,12 @@ describe("a rule fires, with evidence, a threshold and a fix", () => {
       third({ ...sized(96), quotaBytes: 0 }, { metrics: metrics({ quotaBytes: 100 * MIB }) }),
     ],
     ["quota", "warning", "assumed", third({ ...sized(4000), quotaBytes: 0 }, { metrics: "HTTP status 404" })],
-    ["fragmentation", "warning", "etcdctl defrag --endpoints https://m3.test:2379", third(sized(200, 100))],
+    [
+      "fragmentation",
+      "warning",
+      "etcdctl defrag --command-timeout 10m --endpoints https://m3.test:2379",
+      third(sized(200, 100)),
+    ],
     ["version-skew", "info", "3.6.9: m3", third({ version: "3.6.9" })],
     ["version-skew", "warning", "different minor versions", third({ version: "3.7.4" })],
     ["version-skew", "error", "3.4.45: m3", third({ version: "3.4.45" })],
@@ -114,6 +176,26 @@ describe("no false alarm", () => {
   const underLoad = [1, 2, 3].map((n) => answer(n, at(200_000 + n * 20_000), { earlier: answer(n, at(n * 20_000)) }));
   const lagging = { earlier: answer(3) };
   it.each<[string, Finding["status"], string, Observation]>([
+    ["data", "not-checked", "a member that lags", third({ revision: 80_000, ...at(90_000) })],
+    [
+      "data",
+      "not-checked",
+      "a revision read before its index",
+      third({}, moving([89_990, 100_000, 100_000], [90_000, 100_000, 100_000])),
+    ],
+    [
+      "data",
+      "not-checked",
+      "a revision ahead of the applied index",
+      third({}, moving([90_001, 100_001, 100_000], [90_001, 100_001, 100_000])),
+    ],
+    ["data", "not-checked", "hashes with different compactions", hashing(hashed(8, 5))],
+    ["data", "not-checked", "a hash that timed out", hashing({ hash: "timed out" })],
+    ["data", "passed", "equal hashes under load", hashing({ ...hashed(7), ...moving([5, 9, 8], [6, 10, 9]) })],
+    ["peer-links", "passed", "one member without metrics", third({}, withoutMetrics)],
+    ["peer-links", "not-checked", "no metrics", observation(all({}, withoutMetrics))],
+    ["elections", "passed", "a rolling restart", measuring({ leaderChanges: 4, startedAtMs: NOW - 60_000 })],
+    ["elections", "passed", "a long life", measuring({ leaderChanges: 40, startedAtMs: NOW - 365 * DAY_MS })],
     ["lag", "passed", "members answer at different times under load", observation(underLoad)],
     ["lag", "passed", "a backlog in one sample only", third({ appliedIndex: 90_000 }, lagging)],
     ["lag", "passed", "at the threshold", third(at(95_000))],
@@ -137,6 +219,31 @@ describe("no false alarm", () => {
   ])("%s, %s: %s", (rule, status, _, seen) => {
     expect(finding(rule, seen).status).toBe(status);
   });
+});
+
+describe("without a quorum", () => {
+  const fixes = (seen: Observation): string =>
+    reportOf(seen)
+      .findings.map(({ fix }) => fix)
+      .join("\n");
+
+  it("no fix has a command that needs one", () => {
+    const members = [listed(1), listed(2, { name: "", clientUrls: [] })];
+    const seen = observation([answer(1, { alarms: [{ type: "NOSPACE", memberId: "a1" }] }, { ...cutOff, members })]);
+    expect(fixes(seen)).not.toContain("etcdctl");
+  });
+
+  it("--force-new-cluster is for the member with the longest log", () => {
+    const answers = [1, 2].map((n) => answer(n, at(n), { ...cutOff, members: memberList(5) }));
+    expect(fixes(observation(answers, { failures: [3, 4, 5].map((n) => failure(n)) }))).toContain(
+      "of m2, and start it once with --force-new-cluster",
+    );
+  });
+
+  it.each([
+    ["members were not checked", observation([answer(1, {}, cutOff)], { failures: [failure(2)] })],
+    ["a majority runs", observation(all({}, cutOff))],
+  ])("--force-new-cluster is not advised if %s", (_, seen) => expect(fixes(seen)).not.toContain("force-new"));
 });
 
 describe("the verdict", () => {
@@ -175,6 +282,31 @@ describe("the verdict", () => {
       "Unavailable. No quorum",
     ],
     ["an isolated member", observation([answer(1, {}, cutOff)]), false, "the other 2 may still have one."],
+    ["a missing link", measuring({ activePeers: ["a1"] }), true, "missing, the cluster tolerates no further failure."],
+    [
+      "a missing link that five members can do without",
+      observation([
+        ...ofFive,
+        answer(5, {}, { members: memberList(5), metrics: metrics({ activePeers: ["a1", "a2", "a3"] }) }),
+      ]),
+      true,
+      "tolerates 2 more failures.",
+    ],
+    [
+      "no metrics",
+      observation(all({}, withoutMetrics)),
+      true,
+      "Healthy as far as checked. 3 of 3 voting members are working; the links between them, which decide whether one " +
+        "can fail, were not checked. Not checked: the metrics of m1 and m2 and m3, peer-links, elections",
+    ],
+    ["data that was not compared", third(at(100_001)), true, "1 more failure. Not checked: data."],
+    [
+      "a learner that was not contacted",
+      listing([...memberList(3), listed(4, { isLearner: true })]),
+      true,
+      "Not checked: the learner m4.",
+    ],
+    ["a cluster of one", observation([answer(1, {}, { members: memberList(1) })]), true, "Healthy. 1 of 1"],
     ["warnings", third(sized(1700)), true, "Available, with 1 warning (quota). 3 of 3"],
     ["two clusters", third({ clusterId: "c2" }), true, "Unhealthy. The endpoints belong to 2 different clusters."],
     ["only a learner", observation([learner]), false, "Not checked. Only learners answered"],

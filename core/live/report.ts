@@ -6,7 +6,9 @@ import { Cluster } from "./cluster.ts";
 import type { Observation, Status } from "./observation.ts";
 import { clusterId, endpoints, leader, quorum } from "./rules/availability.ts";
 import { certificates } from "./rules/certificates.ts";
+import { data } from "./rules/data.ts";
 import { backendCommit, peerLatency, walFsync } from "./rules/latency.ts";
+import { elections, metricsSources, peerLinks } from "./rules/peers.ts";
 import { lag, memberLists, members } from "./rules/replication.ts";
 import { alarms, fragmentation, quota } from "./rules/space.ts";
 import { version, versionSkew } from "./rules/versions.ts";
@@ -17,7 +19,10 @@ export interface LiveReport {
   readonly available: boolean;
   readonly verdict: string;
   /** each member that answered */
-  readonly members: readonly (Omit<Status, "quotaBytes"> & { readonly endpoint: string; readonly name: string })[];
+  readonly members: readonly (Omit<Status, "quotaBytes" | "downgradeTo"> & {
+    readonly endpoint: string;
+    readonly name: string;
+  })[];
   /** the most severe first */
   readonly findings: readonly Finding[];
 }
@@ -40,9 +45,12 @@ const ofOneCluster = (subject: string, rule: Rule): Rule =>
 const RULES: Readonly<Record<string, Rule>> = {
   "cluster-id": ofAnswers(clusterId),
   alarms: ofAnswers(alarms),
+  data: ofOneCluster("Equal data", data),
   quorum: ofOneCluster("Quorum", quorum),
   endpoints,
   leader: ofOneCluster("Leader", leader),
+  "peer-links": ofOneCluster("Links between peers", peerLinks),
+  elections: ofOneCluster("Elections", elections),
   lag: ofOneCluster("Lag", lag),
   "member-lists": ofOneCluster("Agreement on the member list", memberLists),
   members: ofOneCluster("Members", members),
@@ -50,6 +58,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   fragmentation: ofAnswers(fragmentation),
   "version-skew": ofOneCluster("Version skew", versionSkew),
   version: ofAnswers(version),
+  metrics: ofAnswers(metricsSources),
   "wal-fsync": ofAnswers(walFsync),
   "backend-commit": ofAnswers(backendCommit),
   "peer-latency": ofOneCluster("Peer round trip", peerLatency),
@@ -69,7 +78,7 @@ export function reportOf(observation: Observation): LiveReport {
   return {
     available: cluster.hasQuorum,
     verdict: verdictOf(cluster, findings),
-    members: cluster.answers.map(({ endpoint, status: { quotaBytes: _, ...status } }) => ({
+    members: cluster.answers.map(({ endpoint, status: { quotaBytes: _, downgradeTo: __, ...status } }) => ({
       endpoint,
       name: cluster.nameOf(status.memberId),
       ...status,
@@ -87,10 +96,33 @@ function verdictOf(cluster: Cluster, findings: readonly Finding[]): string {
   if (cluster.clusterIds.length > 1) return `Unhealthy. ${errors[0]!.message}`;
   if (majority.status === "not-checked") return "Not checked. Only learners answered: add a voting member's endpoint.";
   if (!cluster.hasQuorum) return `Unavailable. ${majority.message}`;
+  // No number of failures is tolerated by members with different data.
+  if (errors.some(({ rule }) => rule === "data")) return `Unhealthy. ${errors[0]!.message}`;
   if (errors.length > 0) return `Unhealthy. ${[...new Set([errors[0]!.message, majority.message])].join(" ")}`;
   if (warnings.length > 0) {
     const rules = warnings.map(({ rule }) => rule).join(", ");
     return `Available, with ${plural(warnings.length, "warning")} (${rules}). ${majority.message}`;
   }
-  return `${majority.status === "passed" ? "Healthy" : "Healthy as far as checked"}. ${majority.message}`;
+  const gaps = gapsOf(cluster, findings);
+  if (majority.status === "passed" && gaps.length === 0) return `Healthy. ${majority.message}`;
+  return `Healthy as far as checked. ${majority.message}${gaps.length > 0 ? ` Not checked: ${gaps.join(", ")}.` : ""}`;
+}
+
+/** The rules that compare members, and so miss nothing in a cluster of one. */
+const COMPARISONS = ["data", "lag", "member-lists", "version-skew"];
+
+/** What "Healthy" would claim without an observation. */
+function gapsOf(cluster: Cluster, findings: readonly Finding[]): string[] {
+  const rules = findings
+    .filter(
+      ({ rule, status }) => status === "not-checked" && (cluster.members.length > 1 || !COMPARISONS.includes(rule)),
+    )
+    .map(({ rule }) => rule);
+  const learners = cluster.members.filter(({ id, isLearner }) => isLearner && cluster.answerOf(id) === undefined);
+  const unread = cluster.answers.filter(({ metrics }) => typeof metrics === "string");
+  return [
+    ...learners.map(({ name }) => `the learner ${name}`),
+    ...(unread.length > 0 ? [`the metrics of ${unread.map((one) => cluster.label(one)).join(" and ")}`] : []),
+    ...rules,
+  ];
 }

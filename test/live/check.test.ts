@@ -2,69 +2,14 @@
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { AlarmRequest_AlarmAction, AlarmType, AuthService } from "../../core/base/proto/gen/etcdserverpb.ts";
 import { CertificateAuthority, newPrivateKey, validity } from "../../core/base/tls/certificate-authority.ts";
-import { Client, connect } from "../../core/etcd/client/index.ts";
-import type { LiveReport } from "../../core/live/report.ts";
-import { ClusterProcesses } from "../peers/harness/cluster-processes.ts";
-import { ourEtcd } from "../peers/harness/programs.ts";
 import { describeWithEach } from "../peers/harness/real-etcds.ts";
-import { outcomeOf, type RunOptions } from "../peers/harness/run.ts";
+import type { RunOptions } from "../peers/harness/run.ts";
 import { isBuilt, needsRelease, newestOf } from "../peers/real-etcd/releases.ts";
-
-const PATIENT = ["--dial-timeout=60s", "--command-timeout=60s"];
-/** These depend on the machine. */
-const IGNORED = "--ignore=wal-fsync,backend-commit,peer-latency";
-const PASSWORD = "correct-horse";
-const eventually = <T>(get: () => Promise<T>) => expect.poll(get, { timeout: 120_000, interval: 250 });
-
-async function run(args: readonly string[], options: RunOptions = {}) {
-  const program = join(dirname(await ourEtcd()), "quorum-lab");
-  const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith("ETCDCTL_"));
-  const env = { ...Object.fromEntries(inherited), ...options.env };
-  const outcome = await outcomeOf(process.execPath, [program, "check", ...args], { ...options, env });
-  expect(outcome.stdout + outcome.stderr).not.toContain(PASSWORD);
-  return outcome;
-}
-
-/** @returns also each rule's status under its ID, and all of the output as `text` */
-async function check(endpoints: readonly string[], args: readonly string[] = [], options: RunOptions = {}) {
-  const { code, stdout } = await run(
-    [`--endpoints=${endpoints.join(",")}`, "--json", IGNORED, ...PATIENT, ...args],
-    options,
-  );
-  const { findings, ...report } = JSON.parse(stdout) as LiveReport;
-  return {
-    ...Object.fromEntries(findings.map(({ rule, status }) => [rule, status])),
-    code,
-    available: report.available,
-    verdict: report.verdict,
-    text: stdout,
-  };
-}
-
-const containing = (text: string): string => expect.stringContaining(text) as string;
-
-async function newCluster(): Promise<ClusterProcesses> {
-  const cluster = await ClusterProcesses.create();
-  onTestFinished(() => cluster.end());
-  return cluster;
-}
-
-function clientOf(endpoint: string): Client {
-  const client = new Client(connect(endpoint));
-  onTestFinished(() => client.close());
-  return client;
-}
-
-async function enableAuth(client: Client): Promise<void> {
-  await client.call(AuthService.UserAdd, { name: "root", password: PASSWORD });
-  await client.call(AuthService.RoleAdd, { name: "root" });
-  await client.call(AuthService.UserGrantRole, { user: "root", role: "root" });
-  await client.call(AuthService.AuthEnable, {});
-}
+import { check, clientOf, containing, enableAuth, eventually, newCluster, PASSWORD, run } from "./harness.ts";
 
 /** A server that is not etcd, and counts its connections. */
 async function mock(onConnection: (socket: Socket) => void) {
@@ -253,7 +198,8 @@ describe.skipIf(!isBuilt(release))(`a real cluster (${needsRelease(release)})`, 
       certificates: "warning",
       text: containing(`${url} (CN=server)`),
     });
-    expect((await check([url], [], { env })).text).not.toContain("cannot read /metrics");
+    expect(await check([url], [`--metrics-urls=${url}`], { env })).toMatchObject({ metrics: "passed" });
+    expect(await check([url], [], { env })).toMatchObject({ metrics: "passed" });
     expect(await check([url], ["--cert", cert, "--key", key])).toMatchObject({
       code: 1,
       verdict: containing("unknown authority"),

@@ -16,6 +16,14 @@ it("takes etcdctl's flags and variables, except ETCDCTL_ENDPOINTS", () => {
   expect(() => read("", env)).toThrow("check needs --endpoints");
 });
 
+it("gives the commands of fixes its connection flags, but no password and no flag that a variable sets", () => {
+  const env = { ETCDCTL_ENDPOINTS: "other:1", ETCDCTL_CACERT: "ca.crt" };
+  expect(read("--endpoints a:1 --cert $c.crt --key c.key --user root:hunter2", env).etcdctl).toEqual({
+    program: "env -u ETCDCTL_ENDPOINTS etcdctl",
+    flags: ["--cert='$c.crt'", "--key=c.key", "--user=root"],
+  });
+});
+
 it("uses TLS for an endpoint without a scheme only if a flag asks for it", () => {
   expect(read("--endpoints a:1").tls).toBeUndefined();
   expect(read("--endpoints a:1 --insecure-transport=false").tls?.insecureSkipVerify).toBe(false);
@@ -36,6 +44,9 @@ it.each([
   ["--endpoints :2379", "is not an endpoint"],
   ["--endpoints a:99999", "is not an endpoint"],
   ["--endpoints https://root:hunter2,x@a:1", "cannot contain a user or password"],
+  ["--endpoints a:1 --metrics-urls a:2381", "is not a URL"],
+  ["--endpoints a:1 --metrics-urls=", "--metrics-urls is empty"],
+  ["--endpoints a:1 --metrics-urls http://root:hunter2,x@a:1", "cannot contain a user or password"],
   ["--endpoints a:1 --user root hunter2", "takes only options"],
   ["--endpoints a:1 --pasword=hunter2", "Unknown option '--pasword'"],
   ["--endpoints a:1 --password hunter2", "--password conflicts with ETCDCTL_PASSWORD"],

@@ -2,8 +2,9 @@
 import { parseArgs } from "node:util";
 import { noTls, type TlsInfo } from "../../base/tls/tls-info.ts";
 import type { Finding } from "../../contract/backups.ts";
-import { endpointProblem, type LiveOptions, RULE_IDS } from "../../live/index.ts";
+import { endpointProblem, type LiveOptions, metricsUrlProblem, RULE_IDS } from "../../live/index.ts";
 import { parseDurationNs } from "../../programs/go/duration.ts";
+import { quote } from "../../userland/shell/quote.ts";
 import { UsageError } from "../arguments.ts";
 import { failureTest } from "../findings.ts";
 
@@ -12,6 +13,8 @@ export const CHECK_HELP = `quorum-lab check --endpoints URLS [OPTIONS]
     Exits with 0, with 1 if there are errors, and with 2 for wrong usage.
       --endpoints URLS    client URLs, separated by commas. Required: ETCDCTL_ENDPOINTS is not used
       --cluster           also contact the client URLs that the members advertise
+      --metrics-urls URLS where members serve /metrics, if not on their client ports; in any order
+      --hash-kv           also compare hashes of the members' keys; each member reads its whole database
       --json              print JSON
       --fail-on warning   also exit with 1 if there are warnings
       --ignore RULE,...   still list the findings of these rules, but do not exit with 1 because of them
@@ -39,6 +42,8 @@ const OPTIONS = {
   ...ETCDCTL_OPTIONS,
   endpoints: { ...text, multiple: true },
   cluster: { type: "boolean" },
+  "metrics-urls": { ...text, multiple: true },
+  "hash-kv": { type: "boolean" },
   json: { type: "boolean" },
   "fail-on": text,
   ignore: { ...text, multiple: true },
@@ -75,12 +80,11 @@ export function readCheckArguments(argv: readonly string[], env: NodeJS.ProcessE
   // Not quoted, because it may be a password.
   if (positionals.length > 0)
     throw new UsageError("check takes only options; for a backup, use quorum-lab backup check FILE");
-  const endpoints = (values.endpoints ?? []).flatMap((list) => list.split(",")).flatMap((one) => one.trim() || []);
+  const endpoints = urlsOf("endpoints", values.endpoints, endpointProblem);
   if (endpoints.length === 0)
     throw new UsageError("check needs --endpoints; there is no default, and ETCDCTL_ENDPOINTS is not used");
-  // A comma in a password would split its URL, so the part with the "@" is reported first.
-  const problem = [...endpoints.filter((one) => one.includes("@")), ...endpoints].map(endpointProblem).find(Boolean);
-  if (problem !== undefined) throw new UsageError(`--endpoints: ${problem}`);
+  const metricsUrls = urlsOf("metrics-urls", values["metrics-urls"], metricsUrlProblem);
+  if (values["metrics-urls"] !== undefined && metricsUrls.length === 0) throw new UsageError("--metrics-urls is empty");
   const setting: Setting = (name) => {
     const variable = `ETCDCTL_${name.toUpperCase().replaceAll("-", "_")}`;
     const [flag, inherited = ""] = [values[name], env[variable]];
@@ -88,15 +92,41 @@ export function readCheckArguments(argv: readonly string[], env: NodeJS.ProcessE
     if (flag === "" && name !== "user" && name !== "password") throw new UsageError(`--${name} is empty`);
     return flag ?? inherited;
   };
+  const user = userOf(setting("user"), setting("password"));
   return {
     endpoints,
+    metricsUrls,
+    hashKv: values["hash-kv"] === true,
+    etcdctl: etcdctlOf({ ...values, ...(values.user && { user: user!.name }) }, env),
     cluster: values.cluster === true,
     tls: tlsOf(setting),
-    user: userOf(setting("user"), setting("password")),
+    user,
     dialTimeoutMs: timeoutOf(setting, "dial-timeout", "2s"),
     commandTimeoutMs: timeoutOf(setting, "command-timeout", "5s"),
     json: values.json === true,
     fails: failureTest(values["fail-on"], values.ignore ?? [], RULE_IDS),
+  };
+}
+
+/** @throws UsageError */
+function urlsOf(
+  option: string,
+  lists: readonly string[] | undefined,
+  problemOf: (url: string) => string | undefined,
+): string[] {
+  const urls = (lists ?? []).flatMap((list) => list.split(",")).flatMap((one) => one.trim() || []);
+  // A comma in a password would split its URL, so the part with the "@" is reported first.
+  const problem = [...urls.filter((one) => one.includes("@")), ...urls].map(problemOf).find(Boolean);
+  if (problem !== undefined) throw new UsageError(`--${option}: ${problem}`);
+  return urls;
+}
+
+/** etcdctl refuses a flag whose variable is set, so only the flags are repeated. It asks for the password. */
+function etcdctlOf(flags: Partial<Record<EtcdctlOption, string>>, env: NodeJS.ProcessEnv): LiveOptions["etcdctl"] {
+  const names = ["cacert", "cert", "key", "user", "insecure-skip-tls-verify", "insecure-transport"] as const;
+  return {
+    program: env["ETCDCTL_ENDPOINTS"] ? "env -u ETCDCTL_ENDPOINTS etcdctl" : "etcdctl",
+    flags: names.flatMap((name) => (flags[name] ? [`--${name}=${quote(flags[name])}`] : [])),
   };
 }
 

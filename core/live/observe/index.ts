@@ -1,22 +1,31 @@
-/** Observes all endpoints in parallel, in three rounds: a sample, a read with the metrics, and a final sample. */
+/** Observes all endpoints in parallel, in rounds: a sample, a read with the metrics, the data, and a final sample. */
 import { StatusError } from "../../base/proto/errors.ts";
 import { certificatesIn } from "../../base/tls/chain-problem.ts";
-import { readTlsFile } from "../../base/tls/tls-info.ts";
+import { noTls, readTlsFile } from "../../base/tls/tls-info.ts";
 import type { User } from "../../etcd/client/index.ts";
 import { isSameAddress } from "../addresses.ts";
-import type { Answer, Failure, Observation, Sample } from "../observation.ts";
+import type { Answer, Etcdctl, Failure, KeyHash, Metrics, Observation, Sample } from "../observation.ts";
+import { atOneIndex } from "../revisions.ts";
 import { causeOf, failureOf, isEtcdError } from "./failure.ts";
-import { type ConnectionOptions, MemberClient } from "./member-client.ts";
+import { hashesOf } from "./hashes.ts";
+import { type ConnectionOptions, MemberClient, NEEDS_ROOT } from "./member-client.ts";
+import { fetchMetricsAt } from "./metrics.ts";
 
 export interface LiveOptions extends ConnectionOptions {
   readonly endpoints: readonly string[];
   /** also contact the client URLs that the members advertise */
   readonly cluster: boolean;
   readonly user: User | undefined;
+  /** in any order, because metrics name their member */
+  readonly metricsUrls: readonly string[];
+  readonly hashKv: boolean;
+  readonly etcdctl: Etcdctl;
 }
 
 /** A bound for a member list that is not etcd's. */
 const DISCOVERED_MAX = 64;
+/** How often the members are asked for their status, in the hope of a moment without a write. */
+const POSITION_ROUNDS = 20;
 
 /** @throws TlsError if the TLS files are unusable; the signal's reason */
 export async function observe(options: LiveOptions): Promise<Observation> {
@@ -32,6 +41,17 @@ export async function observe(options: LiveOptions): Promise<Observation> {
   }
 }
 
+/** Behind a load balancer, the metrics can be those of another member than the one that gave its status. */
+async function metricsOf(
+  client: MemberClient,
+  { status }: Sample,
+  given: ReadonlyMap<string, Metrics | string>,
+): Promise<Metrics | string> {
+  const isOwn = (one: Metrics | string): boolean => typeof one !== "string" && one.memberId === status.memberId;
+  const metrics = [...given.values()].find(isOwn) ?? (await client.metrics());
+  return typeof metrics === "string" || isOwn(metrics) ? metrics : "the endpoint served those of another member";
+}
+
 class Observer {
   private readonly clients: MemberClient[] = [];
   /** the latest of each client that has not failed */
@@ -44,20 +64,31 @@ class Observer {
   async run(): Promise<Observation> {
     await this.contact([...new Set(this.options.endpoints)]);
     if (this.options.cluster) await this.discover();
+    const given = await this.givenMetrics();
     const seen = await Promise.all(
       [...this.samples].map(async ([client, earlier]) => {
         const read = earlier.status.isLearner ? undefined : client.read();
-        const [readError, metrics] = await Promise.all([read, client.metrics()]);
+        const [readError, metrics] = await Promise.all([read, metricsOf(client, earlier, given)]);
         return [client, { earlier, readError, metrics }] as const;
       }),
     );
+    await this.recordPositions();
+    const hashes = this.options.hashKv ? await this.hashes() : undefined;
     await this.sample([...this.samples.keys()]);
     const details = new Map(seen);
     return {
       atMs: Date.now(),
+      etcdctl: this.options.etcdctl,
+      metricsFailures: [...given].flatMap(([url, metrics]) => {
+        if (typeof metrics === "string") return [{ url, cause: metrics }];
+        const isUsed = seen.some(([, details]) => details.earlier.status.memberId === metrics.memberId);
+        return isUsed ? [] : [{ url, cause: `they are of the member ${metrics.memberId}, which was not checked` }];
+      }),
       answers: this.clients.flatMap((client): Answer[] => {
         const sample = this.samples.get(client);
-        return sample === undefined ? [] : [{ endpoint: client.endpoint, ...sample, ...details.get(client)! }];
+        if (sample === undefined) return [];
+        const { endpoint, positions } = client;
+        return [{ endpoint, ...sample, ...details.get(client)!, positions, hash: hashes?.get(client) }];
       }),
       failures: this.clients.flatMap((client) => {
         const failure = this.failures.get(client);
@@ -124,6 +155,39 @@ class Observer {
     for (const client of await this.contact([...new Set(urls)].slice(0, DISCOVERED_MAX)))
       if (listed.some(({ id, clientUrls }) => clientUrls.includes(client.endpoint) && hasAnswered(id)))
         this.failures.delete(client);
+  }
+
+  /** By URL. */
+  private async givenMetrics(): Promise<Map<string, Metrics | string>> {
+    const { metricsUrls, tls = noTls, dialTimeoutMs, commandTimeoutMs, signal } = this.options;
+    const all = metricsUrls.map(
+      async (url) => [url, await fetchMetricsAt(url, tls, dialTimeoutMs + commandTimeoutMs, signal)] as const,
+    );
+    return new Map(await Promise.all(all));
+  }
+
+  /** Until all members were seen at one index. Slow members end it early, so that it adds at most two timeouts. */
+  private async recordPositions(): Promise<void> {
+    const clients = [...this.samples.keys()];
+    const deadline = performance.now() + this.options.commandTimeoutMs;
+    for (let round = 0; round < POSITION_ROUNDS && clients.length > 1 && performance.now() < deadline; round++) {
+      const answered = await Promise.all(clients.map((client) => client.recordPosition()));
+      if (answered.includes(false) || atOneIndex(clients.map(({ positions }) => positions)) !== undefined) return;
+    }
+  }
+
+  /** A learner gives no hash. Before etcd 3.6, this can be the first call that needs a login. */
+  private async hashes(): Promise<Map<MemberClient, KeyHash | string>> {
+    const voters = [...this.samples].flatMap(([client, { status }]) => (status.isLearner ? [] : [client]));
+    if (voters.length < 2) return new Map();
+    let hashes = await hashesOf(voters);
+    const { user } = this.options;
+    if (user !== undefined && hashes.includes(NEEDS_ROOT) && voters.some(({ token }) => token === undefined)) {
+      const failure = this.token === undefined ? await this.logIn(user) : undefined;
+      for (const client of voters) client.token = this.token;
+      hashes = failure === undefined ? await hashesOf(voters) : voters.map(() => failure.cause);
+    }
+    return new Map(voters.map((client, at) => [client, hashes[at]!]));
   }
 
   private async sample(clients: readonly MemberClient[]): Promise<void> {

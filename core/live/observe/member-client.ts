@@ -1,7 +1,8 @@
 /** Every call that the check makes to a member. Only `logIn` adds an entry to the Raft log. */
 import type { Socket } from "node:net";
 import type { TLSSocket } from "node:tls";
-import { StatusError } from "../../base/proto/errors.ts";
+import { minorOf } from "../../base/platform/etcd-versions.ts";
+import { Code, StatusError } from "../../base/proto/errors.ts";
 import { AuthService, ResponseHeader, type StatusResponse } from "../../base/proto/gen/etcdserverpb.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import { presentedChain } from "../../base/tls/chain-problem.ts";
@@ -9,7 +10,7 @@ import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { noTls, type TlsInfo } from "../../base/tls/tls-info.ts";
 import { type Endpoint, parseEndpoint } from "../../etcd/client/endpoint.ts";
 import { type CallOptions, Client, connect, type MemberChannel, type User } from "../../etcd/client/index.ts";
-import type { ListedMember, Metrics, Sample, Status } from "../observation.ts";
+import type { KeyHash, ListedMember, Metrics, Position, Sample, Status } from "../observation.ts";
 import { causeOf, isEtcdError } from "./failure.ts";
 import { fetchMetrics } from "./metrics.ts";
 
@@ -20,6 +21,8 @@ export interface ConnectionOptions {
   readonly commandTimeoutMs: number;
   readonly signal: AbortSignal;
 }
+
+export const NEEDS_ROOT = "only a user with the root role may ask for it";
 
 /** An election interrupts a read, which says nothing about the quorum. */
 const READ_ATTEMPTS = 3;
@@ -39,6 +42,8 @@ export class MemberClient {
   /** from a login at any member of the cluster */
   token: string | undefined;
   readonly usesTls: boolean;
+  /** from every Status response so far */
+  readonly positions: Position[] = [];
   private readonly address: Endpoint;
   private readonly dialer: RecordingDialer | undefined;
   private readonly channel: MemberChannel;
@@ -65,8 +70,32 @@ export class MemberClient {
   /** The member answers both calls from its own state, also without a quorum. @throws StatusError */
   async sample(): Promise<Sample> {
     await this.channel.connect();
-    const status = statusOf(await this.client.status(this.callOptions()));
+    const status = await this.status();
     return { status, members: status.isLearner ? undefined : await this.members() };
+  }
+
+  /** @returns false if the member did not answer, which its final sample will report */
+  async recordPosition(): Promise<boolean> {
+    try {
+      await this.status();
+      return true;
+    } catch (error) {
+      if (!(error instanceof StatusError)) throw error;
+      return false;
+    }
+  }
+
+  /** The member reads all of its keys for it. @param revision 0: the current one @returns or why there is none */
+  async hash(revision: number): Promise<KeyHash | string> {
+    try {
+      const { header, hash, compactRevision } = await this.client.hashKv({ revision }, this.callOptions());
+      return { hash, compactRevision, revision: revision || (header?.revision ?? 0) };
+    } catch (error) {
+      if (!(error instanceof StatusError)) throw error;
+      // etcd 3.4 begins these with "auth:" instead of "etcdserver:".
+      if (/(permission denied|user name is empty)$/.test(error.message)) return NEEDS_ROOT;
+      return error.code === Code.DeadlineExceeded ? "timed out; raise --command-timeout" : causeOf(error);
+    }
   }
 
   /**
@@ -102,6 +131,13 @@ export class MemberClient {
     this.client.close();
   }
 
+  private async status(): Promise<Status> {
+    const status = statusOf(await this.client.status(this.callOptions()));
+    const { revision, committedIndex, appliedIndex } = status;
+    this.positions.push({ revision, committedIndex, appliedIndex });
+    return status;
+  }
+
   private async members(): Promise<ListedMember[]> {
     const { members } = await this.client.memberList({ linearizable: false }, this.callOptions());
     return members.map(({ ID, name, peerURLs, clientURLs, isLearner }) => ({
@@ -134,6 +170,7 @@ function statusOf(response: StatusResponse): Status {
     databaseBytes: response.dbSize,
     inUseBytes: response.dbSizeInUse,
     quotaBytes: response.dbSizeQuota,
+    downgradeTo: response.downgradeInfo?.enabled === true ? minorOf(response.downgradeInfo.targetVersion) : "",
     // The status names the alarms. The Alarm call, even to list them, goes through Raft.
     alarms: response.errors.flatMap((text) => {
       const [, id = "0", type] = /^(?:memberID:\s*(\d{1,20})\s+)?alarm:\s*(\w+)/.exec(text) ?? [];

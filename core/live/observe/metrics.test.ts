@@ -2,9 +2,10 @@ import { once } from "node:events";
 import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, it, onTestFinished } from "vitest";
+import { noTls } from "../../base/tls/tls-info.ts";
 import { parseEndpoint } from "../../etcd/client/endpoint.ts";
 import { RECORDED_METRICS } from "../testing/observations.ts";
-import { fetchMetrics, parseMetrics } from "./metrics.ts";
+import { fetchMetrics, fetchMetricsAt, parseMetrics } from "./metrics.ts";
 
 async function serve(listener: RequestListener): Promise<string> {
   const server = createServer(listener).listen(0, "127.0.0.1");
@@ -34,6 +35,18 @@ it("keeps the peers apart, and skips lines that it cannot read", () => {
     "<html>",
   ];
   expect(parseMetrics(lines.join("\n")).peerRoundTrip).toEqual({ a1: [[0.1, 3]], b2: [[Infinity, 1e6]] });
+});
+
+it("counts only the peers that are connected now", () => {
+  const peer = (id: string, value: number): string => `etcd_network_active_peers{Local="a1",Remote="${id}"} ${value}`;
+  expect(parseMetrics(`${peer("b2", 1)}\n${peer("c3", 0)}`).activePeers).toEqual(["b2"]);
+});
+
+it("reads the path of a URL, and refuses the metrics of another program", async () => {
+  const url = await serve((request, response) => response.end(request.url === "/etcd" ? RECORDED_METRICS : "up 1"));
+  const at = (path: string) => fetchMetricsAt(url + path, noTls, 60_000, new AbortController().signal);
+  expect(await at("/etcd")).toEqual(parseMetrics(RECORDED_METRICS));
+  expect(await at("")).toBe("the response is not the metrics of an etcd member");
 });
 
 it("follows no redirect", async () => {

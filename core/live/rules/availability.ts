@@ -2,6 +2,7 @@
 import { notChecked, type Result } from "../../backup/check/result.ts";
 import { plural } from "../../backup/format.ts";
 import type { Cluster, VoterState } from "../cluster.ts";
+import { failuresTolerated, linkBetween, type LinkState, pairsOf } from "../links.ts";
 import type { ListedMember } from "../observation.ts";
 
 export function endpoints({ observation: { answers, failures } }: Cluster): Result {
@@ -49,12 +50,9 @@ export function quorum(cluster: Cluster): Result {
         unknown >= needed
           ? `The checked members have no quorum; the other ${unknown} may still have one.`
           : `No quorum: no member served a linearizable read, which needs ${needed} of ${voters.length}.`,
-      fix:
-        (unknown > 0 ? "Check the other members too, with --cluster. " : "") +
-        "Start the stopped members with their data, or repair the network between them. " +
-        "Restore from a snapshot only if a majority is lost for good.",
+      fix: lostQuorumFix(cluster, needed),
     };
-  const message = toleranceText(working, unknown, voters.length, needed);
+  const message = toleranceText(cluster, needed);
   if (working + unknown < voters.length)
     return {
       ...details,
@@ -71,14 +69,49 @@ export function quorum(cluster: Cluster): Result {
   };
 }
 
+/** No change of the membership is possible without a quorum, so `member remove` is no way out. */
+function lostQuorumFix(cluster: Cluster, needed: number): string {
+  const having = (state: VoterState): ListedMember[] => cluster.voters.filter((one) => cluster.stateOf(one) === state);
+  const [unstarted, unknown] = [having("not started"), having("unknown")];
+  const [survivor, ...others] = having("failing")
+    .map(({ id }) => cluster.answerOf(id)!)
+    .sort((a, b) => b.status.committedIndex - a.status.committedIndex);
+  const steps = [
+    ...(unknown.length > 0 ? ["Check the other members too, with --cluster."] : []),
+    ...(unstarted.length > 0 ? ["Start the member that was added, with --initial-cluster-state=existing."] : []),
+  ];
+  if (unstarted.length < cluster.voters.length - 1)
+    steps.push("Start the stopped members with their data, or repair the network between them.");
+  // Beside a majority that runs, it would create a second cluster.
+  if (survivor !== undefined && unknown.length === 0 && others.length + 1 < needed)
+    steps.push(
+      `If a majority cannot run again: make sure that all members are stopped, copy the data directory of ` +
+        `${cluster.label(survivor)}, and start it once with --force-new-cluster. It keeps its data and becomes the ` +
+        "only member. Remove the flag, and add the others again with empty data directories.",
+    );
+  return steps.join(" ");
+}
+
 /** For a cluster with a quorum: a read proves that a majority works, even if fewer members were checked. */
-function toleranceText(working: number, unknown: number, voters: number, needed: number): string {
-  const [least, most] = [working - needed, working + unknown - needed];
-  const share = `${working} of ${plural(voters, "voting member")} ${working === 1 ? "is" : "are"}`;
-  const tolerated = most > 0 ? plural(most, "more failure") : "no further failure";
-  if (unknown === 0 && least >= 0) return `${share} working; the cluster tolerates ${tolerated}.`;
-  const bounds = most <= 0 ? "" : least > 0 ? `at least ${least} and at most ` : "at most ";
-  return `There is a quorum, but only ${share} known to be working; the cluster tolerates ${bounds}${tolerated}.`;
+function toleranceText(cluster: Cluster, needed: number): string {
+  const idsOf = (...states: VoterState[]): string[] =>
+    cluster.voters.filter((voter) => states.includes(cluster.stateOf(voter))).map(({ id }) => id);
+  const [working, possible] = [idsOf("working"), idsOf("working", "unknown")];
+  const has = (ids: readonly string[], state: LinkState): boolean =>
+    pairsOf(ids).some(([a, b]) => linkBetween(cluster, a, b) === state);
+  const least = failuresTolerated(working, needed, (a, b) => linkBetween(cluster, a, b) === "connected");
+  const most = failuresTolerated(possible, needed, (a, b) => linkBetween(cluster, a, b) !== "missing");
+  const share = `${working.length} of ${plural(cluster.voters.length, "voting member")} ${working.length === 1 ? "is" : "are"}`;
+  const state =
+    possible.length === working.length && working.length >= needed
+      ? `${share} working`
+      : `There is a quorum, but only ${share} known to be working`;
+  const cut = has(possible, "missing") ? "with the links that are missing, " : "";
+  if (most <= 0) return `${state}; ${cut}the cluster tolerates no further failure.`;
+  if (least < most && has(working, "unknown"))
+    return `${state}; the links between them, which decide whether one can fail, were not checked.`;
+  const bounds = least === most ? "" : least > 0 ? `at least ${least} and at most ` : "at most ";
+  return `${state}; ${cut}the cluster tolerates ${bounds}${plural(most, "more failure")}.`;
 }
 
 function stateText(cluster: Cluster, voter: ListedMember): string {

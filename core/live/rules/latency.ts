@@ -1,12 +1,16 @@
 /** Rules on the latency of disks and peers, from histograms that cover the whole life of each member's process. */
-import { notChecked, type Result } from "../../backup/check/result.ts";
-import { formatCount } from "../../backup/format.ts";
+import { HOUR_MS, notChecked, type Result } from "../../backup/check/result.ts";
+import { formatCount, plural } from "../../backup/format.ts";
 import { formatSpan } from "../../base/schedule/time-span.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Histogram, Metrics } from "../observation.ts";
 
 /** With fewer, the 99th percentile is only the slowest sample. */
 const SAMPLES_MIN = 100;
+/** A bound of etcd's histogram, and more than two heartbeats at the default interval. */
+const SLOW_SECONDS = 0.256;
+const SLOW_MIN = 10;
+const SLOW_SHARE = 1e-4;
 const DISK_FIX =
   "Give etcd a faster disk that nothing else uses. To see whether it is slow now, compare two readings of /metrics.";
 
@@ -21,7 +25,7 @@ interface Measure {
 }
 
 export function walFsync(cluster: Cluster): Result {
-  return latency(cluster, {
+  const result = latency(cluster, {
     subject: "WAL fsync",
     series: (metrics) => [["", metrics.walFsync]],
     limits: [
@@ -32,6 +36,32 @@ export function walFsync(cluster: Cluster): Result {
     threshold: "should be below 10 ms (etcd FAQ); warning above 500 ms, error above 1 s (etcd's alerts)",
     fix: DISK_FIX,
   });
+  return result.status === "passed" || result.status === "info" ? withSlowFsyncs(cluster, result) : result;
+}
+
+/** A disk that stalls now and then delays heartbeats, and has a good percentile all the same. */
+function withSlowFsyncs(cluster: Cluster, result: Result): Result {
+  const tails = cluster.answers
+    .flatMap((answer) => {
+      if (typeof answer.metrics === "string") return [];
+      const { walFsync: histogram, startedAtMs = -Infinity } = answer.metrics;
+      const all = histogram.at(-1)?.[1] ?? 0;
+      const slow = all - (histogram.find(([bound]) => bound >= SLOW_SECONDS)?.[1] ?? all);
+      const hours = (cluster.observation.atMs - startedAtMs) / HOUR_MS;
+      const isFrequent = slow >= SLOW_MIN && (slow >= all * SLOW_SHARE || slow >= hours);
+      const text = `${formatCount(slow)} of ${plural(all, "fsync")} on ${cluster.label(answer)} took more than 256 ms`;
+      return slow > 0 ? [{ slow, isFrequent, text }] : [];
+    })
+    .sort((a, b) => Number(b.isFrequent) - Number(a.isFrequent) || b.slow - a.slow);
+  const [worst] = tails;
+  if (worst === undefined) return result;
+  return {
+    status: worst.isFrequent ? "warning" : "info",
+    message: `${result.message} ${worst.text}.`,
+    evidence: [...tails.map(({ text }) => text), ...(result.evidence ?? [])],
+    threshold: "warning at 10 fsyncs above 256 ms, if that is 1 in 10,000 or 1 an hour (Quorum Lab's own)",
+    fix: DISK_FIX,
+  };
 }
 
 export function backendCommit(cluster: Cluster): Result {
@@ -92,11 +122,9 @@ function latency(cluster: Cluster, measure: Measure): Result {
   const [worst] = measured.sort((a, b) => b.seconds - a.seconds);
   const details = { evidence: [...measured.map(({ line }) => line), ...skipped], threshold: measure.threshold };
   if (worst === undefined) {
-    const errors = cluster.answers.flatMap(({ metrics }) => (typeof metrics === "string" ? [metrics] : []));
-    const needs =
-      errors.length === cluster.answers.length
-        ? `/metrics on the client port (${errors[0]!})`
-        : `${SAMPLES_MIN} samples, and there are fewer so far`;
+    const needs = cluster.answers.every(({ metrics }) => typeof metrics === "string")
+      ? "a member's metrics (--metrics-urls)"
+      : `${SAMPLES_MIN} samples, and there are fewer so far`;
     return { ...details, ...notChecked(measure.subject, needs) };
   }
   const gaps = skipped.length > 0 ? `; ${skipped.length} of ${details.evidence.length} not measured` : "";

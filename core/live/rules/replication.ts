@@ -3,7 +3,9 @@ import { notChecked, type Result } from "../../backup/check/result.ts";
 import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../../backup/check/thresholds.ts";
 import { formatCount, plural } from "../../backup/format.ts";
 import type { Cluster } from "../cluster.ts";
+import { linkBetween } from "../links.ts";
 import type { ListedMember, Sample } from "../observation.ts";
+import { etcdctl, onceQuorate } from "./fixes.ts";
 
 const LAG_MAX = 5000;
 const entries = (count: number): string => plural(count, "entry", "entries");
@@ -75,7 +77,7 @@ export function memberLists(cluster: Cluster): Result {
     threshold,
     fix:
       "Reconnect a member that is cut off. " +
-      "If its list still differs, remove it and add it again with an empty data directory.",
+      onceQuorate(cluster, () => "If its list still differs, remove it and add it again with an empty data directory."),
   };
 }
 
@@ -86,29 +88,59 @@ export function members(cluster: Cluster): Result {
     evidence: all.map((one) => `${one.id} ${one.name || "(not started)"} ${one.peerUrls.join(",")}${roleOf(one)}`),
     threshold: MEMBERS_THRESHOLD,
   };
+  const warning = (message: string, fix: () => string): Result => ({
+    ...details,
+    status: "warning",
+    message,
+    fix: onceQuorate(cluster, fix),
+  });
+  const remove = ({ id }: ListedMember): string => etcdctl(cluster, `member remove ${id}`);
   const unstarted = all.filter(({ name }) => name === "");
   if (unstarted.length > 0)
-    return {
-      ...details,
-      status: "warning",
-      message:
-        `${plural(unstarted.length, "member was added but has", "members were added but have")} not started` +
+    return warning(
+      `${plural(unstarted.length, "member was added but has", "members were added but have")} not started` +
         (unstarted.every(({ isLearner }) => isLearner) ? "." : ", which raises the quorum."),
-      fix: `Start it with --initial-cluster-state=existing, or: etcdctl member remove ${unstarted[0]!.id}`,
-    };
+      () => `Start it with --initial-cluster-state=existing, or: ${remove(unstarted[0]!)}`,
+    );
   const learners = all.filter(({ isLearner }) => isLearner);
   const count =
     plural(voters.length, "voting member") + (learners.length > 0 ? ` and ${plural(learners.length, "learner")}` : "");
-  const promote = learners[0] && `When the learner has caught up: etcdctl member promote ${learners[0].id}`;
+  const absent = learners.find((learner) => isDown(cluster, learner));
+  if (absent !== undefined)
+    return warning(
+      `${count}; the learner ${absent.name} is down or cut off.`,
+      () => `Start or reconnect it, or: ${remove(absent)}`,
+    );
+  // While a voter is down, etcd refuses to add another, or to remove one that the quorum needs.
+  const down = voters.find((voter) => isDown(cluster, voter));
+  const repair = down && (() => `Repair ${down.name} first, or remove it: ${remove(down)}`);
+  const promote = learners[0] && (() => promotion(cluster, learners[0]!));
   if (voters.length > MEMBERS_MAX)
-    return { ...details, status: "warning", message: `${count}, which slows every write.`, fix: "Remove members." };
+    return warning(`${count}, which slows every write.`, repair ?? (() => "Remove members."));
   if (voters.length % 2 === 0)
-    return {
-      ...details,
-      status: "warning",
-      message: `${count}: an even number tolerates no more failures than one member fewer.`,
-      fix: promote ?? "Add or remove one member.",
-    };
+    return warning(
+      `${count}: an even number tolerates no more failures than one member fewer.`,
+      repair ?? promote ?? (() => "Add or remove one member."),
+    );
   if (promote === undefined) return { ...details, status: "passed", message: `${count}.` };
-  return { ...details, status: "info", message: `${count}; a learner does not count toward the quorum.`, fix: promote };
+  const message = `${count}; a learner does not count toward the quorum.`;
+  return { ...details, status: "info", message, fix: onceQuorate(cluster, promote) };
+}
+
+/** A member that only this computer cannot reach is not down. */
+function isDown(cluster: Cluster, member: ListedMember): boolean {
+  const links = cluster.withQuorum
+    .filter(({ status }) => status.memberId !== member.id)
+    .map(({ status }) => linkBetween(cluster, status.memberId, member.id));
+  if (links.includes("connected") || cluster.stateOf(member) === "working") return false;
+  return links.includes("missing") || cluster.stateOf(member) === "unreachable";
+}
+
+/** etcd promotes a learner that has 90% of the leader's log. */
+function promotion(cluster: Cluster, { id, name }: ListedMember): string {
+  const own = cluster.answerOf(id)?.status.committedIndex;
+  if (own === undefined) return `The learner ${name} was not checked: list it in --endpoints, or add --cluster.`;
+  const committed = Math.max(...cluster.answers.map(({ earlier }) => earlier.status.committedIndex));
+  if (own < 0.9 * committed) return `Wait until ${name} has caught up, and run the check again.`;
+  return `${name} has caught up: ${etcdctl(cluster, `member promote ${id}`)}`;
 }

@@ -1,5 +1,5 @@
 /** Rules on the members' databases: alarms, quota and fragmentation. */
-import { argument, limitText, percent, type Result } from "../../backup/check/result.ts";
+import { limitText, percent, type Result } from "../../backup/check/result.ts";
 import {
   DEFAULT_QUOTA,
   FRAGMENTATION_THRESHOLD,
@@ -11,13 +11,15 @@ import {
 import { formatBytes } from "../../backup/format.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Answer } from "../observation.ts";
+import { etcdctl, LONG, onceQuorate } from "./fixes.ts";
 
 export function alarms(cluster: Cluster): Result {
   const raised = cluster.answers.flatMap(({ status }) => status.alarms);
   if (raised.length === 0) return { status: "passed", message: "No alarm is raised." };
+  const nameOf = (id: string): string => (id === "0" ? "a member that etcd could not identify" : cluster.nameOf(id));
   const details = {
     status: "error",
-    evidence: [...new Set(raised.map(({ type, memberId }) => `${type} on ${cluster.nameOf(memberId)}`))],
+    evidence: [...new Set(raised.map(({ type, memberId }) => `${type} on ${nameOf(memberId)}`))],
     threshold: "no alarm (etcdctl endpoint health)",
   } as const;
   if (raised.some(({ type }) => type === "CORRUPT"))
@@ -25,15 +27,39 @@ export function alarms(cluster: Cluster): Result {
       ...details,
       message: "A CORRUPT alarm is raised: the members' data differs, and the cluster refuses requests.",
       fix:
-        "Find the member that differs (etcdctl endpoint hashkv --cluster), remove it, and add it again with an empty " +
-        "data directory. Then: etcdctl alarm disarm",
+        cluster.members.length === 1
+          ? "There is no other member to copy the data from: restore a backup that was saved before the alarm."
+          : onceQuorate(
+              cluster,
+              () =>
+                "Run this check with --cluster --hash-kv, and follow its finding on data. " +
+                `When the hashes are equal: ${etcdctl(cluster, "alarm disarm")}`,
+            ),
     };
-  const { revision } = cluster.answers.find(({ status }) => status.alarms.length > 0)!.status;
   return {
     ...details,
     message: "A NOSPACE alarm is raised: a database has reached its quota, and the cluster refuses writes.",
-    fix: `etcdctl compact ${revision}; then etcdctl defrag on one member at a time; then etcdctl alarm disarm`,
+    fix: onceQuorate(cluster, () => noSpaceFix(cluster)),
   };
+}
+
+/** etcdctl defragments its endpoints one after the other. */
+function noSpaceFix(cluster: Cluster): string {
+  const voters = cluster.withQuorum;
+  const hasUnknown = cluster.voters.some((voter) => cluster.stateOf(voter) === "unknown");
+  // A member whose database stays full raises the alarm again.
+  const offline = cluster.members.filter(
+    (member) => member.name !== "" && (member.isLearner || cluster.stateOf(member) === "unreachable"),
+  );
+  const names = offline.map(({ name }) => name).join(" and ");
+  return (
+    `${etcdctl(cluster, `compact ${voters[0]!.status.revision} --physical ${LONG}`)} ` +
+    `("has been compacted" is harmless), ` +
+    `${etcdctl(cluster, `defrag ${hasUnknown ? "--cluster " : ""}${LONG}`, voters)}, ` +
+    (names === "" ? "" : `etcdutl defrag --data-dir DIRECTORY on ${names} while etcd is stopped there, `) +
+    `then ${etcdctl(cluster, "alarm disarm")}. If a database is still as large as its quota, the alarm returns: ` +
+    "delete keys or raise --quota-backend-bytes, and run the check again."
+  );
 }
 
 /** Before 3.6, only the metrics have it. @returns undefined if it is unknown; negative if it is disabled */
@@ -65,7 +91,7 @@ export function quota(cluster: Cluster): Result {
     ...details,
     status: usages.some(({ share, isKnown }) => isKnown && share > QUOTA_ERROR) ? "error" : "warning",
     fix:
-      "Compact and defragment, or raise --quota-backend-bytes. " +
+      `${onceQuorate(cluster, () => "Compact and defragment, or raise --quota-backend-bytes.")} ` +
       "To see what fills it, save a snapshot and run: quorum-lab backup size FILE",
   };
 }
@@ -77,7 +103,7 @@ export function fragmentation(cluster: Cluster): Result {
       // etcd 3.3 and earlier do not report the size in use.
       const free = inUseBytes === 0 ? 0 : Math.max(0, bytes - inUseBytes);
       const text = `${formatBytes(free)} of ${formatBytes(bytes)} on ${cluster.label(answer)}`;
-      return { endpoint: answer.endpoint, bytes, free, text };
+      return { answer, bytes, free, text };
     })
     .sort((a, b) => b.free - a.free);
   const fragmented = all.filter(({ bytes, free }) => isFragmented(bytes, free));
@@ -89,8 +115,9 @@ export function fragmentation(cluster: Cluster): Result {
     message: `Free pages take ${percent(worst.free, worst.bytes)} of a database, and count toward its quota.`,
     evidence: fragmented.map(({ text }) => text),
     threshold,
-    fix:
-      "On one member at a time, because it blocks the member while it runs: " +
-      `etcdctl defrag --endpoints ${argument(worst.endpoint)}`,
+    fix: worst.answer.status.isLearner
+      ? `A learner refuses the call. Stop ${cluster.label(worst.answer)}, and run: etcdutl defrag --data-dir DIRECTORY`
+      : "On one member at a time, because it blocks the member while it runs: " +
+        etcdctl(cluster, `defrag ${LONG}`, [worst.answer]),
   };
 }

@@ -16,8 +16,15 @@ function byVersion(cluster: Cluster): [version: string, names: string][] {
 }
 
 export function versionSkew(cluster: Cluster): Result {
-  if (cluster.answers.length < 2) return notChecked("Version skew", "two members");
   const versions = byVersion(cluster);
+  const target = cluster.answers.map(({ status }) => status.downgradeTo).find(Boolean);
+  if (target !== undefined && versions.length === 1)
+    return {
+      status: "info",
+      message: `A downgrade to ${target} is enabled, and the checked members still run ${versions[0]![0]}.`,
+      fix: `Finish the downgrade to ${target}, one member at a time.`,
+    };
+  if (cluster.answers.length < 2) return notChecked("Version skew", "two members");
   if (versions.length === 1)
     return { status: "passed", message: `${cluster.answers.length} members run etcd ${versions[0]![0]}.` };
   const minors = versions.flatMap(([one]) => RELEASE.exec(one)?.[1] ?? []).map(Number);
@@ -26,9 +33,16 @@ export function versionSkew(cluster: Cluster): Result {
     status: skew > 1 ? "error" : skew === 1 ? "warning" : "info",
     message: `The members run different ${skew > 0 ? "minor" : "patch"} versions.`,
     evidence: versions.map(([one, names]) => `${one}: ${names}`),
-    threshold: "one minor version apart, and only during an upgrade (etcd's upgrade guides)",
-    fix: "Finish the upgrade, one member at a time.",
+    threshold: "one minor version apart, and only during an upgrade or downgrade (etcd's upgrade guides)",
+    fix: `${skewFix(target, minors)}, one member at a time.`,
   };
+}
+
+/** Only etcd 3.6 and later report a downgrade. */
+function skewFix(target: string | undefined, minors: readonly number[]): string {
+  if (target !== undefined) return `Finish the downgrade to ${target}`;
+  if (new Set(minors).size <= 1) return "Bring all members to the same release";
+  return Math.max(...minors) >= 6 ? "Finish the upgrade" : "Finish the upgrade or downgrade";
 }
 
 export function version(cluster: Cluster): Result {

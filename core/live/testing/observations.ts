@@ -31,7 +31,15 @@ export function histogram(seconds: number, count = 1000): Histogram {
 export function metrics(changes: Partial<Metrics> = {}): Metrics {
   const fast = histogram(0.002);
   const disk = { walFsync: fast, backendCommit: fast };
-  return { startedAtMs: NOW - 86_400_000, quotaBytes: 2 ** 31, ...disk, peerRoundTrip: { a2: fast }, ...changes };
+  const peers = { memberId: "a1", activePeers: memberList(9).map(({ id }) => id), leaderChanges: 1 };
+  return {
+    ...peers,
+    startedAtMs: NOW - 86_400_000,
+    quotaBytes: 2 ** 31,
+    ...disk,
+    peerRoundTrip: { a2: fast },
+    ...changes,
+  };
 }
 
 export function answer(n: number, status: Partial<Status> = {}, changes: Partial<Answer> = {}): Answer {
@@ -49,12 +57,15 @@ export function answer(n: number, status: Partial<Status> = {}, changes: Partial
       databaseBytes: 36_864,
       inUseBytes: 36_864,
       quotaBytes: 2 ** 31,
+      downgradeTo: "",
       alarms: [],
       ...status,
     },
     members: "members" in changes ? changes.members : memberList(3),
   };
-  return { endpoint: endpointOf(n), ...sample, earlier: sample, readError: "", metrics: metrics(), ...changes };
+  const positions = [(changes.earlier ?? sample).status, sample.status];
+  const details = { earlier: sample, readError: "", metrics: metrics(), positions, hash: undefined };
+  return { endpoint: endpointOf(n), ...sample, ...details, ...changes };
 }
 
 export function failure(n: number, kind: Failure["kind"] = "network"): Observation["failures"][number] {
@@ -62,5 +73,6 @@ export function failure(n: number, kind: Failure["kind"] = "network"): Observati
 }
 
 export function observation(answers: readonly Answer[], changes: Partial<Observation> = {}): Observation {
-  return { atMs: NOW, answers, failures: [], certificates: [], ...changes };
+  const etcdctl = { program: "etcdctl", flags: [] };
+  return { atMs: NOW, etcdctl, metricsFailures: [], answers, failures: [], certificates: [], ...changes };
 }
