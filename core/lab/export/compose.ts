@@ -13,7 +13,7 @@ import {
   yamlOf,
 } from "./containers.ts";
 import type { ExportPlan } from "./plan.ts";
-import { BUMP_FLAGS, commands, readme } from "./readme.ts";
+import { commands, readme, RESTORE_BACKUP, restoreCommands, VERIFY_BACKUP } from "./readme.ts";
 import { memberScript, RESTORE_ONCE } from "./scripts.ts";
 
 /** Not 2379, which an etcd on the same computer would have. */
@@ -103,9 +103,12 @@ deletes the data, and the next start begins from the snapshot again.`,
       `docker compose run --rm ${last} rejoin`,
       ...START,
     ),
-    restore: commands(
-      "docker compose down --volumes",
-      ...services.map((name) => `docker compose run --rm -T ${name} restore ${BUMP_FLAGS} < backup.db`),
+    restore: restoreCommands(
+      `docker compose run --rm -T ${first} ${VERIFY_BACKUP}`,
+      // Without --volumes: the volume `state` keeps a member from starting on snapshot.db again.
+      "docker compose down",
+      `docker volume rm --force ${services.map((name) => `${plan.project}_${name}-data`).join(" ")}`,
+      ...services.map((name) => `docker compose run --rm -T ${name} ${RESTORE_BACKUP}`),
       ...START,
     ),
   });

@@ -20,7 +20,7 @@ export interface Placement {
 
 /** The etcd image has no shell. The programs of this one are statically linked, so they also run in the etcd image. */
 export const TOOLS_IMAGE = "busybox:1.37.0-musl";
-const TOOLS = ["sh", "cat", "date", "mkdir", "mv", "rm", "sleep", "sync"];
+const TOOLS = ["sh", "cat", "date", "mkdir", "mv", "rm", "sha256sum", "sleep", "sync"];
 export const COPY_TOOLS = ["/bin/cp", "-f", ...TOOLS.map((name) => `/bin/${name}`), "/tools/"];
 export const MEMBER_SCRIPT = ["/tools/sh", "/scripts/member.sh"];
 export const PEER_NAME = "etcd-member";

@@ -118,6 +118,25 @@ export function backupPod(plan: ExportPlan, endpoint: string): object {
   };
 }
 
+/** Tries a backup on a volume of its own, because the members' pods may not be running when one is needed. */
+export function verifierPod(plan: ExportPlan, member: string): object {
+  const container = etcdContainer(
+    plan,
+    { name: "trial", mountPath: "/var/lib/etcd" },
+    { name: "MEMBER", value: member },
+  );
+  return {
+    spec: {
+      ...POD,
+      restartPolicy: "Never",
+      terminationGracePeriodSeconds: 1,
+      initContainers: [COPY_CONTAINER],
+      containers: [{ name: "verifier", command: ["/tools/sleep", "3600"], ...container }],
+      volumes: [{ name: "trial", emptyDir: {} }, ...volumes(plan)],
+    },
+  };
+}
+
 /** Mounts the backups for `kubectl cp`. It exits after an hour, so that it cannot keep the volume from the CronJob. */
 export function readerPod(): object {
   const volumeMounts = [{ name: "backups", mountPath: "/backups", readOnly: true }];

@@ -1,12 +1,13 @@
 /** Writes an export for Kubernetes: a StatefulSet in a namespace of its own, with Services, policies and backups. */
 import { inTlsDirectory, issueCertificates, MOUNTED_CERTIFICATES } from "./certificates.ts";
 import { type ExportFiles, type Placement, urlOf, yamlOf } from "./containers.ts";
-import { backupPod, MEMBER_LABELS, memberPod, readerPod } from "./kubernetes-pods.ts";
+import { backupPod, MEMBER_LABELS, memberPod, readerPod, verifierPod } from "./kubernetes-pods.ts";
 import type { ExportPlan } from "./plan.ts";
-import { BUMP_FLAGS, commands, readme } from "./readme.ts";
+import { commands, readme, RESTORE_BACKUP, restoreCommands, VERIFY_BACKUP } from "./readme.ts";
 import { BACKUP_SCRIPT, BACKUPS_KEPT, memberScript, WAIT_FOR_DATA } from "./scripts.ts";
 
 const GIB = 1024 ** 3;
+const VERIFIER = "etcd-backup-verifier";
 
 export function kubernetesFiles(plan: ExportPlan, now: Date): ExportFiles {
   const members = plan.members.map((name, at): Placement => ({
@@ -19,13 +20,14 @@ export function kubernetesFiles(plan: ExportPlan, now: Date): ExportFiles {
   const hostnames = [...names, ...names.map((name) => `${name}.cluster.local`), "etcd-client"];
   const certificates = issueCertificates(plan, hostnames, now);
   const data = Object.fromEntries(MOUNTED_CERTIFICATES.map((name) => [name, btoa(certificates[name] ?? "")]));
-  const start = ["kubectl apply -f manifests", ...uploads(plan, members, "< snapshot.db")];
+  const start = ["kubectl apply -f manifests", ...uploads(plan, members, "restore < snapshot.db")];
   return {
     files: {
       // kubectl applies a directory in alphabetical order, and the namespace must be first.
       "manifests/etcd.yaml": yamlOf(...clusterObjects(plan, members)),
       "manifests/scheduled-backup.yaml": yamlOf(...backupObjects(plan, service)),
       "backup-reader.yaml": yamlOf(object(plan, "v1", "Pod", "etcd-backup-reader", readerPod())),
+      "backup-verifier.yaml": yamlOf(object(plan, "v1", "Pod", VERIFIER, verifierPod(plan, members[0]!.container))),
       "README.md": kubernetesReadme(plan, members, service, start),
     },
     secrets: {
@@ -119,12 +121,12 @@ const untilWaiting = ({ project }: ExportPlan, pods: readonly string[]): string 
   `kubectl -n ${project} wait --timeout=5m --for=jsonpath='{.status.initContainerStatuses[1].started}'=true pod ${pods.join(" ")}`;
 
 /** An upload works for any size. A ConfigMap or a Secret holds at most 1 MiB. */
-function uploads(plan: ExportPlan, members: readonly Placement[], input: string): string[] {
+function uploads(plan: ExportPlan, members: readonly Placement[], action: string): string[] {
   const pods = members.map(({ container }) => container);
   return [
     `kubectl -n ${plan.project} wait --timeout=5m --for=jsonpath='{.status.replicas}'=${pods.length} statefulset etcd`,
     untilWaiting(plan, pods),
-    ...pods.map((pod) => `${inInitContainer(plan, pod)} restore ${input}`),
+    ...pods.map((pod) => `${inInitContainer(plan, pod)} ${action}`),
   ];
 }
 
@@ -162,11 +164,18 @@ ${commands(
       untilWaiting(plan, [last]),
       `${inInitContainer(plan, last).replace(" -i ", " ")} rejoin`,
     ),
-    restore: commands(
-      `${kubectl} delete statefulset etcd --cascade=foreground`,
-      `${kubectl} delete pvc ${members.map(({ container }) => `data-${container}`).join(" ")}`,
-      "kubectl apply -f manifests",
-      ...uploads(plan, members, `${BUMP_FLAGS} < backup.db`),
-    ),
+    restore: `If the namespace no longer exists, run \`kubectl apply -f manifests\` first.
+
+${restoreCommands(
+  "kubectl delete -f backup-verifier.yaml --ignore-not-found",
+  "kubectl apply -f backup-verifier.yaml",
+  `${kubectl} wait --timeout=5m --for=condition=Ready pod ${VERIFIER}`,
+  `${kubectl} exec -i ${VERIFIER} -c verifier -- sh /scripts/member.sh ${VERIFY_BACKUP}`,
+  "kubectl delete -f backup-verifier.yaml",
+  `${kubectl} delete statefulset etcd --cascade=foreground --ignore-not-found`,
+  `${kubectl} delete pvc ${members.map(({ container }) => `data-${container}`).join(" ")} --ignore-not-found`,
+  "kubectl apply -f manifests",
+  ...uploads(plan, members, RESTORE_BACKUP),
+)}`,
   });
 }

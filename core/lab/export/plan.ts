@@ -35,8 +35,10 @@ const DURATION = /^(?!heartbeat|election).*-(interval|time|timeout|duration)$/;
 /** The settings that the export replaces with its own, or that only the lab has. */
 const REPLACED =
   /^(name|(data|wal)-dir|initial-cluster.*|.*-urls|.*-file|.*cert-auth|.*auto-tls|.*-transport-security|enable-v2|logger|log-outputs)$/;
-/** For data whose version no host has installed. */
-const RELEASES: Readonly<Record<string, string>> = { ...ETCD_RELEASES, "3.5": "3.5.21" };
+/** For data whose version no host has installed, or only in a release that is too old. */
+const RELEASES: Readonly<Record<string, string>> = { ...ETCD_RELEASES, "3.5": "3.5.37" };
+/** These lack /livez and /readyz, and up to 3.5.9 also --bump-revision. */
+const TOO_OLD = /^3\.5\.(\d|10)(?!\d)/;
 const PLAIN_VALUE = /^[\w.,=-]+$/;
 const PLAIN_NAME = /^[A-Za-z0-9][\w.-]{0,62}$/;
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
@@ -45,12 +47,16 @@ const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 export function planExport(labName: string, hosts: readonly HostSettings[], snapshot: LabSnapshot): ExportPlan {
   const { source, metadata } = snapshot;
   const notes = [...snapshot.notes];
-  const release = releaseOf(metadata.clusterVersion, [source, ...hosts]);
+  const wanted = releaseOf(metadata.clusterVersion, [source, ...hosts]);
+  const release = TOO_OLD.test(wanted) ? RELEASES["3.5"]! : wanted;
+  if (release !== wanted)
+    notes.push(`The export has etcd ${release} instead of ${wanted}, because its probes and restores need 3.5.11.`);
   const members = membersOf(snapshot, notes);
   const flags = flagsOf(source.settings, release, notes);
   for (const { host, settings, release: own } of hosts) {
     if (!members.includes(settings.get("name") ?? "")) continue;
-    if (own !== release) notes.push(`${host} runs etcd ${own} in the lab. All members are exported with ${release}.`);
+    if (own !== wanted && own !== release)
+      notes.push(`${host} runs etcd ${own} in the lab. All members are exported with ${release}.`);
     if (flagsOf(settings, release, []).join() !== flags.join())
       notes.push(`${host} has other flags than ${source.host}. All members get those of ${source.host}.`);
   }

@@ -12,9 +12,16 @@ export interface ReadmeParts {
 }
 
 /** Kubernetes' watch caches need a revision that never goes back. */
-export const BUMP_FLAGS = "--bump-revision=1000000000 --mark-compacted";
+const BUMP_FLAGS = "--bump-revision=1000000000 --mark-compacted";
+export const VERIFY_BACKUP = `verify ${BUMP_FLAGS} < backup.db`;
+/** With a new token, a member that has kept its data from an earlier restore of the same backup cannot join. */
+export const RESTORE_BACKUP = `restore ${BUMP_FLAGS} --initial-cluster-token="$token" < backup.db`;
 
 export const commands = (...lines: readonly string[]): string => `\`\`\`sh\n${lines.join("\n")}\n\`\`\``;
+
+/** One command, so that it stops at the first line that fails, also when it is pasted. */
+export const restoreCommands = (...lines: readonly string[]): string =>
+  commands(["token=$(date +%s)", ...lines].join(" &&\n"));
 
 const escaped = (text: string): string => text.replace(/[!-/:-@[-`{-~]/g, "\\$&");
 
@@ -36,7 +43,13 @@ of the lab's data, so keep this directory private and out of version control.`,
     `## Access\n\n${parts.access}\n\n${security(plan)}`,
     `## Back up\n\n${parts.backup}`,
     `## Replace a member\n\n${replace}`,
-    `## Restore a backup\n\nThis **deletes the data of all members** and starts a new cluster from \`backup.db\`. The\nrevision bump makes clients that watch, such as a Kubernetes API server, reload their caches.\n\n${parts.restore}`,
+    `## Restore a backup
+
+This **deletes the data of all members** and starts a new cluster from \`backup.db\`, but first restores the backup on
+trial and starts etcd on it. Run the block as a whole. It stops at the first line that fails; remove the cause, and run
+all of it again. The revision bump makes clients that watch, such as a Kubernetes API server, reload their caches.
+
+${parts.restore}`,
   ];
   return `${sections.join("\n\n")}\n`;
 }

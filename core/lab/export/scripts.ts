@@ -15,16 +15,25 @@ export const WAIT_FOR_DATA = `wait)
   ;;
 start)
   start "$@"
+  ;;
+restore)
+  restore_input "$@"
   ;;`;
 
-/** Compose: a volume that all members share records which of them have had data. */
+/** Compose: a volume that all members share records which of them have had data, and that a restore was begun. */
 export const RESTORE_ONCE = `start)
   if [ ! -d "$data" ]; then
-    [ ! -e "/state/$name" ] || fail "$name has lost its data, and the snapshot is outdated. $advice"
+    again='If a restore failed, repeat all of "Restore a backup".'
+    [ ! -e "/state/$name" ] || fail "$name has lost its data, and the snapshot is outdated. $advice $again"
+    [ ! -e /state/.restore ] || fail "$name has no data, and a backup has replaced the snapshot. $again"
     restore /snapshot.db
   fi
   : >"/state/$name"
   start "$@"
+  ;;
+restore)
+  [ -d "$data" ] || : >/state/.restore
+  restore_input "$@"
   ;;`;
 
 /** @param startup the branches of the script's `case` that depend on the target */
@@ -42,6 +51,7 @@ export function memberScript(plan: ExportPlan, members: readonly Placement[], st
   const consistency = minorOf(plan.release) === "3.5" ? "" : " --consistency=s";
   return `# Runs in a member's container. MEMBER names the container.
 #   start [ETCD FLAGS]              starts etcd
+#   verify [ETCDUTL FLAGS] <FILE    restores a snapshot and starts etcd on it, apart from the member's data
 #   restore [ETCDUTL FLAGS] <FILE   creates the data of a member of a new cluster from a snapshot
 #   rejoin                          replaces a member that has lost its data
 set -eu
@@ -74,12 +84,47 @@ restore() {
   case $(listing 2>/dev/null) in
   *", $peer, http"*) fail "$name has already run in this cluster, so a snapshot is outdated. $advice" ;;
   esac
+  file=$1
+  shift
+  # The token decides the cluster ID, so members that were restored from different files, or with different flags, refuse
+  # each other. With one token, Raft would take their data for equal. A token among the flags only adds to the digest.
+  digest=$({ echo "$*"; sha256sum <"$file"; } | sha256sum)
   rm -rf "$volume/restoring"
-  etcdutl snapshot restore "$@" --data-dir="$volume/restoring" --name="$name" --initial-cluster="$cluster" \\
-    --initial-advertise-peer-urls="$peer" --initial-cluster-token=${plan.project}
+  etcdutl snapshot restore "$file" "$@" --data-dir="$volume/restoring" --name="$name" --initial-cluster="$cluster" \\
+    --initial-advertise-peer-urls="$peer" --initial-cluster-token="${plan.project}-\${digest%% *}"
   # An interrupted restore never looks like data.
   mv "$volume/restoring" "$data"
   sync "$volume"
+}
+
+restore_input() {
+  [ ! -d "$data" ] || fail "$name has data, which is never overwritten"
+  trap 'rm -f "$volume/upload.db"' EXIT
+  cat >"$volume/upload.db"
+  restore "$volume/upload.db" "$@"
+  echo "$name is restored"
+}
+
+# A restore checks the file's digest. Only a start shows that this etcd release can use the data.
+verify() {
+  trial=$volume/verifying
+  rm -rf "$trial"
+  mkdir -m 700 "$trial"
+  trap 'rm -rf "$trial"' EXIT
+  unusable="The backup cannot be restored. Nothing was changed."
+  cat >"$trial/backup.db"
+  etcdutl snapshot restore "$trial/backup.db" "$@" --data-dir="$trial/data" || fail "$unusable"
+  : >"$trial/log"
+  etcd --data-dir="$trial/data" --listen-peer-urls=http://127.0.0.1:0 --listen-client-urls=http://127.0.0.1:0 \\
+    --advertise-client-urls=http://127.0.0.1:0 >>"$trial/log" 2>&1 &
+  while sleep 1; do
+    log=$(cat "$trial/log")
+    case $log in *"ready to serve client requests"*) break ;; esac
+    kill -0 $! 2>/dev/null || fail "$(cat "$trial/log"; echo "$unusable")"
+  done
+  kill -9 $!
+  wait $! 2>/dev/null || :
+  echo "The backup restores, and etcd starts on it."
 }
 
 start() {
@@ -101,12 +146,8 @@ action=$1
 shift
 case $action in
 ${startup}
-restore)
-  [ ! -d "$data" ] || fail "$name has data, which is never overwritten"
-  trap 'rm -f "$volume/upload.db"' EXIT
-  cat >"$volume/upload.db"
-  restore "$volume/upload.db" "$@"
-  echo "$name is restored"
+verify)
+  verify "$@"
   ;;
 rejoin)
   [ ! -d "$data/member" ] || fail "$name has data, which is never overwritten"

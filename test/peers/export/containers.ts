@@ -94,8 +94,10 @@ export class Containers {
     const pattern = new RegExp(`(?<![\\w./])(${Object.keys(paths).join("|")})(?![\\w.-])`, "g");
     const map = (text: string): string =>
       text
-        .replace(/(?<=:\/\/)([\w.-]+):(\d+)/g, (_, host: string, port: string) =>
-          this.address(host === "0.0.0.0" || host === "127.0.0.1" ? container.hostname : host, Number(port)),
+        .replace(/(?<=:\/\/)([\w.-]+):(\d+)/g, (address, host: string, port: string) =>
+          address === "127.0.0.1:0"
+            ? address
+            : this.address(host === "0.0.0.0" || host === "127.0.0.1" ? container.hostname : host, Number(port)),
         )
         .replace(pattern, (path) => paths[path]!);
     for (const [path, real] of Object.entries(container.mounts)) {

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { hasRealCluster, needsRealCluster, RealCluster } from "../../backup/real-cluster.ts";
 import { isBuilt, needsRelease, newestOf } from "../real-etcd/releases.ts";
 import { type Container, Containers, PATIENCE } from "./containers.ts";
-import { Labs, readYaml, repeated } from "./labs.ts";
+import { Labs, readYaml, repeated, restoreCalls } from "./labs.ts";
 
 interface ContainerSpec {
   readonly command: string[];
@@ -50,6 +50,16 @@ it.skipIf(process.platform === "win32")("gives only the owner access to the data
   expect(statSync(join(directory, "snapshot.db")).size).toBeGreaterThan(1024 ** 2);
 });
 
+it.skipIf(process.platform === "win32")("verifies a backup first, and stops at any line that fails", async () => {
+  const calls = await restoreCalls(directory, "kubectl");
+  const verified = calls.findIndex((call) => call.includes("member.sh verify "));
+  expect(verified).toBeGreaterThan(0);
+  for (const call of calls.slice(0, verified)) expect(call).toContain("backup-verifier");
+  expect(calls.filter((call) => /member.sh restore .* --initial-cluster-token=\d+$/.test(call))).toHaveLength(3);
+  for (let failing = 1; failing < calls.length; failing++)
+    expect(await restoreCalls(directory, "kubectl", failing)).toHaveLength(failing);
+});
+
 it.skipIf(!hasRealCluster)(
   `is accepted by a real API server, which admits its pods as restricted (${needsRealCluster})`,
   async () => {
@@ -60,7 +70,7 @@ it.skipIf(!hasRealCluster)(
       (await cluster.kubectl(["-n", NAMESPACE, ...args], { cwd: directory })).stdout;
     await kubectl("apply", "-f", "manifests", "--warnings-as-errors");
     await vi.waitFor(() => kubectl("get", "pods", ...PODS), PATIENCE);
-    await kubectl("apply", "-f", "backup-reader.yaml");
+    await kubectl("apply", "-f", "backup-reader.yaml", "-f", "backup-verifier.yaml", "--warnings-as-errors");
     const { spec } = JSON.parse(
       await kubectl("get", "--raw", `/apis/batch/v1/namespaces/${NAMESPACE}/cronjobs/etcd-backup`),
     );
@@ -153,6 +163,14 @@ it.skipIf(!isBuilt(release) || process.platform !== "linux")(
     const kept = readdirSync(backups).sort();
     expect([kept.length, kept[0]]).toEqual([7, "etcd-20010102T030000Z.db"]);
     expect(statSync(join(backups, kept[6]!)).size).toBeGreaterThan(1024 ** 2);
+
+    const [pod] = readYaml<Workload["template"]>(join(directory, "backup-verifier.yaml"));
+    const verifier = container("etcd-0", pod!.spec.containers[0]!);
+    const verify = `/tools/${/-- (sh .* verify .*)/.exec((await restoreCalls(directory, "kubectl")).join("\n"))![1]!}`;
+    expect(await containers.output(verifier, verify.split(" "), join(backups, kept[6]!))).toContain(
+      "etcd starts on it",
+    );
+    expect((await containers.run(verifier, verify.split(" "), truncated)).code).toBe(1);
   },
   300_000,
 );

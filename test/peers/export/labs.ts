@@ -40,5 +40,18 @@ export class Labs {
   }
 }
 
+/**
+ * Runs the block "Restore a backup" of an export's README.md in the system's shell, with a stand-in for the program.
+ * @param failing the number of the call that fails
+ * @returns the arguments of each call
+ */
+export async function restoreCalls(directory: string, program: string, failing = 0): Promise<string[]> {
+  const block = /## Restore a backup.*?```sh\n(.*?)```/s.exec(readFileSync(join(directory, "README.md"), "utf8"))![1]!;
+  const standIn = `calls=0; ${program}() { echo "$*"; calls=$((calls + 1)); [ $calls != ${failing} ]; }`;
+  const cwd = mkdtempSync(join(directory, "..", "paste-"));
+  const { stdout } = await outcomeOf("/bin/sh", ["-c", `: >backup.db; ${standIn}\n${block}`], { cwd });
+  return stdout.trimEnd().split("\n");
+}
+
 export const readYaml = <T>(path: string): T[] =>
   parseAllDocuments(readFileSync(path, "utf8"), { version: "1.1" }).map((document) => document.toJS() as T);
