@@ -109,6 +109,10 @@ describe("a lab of real etcd", { timeout: 240_000 }, () => {
       const { running, sh, leader, until } = await open([v35, v36]);
       await until("etcdctl put kept 1", "OK");
       await until("curl -s localhost:2379/version", '"etcdcluster":"3.5.0"');
+      // The first step of etcd's upgrade guide.
+      expect(await sh("systemctl stop etcd; etcdutl check v2store --data-dir /var/lib/etcd")).toContain(
+        "No custom content",
+      );
       for (const host of ["m1", "m2", "m3"]) {
         await sh(`install /opt/real-etcd/v${v36.version}/* /usr/local/bin/ && systemctl restart etcd`, host);
         await until("etcdctl get kept", "kept\n1\n", host);
