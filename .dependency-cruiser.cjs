@@ -10,6 +10,8 @@ const may = {
   "base/schedule": ["base/platform"],
   "base/expressions": [],
   "base/probe": [],
+  // Pure functions that every directory may import.
+  "base/text": [],
   "etcd/raft": ["base/proto"],
   "etcd/wal": ["base/platform", "base/proto"],
   "etcd/snap": ["base/platform", "base/proto", "etcd/wal"],
@@ -246,10 +248,10 @@ const may = {
     "base/platform",
     "base/proto",
   ],
-  // From hosts it needs the parser of systemd units, and from userland the quoting of shell words.
+  // From hosts it needs the parser of systemd units.
   backup: [
+    "findings",
     "hosts",
-    "userland",
     "contract",
     "kubernetes/client",
     "kubernetes/schema",
@@ -262,8 +264,8 @@ const may = {
     "base/proto",
     "base/tls",
   ],
-  // From backup it needs the format of findings, the thresholds and the known bugs.
-  live: ["backup", "contract", "etcd/client", "base/platform", "base/proto", "base/schedule", "base/tls"],
+  findings: ["contract", "base/tls"],
+  live: ["findings", "contract", "etcd/client", "base/platform", "base/proto", "base/schedule", "base/tls"],
   contract: ["base/probe", "base/platform"],
   drills: [
     "lab",
@@ -286,6 +288,7 @@ const may = {
   lessons: ["drills", "lab", "hosts", "contract", "userland", "programs", "base/platform"],
   classroom: ["lessons", "drills", "lab", "userland", "contract", "base/platform"],
   rehearsal: [
+    "findings",
     "backup",
     "drills",
     "lab",
@@ -306,6 +309,7 @@ const may = {
   ],
   api: ["lab", "hosts", "cli", "base/platform"],
   cli: [
+    "findings",
     "backup",
     "live",
     "base/tls",
@@ -342,7 +346,7 @@ const directions = Object.entries(may).map(([folder, targets]) => ({
   from: { path: inFolder(folder), pathNot: tests },
   to: {
     path: "^(core|electron|renderer|test|tools)/",
-    pathNot: ["node_modules/@types/", ...[folder, ...targets].map(inFolder)],
+    pathNot: ["node_modules/@types/", ...[folder, "base/text", ...targets].map(inFolder)],
   },
 }));
 
@@ -361,7 +365,7 @@ module.exports = {
       from: { path: "^renderer/" },
       to: {
         path: "^(core|electron|test|tools)/",
-        pathNot: "^core/contract/|^core/base/(probe/records|platform/input-text)\\.ts$",
+        pathNot: "^core/(contract|base/text)/|^core/base/(probe/records|platform/input-text)\\.ts$",
       },
     },
     {

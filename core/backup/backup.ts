@@ -1,8 +1,8 @@
 /** Opens a user's backup. The file is never changed, and no connection is made to anything that is named in it. */
+import { plural } from "../base/text/numbers.ts";
 import type { BackupSummary } from "../contract/backups.ts";
 import { BackupError } from "./backup-error.ts";
 import { type BackupDatabase, openDatabase } from "./database/index.ts";
-import { plural } from "./format.ts";
 import { type BackupInput, type InputOptions, openInput } from "./input/index.ts";
 import { KeyLayout } from "./objects/key-layout.ts";
 import { Keyring } from "./objects/keyring.ts";

@@ -1,7 +1,7 @@
 /** quorum-lab lab export: writes a lab's cluster for Docker Compose or Kubernetes, and prints the next commands. */
 import { resolve } from "node:path";
-import { plural } from "../backup/format.ts";
 import { nodeClock } from "../base/platform/node/clock.ts";
+import { plural } from "../base/text/numbers.ts";
 import { exportLab } from "../lab/export/index.ts";
 import { createLab, type LabCatalog, spawnNodeMember } from "../lab/index.ts";
 import { hasLab } from "../lab/library/lab-file.ts";

@@ -1,5 +1,5 @@
 /** What `backup check` and `check` share: how findings are printed, and which of them set the exit code. */
-import { plural } from "../backup/format.ts";
+import { plural } from "../base/text/numbers.ts";
 import type { Finding, FindingStatus } from "../contract/backups.ts";
 import { UsageError } from "./arguments.ts";
 import { table } from "./backup/table.ts";

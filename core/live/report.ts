@@ -1,7 +1,7 @@
 /** Applies the rules to an observation, and words the verdict. */
-import { findingsOf, notChecked, type Result } from "../backup/check/result.ts";
-import { plural } from "../backup/format.ts";
+import { plural } from "../base/text/numbers.ts";
 import type { Finding } from "../contract/backups.ts";
+import { findingsOf, notChecked, type Result } from "../findings/result.ts";
 import { Cluster } from "./cluster.ts";
 import type { Observation, Status } from "./observation.ts";
 import { clusterId, endpoints, leader, quorum } from "./rules/availability.ts";

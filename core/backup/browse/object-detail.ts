@@ -1,4 +1,5 @@
 /** One key of a backup for the Backups view: its history, and its value at one revision as text. */
+import { formatBytes, formatCount } from "../../base/text/numbers.ts";
 import type { BackupObjectDetail } from "../../contract/backup-commands.ts";
 import { hexDump } from "../../contract/hex-dump.ts";
 import { yamlText } from "../../kubernetes/schema/index.ts";
@@ -6,7 +7,6 @@ import { BackupError } from "../backup-error.ts";
 import type { Backup } from "../backup.ts";
 import { encodingOf, isEncrypted } from "../database/read-record.ts";
 import type { StoredRecord } from "../database/record-index.ts";
-import { formatBytes, formatCount } from "../format.ts";
 import { isConfidentialKey, isMaskable, isSecret, MASK, maskSecret } from "../objects/secrets.ts";
 import { textOf } from "../objects/value-text.ts";
 

@@ -1,8 +1,9 @@
 /** When records were written. etcd stores no time, but the Kubernetes objects in them do. */
+import { objectText } from "../../findings/format.ts";
+import { HOUR_MS } from "../../findings/thresholds.ts";
 import { listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import type { StoredRecord } from "../database/record-index.ts";
 import type { CheckContext } from "./context.ts";
-import { HOUR_MS, objectText } from "./result.ts";
 
 /** Fields that are set to the current time. Others, such as deletionTimestamp, can be in the future. */
 const FIELDS = ["spec.renewTime", "metadata.creationTimestamp", "lastTimestamp", "eventTime"];

@@ -1,8 +1,8 @@
 /** Reads a whole database once: validates every page and record, and indexes the records. */
+import { formatCount } from "../../base/text/numbers.ts";
 import { BUCKET_FLAG } from "../../etcd/bbolt/page.ts";
 import { isRevision, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
 import { BackupError } from "../backup-error.ts";
-import { formatCount } from "../format.ts";
 import { checkpoint, type Task } from "../task.ts";
 import { hasDigest } from "./digest.ts";
 import { freelistProblem } from "./freelist.ts";

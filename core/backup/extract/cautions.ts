@@ -1,8 +1,8 @@
 /** Notes on what can make `kubectl apply` fail, or the applied objects behave differently than before. */
+import { nameOf } from "../../findings/format.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
 import { at, listAt, textAt } from "../../kubernetes/server/objects/kube-object.ts";
-import { nameOf } from "../format.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 import { checkpoint, type Task } from "../task.ts";

@@ -2,8 +2,8 @@
 import { afterAll, describe, expect, it } from "vitest";
 import { parseAllDocuments } from "yaml";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
+import { nameOf } from "../../findings/format.ts";
 import { encodeStored, type KubeObject } from "../../kubernetes/schema/index.ts";
-import { nameOf } from "../format.ts";
 import { type SnapshotOptions, TestBackups, type Write } from "../testing/backups.ts";
 import { CLUSTER, keyOf, put, remove } from "../testing/writes.ts";
 import { type ExtractOptions, extractObjects } from "./index.ts";

@@ -1,7 +1,8 @@
 /** Exports objects of a backup, deleted ones too, as YAML that `kubectl apply` accepts. */
+import { plural } from "../../base/text/numbers.ts";
 import type { ExtractReport } from "../../contract/backups.ts";
+import { nameOf } from "../../findings/format.ts";
 import type { Backup } from "../backup.ts";
-import { nameOf, plural } from "../format.ts";
 import { checkpoint, type Task } from "../task.ts";
 import { noteReferrers } from "./cautions.ts";
 import { type LastState, lastState, revisionBefore } from "./deletion.ts";

@@ -1,10 +1,11 @@
 /** Collects the documents of an export, with the CustomResourceDefinitions and volumes that they need. */
+import { formatBytes } from "../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport } from "../../contract/backups.ts";
+import { nameOf } from "../../findings/format.ts";
 import { type KubeObject, yamlText } from "../../kubernetes/schema/index.ts";
 import { textAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { BackupError } from "../backup-error.ts";
 import type { Backup } from "../backup.ts";
-import { formatBytes, nameOf } from "../format.ts";
 import type { ObjectEntry, Reading } from "../objects/object-store.ts";
 import { DEFINITIONS } from "../objects/resources.ts";
 import { clusterReferences, NEW_DEFINITIONS, noteCautions, noteReference, noteSize } from "./cautions.ts";

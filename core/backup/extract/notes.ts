@@ -1,5 +1,5 @@
 /** Collects the notes of an export. A note that applies to many objects is written once, and names a few of them. */
-import { formatCount } from "../format.ts";
+import { formatCount } from "../../base/text/numbers.ts";
 
 const NAMED_MAX = 5;
 

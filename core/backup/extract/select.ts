@@ -1,7 +1,7 @@
 /** Turns what the user asked for into the stored states to export. */
+import { nameOf } from "../../findings/format.ts";
 import { BackupError } from "../backup-error.ts";
 import type { Backup } from "../backup.ts";
-import { nameOf } from "../format.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import type { BackupResource } from "../objects/resources.ts";
 import { checkpoint, type Task } from "../task.ts";

@@ -1,6 +1,6 @@
 /** When nothing was found: where else the backup has such objects, and which options show them. */
+import { plural } from "../../base/text/numbers.ts";
 import type { Backup } from "../backup.ts";
-import { plural } from "../format.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
 import { firstOf } from "./read-problems.ts";
 import type { Target } from "./targets.ts";

@@ -1,5 +1,5 @@
 /** Collects what could not be read, and summarizes it in a few sentences that never quote a value. */
-import { formatCount, plural } from "../format.ts";
+import { formatCount, plural } from "../../base/text/numbers.ts";
 
 const NAMES_SHOWN = 3;
 const FIELDS_SHOWN = 10;

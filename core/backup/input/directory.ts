@@ -2,8 +2,8 @@
 import { readdir, realpath, stat } from "node:fs/promises";
 import { basename, join, posix } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
+import { formatCount } from "../../base/text/numbers.ts";
 import { BackupError } from "../backup-error.ts";
-import { formatCount } from "../format.ts";
 import { NAMES_MAX } from "./contents.ts";
 import { explainCollection, listNames, type Obstacle } from "./explanations.ts";
 import { Search, type SearchOptions } from "./search.ts";

@@ -1,6 +1,6 @@
 /** What to say about input that is recognized but is no etcd v3 database: what it is, and what to do instead. */
+import { formatCount } from "../../base/text/numbers.ts";
 import { BackupError } from "../backup-error.ts";
-import { formatCount } from "../format.ts";
 import type { ArchiveEntry } from "./chunks.ts";
 import type { OtherFormat } from "./formats.ts";
 

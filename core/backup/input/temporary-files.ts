@@ -5,8 +5,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
 import { isRunning } from "../../base/platform/node/is-running.ts";
+import { formatBytes } from "../../base/text/numbers.ts";
 import { BackupError } from "../backup-error.ts";
-import { formatBytes } from "../format.ts";
 import type { Chunks, RegularFile } from "./chunks.ts";
 
 const PREFIX = "quorum-lab-backup-";

@@ -1,12 +1,12 @@
 /** Chooses the namespace that a rehearsal deletes, and finds what belongs to it. */
 import { parseAllDocuments } from "yaml";
+import { formatCount, plural } from "../../base/text/numbers.ts";
 import { applyDefaults, type KubeObject, readObject, ShapeError, validate } from "../../kubernetes/schema/index.ts";
 import { KUBERNETES_YAML, objectValue } from "../../kubernetes/server/objects/yaml-object.ts";
 import { BUILT_IN, groupVersion } from "../../kubernetes/server/served-type.ts";
 import { BackupError } from "../backup-error.ts";
 import type { Backup } from "../backup.ts";
 import { extractObjects } from "../extract/index.ts";
-import { formatCount, plural } from "../format.ts";
 import { checkpoint, type Task } from "../task.ts";
 
 /** The API server refuses to delete the first three, and the cluster does not work without the others. */

@@ -1,8 +1,9 @@
 /** `quorum-lab backup diff`. */
 import { diffBackups, diffObject } from "../../backup/diff/index.ts";
-import { formatCount, nameOf, plural } from "../../backup/format.ts";
 import { checkpoint } from "../../backup/task.ts";
+import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
+import { nameOf } from "../../findings/format.ts";
 import { UsageError } from "../arguments.ts";
 import { plainLine } from "../plain-line.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";

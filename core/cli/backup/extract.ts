@@ -1,7 +1,8 @@
 /** `quorum-lab backup extract`. */
 import { extractObjects } from "../../backup/extract/index.ts";
-import { formatCount, nameOf, plural } from "../../backup/format.ts";
+import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport } from "../../contract/backups.ts";
+import { nameOf } from "../../findings/format.ts";
 import { UsageError } from "../arguments.ts";
 import type { BackupCommand } from "./command.ts";
 

@@ -1,10 +1,10 @@
 /** `quorum-lab backup get` with key prefixes. */
 import type { Backup } from "../../backup/backup.ts";
-import { formatBytes, plural } from "../../backup/format.ts";
 import { compactionHint } from "../../backup/get/elsewhere.ts";
 import { keyDocument, keysWithPrefix } from "../../backup/get/keys.ts";
 import type { ReadProblems } from "../../backup/get/read-problems.ts";
 import { checkpoint } from "../../backup/task.ts";
+import { formatBytes, plural } from "../../base/text/numbers.ts";
 import { UsageError } from "../arguments.ts";
 import { plainLine } from "../plain-line.ts";
 import type { BackupCall } from "./command.ts";

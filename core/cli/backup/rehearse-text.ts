@@ -1,5 +1,5 @@
 /** What `quorum-lab backup rehearse` prints. */
-import { plural } from "../../backup/format.ts";
+import { plural } from "../../base/text/numbers.ts";
 import {
   DISTRIBUTION_NAMES,
   isVendor,

@@ -1,6 +1,6 @@
 /** `quorum-lab backup size`. */
-import { formatBytes, formatCount, plural } from "../../backup/format.ts";
 import { measureSize } from "../../backup/size/index.ts";
+import { formatBytes, formatCount, plural } from "../../base/text/numbers.ts";
 import type { NamedUsage, SizeReport } from "../../contract/backups.ts";
 import { UsageError } from "../arguments.ts";
 import { plainLine } from "../plain-line.ts";

@@ -1,5 +1,5 @@
 /** The error for a reply that exceeds its limit. The command line has none. */
-import { formatBytes } from "../../backup/format.ts";
+import { formatBytes } from "../../base/text/numbers.ts";
 import { CommandError } from "../../contract/backend.ts";
 import { type ReaderCommand, REPLY_BYTES_MAX } from "./reader-protocol.ts";
 

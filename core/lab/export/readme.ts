@@ -1,5 +1,5 @@
 /** The README.md of an export: the parts that do not depend on the target. */
-import { plural } from "../../backup/format.ts";
+import { plural } from "../../base/text/numbers.ts";
 import type { ExportPlan } from "./plan.ts";
 
 /** Markdown for each section. */

@@ -1,6 +1,6 @@
 /** Rules on whether the cluster serves requests: endpoints, quorum, leader and cluster ID. */
-import { notChecked, type Result } from "../../backup/check/result.ts";
-import { plural } from "../../backup/format.ts";
+import { plural } from "../../base/text/numbers.ts";
+import { notChecked, type Result } from "../../findings/result.ts";
 import type { Cluster, VoterState } from "../cluster.ts";
 import { failuresTolerated, linkBetween, type LinkState, pairsOf } from "../links.ts";
 import type { ListedMember } from "../observation.ts";

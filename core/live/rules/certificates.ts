@@ -1,6 +1,6 @@
 /** The rule on the expiry of the certificates that the check saw. Peer certificates are not among them. */
-import { controlPlaneExpiry, Expiries } from "../../backup/check/expiry.ts";
-import type { Result } from "../../backup/check/result.ts";
+import { controlPlaneExpiry, Expiries } from "../../findings/expiry.ts";
+import type { Result } from "../../findings/result.ts";
 import type { Cluster } from "../cluster.ts";
 
 export function certificates({ observation }: Cluster): Result | undefined {

@@ -1,6 +1,6 @@
 /** The rule on whether the members have the same data: their revisions at one applied index, and their hashes. */
-import { notChecked, type Result } from "../../backup/check/result.ts";
-import { plural } from "../../backup/format.ts";
+import { plural } from "../../base/text/numbers.ts";
+import { notChecked, type Result } from "../../findings/result.ts";
 import type { Cluster } from "../cluster.ts";
 import { areComparable } from "../hashes.ts";
 import { pairsOf } from "../links.ts";

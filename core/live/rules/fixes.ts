@@ -1,5 +1,5 @@
 /** The parts of fixes that depend on the state of the cluster. */
-import { argument } from "../../backup/check/result.ts";
+import { argument } from "../../findings/format.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Answer, ListedMember } from "../observation.ts";
 

@@ -1,7 +1,8 @@
 /** Rules on the latency of disks and peers, from histograms that cover the whole life of each member's process. */
-import { HOUR_MS, notChecked, type Result } from "../../backup/check/result.ts";
-import { formatCount, plural } from "../../backup/format.ts";
 import { formatSpan } from "../../base/schedule/time-span.ts";
+import { formatCount, plural } from "../../base/text/numbers.ts";
+import { notChecked, type Result } from "../../findings/result.ts";
+import { HOUR_MS } from "../../findings/thresholds.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Histogram, Metrics } from "../observation.ts";
 

@@ -1,7 +1,7 @@
 /** Rules on what only the members' metrics show about the cluster: links between peers, and elections. */
-import { notChecked, type Result } from "../../backup/check/result.ts";
-import { plural } from "../../backup/format.ts";
 import { formatSpan } from "../../base/schedule/time-span.ts";
+import { plural } from "../../base/text/numbers.ts";
+import { notChecked, type Result } from "../../findings/result.ts";
 import type { Cluster } from "../cluster.ts";
 import { linkBetween, pairsOf } from "../links.ts";
 

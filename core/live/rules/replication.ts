@@ -1,7 +1,7 @@
 /** Rules on whether the members agree: their position in the Raft log, and their member lists. */
-import { notChecked, type Result } from "../../backup/check/result.ts";
-import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../../backup/check/thresholds.ts";
-import { formatCount, plural } from "../../backup/format.ts";
+import { formatCount, plural } from "../../base/text/numbers.ts";
+import { notChecked, type Result } from "../../findings/result.ts";
+import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../../findings/thresholds.ts";
 import type { Cluster } from "../cluster.ts";
 import { linkBetween } from "../links.ts";
 import type { ListedMember, Sample } from "../observation.ts";

@@ -1,5 +1,7 @@
 /** Rules on the members' databases: alarms, quota and fragmentation. */
-import { limitText, percent, type Result } from "../../backup/check/result.ts";
+import { formatBytes } from "../../base/text/numbers.ts";
+import { limitText, percent } from "../../findings/format.ts";
+import type { Result } from "../../findings/result.ts";
 import {
   DEFAULT_QUOTA,
   FRAGMENTATION_THRESHOLD,
@@ -7,8 +9,7 @@ import {
   QUOTA_ERROR,
   QUOTA_THRESHOLD,
   QUOTA_WARNING,
-} from "../../backup/check/thresholds.ts";
-import { formatBytes } from "../../backup/format.ts";
+} from "../../findings/thresholds.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Answer } from "../observation.ts";
 import { etcdctl, LONG, onceQuorate } from "./fixes.ts";

@@ -1,6 +1,6 @@
 /** Rules on the members' etcd versions: skew, and releases with known bugs. */
-import { knownBugs } from "../../backup/check/known-bugs.ts";
-import { notChecked, type Result } from "../../backup/check/result.ts";
+import { knownBugs } from "../../findings/known-bugs.ts";
+import { notChecked, type Result } from "../../findings/result.ts";
 import type { Cluster } from "../cluster.ts";
 
 const RELEASE = /^3\.(\d+)\.\d+/;

@@ -5,8 +5,8 @@
  * `start`. To keep it, close it and pass its directory and its real etcd to `LabCatalog.adopt`.
  */
 import { BackupError } from "../../backup/backup-error.ts";
-import { plural } from "../../backup/format.ts";
 import { ETCD_RELEASES, minorOf } from "../../base/platform/etcd-versions.ts";
+import { plural } from "../../base/text/numbers.ts";
 import {
   HOSTS_MAX,
   type LabEtcd,

@@ -1,5 +1,6 @@
 /** Builds command lines. Every name, path and URL can come from a backup, so each goes through `quote`. */
-import { quote as quotePrintable, traceQuoted } from "../../userland/shell/quote.ts";
+import { quote as quotePrintable } from "../../base/text/shell-quote.ts";
+import { traceQuoted } from "../../userland/shell/quote.ts";
 import type { Action } from "./step.ts";
 
 /** On every member's host: the snapshot, and copies of edited files. */

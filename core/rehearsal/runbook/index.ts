@@ -1,5 +1,5 @@
 /** Writes the runbook: one Markdown file for the team's wiki. Pure. */
-import { formatBytes } from "../../backup/format.ts";
+import { formatBytes } from "../../base/text/numbers.ts";
 import { RUNBOOK_HEADING, SCENARIO_TITLES } from "../../contract/rehearsal.ts";
 import { whyNotApplicable } from "../procedure/index.ts";
 import { code, plain, table } from "../procedure/markdown.ts";

@@ -1,5 +1,5 @@
 /** The parts of the runbook to read before an incident: what to have ready, and what it takes the cluster to be. */
-import { formatBytes } from "../../backup/format.ts";
+import { formatBytes } from "../../base/text/numbers.ts";
 import type { Finding } from "../../contract/backups.ts";
 import { type ClusterProfile, DISTRIBUTION_NAMES } from "../../contract/rehearsal.ts";
 import { UNPACKERS } from "../procedure/backup-file.ts";

@@ -1,6 +1,6 @@
 /** Checks that the lab's etcd has the data of the backup, and what was written after it. */
 import { addToTally, type KeyTally, type RehearsalSource } from "../../backup/rehearsal/index.ts";
-import { formatCount, plural } from "../../backup/format.ts";
+import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { CheckSpec } from "../../drills/checks/evaluate.ts";
 import { bad, good, short, type Verdict } from "../../drills/checks/verdict.ts";
 import type { LabInspector } from "../../drills/run/lab-inspector.ts";

@@ -1,7 +1,7 @@
 /** A namespace was deleted after the backup. It has to come back without a rollback of everything else. */
-import { plural } from "../../backup/format.ts";
 import { type DeletedNamespace, exportedObjects, namespaceKeyTest } from "../../backup/rehearsal/index.ts";
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
+import { plural } from "../../base/text/numbers.ts";
 import type { CheckSpec } from "../../drills/checks/evaluate.ts";
 import { bad, good, type Verdict } from "../../drills/checks/verdict.ts";
 import type { LabInspector } from "../../drills/run/lab-inspector.ts";

@@ -1,6 +1,6 @@
 /** The history of one key has filled the database, and etcd has raised the NOSPACE alarm. */
-import { formatBytes } from "../../backup/format.ts";
 import type { RehearsalSource } from "../../backup/rehearsal/index.ts";
+import { formatBytes } from "../../base/text/numbers.ts";
 import type { CheckSpec } from "../../drills/checks/evaluate.ts";
 import { statuses } from "../../drills/checks/queries.ts";
 import { bad, good, list, unreachable, type Verdict } from "../../drills/checks/verdict.ts";

@@ -1,5 +1,5 @@
 /** Every member has lost its data, and has started again as an empty cluster. */
-import { formatCount } from "../../backup/format.ts";
+import { formatCount } from "../../base/text/numbers.ts";
 import type { CheckSpec } from "../../drills/checks/evaluate.ts";
 import { processOf } from "../../drills/checks/processes.ts";
 import { bad, good } from "../../drills/checks/verdict.ts";

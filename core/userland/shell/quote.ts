@@ -1,9 +1,6 @@
 /** Quotes text so that the shell reads it back unchanged. */
 
-/** A word that the shell reads back as exactly `text`. */
-export function quote(text: string): string {
-  return /^[A-Za-z0-9_@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
-}
+export { quote } from "../../base/text/shell-quote.ts";
 
 const ESCAPES: Readonly<Record<string, string>> = {
   "\n": "\\n",

@@ -1,8 +1,9 @@
 /** The rule on a backup's age. Copying a file resets its modification time, so the times in the data come first. */
+import { notChecked, type Result } from "../../../findings/result.ts";
+import { DAY_MS } from "../../../findings/thresholds.ts";
 import { humanDuration } from "../../../kubernetes/schema/durations.ts";
 import { timeText } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { CheckContext } from "../context.ts";
-import { DAY_MS, notChecked, type Result } from "../result.ts";
 import { newestTime } from "../write-time.ts";
 
 const duration = (ms: number): string => humanDuration(Math.max(0, Math.floor(ms / 1000)));

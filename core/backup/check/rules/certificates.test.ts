@@ -1,7 +1,7 @@
 import { afterAll, expect, it } from "vitest";
 import { selfSigned } from "../../../base/tls/self-signed.ts";
+import { DAY_MS } from "../../../findings/thresholds.ts";
 import type { Write } from "../../testing/backups.ts";
-import { DAY_MS } from "../result.ts";
 import { NOW, stored, TestChecks } from "../testing/checks.ts";
 
 const checks = new TestChecks();

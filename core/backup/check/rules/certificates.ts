@@ -1,12 +1,14 @@
 /** Rules on the expiry of certificates: those in the backup's objects, and those of --config. */
+import { formatCount } from "../../../base/text/numbers.ts";
+import { controlPlaneExpiry, Expiries, summarize } from "../../../findings/expiry.ts";
+import { objectText } from "../../../findings/format.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
+import { DAY_MS } from "../../../findings/thresholds.ts";
 import { at, isPlainObject, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { isEncrypted } from "../../database/read-record.ts";
-import { formatCount } from "../../format.ts";
 import type { ObjectEntry } from "../../objects/object-store.ts";
 import { DEFINITIONS } from "../../objects/resources.ts";
 import { type CheckContext, readEach } from "../context.ts";
-import { controlPlaneExpiry, Expiries, summarize } from "../expiry.ts";
-import { DAY_MS, notChecked, objectText, type Result } from "../result.ts";
 import { newestTime } from "../write-time.ts";
 import { WEBHOOK_CONFIGURATIONS } from "./webhooks.ts";
 

@@ -1,8 +1,8 @@
 import { utimesSync } from "node:fs";
 import { afterAll, describe, expect, it } from "vitest";
 import { AlarmMember, AlarmType } from "../../../base/proto/gen/etcdserverpb.ts";
+import { DAY_MS, HOUR_MS } from "../../../findings/thresholds.ts";
 import type { SnapshotOptions, Write } from "../../testing/backups.ts";
-import { DAY_MS, HOUR_MS } from "../result.ts";
 import { NOW, stored, TestChecks } from "../testing/checks.ts";
 
 const checks = new TestChecks();

@@ -1,8 +1,8 @@
 /** Rules on what etcd stores about itself: alarms, members and authentication. */
-import { plural } from "../../format.ts";
+import { plural } from "../../../base/text/numbers.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
+import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../../../findings/thresholds.ts";
 import type { CheckContext } from "../context.ts";
-import { notChecked, type Result } from "../result.ts";
-import { MEMBERS_MAX, MEMBERS_THRESHOLD } from "../thresholds.ts";
 
 export function alarms({ backup: { database } }: CheckContext): Result {
   const { alarms: stored, members: all } = database.metadata;

@@ -1,9 +1,10 @@
 /** The rule that objects can be decoded. An API server fails every list that includes one that cannot. */
+import { formatCount, plural } from "../../../base/text/numbers.ts";
+import { argument, objectText } from "../../../findings/format.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
 import type { StoredRecord } from "../../database/record-index.ts";
-import { formatCount, plural } from "../../format.ts";
 import { checkpoint } from "../../task.ts";
 import type { CheckContext } from "../context.ts";
-import { argument, notChecked, objectText, type Result } from "../result.ts";
 
 interface Outcome {
   decoded: number;

@@ -1,10 +1,11 @@
 /** Rules on encryption at rest: Secrets in plain text, and whether the given keys and K3s or RKE2 token fit. */
+import { formatCount, plural } from "../../../base/text/numbers.ts";
+import { objectText } from "../../../findings/format.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
 import { isEncrypted } from "../../database/read-record.ts";
 import type { StoredRecord } from "../../database/record-index.ts";
-import { formatCount, plural } from "../../format.ts";
 import { encryptionOf } from "../../objects/keyring.ts";
 import type { CheckContext } from "../context.ts";
-import { notChecked, objectText, type Result } from "../result.ts";
 
 const TOKEN_PATH = "/var/lib/rancher/{k3s,rke2}/server/token";
 const EXAMPLES = 3;

@@ -1,8 +1,9 @@
 /** Rules on the configuration of etcd and the API server: what was read, and flags that are unsafe. */
-import { plural } from "../../format.ts";
+import { plural } from "../../../base/text/numbers.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
+import { GIB } from "../../../findings/thresholds.ts";
 import { isTrue, type Settings } from "../config/settings.ts";
 import type { CheckContext } from "../context.ts";
-import { GIB, notChecked, type Result } from "../result.ts";
 
 const QUOTA_MAX = 8 * GIB;
 const HEARTBEATS_MIN = 5;

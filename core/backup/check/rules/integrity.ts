@@ -1,11 +1,12 @@
 /** Rules on the bytes of a backup: its container, digest, pages and records, and a data directory's WAL. */
 import { createHash } from "node:crypto";
 import { createReadStream, statSync } from "node:fs";
+import { formatBytes, formatCount, plural } from "../../../base/text/numbers.ts";
+import { argument } from "../../../findings/format.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
 import { DIGEST_BYTES } from "../../database/digest.ts";
-import { formatBytes, formatCount, plural } from "../../format.ts";
 import { checkpoint } from "../../task.ts";
 import type { CheckContext } from "../context.ts";
-import { argument, notChecked, type Result } from "../result.ts";
 import { etcdCanOpen } from "../verdict.ts";
 
 const KINDS = { snapshot: "snapshot", database: "database", "data-directory": "data directory" };

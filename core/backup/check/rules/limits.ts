@@ -1,8 +1,10 @@
 /** Rules on the size and number of values, against the limits that etcd and Kubernetes publish. */
-import { formatBytes, formatCount } from "../../format.ts";
+import { formatBytes, formatCount } from "../../../base/text/numbers.ts";
+import { argument, limitText, objectText } from "../../../findings/format.ts";
+import type { Result } from "../../../findings/result.ts";
+import { MIB } from "../../../findings/thresholds.ts";
 import { smallestEtcdFlag } from "../config/settings.ts";
 import type { CheckContext } from "../context.ts";
-import { argument, limitText, MIB, objectText, type Result } from "../result.ts";
 
 const DEFAULT_REQUEST_BYTES = 1.5 * MIB;
 const REQUEST_SHARE_MAX = 0.9;

@@ -1,8 +1,9 @@
 /** Rules on what a backup holds, what it does not hold, and how it is restored. */
 import { join } from "node:path";
-import { plural } from "../../format.ts";
+import { plural } from "../../../base/text/numbers.ts";
+import { argument } from "../../../findings/format.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
 import type { CheckContext } from "../context.ts";
-import { argument, notChecked, type Result } from "../result.ts";
 import { obstacleOf } from "../verdict.ts";
 
 /** The CAs' keys in the archives of k0s and RKE1. */

@@ -1,8 +1,8 @@
 import { afterAll, describe, expect, it } from "vitest";
+import { GIB, HOUR_MS, MIB } from "../../../findings/thresholds.ts";
 import type { Write } from "../../testing/backups.ts";
 import type { CheckContext } from "../context.ts";
 import { prepareContext } from "../prepare.ts";
-import { GIB, HOUR_MS, MIB } from "../result.ts";
 import { NOW, stored, TestChecks } from "../testing/checks.ts";
 import { fragmentation, history, quota } from "./space.ts";
 

@@ -1,18 +1,21 @@
 /** Rules on the database's size: the quota, free pages, and history that was not compacted. */
-import { humanDuration } from "../../../kubernetes/schema/durations.ts";
-import { formatBytes, plural } from "../../format.ts";
-import { smallestEtcdFlag } from "../config/settings.ts";
-import type { CheckContext } from "../context.ts";
-import { argument, GIB, HOUR_MS, limitText, notChecked, percent, type Result } from "../result.ts";
+import { formatBytes, plural } from "../../../base/text/numbers.ts";
+import { argument, limitText, percent } from "../../../findings/format.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
 import {
   BYTES_MIN,
   DEFAULT_QUOTA,
   FRAGMENTATION_THRESHOLD,
+  GIB,
+  HOUR_MS,
   isFragmented,
   QUOTA_ERROR,
   QUOTA_THRESHOLD,
   QUOTA_WARNING,
-} from "../thresholds.ts";
+} from "../../../findings/thresholds.ts";
+import { humanDuration } from "../../../kubernetes/schema/durations.ts";
+import { smallestEtcdFlag } from "../config/settings.ts";
+import type { CheckContext } from "../context.ts";
 import { newestTime } from "../write-time.ts";
 
 const QUOTA_FLAG = "quota-backend-bytes";

@@ -1,7 +1,7 @@
 /** The rule on etcd releases with known bugs. */
+import { endOfSupport, knownBugs } from "../../../findings/known-bugs.ts";
+import { notChecked, type Result } from "../../../findings/result.ts";
 import type { CheckContext } from "../context.ts";
-import { endOfSupport, knownBugs } from "../known-bugs.ts";
-import { notChecked, type Result } from "../result.ts";
 
 export function version({ settings, backup }: CheckContext): Result {
   const [oldest] = settings

@@ -2,12 +2,13 @@
  * The rule on webhooks that can block a restored cluster. If its pods must be created again, a webhook that runs in
  * one of them and fails closed can reject the very pods that it needs.
  */
+import { plural } from "../../../base/text/numbers.ts";
+import { argument } from "../../../findings/format.ts";
+import type { Result } from "../../../findings/result.ts";
 import { at, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import { type LabelSelector, matchesLabels, selectorOf } from "../../../kubernetes/server/objects/selectors.ts";
-import { plural } from "../../format.ts";
 import { DEFINITIONS } from "../../objects/resources.ts";
 import { type CheckContext, readEach } from "../context.ts";
-import { argument, type Result } from "../result.ts";
 
 export const WEBHOOK_CONFIGURATIONS = [
   "validatingwebhookconfigurations.admissionregistration.k8s.io",

@@ -1,5 +1,4 @@
-/** Numbers and names in reports. */
-import type { BackupObjectName } from "../contract/backups.ts";
+/** Counts and sizes in messages and in the UI. */
 
 /** Without Intl, which takes longer to load than a small backup takes to check. */
 export function formatCount(count: number): string {
@@ -19,9 +18,4 @@ export function formatBytes(bytes: number): string {
   let unit = 0;
   for (; value >= 999.5 && unit < units.length - 1; unit++) value /= 1000;
   return `${value < 9.95 ? value.toFixed(1) : Math.round(value)} ${units[unit]}`;
-}
-
-/** As kubectl takes it: "deployments.apps/web". */
-export function nameOf({ resource, name }: Pick<BackupObjectName, "resource" | "name">): string {
-  return resource === "" ? name : `${resource}/${name}`;
 }

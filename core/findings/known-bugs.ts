@@ -1,5 +1,5 @@
 /** etcd releases with known bugs, from etcd's changelogs and announcements. */
-import { plural } from "../format.ts";
+import { plural } from "../base/text/numbers.ts";
 import type { Result } from "./result.ts";
 
 interface Bug {

@@ -1,8 +1,9 @@
 /** Collects distinct certificates, and reports those that have expired or will soon. */
 import { createHash } from "node:crypto";
-import { certificatesIn } from "../../base/tls/chain-problem.ts";
-import { formatCount, plural } from "../format.ts";
-import { DAY_MS, type Result } from "./result.ts";
+import { formatCount, plural } from "../base/text/numbers.ts";
+import { certificatesIn } from "../base/tls/chain-problem.ts";
+import type { Result } from "./result.ts";
+import { DAY_MS } from "./thresholds.ts";
 
 const CONTROL_PLANE_WARNING_DAYS = 30;
 /** A certificate with a shorter lifetime is renewed by a controller, and is always close to its expiry. */

@@ -1,5 +1,9 @@
 /** The published limits that apply both to a backup and to a running cluster. */
-import { GIB, MIB } from "./result.ts";
+
+export const MIB = 1024 ** 2;
+export const GIB = 1024 ** 3;
+export const HOUR_MS = 3_600_000;
+export const DAY_MS = 24 * HOUR_MS;
 
 export const DEFAULT_QUOTA = 2 * GIB;
 export const [QUOTA_WARNING, QUOTA_ERROR] = [0.8, 0.95];
