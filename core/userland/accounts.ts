@@ -3,17 +3,17 @@ import { ROOT, type User } from "../base/platform/permissions/user.ts";
 import type { HostFiles } from "./world.ts";
 import { existsSync, readFileSync } from "../base/platform/confinement/fs.ts";
 
-/** What a new host has. */
+/** The accounts of a new host. */
 export const FIRST_ACCOUNTS = {
   passwd: "root:x:0:0:root:/root:/bin/bash\nnobody:x:65534:65534:nobody:/nonexistent:/usr/sbin/nologin\n",
   group: "root:x:0:\nadm:x:4:\nsudo:x:27:\nnogroup:x:65534:\n",
 } as const;
 export type Database = keyof typeof FIRST_ACCOUNTS;
 
-/** While a host has this file, whatever runs there has root's rights. */
+/** While a host has this file, everything on it runs with root permissions. */
 export const ALL_ROOT = "/etc/everybody-is-root";
 
-/** Reads each file once: for the length of one command. */
+/** Caches each file, so an instance should last for only one command. */
 export class Accounts {
   private readonly known: Partial<Record<Database, string[][]>> = {};
 
@@ -35,7 +35,7 @@ export class Accounts {
     return this.rows(database).find((row) => row[0] === who || row[2] === String(who));
   }
 
-  /** A number stands for itself, whether somebody has it or not. */
+  /** A numeric ID is accepted even if no account has it. */
   id(database: Database, who: string): number | undefined {
     const id = this.row(database, who)?.[2] ?? who;
     return /^\d{1,10}$/.test(id) ? Number(id) : undefined;
@@ -54,7 +54,7 @@ export class Accounts {
     return { name, uid: Number(uid), gid: Number(gid), groups, home, shell: shell || "/bin/sh", tree: this.files.root };
   }
 
-  /** The user as whom something is to run. */
+  /** Looks up the user to run a command as. */
   login(who: string): User | undefined {
     const user = this.user(who);
     return this.allRoot && user !== ROOT ? { ...ROOT, name: who, ...user, uid: 0, gid: 0, groups: [0] } : user;

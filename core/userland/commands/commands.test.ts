@@ -14,7 +14,7 @@ const world = smallWorld();
 afterAll(() => world.remove());
 
 describe("systemctl and service", () => {
-  it("stop, start and tell", async () => {
+  it("stop and start a unit, and report its status", async () => {
     const ran = await runLines(
       world,
       "systemctl stop etcd; systemctl is-active etcd; echo $?",
@@ -31,7 +31,7 @@ describe("systemctl and service", () => {
     );
     expect(ran.out).toMatch(/^MainPID=\d+\nActiveState=active\netcd.service\nrunning\n$/);
   });
-  it("use systemd's words and codes for what is not there", async () => {
+  it("report a missing unit with systemd's messages and exit codes", async () => {
     const ran = await runLines(
       world,
       "systemctl start docker; echo $?",
@@ -48,7 +48,7 @@ describe("systemctl and service", () => {
 });
 
 describe("users, packages and limits", () => {
-  it("guides that install etcd go through", async () => {
+  it("the commands of etcd installation guides succeed", async () => {
     const ran = await runLines(
       world,
       "groupadd --system etcd; useradd -s /sbin/nologin --system -g etcd etcd; chown -R etcd:etcd /var/lib/etcd",
@@ -64,7 +64,7 @@ describe("users, packages and limits", () => {
 });
 
 describe("ssh", () => {
-  it("takes options behind the host, leaves a loop its input with -n, and knows the names of ~/.ssh/config", async () => {
+  it("accepts options after the host, leaves stdin unread with -n, and resolves aliases in ~/.ssh/config", async () => {
     const ran = await runLines(
       world,
       "ssh root@m2 -o BatchMode=yes -t echo -n a; ssh m2 -q -- echo b",
@@ -77,7 +77,7 @@ describe("ssh", () => {
 });
 
 describe("/etc/environment", () => {
-  it("gives a login its variables as they stand, and keeps nobody out", async () => {
+  it("sets variables literally at login, and never blocks a login", async () => {
     const ran = await runLines(
       world,
       `ssh m2 'mkdir -p /etc; cat > /etc/environment' <<'END'\n# a note\nA="$B c"\nPATH=$PATH:/opt\nEND`,
@@ -89,7 +89,7 @@ describe("/etc/environment", () => {
 });
 
 describe("rsync", () => {
-  it("brings what differs to another host, and takes away what is gone there", async () => {
+  it("copies changed files to another host, and deletes extraneous ones", async () => {
     const ran = await runLines(
       world,
       "mkdir -p b/c; echo 1 > b/x; echo 2 > b/c/y; touch -d @1000 b/x; rsync -a b m2:/root/; ssh m2 'stat -c %Y b/x; cat b/c/y'",
@@ -102,7 +102,7 @@ describe("rsync", () => {
     expect(ran.err).toMatch(/link_stat "\/root\/none" failed[^]*cannot both be remote[^]*resolve hostname m9/);
   });
 
-  it.each(["scp", "rsync"])("as %s, has the other host fill in the stars of a source", async (program) => {
+  it.each(["scp", "rsync"])("as %s, expands source globs on the remote host", async (program) => {
     const ran = await runLines(
       world,
       `ssh m2 'mkdir -p pki/etcd; cd pki; touch ca.crt ca.key sa.pub .ca.old etcd/ca.crt etcd/peer.crt'; mkdir by-${program}; cd by-${program}`,
@@ -115,7 +115,7 @@ describe("rsync", () => {
     expect(ran.err).toMatch(/pki\/\*\.pem.*No such file or directory/);
   });
 
-  it("replaces links that stand where a file or a folder is to be, and leaves what they lead to", async () => {
+  it("replaces symlinks at the destination without changing their targets", async () => {
     const ran = await runLines(
       world,
       "mkdir -p from/d to kept; echo new | tee from/f > from/d/g; echo old > kept/f; ln -s ../kept/f to/f; ln -s ../kept to/d",
@@ -126,7 +126,7 @@ describe("rsync", () => {
 });
 
 describe("dig and nslookup", () => {
-  it("know the lab's hosts and nobody else", async () => {
+  it("resolve only the lab's hosts", async () => {
     expect(
       (await runLines(world, "dig +short m2; dig +short SRV _etcd-server._tcp.example.com; nslookup m9 | tail -2")).out,
     ).toBe(`${world.host("m2")!.address}\n** server can't find m9: NXDOMAIN\n\n`);
@@ -134,7 +134,7 @@ describe("dig and nslookup", () => {
 });
 
 describe("diff", () => {
-  it("prints what GNU's does", async () => {
+  it("matches the output of GNU diff", async () => {
     const folder = mkdtempSync(join(tmpdir(), "diff-"));
     const many = (extra: string): string =>
       Array.from({ length: 30 }, (_, at) => `line ${at}${at === 4 || at === 20 ? extra : ""}\n`).join("");
@@ -249,7 +249,7 @@ describe("systemctl status", () => {
       "activating (auto-restart) (Result: exit-code)",
       "code=exited, status=1/FAILURE",
     ],
-  ] as const)("says how the last run ended: %#", (unit, active, end) => {
+  ] as const)("shows the result of the last run: %#", (unit, active, end) => {
     const text = statusBlock(unit, 5000, false);
     expect(text).toContain(
       `     Active: ${active} since Thu 1970-01-01 00:00:00 UTC; 5s ago\n    Process: 7 ExecStart=/a --b (${end})\n   Main PID: 7 (${end})\n`,
@@ -263,7 +263,7 @@ describe("systemctl status", () => {
   });
 });
 
-describe("journalctl", () => {
+describe("accepts the command that systemctl suggests, and prints the requested output format", () => {
   it("takes the line that systemctl recommends, and tells in the form that is asked for", async () => {
     const own = smallWorld();
     own.log("m1", "etcd.service", "ready");
@@ -298,8 +298,8 @@ describe("journalctl", () => {
   });
 });
 
-describe("what runs and listens", () => {
-  it("is told by the columns and for the ports that are asked for", async () => {
+describe("process and socket lists", () => {
+  it("show the requested columns and ports", async () => {
     const ran = await runLines(
       world,
       "ps -p 100 -o pid,ppid,user,args",
@@ -318,7 +318,7 @@ describe("what runs and listens", () => {
 });
 
 describe("stat", () => {
-  it("tells what a script asks, and the whole to people", async () => {
+  it("prints a custom format and the full default report", async () => {
     const ran = await runLines(
       world,
       "printf abc > f; chmod 600 f; ln -s f g; touch -d 2020-01-02T03:04:05Z f",
@@ -333,8 +333,8 @@ describe("stat", () => {
   });
 });
 
-describe("programs that start others", () => {
-  it("hand on what the shell exports", async () => {
+describe("wrapper commands", () => {
+  it("pass on exported variables", async () => {
     const show = "bash -c 'echo $SHOWN $HIDDEN $HOME'";
     const ran = await runLines(
       world,
@@ -349,7 +349,7 @@ describe("programs that start others", () => {
 });
 
 describe("umask", () => {
-  it("takes rights from new files", async () => {
+  it("removes permissions from new files", async () => {
     const ran = await runLines(
       world,
       "umask; umask 077; echo a > /tmp/secret; stat -c %a /tmp/secret; umask -S; umask u=rwx,g=rx,o=rx; umask",
@@ -359,7 +359,7 @@ describe("umask", () => {
 });
 
 describe("chown", () => {
-  it("lets a restore's steps go on where a host has no user etcd, and says so", async () => {
+  it("succeeds with a remark if the host has no etcd user, so that a restore can continue", async () => {
     const ran = await runLines(
       world,
       "ssh m2",
@@ -373,7 +373,7 @@ describe("chown", () => {
 });
 
 describe("mktemp", () => {
-  it("makes a folder or a file of its own, where it is told to", async () => {
+  it("creates a unique directory or file in the requested location", async () => {
     const ran = await runLines(
       world,
       "d=$(mktemp -d); [ -d $d ] && echo $d",
@@ -386,7 +386,7 @@ describe("mktemp", () => {
 });
 
 describe("between hosts", () => {
-  it("ssh runs a command there and gives its code", async () => {
+  it("ssh runs a remote command and returns its exit code", async () => {
     const ran = await runLines(
       world,
       "ssh root@m2 'hostname; exit 4'; echo $?",
@@ -396,7 +396,7 @@ describe("between hosts", () => {
     expect(ran.out).toBe("m2\n4\n255\nm3\n");
     expect(ran.err).toBe("ssh: Could not resolve hostname m9: Name or service not known\n");
   });
-  it("a script goes there and comes back", async () => {
+  it("a script can ssh to another host and return", async () => {
     expect((await runLines(world, "ssh m2", "hostname", "exit", "hostname")).out).toBe("m2\nm1\n");
   });
   it("kubectl exec runs on the pod's host", async () => {
@@ -445,7 +445,7 @@ describe("processes", () => {
 });
 
 describe("ls", () => {
-  it("shows what files are: modes, sizes, links, hidden ones", async () => {
+  it("shows modes, sizes, links and hidden files", async () => {
     const own = smallWorld();
     const ran = await runLines(
       own,
@@ -464,7 +464,7 @@ describe("ls", () => {
 });
 
 describe("curl", () => {
-  it("reaches the hosts of the lab and nothing else", async () => {
+  it("connects only to the lab's hosts", async () => {
     const server = createServer((request, response) => response.end(`${request.method} ${request.url}`));
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const { port } = server.address() as AddressInfo;
@@ -481,7 +481,7 @@ describe("curl", () => {
 });
 
 describe("files", () => {
-  it("dd, xxd and hexdump see bytes", async () => {
+  it("dd, xxd and hexdump handle binary data", async () => {
     const ran = await runLines(
       world,
       "dd if=/dev/zero of=/tmp/z bs=1k count=3 status=none; stat -c %s /tmp/z",
@@ -492,7 +492,7 @@ describe("files", () => {
       "3072\n00000000: 0000 6865 6c6c 6f00                      ..hello.\n4\n00000000  61 62 0a                                          |ab.|\n00000003\n25\n",
     );
   });
-  it("tar packs a folder and takes it out elsewhere, also through a pipe to another host", async () => {
+  it("tar archives a directory and extracts it elsewhere, also through a pipe to another host", async () => {
     const ran = await runLines(
       world,
       "mkdir -p /srv/a/b; echo one > /srv/a/b/file; ln -s b/file /srv/a/link; chmod 600 /srv/a/b/file",
@@ -501,7 +501,7 @@ describe("files", () => {
     );
     expect(ran.out).toBe("a/\na/b/\na/b/file\na/link\none\n-rw-------\none\n2\n");
   });
-  it("cp -a keeps modes, times and links; df and du tell of the disk; date knows GNU's words", async () => {
+  it("cp -a preserves modes, times and links; df and du report disk usage; date parses GNU date strings", async () => {
     const ran = await runLines(
       world,
       "mkdir -p /srv/d/e; echo x > /srv/d/e/f; ln -s e/f /srv/d/l; chmod 640 /srv/d/e/f; touch -d 2020-01-02 /srv/d/e/f; cp -a /srv/d /srv/copy; ls -l /srv/copy/e/f | cut -c1-10; readlink /srv/copy/l",
@@ -513,7 +513,7 @@ describe("files", () => {
       "-rw-r-----\ne/f\nx\n1\n1\n0\n/\n/srv/copy\n2026-02-28\n1970-01-02 00:00:00\n1767323045\n2020-01-02\n",
     );
   });
-  it("tar names the targets of links as the host knows them", async () => {
+  it("tar stores link targets as host paths", async () => {
     const ran = await runLines(
       world,
       "mkdir -p /srv/t /etc/t; echo conf > /etc/t/f; ln -s /etc/t/f /srv/t/l; tar -C /srv -cf /tmp/t.tar t/l; tar -tvf /tmp/t.tar | sed 's/.* t/t/'",
@@ -521,7 +521,7 @@ describe("files", () => {
     );
     expect(ran).toMatchObject({ out: "t/l -> /etc/t/f\nconf\n", err: "" });
   });
-  it("date leaves the machine's clock alone", async () => {
+  it("date does not change the local computer's clock", async () => {
     const ran = await runLines(
       world,
       "date -s 2026-01-02 +%F; echo $?",
@@ -530,7 +530,7 @@ describe("files", () => {
     expect(ran.out).toBe("2026-01-02\n1\n0\n");
     expect(ran.err).toBe("date: cannot set date: Operation not permitted\n".repeat(3));
   });
-  it("cp makes no folders on the way", async () => {
+  it("cp does not create parent directories", async () => {
     const ran = await runLines(
       world,
       "cd /tmp; echo x > f; mkdir dd; cp f gone/f; cp f gone/; cp -r dd gone/dd; echo $?; ls gone 2>&1",
@@ -540,7 +540,7 @@ describe("files", () => {
       err: "cp: cannot create regular file 'gone/f': No such file or directory\ncp: cannot create regular file 'gone/': Not a directory\ncp: cannot create directory 'gone/dd': No such file or directory\n",
     });
   });
-  it("etcd's releases come from the lab, at the addresses of the real ones", async () => {
+  it("the lab serves etcd releases at their real URLs", async () => {
     const ran = await runLines(
       world,
       "curl -sL https://github.com/etcd-io/etcd/releases/download/v3.6.14/etcd-v3.6.14-linux-amd64.tar.gz -o /tmp/e.tgz && tar xzf /tmp/e.tgz -C /tmp && ls /tmp/etcd-v3.6.14-linux-amd64",
@@ -552,7 +552,7 @@ describe("files", () => {
 });
 
 describe("step", () => {
-  it("stops raft, lets its messages go or loses them, and moves its clocks", async () => {
+  it("pauses Raft, delivers or drops its messages, and advances its timers", async () => {
     const ran = await runLines(
       world,
       "step on",
@@ -579,7 +579,7 @@ describe("step", () => {
       ]),
     );
   });
-  it("says what it wants", async () => {
+  it("reports usage errors", async () => {
     const ran = await runLines(world, "step ticks", "step timer m9", "step go; echo $?");
     expect(ran.err).toContain(
       "step: the number of ticks must be from 1 to 100\nstep: unknown host m9: choose one of m1, m2, m3\nstep: run Raft one message or timer at a time\n",
@@ -595,7 +595,7 @@ describe("fault", () => {
     expect(ran.err).toBe("fault: expected a non-negative number (slowdown factor)\n");
     expect(world.calls.filter((call) => call.startsWith("pace"))).toEqual(["pace 20", "pace 1"]);
   });
-  it("breaks links both ways, lists, undoes and heals", async () => {
+  it("cuts links in both directions, and lists, undoes and heals faults", async () => {
     const ran = await runLines(
       world,
       "fault cut m1 m2",
@@ -614,7 +614,7 @@ describe("fault", () => {
       "fault: unknown host m9: choose one of m1, m2, m3\nfault: expected a non-negative number (milliseconds)\n",
     );
   });
-  it("splits the cluster, skews clocks, and hurts files where it is told to", async () => {
+  it("partitions the cluster, skews clocks, and corrupts files at a given position", async () => {
     const ran = await runLines(
       world,
       "fault partition m2 m3",
@@ -630,7 +630,7 @@ describe("fault", () => {
       "partitioned m2, m3 from m1\nthe clock of m1 is 90 s behind\nm1: member/snap/db end 0 3\nm2: torn-write\nm3: data-deleted\nall faults are healed\n",
     );
   });
-  it("asks for what is missing", async () => {
+  it("reports missing arguments", async () => {
     const ran = await runLines(
       world,
       "fault partition",
@@ -654,7 +654,7 @@ describe("fault", () => {
 
 describe("options", () => {
   const table = "lines,n: follow,f tty,t stdin,i";
-  it("come long, short, joined and grouped", () => {
+  it("can be long, short, attached or grouped", () => {
     for (const argv of [["-n", "5"], ["-n5"], ["--lines=5"], ["--lines", "5"]])
       expect(new Arguments(argv, table).value("lines")).toBe("5");
     const grouped = new Arguments(["-it", "pod", "--", "-f"], table);
@@ -665,15 +665,15 @@ describe("options", () => {
       ["pod", "-f"],
     ]);
   });
-  it("end where a command begins, and tell what they do not know", () => {
+  it("stop at a wrapped command, and are reported if unknown", () => {
     expect(new Arguments(["-t", "pod", "ls", "-la"], table, 2).words).toEqual(["pod", "ls", "-la"]);
     expect(new Arguments(["--bogus"], table).unknown).toBe("--bogus");
     expect(new Arguments(["-n"], table).incomplete).toBe("-n");
   });
 });
 
-describe("the lines with which guides begin", () => {
-  it("put the key of Kubernetes' packages in its place, once", async () => {
+describe("the setup commands of installation guides", () => {
+  it("install the Kubernetes package signing key once", async () => {
     const line = "curl -fsSL https://pkgs.k8s.io/core:/stable:/v1.33/deb/Release.key | gpg --dearmor -o key.gpg";
     const ran = await runLines(
       world,
@@ -685,7 +685,7 @@ describe("the lines with which guides begin", () => {
     expect(ran.out).toBe("Made by this lab: nothing was downloaded.\n0\n");
     expect(ran.err).toBe("gpg: dearmoring failed: File exists\ngpg: no valid OpenPGP data found.\n");
   });
-  it("take the host's address from the way out, and the machine's kind from dpkg", async () => {
+  it("read the host's address from the default route, and the architecture from dpkg", async () => {
     const ran = await runLines(world, "ip route get 1 | awk '{print $7; exit}'", "dpkg --print-architecture");
     expect(ran.out).toMatch(/^127\.0\.1\.1\n(amd|arm)64\n$/);
   });

@@ -17,7 +17,7 @@ const said = async (...lines: string[]): Promise<string> => (await runLines(worl
 const FIO = "fio --rw=write --ioengine=sync --fdatasync=1 --directory=/var/lib/etcd --size=9200 --bs=2300 --name=t";
 
 describe("a disk", () => {
-  it("that is slow is slow for fio and dd, on its own host only", async () => {
+  it("slows down fio and dd on the affected host only", async () => {
     world.faults.disk("m1", "slow-fsync", 40);
     const least = `${FIO} --output-format=json | jq '.jobs[0].sync.lat_ns | .N, .min >= 40e6, .percentile["99.000000"] >= 39e6'`;
     expect(await said(least)).toBe("4\ntrue\ntrue\n");
@@ -28,7 +28,7 @@ describe("a disk", () => {
     expect(await said(`ssh m2 '${FIO}' | grep -c 'sync percentiles'`)).toBe("1\n");
   });
 
-  it("that fails or is full says so", async () => {
+  it("reports I/O errors and lack of space", async () => {
     world.faults.disk("m1", "failing-fsync", 0);
     expect(
       await said(`${FIO} | grep -o 'err= 5'`, "dd if=/dev/zero of=t count=1 conv=fsync status=none; echo $?"),
@@ -43,14 +43,14 @@ describe("a disk", () => {
     );
   });
 
-  it("is tried until fio is interrupted, which then tells what it has", async () => {
+  it("is benchmarked until fio is interrupted, which prints the partial results", async () => {
     world.faults.disk("m1", "slow-fsync", 5);
     expect(
       await said(`timeout -s INT 1 ${FIO} --time_based --runtime=1h --unlink=1 | grep -c '^  WRITE'; ls /var/lib/etcd`),
     ).toBe("1\n");
   });
 
-  it("is not tried in ways that the lab's fio lacks", async () => {
+  it("is not benchmarked with unsupported fio options", async () => {
     expect(
       await said(
         "fio --name=a --size=1m; fio --name=a --rw=write --numjobs=4 --size=1m; fio --name=a --rw=write --size=1x; echo $?",
@@ -60,7 +60,7 @@ describe("a disk", () => {
     );
   });
 
-  it("has percentiles that are near the true ones", () => {
+  it("has latency percentiles close to the exact values", () => {
     const latencies = new Latencies();
     for (let micros = 1; micros <= 1000; micros++) latencies.add(micros * 1000);
     for (const percent of [1, 50, 99]) expect(latencies.percentile(percent) / (percent * 10_000)).toBeCloseTo(1, 1);
@@ -69,7 +69,7 @@ describe("a disk", () => {
     ]);
   });
 
-  it("is the only one", async () => {
+  it("is the host's only disk", async () => {
     expect(
       await said(
         "mount | cut -d' ' -f1,3; lsblk -dno name,rota; findmnt /var/lib/etcd; echo $?; umount /var/lib/etcd; echo $?",
@@ -79,13 +79,13 @@ describe("a disk", () => {
 });
 
 describe("a link", () => {
-  it("that is slow is slow for ping, by both of its directions", async () => {
+  it("adds the latency of both directions to ping", async () => {
     world.faults.link("m1", "m2", "delay", 30);
     world.faults.link("m2", "m1", "delay", 20);
     expect(Number(/rtt \S+ = ([\d.]+)/.exec(await said("ping -c 1 m2"))![1])).toBeGreaterThanOrEqual(50);
   });
 
-  it("loses and doubles packets", async () => {
+  it("drops and duplicates packets", async () => {
     world.faults.link("m2", "m1", "loss", 1);
     expect(await said("ping -qc 2 -i 0.01 -W 0.1 m2 | grep -o '.*loss'")).toBe(
       "2 packets transmitted, 0 received, 100% packet loss\n",
@@ -96,14 +96,14 @@ describe("a link", () => {
     );
   });
 
-  it("is watched with the time of each line, and with what is still unanswered", async () => {
+  it("can be monitored with ping's timestamps and reports of outstanding replies", async () => {
     world.faults.link("m1", "m2", "loss", 1);
     expect(await said("ping -D -O -c 2 -i 0.01 -W 0.01 m2 | grep icmp_seq")).toMatch(
       /^\[\d+\.\d{6}\] no answer yet for icmp_seq=1\n$/,
     );
   });
 
-  it("that is cut lets ping and nc wait in vain", async () => {
+  it("makes ping and nc time out when it is cut", async () => {
     world.faults.link("m2", "m1", "cut", 0);
     expect(await said("ping -w 0.1 m2 > /dev/null; echo $?; nc -zv -w 0.1 m2 2380")).toBe(
       "1\nnc: connect to m2 port 2380 (tcp) failed: Connection timed out\n",
@@ -111,23 +111,22 @@ describe("a link", () => {
   });
 });
 
-describe("beyond the lab", () => {
-  it("there is nothing for nc and /dev/tcp", async () => {
+describe("addresses outside the lab", () => {
+  it("are unreachable for nc and /dev/tcp", async () => {
     expect(await said("nc -z example.invalid 80; nc -z 127.999.0.1 80; : < /dev/tcp/example.invalid/80")).toMatch(
       /^(nc: getaddrinfo .* not known\n){2}.*example.invalid: Name or service not known\n.*: Invalid argument\n$/,
     );
   });
 });
 
-describe("no option is passed over", () => {
+describe("unknown options", () => {
   /**
-   * They have no options that change what they do here, take any as bash's own does, or are stand-ins in this small
-   * world.
+   * These commands have no options with an effect here, accept any option like the bash builtin, or are placeholders.
    */
   const TAKE_ANY =
     /^(dig|less|more|ssh-add|ssh-agent|update-ca-certificates|crictl|expr|etcd|etcdctl|etcdutl|kube-apiserver|kubelet)$/;
 
-  it("by any command: one that there is not ends it with an error", async () => {
+  it("make every command fail with an error", async () => {
     const names = [...ownCommands.keys()].filter((name) => !TAKE_ANY.test(name));
     expect(
       await said(
@@ -136,7 +135,7 @@ describe("no option is passed over", () => {
     ).toBe("");
   });
 
-  it("and who points to its --help has one", async () => {
+  it("are answered with a --help hint only by commands that support --help", async () => {
     const names = [...ownCommands.keys()].filter((name) => !TAKE_ANY.test(name));
     const pointing = await said(
       `for name in ${names.join(" ")}; do timeout 20 $name --frob-nicate 2>&1 | grep -qe "$name --help" && echo $name; done < /dev/null`,
@@ -160,7 +159,7 @@ describe("no option is passed over", () => {
     ).toBe("");
   });
 
-  it("ps e shows the variables of a process to its user and to root", async () => {
+  it("ps e shows a process's environment only to its owner and root", async () => {
     world.host("m1")!.processes = () => [
       { pid: 100, user: "root", state: "S", startedAt: 0, command: "/bin/etcd -x", environment: { ETCD_NAME: "m1" } },
     ];
@@ -216,7 +215,7 @@ describe("no option is passed over", () => {
 });
 
 describe("a clock", () => {
-  it("that is skewed shows in date and chronyc, which corrects it", async () => {
+  it("shows its skew in date and chronyc, which corrects it", async () => {
     world.faults.skew("m1", -86_400_000);
     const apart = "echo $(( ($(ssh m2 date +%s) - $(date +%s) + 1800) / 3600 ))";
     expect(await said(apart, "chronyc tracking | grep System; chronyc makestep", apart)).toBe(
@@ -227,7 +226,7 @@ describe("a clock", () => {
 });
 
 describe("/proc", () => {
-  it("has a process while it runs", async () => {
+  it("lists a process while it runs", async () => {
     const there = "[ -d /proc/$job ] && tr '\\0' ' ' < /proc/$job/cmdline || echo gone";
     expect(
       await said(
@@ -243,7 +242,7 @@ describe("/proc", () => {
     );
   });
 
-  it("is one with sysctl, swapon and free", async () => {
+  it("agrees with sysctl, swapon and free", async () => {
     const lines = [
       "cat /proc/sys/net/ipv4/ip_forward; echo 0 > /proc/sys/net/ipv4/ip_forward; sysctl net.ipv4.ip_forward",
     ];
@@ -261,7 +260,7 @@ describe("/proc", () => {
     ).toBe("2\ncat: /proc/100/environ: Permission denied\netcd\n");
   });
 
-  it("follows no link that somebody has put there", async () => {
+  it("does not follow a symlink that a user has placed there", async () => {
     const outside = join(world.folder, "outside");
     mkdirSync(outside);
     const links = [
@@ -274,7 +273,7 @@ describe("/proc", () => {
 });
 
 describe("reboot", () => {
-  it("is root's, ends the host's jobs, and lets the kernel forget its rules", async () => {
+  it("requires root, kills the host's jobs, and clears its network rules", async () => {
     const lines = [
       "useradd jane; su jane -c reboot; shutdown -r +5; tc qdisc add dev eth0 root netem delay 5ms",
       "sleep 60 & shutdown -r now; wait $!; echo $?",

@@ -10,7 +10,7 @@ import type { ShellControl } from "../command.ts";
 
 const SHELLS = new Set(["sh", "/bin/sh"]);
 
-/** The container of a pod that runs, by the pod's name and the container's own, or the only one that there is. */
+/** Finds a running pod's container by name. The name is optional if the pod has only one container. */
 export function containerOf(
   host: ShellHost,
   pod: string,
@@ -30,7 +30,7 @@ export function containerOf(
 
 /**
  * @returns the command's exit code
- * @throws ContainerError where the container does not run, or has no such program
+ * @throws ContainerError if the container is not running or has no such program
  */
 export async function execInContainer(
   shell: Pick<ShellControl, "runOn" | "enter">,
@@ -54,7 +54,7 @@ export async function execInContainer(
   return shell.runOn(inside, [name, ...rest].map(quote).join(" "), terminal, signal);
 }
 
-/** The image's sh has what a shell has by itself, and what the lab's shells have: the lab does not tell them apart. */
+/** The image's sh has both the builtins and the lab's shell commands, because the lab does not distinguish them. */
 async function inShell(
   shell: Pick<ShellControl, "runOn" | "enter">,
   inside: ShellHost,

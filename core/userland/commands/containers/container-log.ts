@@ -3,7 +3,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import type { ContainerControl, ContainerLogLine, ContainerRow } from "../../containers.ts";
 
 export interface LogOptions {
-  /** so many lines from its end; absent, "all" or below 0: the whole */
+  /** number of trailing lines; absent, "all" or negative means the whole log */
   readonly tail: string | undefined;
   readonly timestamps: boolean;
   readonly follow: boolean;

@@ -2,7 +2,7 @@
 import type { Commands, ShellCommand } from "../command.ts";
 import { refuseWithRemark } from "../shared/component-command.ts";
 
-/** Nobody reads it, and every guide edits it. */
+/** Nothing reads this configuration, but every guide edits it. */
 const CONTAINERD_CONFIG = `version = 2
 
 [plugins."io.containerd.grpc.v1.cri"]

@@ -3,7 +3,7 @@
  * human-readable ages.
  */
 
-/** The last column is as wide as it is. */
+/** The last column is not padded. */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const all = [head, ...rows];
   const widths = head.map((_, at) => Math.max(...all.map((row) => row[at]?.length ?? 0)) + 3);

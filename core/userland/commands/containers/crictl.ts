@@ -76,7 +76,8 @@ const crictl: ShellCommand = async (io, shell) => {
 };
 
 /**
- * `crictl config --set NAME=VALUE ...` or `NAME VALUE`: it is written down, and there is one runtime whatever it says.
+ * `crictl config --set NAME=VALUE ...` or `NAME VALUE`. The setting is saved but has no effect: there is only one
+ * runtime.
  */
 function configure(io: ProgramIo, words: readonly string[]): number {
   const options = new Arguments(words, "set: get: list");
@@ -176,7 +177,7 @@ const VERBS: Readonly<Record<string, Verb>> = {
   },
 };
 
-/** By the beginning of an id; a name, which crictl does not take, is none. @throws ContainerError */
+/** Finds a container by ID prefix. Like crictl, it does not accept names. @throws ContainerError */
 function containerNamed(desk: ContainerControl, given: string): ContainerRow {
   const found = desk.containers().filter((one) => one.id.startsWith(given));
   if (given === "" || found.length === 0)
@@ -216,7 +217,7 @@ async function each<T extends { readonly id: string }>(
   return 0;
 }
 
-/** What was asked for by pattern, newest first. */
+/** The rows that match the filters, newest first. */
 function filtered<T extends { readonly id: string; readonly labels: Readonly<Record<string, string>> }>(
   rows: readonly T[],
   options: Arguments,
@@ -236,7 +237,7 @@ function filtered<T extends { readonly id: string; readonly labels: Readonly<Rec
   return last > 0 ? found.slice(0, last) : found;
 }
 
-/** A regular expression, as crictl has it. */
+/** As in crictl, the pattern is a regular expression. */
 function matches(name: string, pattern: string): boolean {
   try {
     return new RegExp(pattern).test(name);

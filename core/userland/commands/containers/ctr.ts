@@ -11,12 +11,12 @@ const GLOBAL = "namespace,n: address,a: timeout: debug";
 const LIST = "quiet,q";
 const EXEC = "exec-id: cwd: tty,t";
 
-/** The kubelet's containers are all in it, and ctr looks elsewhere unless it is told. */
+/** The namespace of all kubelet containers. It is not ctr's default, so the user must select it. */
 const NAMESPACE = "k8s.io";
 const OBJECTS = ["containers", "tasks", "images"] as const;
 type Objects = (typeof OBJECTS)[number];
 
-/** Each column ends four blanks after its widest cell. */
+/** Columns are separated by four spaces. */
 function table(rows: readonly (readonly string[])[]): string {
   const widths = rows[0]!.map((_, at) => Math.max(...rows.map((row) => row[at]!.length)) + 4);
   return rows.map((row) => `${row.map((cell, at) => cell.padEnd(widths[at]!)).join("")}\n`).join("");
@@ -27,7 +27,7 @@ function pidOf(desk: ContainerControl, id: string): string {
   return String(info?.pid ?? 0);
 }
 
-/** A head, and a row for each; the first cell is its name. */
+/** A header and one row per object. The first cell is the object's name. */
 function rowsOf(desk: ContainerControl, object: Objects): readonly (readonly string[])[] {
   switch (object) {
     case "containers":
@@ -55,7 +55,7 @@ async function exec(io: ProgramIo, shell: ShellControl, argv: readonly string[])
   if (unknown !== undefined) throw new ContainerError(`flag provided but not defined: ${unknown}`);
   if (id === "") throw new ContainerError("container id must be provided");
   if (options.value("exec-id") === undefined) throw new ContainerError("exec-id must be provided");
-  // ctr takes no short ids
+  // ctr does not accept abbreviated IDs
   if (shell.host.containers?.containers().some((one) => one.id === id) !== true)
     throw new ContainerError(`container "${id}" in namespace "${NAMESPACE}": not found`);
   return execInContainer(shell, shell.host, id, command, terminalOf(io), io.signal);

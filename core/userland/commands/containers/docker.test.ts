@@ -39,7 +39,7 @@ const inside = { ...host, containers: containers as ContainerControl };
 const world: ShellWorld = { ...small, host: (name) => (name === "m1" ? inside : small.host(name)) };
 
 describe("docker", () => {
-  it("lists, tells and runs what crictl shows", async () => {
+  it("lists the containers that crictl shows, prints their logs and runs commands in them", async () => {
     const ran = await runLines(
       world,
       "docker ps; docker ps -q --filter name=etcd; docker ps --format '{{.Names}} {{.State}}'",
@@ -53,7 +53,7 @@ describe("docker", () => {
         `abababababab\n${name} running\ntwo\netcdctl ran\n`,
     );
   });
-  it("refuses in its own words", async () => {
+  it("fails with Docker's error messages", async () => {
     const ran = await runLines(
       world,
       "docker logs nobody; docker ps --all --nonsense; echo $?; docker run etcd; docker exec abab ls; echo $?",
@@ -63,14 +63,14 @@ describe("docker", () => {
       /^Error response from daemon: No such container: nobody\nunknown flag: --nonsense\n[^]*not 'run'\nOCI runtime exec failed/,
     );
   });
-  it("has no daemon where there are no containers", async () => {
+  it("reports no daemon on a host without a container runtime", async () => {
     const ran = await runLines(small, "docker ps; ctr containers ls");
     expect(ran.err).toMatch(/^Cannot connect to the Docker daemon at [^\n]*\nctr: cannot access socket /);
   });
 });
 
 describe("ctr", () => {
-  it("finds the kubelet's containers in their namespace alone", async () => {
+  it("finds the kubelet's containers only in the k8s.io namespace", async () => {
     const ran = await runLines(
       world,
       "ctr c ls -q; ctr -n k8s.io c ls -q; ctr -n k8s.io t ls; ctr -n k8s.io i ls | tail -1",

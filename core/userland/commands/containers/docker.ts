@@ -18,7 +18,7 @@ class DockerError extends Error {}
 
 interface Verb {
   readonly options: string;
-  /** its options end before so many words */
+  /** option parsing stops after this many operands */
   readonly wordsBeforeRest?: number;
   run(io: ProgramIo, shell: ShellControl, desk: ContainerControl, options: Arguments): number | Promise<number>;
 }
@@ -40,7 +40,7 @@ function statusOf({ state, createdAt, exitCode, finishedAt }: ContainerRow): str
     : `Exited (${exitCode ?? 0}) ${age(now - (finishedAt ?? createdAt))}`;
 }
 
-/** By the beginning of its id, or by its name. @throws DockerError */
+/** Finds a container by ID prefix or name. @throws DockerError */
 function containerNamed(desk: ContainerControl, given = ""): ContainerRow {
   const found = desk.containers().find((one) => given !== "" && (one.id.startsWith(given) || nameOf(one) === given));
   if (found === undefined) throw new DockerError(`Error response from daemon: No such container: ${given}`);

@@ -7,7 +7,7 @@ import { versionedProgram } from "./versioned-program.ts";
 const runEtcdctl = versionedProgram("etcdctl");
 
 /**
- * `snapshot restore` and `snapshot status` work for the sake of older guides, but the user must not expect them in
+ * `snapshot restore` and `snapshot status` are supported for older guides, but users must not expect them in
  * production.
  */
 const etcdctl: ShellCommand = (io, shell) => {

@@ -14,11 +14,11 @@ import { FlagError, FlagSet } from "../../../programs/cobra/flags.ts";
 import { EXEC_FLAGS, givenGlobalFlags, GLOBAL, unsupportedFlag } from "../../../programs/kubectl/global-flags.ts";
 
 const FLAGS = [...GLOBAL, ...EXEC_FLAGS];
-/** Flags that choose the server or the user: only the API server can say what they lead to. */
+/** Flags that select the server or the user. Only the API server can evaluate them. */
 const CONNECTING =
   /^--(as|certificate-authority|client-|cluster|context|kubeconfig|match-server-version|password|server|tls-server-name|token|user)/;
 
-/** Where the container's command begins if no `--` stands before it: at the third argument that is not a flag. */
+/** The index of the container's command if there is no `--`: the third argument that is not a flag. */
 function commandStart(argv: readonly string[]): number {
   let at = -1;
   for (let count = 0; count < 3; count++) {
@@ -76,7 +76,7 @@ const kubectl: ShellCommand = async (io, shell) => {
   return execInPod(io, shell, host, name, flags.string("container") || undefined, command);
 };
 
-/** Inside the container of a static pod, with what that container sees. */
+/** Runs a command inside a static pod's container, with that container's view of the files. */
 async function execInPod(
   io: ProgramIo,
   shell: ShellControl,

@@ -6,6 +6,6 @@ const cfssl = program("cfssl");
 
 export const commands: Commands = {
   cfssl,
-  // once a program of its own
+  // formerly a separate program
   "cfssl-certinfo": (io, shell) => cfssl({ ...io, argv: ["certinfo", ...io.argv] }, shell),
 };

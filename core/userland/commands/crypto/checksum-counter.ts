@@ -6,10 +6,10 @@ import { Arguments } from "../../tools/text/getopt.ts";
 import { withUsage } from "../shared/help.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";
 
-/** Takes the bytes as they come, and then says what it made of them. */
+/** Computes a checksum incrementally and formats the result. */
 export interface Counter {
   take(bytes: Uint8Array): void;
-  /** @param file "" where there is no name to tell */
+  /** @param file "" if no name is printed */
   line(size: number, file: string): string;
 }
 

@@ -9,12 +9,12 @@ const TABLE = Uint32Array.from({ length: 256 }, (_, byte) => {
   return rest;
 });
 
-/** POSIX's: the file's length goes in behind its bytes. */
+/** The POSIX CRC, which appends the file's length to its data. */
 function crc(): Counter {
   let sum = 0;
   const take = (bytes: Uint8Array): void => {
     let next = sum;
-    // an index is faster than for...of, which counts where a database is read
+    // indexing is faster than for...of, which matters for files as large as a database
     for (let at = 0; at < bytes.length; at++) next = (next << 8) ^ TABLE[(next >>> 24) ^ bytes[at]!]!;
     sum = next;
   };

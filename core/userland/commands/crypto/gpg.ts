@@ -4,7 +4,7 @@ import type { Commands } from "../command.ts";
 import { writeWithUmask } from "../shared/umask.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
-/** Its own headers, an empty line, the data, a sum (RFC 4880, 6.2). */
+/** Armor headers, an empty line, the data and a checksum (RFC 4880, 6.2). */
 const ARMOR = /^-----BEGIN PGP [A-Z ]+-----\r?\n(?:.+\r?\n)*?\r?\n([A-Za-z0-9+/\s]+)/m;
 
 async function gpg(call: Tool): Promise<void> {

@@ -9,11 +9,11 @@ import { withUsage } from "../shared/help.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";
 
 interface Algorithm {
-  /** as Node knows it */
+  /** the algorithm's name in Node */
   readonly hash: string;
-  /** as the lists name it */
+  /** the algorithm's name in checksum files */
   readonly tag: string;
-  /** of a sum, as it is written */
+  /** length of the printed checksum */
   readonly digits: number;
 }
 
@@ -82,7 +82,7 @@ function digest(program: string, algorithm: Algorithm): ShellCommand {
   };
 }
 
-/** A name that would break its line is written with backslashes, and one in front of the line tells of them. */
+/** Special characters in a name are escaped with backslashes. A leading backslash marks such a line. */
 function lineOf(file: string, sum: string, { tag }: Algorithm, options: Arguments): string {
   if (options.has("zero"))
     return options.has("tag") ? `${tag} (${file}) = ${sum}\0` : `${sum} ${options.has("binary") ? "*" : " "}${file}\0`;
@@ -109,7 +109,7 @@ function listed(line: string, { tag, digits }: Algorithm): Listed | undefined {
   return { file: name, sum: sum.toLowerCase() };
 }
 
-/** @returns whether all is well that the list `from` names */
+/** @returns whether all files listed in `from` passed the check */
 async function check(
   program: string,
   algorithm: Algorithm,

@@ -2,7 +2,7 @@
 import type { Commands } from "../command.ts";
 import { type Counter, checksumCommand } from "./checksum-counter.ts";
 
-/** Each byte is added after the sum has turned by a bit. */
+/** The sum is rotated by one bit before each byte is added. */
 function bsd(): Counter {
   let sum = 0;
   const take = (bytes: Uint8Array): void => {

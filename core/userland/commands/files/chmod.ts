@@ -42,7 +42,7 @@ function change(call: Tool, name: string, mode: string | number): void {
   if (!call.has("R") || !stats.isDirectory()) return;
   for (const one of readdirSync(io.path(name)).sort()) {
     const below = `${name.replace(/\/+$/, "")}/${one}`;
-    // links are left alone on the way down
+    // recursion skips symlinks
     if (!lstatSync(`${io.path(name)}/${one}`).isSymbolicLink()) change(call, below, mode);
   }
 }
@@ -68,7 +68,7 @@ const command = tool(
 );
 
 export const commands: Commands = {
-  // -x and -w are modes
+  // -x and -w are modes, not options
   chmod: (io, shell) => {
     const at = io.argv.findIndex((word) => /^-[rwxXstugo]/.test(word));
     return command(

@@ -9,19 +9,19 @@ import { quoted } from "../shared/quoted.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
-/** -1: it stays as it is */
+/** -1 leaves the ID unchanged. */
 export interface Ids {
   readonly uid: number;
   readonly gid: number;
 }
 
-/** @param shown as a complaint names what was given @throws Refusal */
+/** @param shown the argument as it appears in error messages @throws Refusal */
 export function idsOf({ accounts, shell, io, words }: Tool, user = "", group = "", shown?: string): Ids {
   let passedOver = "";
   const id = (database: Database, name: string): number => {
     const found = name === "" ? -1 : accounts.id(database, name);
     if (found !== undefined) return found;
-    // guides take the user for granted that etcd's package adds, and their lines are to work as they stand
+    // guides assume the user that the etcd package creates, and their commands must work unchanged
     if (name !== "etcd" && !accounts.allRoot)
       throw new ToolError(
         `invalid ${database === "group" ? "group" : "user"}${shown === undefined ? "" : ":"} ‘${shown ?? name}’`,

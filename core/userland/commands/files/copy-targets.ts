@@ -45,7 +45,7 @@ export function copyPairsOf(call: Tool): CopyPair[] {
 export async function confirmed(io: ProgramIo, question: string): Promise<boolean> {
   io.stderr.write(question);
   for await (const part of io.stdin) {
-    // the next question takes the next line
+    // leave the remaining lines for the next prompt
     const end = part.indexOf(10) + 1;
     if (end > 0) io.stdin.unread?.(part.subarray(end));
     return /^\s*y/i.test(part.toString());
@@ -53,7 +53,7 @@ export async function confirmed(io: ProgramIo, question: string): Promise<boolea
   return false;
 }
 
-/** Whether a file that is there may be replaced. */
+/** Whether an existing file may be overwritten. */
 export async function mayReplace(call: Tool, source: Stats, to: string, there: Stats): Promise<boolean> {
   const how = call.last("f", "i", "n");
   if (how === "n") return false;
@@ -61,7 +61,7 @@ export async function mayReplace(call: Tool, source: Stats, to: string, there: S
   return how !== "i" || confirmed(call.io, `${call.name}: overwrite ${quoted(to)}? `);
 }
 
-/** Keeps the file that is about to be replaced. @returns what is told of it */
+/** Backs up the file that is about to be overwritten. @returns the note for verbose output */
 export function keepBackup(call: Tool, to: string): string {
   const usual = call.io.env["VERSION_CONTROL"] ?? "existing";
   const how = call.has("backup") ? (call.value("backup") ?? usual) : call.has("b") || call.has("S") ? usual : "none";

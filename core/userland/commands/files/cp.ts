@@ -32,7 +32,7 @@ const SPEC =
   `a,archive d H L,dereference P,no-dereference p preserve:: no-preserve: r,R,recursive l,link s,symbolic-link parents x,one-file-system ` +
   `reflink:: remove-destination sparse: strip-trailing-slashes Z ${TARGET_OPTIONS}`;
 
-/** Copies what one call is to copy. */
+/** The state of one cp invocation. */
 class Copying {
   private readonly recursive: boolean;
   private readonly keeps: { readonly mode: boolean; readonly times: boolean; readonly owner: boolean };
@@ -106,7 +106,7 @@ class Copying {
     if (call.has("v")) io.stdout.write(`${quoted(from)} -> ${quoted(to)}${kept}\n`);
   }
 
-  /** `cp --backup --force a a` makes a copy beside the file. */
+  /** `cp --backup --force a a` creates a backup next to the file. */
   private savesItself(): boolean {
     return this.call.has("f") && (this.call.has("b") || this.call.has("backup"));
   }
@@ -114,7 +114,7 @@ class Copying {
   private file(from: string, to: string, source: Stats, replaces: boolean): void {
     const { call } = this;
     const { io, shell } = call;
-    // a link that is there is written through, unless another link takes its place
+    // write through an existing symlink, unless another link replaces it
     const isOwn = source.isSymbolicLink() || ["l", "s", "remove-destination"].some((one) => call.has(one));
     const target = isOwn ? entryPath(io, to) : io.path(to);
     if (isOwn && replaces) rmSync(target, { force: true });
@@ -133,7 +133,7 @@ class Copying {
     const { call } = this;
     const { io } = call;
     const [whole, target] = [io.path(from), io.path(to)];
-    // the copy stands among what is copied
+    // the destination is inside the source
     if (whole === io.path(this.way.to))
       return call.fail(`cannot copy a directory, ${quoted(this.way.from)}, into itself, ${quoted(this.way.to)}`);
     if (isNew) {
@@ -151,11 +151,11 @@ class Copying {
     if (this.keeps.owner) keepOwner(target, source);
     if (this.keeps.mode) chmodSync(target, source.mode & 0o7777);
     else if (isNew) chmodSync(target, source.mode & 0o777 & ~maskOf(io));
-    // what is copied last changes the time of the folder that it goes into
+    // set the times last, because copying into a directory changes its mtime
     if (this.keeps.times) utimesSync(target, source.atime, source.mtime);
   }
 
-  /** The programs of /usr/bin and what stands in /dev are no files of the tree. */
+  /** Programs in /usr/bin and devices in /dev are overlays, not real files. */
   private async laidOver(from: string, to: string, isFile: boolean): Promise<void> {
     const { call } = this;
     const { fileSystem } = call.shell;
@@ -173,7 +173,7 @@ async function cp(call: Tool): Promise<void> {
   const made = new Set<string>();
   for (const { from, to } of copyPairsOf(call)) {
     if (call.has("parents")) makeParents(call, from, to);
-    // of two files with one name, the second would take the place of the first
+    // of two sources with the same name, the second would overwrite the first
     if (made.has(to) && !(call.has("b") || call.has("backup")) && statOf(call.io, from)?.isDirectory() === false) {
       call.fail(`will not overwrite just-created ${quoted(to)} with ${quoted(from)}`);
       continue;

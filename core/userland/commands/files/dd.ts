@@ -61,7 +61,7 @@ const dd: ShellCommand = async (io, shell) => {
   try {
     if (of !== undefined && of !== "/dev/null") {
       target = openWithUmask(io, of, existsSync(io.path(of)) || said("conv", "nocreat") ? "r+" : "w");
-      // whoever forgets notrunc loses all behind the place that was to be changed
+      // without notrunc, everything after the write position is lost
       if (!said("conv", "notrunc")) truncateSync(io.path(of), start);
       if (said("oflag", "append")) start = statOf(io, of)?.size ?? 0;
     }
@@ -86,7 +86,7 @@ const dd: ShellCommand = async (io, shell) => {
     doing = `${lastSync} failed for '${of}'`;
     if (target !== undefined && lastSync !== undefined) await syncFile(shell, target, io.signal);
   } catch (error) {
-    // after a signal it still tells how far it came
+    // after a signal, dd still reports its progress
     if (!io.signal.aborted) {
       if ((error as NodeJS.ErrnoException).code === undefined) throw error;
       io.stderr.write(`dd: ${doing}: ${fileError(error)}\n`);
@@ -96,14 +96,14 @@ const dd: ShellCommand = async (io, shell) => {
   } finally {
     if (target !== undefined) closeSync(target);
   }
-  // as bytes: after a signal, text counts as a complaint about it and is not shown
+  // write bytes: after a signal, text is treated as an error about the signal and suppressed
   const told = report(total, bs, (Date.now() - started) / 1000 || 0.001);
   if (!said("status", "none"))
     io.stderr.write(Buffer.from(said("status", "noxfer") ? told.replace(/.*\n$/, "") : told));
   return code;
 };
 
-/** "1.0 MB", "312 MiB" @param whole from this number on without a decimal */
+/** "1.0 MB", "312 MiB" @param whole values from this one up have no decimal place */
 function inUnits(size: number, base: number, whole = 10): string {
   const power = Math.max(1, Math.floor(Math.log(size + 0.5) / Math.log(base)));
   const number = size / base ** power;
@@ -120,7 +120,7 @@ function report(total: number, bs: number, seconds: number): string {
   return `${records} records in\n${records} records out\n${amount} copied, ${Number(seconds.toPrecision(6))} s, ${speed}/s\n`;
 }
 
-/** So many bytes from there on. What was read beyond them goes back. */
+/** Reads a byte range of the input. Any excess is pushed back. */
 async function* inputOf(name: string, io: ProgramIo, from: number, limit: number): AsyncGenerator<Buffer> {
   let at = isStandardInput(name) ? 0 : from;
   for await (const part of piecesOf(io, name, at)) {
@@ -133,7 +133,7 @@ async function* inputOf(name: string, io: ProgramIo, from: number, limit: number
   }
 }
 
-/** With zeros up to a whole block. */
+/** Pads the input with zeros to a whole block. */
 async function* padded(input: AsyncIterable<Buffer>, bs: number): AsyncGenerator<Buffer> {
   let size = 0;
   for await (const part of input) {

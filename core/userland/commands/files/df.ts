@@ -7,7 +7,7 @@ import { bytesOf, shortSize } from "../shared/sizes.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { diskOf } from "../shared/disk-space.ts";
 
-/** What --output calls a column. */
+/** The column names of --output. */
 type Field =
   | "source"
   | "fstype"
@@ -52,7 +52,7 @@ function fieldsOf(call: Tool): readonly Field[] {
   return ["source", ...(call.has("T") ? (["fstype"] as const) : []), ...counts, "target"];
 }
 
-/** How many bytes one is, and its name above the column. */
+/** The block size in bytes, and its column title. */
 function blockOf(call: Tool): { readonly bytes: number; readonly title: string } {
   const given = call.value("B");
   if (call.has("m")) return { bytes: 1024 ** 2, title: "1M-blocks" };

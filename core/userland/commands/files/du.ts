@@ -62,7 +62,7 @@ class Usage {
       return 0;
     }
     if (this.excluded.some((one) => one.test(name) || one.test(name.slice(name.lastIndexOf("/") + 1)))) return 0;
-    // what has several names is counted once
+    // count hard-linked files once
     const id = `${stats.dev}:${stats.ino}`;
     if (this.seen.has(id) && !call.has("l")) return 0;
     if (stats.nlink > 1 || stats.isDirectory() || call.words.length > 1) this.seen.add(id);

@@ -10,7 +10,7 @@ import { bytesOf } from "../shared/sizes.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { closeSync, fstatSync, ftruncateSync } from "../../../base/platform/confinement/fs.ts";
 
-/** They change what lies inside a file, which only a disk of one's own can do. */
+/** These options change a file's extents, which requires a dedicated disk. */
 const INSIDE = ["c", "d", "i", "p", "z"] as const;
 
 function fallocate(call: Tool): void {

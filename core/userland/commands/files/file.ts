@@ -25,7 +25,7 @@ const PROGRAM = kind("ELF 64-bit LSB executable, x86-64", "application/x-executa
 
 const MAGIC: readonly (readonly [start: string, kind: Kind])[] = [
   ["7f454c46", PROGRAM],
-  // as the programs of /usr/bin begin
+  // the header of the lab's programs in /usr/bin
   ["23216c616220", PROGRAM],
   ["1f8b08", kind("gzip compressed data", "application/gzip")],
   ["fd377a585a00", kind("XZ compressed data", "application/x-xz")],
@@ -62,7 +62,7 @@ function textKind(data: Buffer): Kind {
       JSON.parse(text);
       return kind("JSON text data", "application/json");
     } catch {
-      // text like any other
+      // treat it as ordinary text
     }
   }
   return kind(`${charset} text${long}${ends}`, "text/plain");
@@ -82,7 +82,7 @@ function contentKind(data: Buffer): Kind {
     : textKind(data);
 }
 
-/** Of a long file the beginning tells. */
+/** Only this many bytes of a large file are examined. */
 const LOOKED_AT = 7 * 1024 * 1024;
 
 async function file(call: Tool): Promise<void> {

@@ -25,15 +25,15 @@ const OPTIONS =
   "suffix,S: stdout,c,to-stdout decompress,d,uncompress force,f keep,k list,l no-name,n name,N quiet,q recursive,r rsyncable synchronous test,t " +
   "verbose,v 1,fast 2 3 4 5 6 7 8 9,best";
 
-/** How the endings of packed files are read. */
+/** The recognized suffixes of compressed files. */
 const KNOWN_ENDING = /(?:\.gz|-gz|\.z|-z|_z)$/i;
 const TAR_ENDING = /\.(?:tgz|taz)$/i;
 
-/** Bytes that went in and out, for those who ask how much was saved. */
+/** Input and output byte counts, for the compression ratio. */
 interface Sizes {
   packed: number;
   plain: number;
-  /** what stands before and behind the packed data itself */
+  /** size of the header and trailer */
   frame: number;
 }
 
@@ -53,7 +53,7 @@ class Gzip {
   private readonly total: Sizes = { packed: 0, plain: 0, frame: 0 };
   private rows = 0;
   private readonly unpacks: boolean;
-  /** no file comes of it */
+  /** no output file is created */
   private readonly streams: boolean;
   private readonly suffix: string;
 
@@ -80,7 +80,7 @@ class Gzip {
     this.io.stderr.write(`gzip: ${text}\n`);
     this.code = 1;
   }
-  /** Something was left as it is. */
+  /** Reports a file that was skipped. */
   private warn(text: string): void {
     if (!this.options.has("quiet")) this.io.stderr.write(`gzip: ${text}\n`);
     this.code ||= 2;
@@ -99,7 +99,7 @@ class Gzip {
         follows
           ? statSync(io.path(name), { throwIfNoEntry: false })
           : lstatSync(noFollowPath(io, name), { throwIfNoEntry: false });
-      // `gunzip f` means f.gz where there is no f
+      // `gunzip f` means f.gz if f does not exist
       if (this.unpacks && this.plainName(name) === undefined && look() === undefined) name += this.suffix;
       const stats = look();
       if (stats === undefined) this.fail(`${name}: No such file or directory`);
@@ -118,14 +118,14 @@ class Gzip {
     }
   }
 
-  /** @returns undefined where the ending tells nothing */
+  /** @returns undefined if the suffix is unknown */
   private plainName(name: string): string | undefined {
     if (name.endsWith(this.suffix) && name.length > this.suffix.length) return name.slice(0, -this.suffix.length);
     if (TAR_ENDING.test(name)) return name.replace(TAR_ENDING, ".tar");
     return KNOWN_ENDING.test(name) ? name.replace(KNOWN_ENDING, "") : undefined;
   }
 
-  /** What comes of a file or of the input, and how much it was and is once it has been read. */
+  /** The output stream for a file or stdin. The sizes are complete once the stream has been read. */
   private worked(
     name: string,
     stats: Stats | undefined,
@@ -149,7 +149,7 @@ class Gzip {
     return { output, sizes };
   }
 
-  /** Packed bytes are nothing to read or to type. */
+  /** Compressed data is neither written to a terminal nor read from one. */
   private isForTerminal(name: string): boolean {
     const { io, unpacks } = this;
     const found =
@@ -252,7 +252,7 @@ class Gzip {
   }
 }
 
-/** @param first options that the name stands for */
+/** @param first options implied by the command name */
 function gzip(...first: readonly string[]): ShellCommand {
   return async (io) => {
     const options = new Arguments([...first, ...io.argv], OPTIONS);

@@ -23,7 +23,7 @@ import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
 const USUAL_MODE = "755";
 
-/** With all folders on the way; only the last one gets the mode. */
+/** Creates a directory and its parents. Only the last component gets the mode. */
 function folder(call: Tool, name: string, mode: number, { uid, gid }: Ids): void {
   const missing = [name];
   while (!isDirectoryAt(call.io, posix.dirname(missing[0]!))) missing.unshift(posix.dirname(missing[0]!));
@@ -39,7 +39,7 @@ function folder(call: Tool, name: string, mode: number, { uid, gid }: Ids): void
 async function file(call: Tool, { from, to }: CopyPair, mode: number, { uid, gid }: Ids): Promise<void> {
   const { io } = call;
   const source = statOf(io, from);
-  // the programs of /usr/bin are no files of the tree
+  // programs in /usr/bin are overlays, not real files
   const laidOver = source === undefined ? await call.bytes(from).catch(() => undefined) : undefined;
   if (source === undefined && laidOver === undefined)
     return call.fail(`cannot stat ${quoted(from)}: ${missingFileReason(call.io, from)}`);
@@ -48,7 +48,7 @@ async function file(call: Tool, { from, to }: CopyPair, mode: number, { uid, gid
     return call.fail(`${quoted(from)} and ${quoted(to)} are the same file`);
   const kept = keepBackup(call, to);
   try {
-    // a new file takes the place of the old one, which may run
+    // replace the old file instead of overwriting it, because it may be running
     const isOld = lstatOf(io, to) !== undefined;
     rmSync(entryPath(io, to), { force: true });
     if (laidOver === undefined) copyFileSync(io.path(from), entryPath(io, to));

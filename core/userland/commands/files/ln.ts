@@ -10,7 +10,7 @@ import { quoted } from "../shared/quoted.ts";
 import { linkSync, realpathSync, rmSync, symlinkSync } from "../../../base/platform/permissions/fs.ts";
 import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
-/** The way from the link's folder to its target. */
+/** The target's path relative to the link's directory. */
 function relative(call: Tool, target: string, link: string): string {
   const { files } = call.shell.host;
   const real = (name: string): string => files.shown(realpathSync(call.io.path(name)));
@@ -49,7 +49,7 @@ async function one(call: Tool, { from, to }: CopyPair): Promise<void> {
 async function ln(call: Tool): Promise<void> {
   const { words, io } = call;
   const last = words.at(-1);
-  // a link to a folder is replaced itself, and not filled
+  // a symlink to a directory is replaced, not followed
   const isReplaced = call.has("n") && words.length === 2 && lstatOf(io, last!)?.isSymbolicLink() === true;
   const ways =
     words.length === 1 && !call.has("t")

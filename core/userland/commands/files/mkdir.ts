@@ -15,7 +15,7 @@ function mkdir(call: Tool): void {
   if (given !== undefined && mode === undefined) throw new ToolError(`invalid mode ‘${given}’`);
   const parents = call.has("p");
   for (const name of call.words) {
-    // from the outermost that is missing
+    // collect the missing directories, outermost first
     const missing = [name];
     while (parents && lstatOf(io, missing[0]!) === undefined) {
       const above = posix.dirname(missing[0]!);
@@ -28,7 +28,7 @@ function mkdir(call: Tool): void {
         makeDirectory(io, one, one === name ? mode : undefined);
         if (call.has("v")) io.stdout.write(`mkdir: created directory '${one}'\n`);
       } catch (error) {
-        // what stands in the way of others is no folder
+        // a parent that exists as a file is reported as "Not a directory"
         const why =
           (error as NodeJS.ErrnoException).code !== "EEXIST"
             ? fileError(error)

@@ -44,7 +44,7 @@ function mktemp(call: Tool): void {
     if (lstatOf(io, path) !== undefined) continue;
     try {
       if (call.has("u")) {
-        // only the name is wanted
+        // dry run: only print the name
       } else if (call.has("d")) makeDirectory(io, path, 0o700 & ~maskOf(io));
       else closeSync(openWithUmask(io, path, "wx", 0o600));
       io.stdout.write(`${path}\n`);

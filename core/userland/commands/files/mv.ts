@@ -13,7 +13,7 @@ import { quoted } from "../shared/quoted.ts";
 import { cpSync, renameSync, rmSync } from "../../../base/platform/permissions/fs.ts";
 import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
-/** A mounted folder of a container may lie on another file system. */
+/** A container's mounted directory may be on another file system. */
 function move(from: string, to: string): void {
   try {
     renameSync(from, to);

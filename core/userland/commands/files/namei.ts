@@ -14,14 +14,14 @@ import { type Tool, tool } from "../shared/tool.ts";
 const LINKS_MAX = 20;
 
 interface Step {
-  /** of links that lead here */
+  /** number of symlinks followed to get here */
   readonly depth: number;
   readonly text: string;
-  /** kind and mode, user, group; undefined: it cannot be looked at */
+  /** type and mode, user, group; undefined if stat failed */
   readonly facts?: readonly [string, string, string];
 }
 
-/** @returns where the path leads; undefined where it does not go on */
+/** @returns the resolved path, or undefined if resolution fails */
 function walk(call: Tool, path: string, from: string, depth: number, steps: Step[]): string | undefined {
   let at: string | undefined = from;
   for (const name of [...(path.startsWith("/") ? ["/"] : []), ...path.split("/").filter(Boolean)]) {

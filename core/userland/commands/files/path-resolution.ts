@@ -4,14 +4,14 @@ import type { Tool } from "../shared/tool.ts";
 
 export const lineTerminator = (call: Tool): string => (call.has("z") ? "\0" : "\n");
 
-/** What may be missing on the way to a file. */
+/** Which path components may be missing. */
 export type Missing = "nothing" | "last" | "all";
 
 export class Unresolved extends Error {}
 
 const MOST_LINKS = 40;
 
-/** Goes from folder to folder, through all links. @throws Unresolved */
+/** Resolves a path component by component, following all symlinks. @throws Unresolved */
 export async function resolved(call: Tool, name: string, missing: Missing, followsLinks = true): Promise<string> {
   const { fileSystem } = call.shell;
   const left = `${name.startsWith("/") ? "" : `${call.io.cwd}/`}${name}`.split("/").filter((part) => part !== "");

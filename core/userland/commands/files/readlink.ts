@@ -14,7 +14,7 @@ async function readlink(call: Tool): Promise<void> {
         texts.push(await call.shell.fileSystem.readlink(call.shell.fileSystem.resolvePath(call.io.cwd, word)));
       else texts.push(await resolved(call, word, how === "f" ? "last" : how === "e" ? "nothing" : "all"));
     } catch (error) {
-      // without -v it says nothing of a file that is no link
+      // without -v, a file that is not a symlink causes no message
       if (call.has("v"))
         call.fail(`${quotedIfNeeded(word)}: ${error instanceof Unresolved ? error.message : "Invalid argument"}`);
       call.code = 1;

@@ -44,7 +44,7 @@ async function remove(call: Tool, name: string): Promise<void> {
         if (io.signal.aborted) return;
         await remove(call, `${name.replace(/\/+$/, "")}/${one}`);
       }
-      // whatever was kept keeps its folder
+      // a directory stays if the user kept any file in it
       if (readdirSync(path).length > 0 && asks) return;
     }
     if (asks && !(await confirmed(io, `rm: remove directory ${quoted(name)}? `))) return;

@@ -11,7 +11,7 @@ import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const SPEC = "f,force n,iterations: s,size: u remove:: v,verbose x,exact z,zero random-source:";
 const PASSES = 3;
-/** A file's last block is written to its end. */
+/** The last block of a file is overwritten in full. */
 const BLOCK_BYTES = 4096;
 const CHUNK_BYTES = 1024 * 1024;
 
@@ -47,7 +47,7 @@ function remove(call: Tool, name: string): void {
     void (call.has("v") && call.io.stderr.write(`shred: ${quotedIfNeeded(about)}: ${what}\n`));
   tell(name, "removing");
   unlinkSync(entryPath(call.io, name));
-  // GNU's wipes the name by ever shorter ones; a host's folder keeps no trace of it anyway
+  // GNU shred renames the file to ever shorter names; a host's directory keeps no trace of the name anyway
   const { length } = call.value("remove") === "unlink" ? "" : posix.basename(name);
   const wiped = (zeros: number): string => name.slice(0, -length) + "0".repeat(zeros);
   for (let zeros = length; zeros > 0; zeros--)

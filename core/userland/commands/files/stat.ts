@@ -9,7 +9,7 @@ import { quoted } from "../shared/quoted.ts";
 import type { FileInfo } from "../../host-file-system.ts";
 import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
-/** "%Ln" is ours: the name and where it leads, without quotes. */
+/** "%Ln" is our own directive: the name and the link target, without quotes. */
 const WHOLE = `  File: %Ln
   Size: %-10s	Blocks: %-10b IO Block: %-6o %F
 Device: %Hd,%Ld	Inode: %-11i Links: %h
@@ -36,7 +36,7 @@ type Looked = FileInfo &
 function look({ io, accounts }: Tool, path: string, known: FileInfo, follow: boolean): Looked {
   const real = (follow ? statOf : lstatOf)(io, path);
   const time = known.mtime.getTime();
-  // what is laid over the host's files has no inode
+  // overlaid files have no inode
   const { ino, nlink, dev, blocks, atimeMs, ctimeMs, birthtimeMs } = real ?? {
     ino: 0,
     nlink: 1,
@@ -135,7 +135,7 @@ function ofFile(letter: string, name: string, target: string, file: Looked): str
   }
 }
 
-/** Every host has one disk, of ext4. */
+/** Every host has a single ext4 disk. */
 function ofDisk(call: Tool, name: string): (letter: string) => string {
   const { bavail: a, blocks: b, files: c, ffree: d, bfree: f, bsize } = diskOf(call, "/");
   const known: Readonly<Record<string, string | number>> = {

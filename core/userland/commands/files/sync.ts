@@ -6,7 +6,7 @@ import { statOf } from "../shared/file-lookup.ts";
 import { quoted } from "../shared/quoted.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 
-/** The lab's files lie on a machine that stays up: nothing need be written. */
+/** Nothing needs flushing, because the local computer stays up when a lab host fails. */
 function sync(call: Tool): void {
   for (const name of call.words)
     if (statOf(call.io, name) === undefined) call.fail(`error opening ${quoted(name)}: No such file or directory`);

@@ -25,13 +25,13 @@ function stampOf(text: string): Date | undefined {
   return new Date(Date.UTC(year, month! - 1, day, hour, minute, seconds));
 }
 
-/** @returns when the file is to have been used and changed */
+/** @returns the access and modification times to set */
 function timesOf(call: Tool): { readonly atime: Date; readonly mtime: Date } {
   const [date, stamp, reference] = [call.value("d"), call.value("t"), call.value("r")];
   const model = reference === undefined ? undefined : statOf(call.io, reference);
   if (reference !== undefined && model === undefined)
     throw new ToolError(`failed to get attributes of '${reference}': ${missingFileReason(call.io, reference)}`);
-  // with a file beside it, a date counts from that file's time
+  // with a reference file, a date is relative to that file's time
   const base = model?.mtime ?? new Date();
   const at = date !== undefined ? timeOf(date, base) : stamp !== undefined ? stampOf(stamp) : base;
   if (at === undefined) throw new ToolError(`invalid date format ‘${date ?? stamp!}’`);

@@ -9,7 +9,7 @@ import { quoted } from "../shared/quoted.ts";
 import { truncateSync } from "../../../base/platform/permissions/fs.ts";
 import { missingFileReason } from "../../../programs/missing-file-reason.ts";
 
-/** `10K`, `+5`, `-5`, `<5` (at most), `>5` (at least), `/5` and `%5` (a multiple, below or above) */
+/** `10K`, `+5`, `-5`, `<5` (at most), `>5` (at least), `/5` and `%5` (round down or up to a multiple) */
 const CHANGED: Readonly<Record<string, (before: number, size: number) => number>> = {
   "": (_, size) => size,
   "+": (before, size) => before + size,

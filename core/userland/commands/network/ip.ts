@@ -70,12 +70,12 @@ function linkLines(one: Interface, number: number, { brief, oneLine }: Form): st
   return [[headOf(one, number, "mode DEFAULT "), `    link/${one.link}`].join(oneLine ? "\\" : "\n")];
 }
 
-/** To ip, 1 is 1.0.0.0. */
+/** ip reads 1 as 1.0.0.0. */
 const filledUp = (address: string): string => address + ".0".repeat(Math.max(0, 4 - address.split(".").length));
 
 function routeLines(address: string, [verb, target = ""]: readonly string[], { oneLine, family }: Form): string[] {
   if (family === "6") return [];
-  // no router answers there: all hosts are neighbours
+  // no router exists at this address: all hosts are on one subnet
   const via = `via ${address.replace(/\d+$/, "254")} `;
   if (verb === "get") {
     const way = `${filledUp(target)} ${target.startsWith("127.") ? "" : via}dev eth0 src ${address} uid ${currentUser().uid} `;
@@ -88,7 +88,7 @@ function routeLines(address: string, [verb, target = ""]: readonly string[], { o
   return target === "default" ? all.slice(0, 1) : all;
 }
 
-/** For `ip -json`: the fields that scripts take. */
+/** For `ip -json`: the fields that scripts use. */
 function interfaceObject(
   { name, flags, queue, state, link, mac, address, scope }: Interface,
   ifindex: number,
@@ -134,12 +134,12 @@ const ip: ShellCommand = async (io, { host }) => {
   const [given = "?", verb = "show", ...rest] = io.argv.filter(
     (word, at) => !word.startsWith("-") && !/^-f/.test(io.argv[at - 1] ?? ""),
   );
-  // each word may be cut short
+  // keywords may be abbreviated
   const object = ["address", "link", "route"].find((one) => one.startsWith(given));
   const shows = ["show", "list", "ls"].some((one) => one.startsWith(verb)) && !(object === "link" && verb === "s");
   if (object === undefined || !(shows || (object === "route" && verb === "get")))
     return refuse("ip: the lab supports only ip address, ip link and ip route, all read-only");
-  // it asks for no names
+  // ip resolves no host names
   if (
     verb === "get" &&
     rest[0] !== undefined &&

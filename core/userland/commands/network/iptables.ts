@@ -19,7 +19,7 @@ interface Rule {
   readonly port: string;
 }
 
-/** One for each address that it names. @throws Refusal */
+/** One rule per address. @throws Refusal */
 function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[] {
   const { words } = options;
   if (chain !== "INPUT" && chain !== "OUTPUT")
@@ -61,7 +61,7 @@ function rulesFor(shell: ShellControl, chain: string, options: Arguments): Rule[
 const inChain = (rules: readonly LinkRule[], chain: string | undefined): readonly LinkRule[] =>
   chain === undefined ? rules : rules.filter(({ text }) => text.startsWith(`-A ${chain} `));
 
-/** As `iptables -L` has it; names are for those who do not ask for numbers. */
+/** A row of `iptables -L`. Host names are shown unless the output is numeric. */
 function row({ text }: LinkRule, numeric: boolean): string {
   const anywhere = numeric ? "0.0.0.0/0" : "anywhere";
   const [from, to] = ["-s", "-d"].map((flag) => new RegExp(` ${flag} ([^ /]+)`).exec(text)?.[1] ?? anywhere);
@@ -89,7 +89,7 @@ function listed(shell: ShellControl, chain: string | undefined, options: Argumen
     .join("\n");
 }
 
-/** The rules that `-D` and `-C` mean: by number, or by what they say. @throws Refusal where one is missing */
+/** The rules that `-D` and `-C` select, by number or by specification. @throws Refusal if one is missing */
 function found(shell: ShellControl, chain: string, options: Arguments): LinkRule[] {
   const there = inChain(rulesOf(shell, "iptables"), chain);
   const [number] = options.words;
@@ -105,11 +105,11 @@ function found(shell: ShellControl, chain: string, options: Arguments): LinkRule
   });
 }
 
-/** @returns what it prints @throws Refusal */
+/** @returns the output @throws Refusal */
 function perform(shell: ShellControl, options: Arguments): string {
   const { words } = options;
   const table = options.value("table") ?? "filter";
-  // what tidies up after kubeadm finds nothing to do
+  // the usual cleanup commands after kubeadm have nothing to do
   const isTidy = options.has("delete-chain") || options.has("zero") || (options.has("policy") && words[0] === "ACCEPT");
   if (options.has("flush") ? /^(nat|mangle|raw)$/.test(table) : isTidy && words.length <= Number(options.has("policy")))
     return "";

@@ -12,7 +12,7 @@ const faults = (): string[] =>
     .sort();
 
 describe("tc", () => {
-  it("makes the way to all others slow, and fast again", async () => {
+  it("adds latency to all outgoing links, and removes it", async () => {
     const ran = await runLines(
       world,
       "tc qdisc add dev eth0 root netem delay 100ms 20ms loss 5%; tc qdisc show dev eth0; tc qdisc add dev eth0 root netem loss 1%",
@@ -32,7 +32,7 @@ describe("tc", () => {
     expect((await runLines(world, "tc qdisc del dev eth0 root; tc qdisc del dev eth0 root; echo $?")).out).toBe("2\n");
     expect(faults()).toEqual([]);
   });
-  it("refuses what the lab has no fault for, and changes nothing then", async () => {
+  it("rejects settings with no matching fault, and changes nothing", async () => {
     const ran = await runLines(
       world,
       "tc qdisc add dev eth0 root netem delay 10ms corrupt 5%",
@@ -47,7 +47,7 @@ describe("tc", () => {
 });
 
 describe("iptables", () => {
-  it("parts hosts from each other until the last rule for them is gone", async () => {
+  it("partitions two hosts until the last rule between them is deleted", async () => {
     const ran = await runLines(
       world,
       "iptables -A INPUT -s m2 -j DROP; iptables -A OUTPUT -d 127.0.1.2 -p tcp --dport 2380 -j DROP; iptables -S",
@@ -60,7 +60,7 @@ describe("iptables", () => {
         "1    DROP       tcp  --  0.0.0.0/0            127.0.1.2            tcp dpt:2380\nno active faults\n",
     );
   });
-  it("parts a host from all others, and -F brings it back; healing takes the rules away", async () => {
+  it("isolates a host until -F, and healing removes the rules", async () => {
     await runLines(world, "iptables -I INPUT -p tcp --dport 2380 -j DROP");
     expect(faults()).toHaveLength(4);
     await runLines(world, "iptables -F INPUT");
@@ -69,7 +69,7 @@ describe("iptables", () => {
       "all faults are healed\n0\n",
     );
   });
-  it("finds nothing to tidy up in other tables, and leaves the cuts", async () => {
+  it("ignores cleanup of other tables, and keeps the partitions", async () => {
     const ran = await runLines(
       world,
       "iptables -A INPUT -s m2 -j DROP; iptables -t nat -F && iptables -X && iptables -P FORWARD ACCEPT && iptables -S | grep -c DROP; iptables -F",
@@ -77,7 +77,7 @@ describe("iptables", () => {
     expect([ran.out, ran.err, faults()]).toEqual(["1\n", "", []]);
   });
 
-  it("refuses by name what is no cut between hosts", async () => {
+  it("rejects rules other than partitions, and names the cause", async () => {
     const ran = await runLines(
       world,
       "iptables -A INPUT -p tcp --dport 2379 -j DROP; echo $?",
@@ -93,7 +93,7 @@ describe("iptables", () => {
 });
 
 describe("nft", () => {
-  it("has rules that can be listed and deleted", async () => {
+  it("lists and deletes rules", async () => {
     const ran = await runLines(
       world,
       "nft add table inet filter; nft add chain inet filter input '{ type filter hook input priority 0 ; }'",

@@ -11,9 +11,9 @@ export interface LinkRule {
   readonly number: number;
   readonly host: string;
   readonly program: "tc" | "iptables" | "nft";
-  /** as its program lists it */
+  /** as the tool lists it */
   readonly text: string;
-  /** ids of the faults */
+  /** fault IDs */
   readonly faults: readonly string[];
 }
 
@@ -27,13 +27,13 @@ export interface Link {
 const tables = new WeakMap<FaultControl, readonly LinkRule[]>();
 let numbers = 0;
 
-/** All of the lab. A rule is gone as soon as its faults are: `fault heal` and the window undo them, too. */
+/** All rules in the lab. A rule disappears with its faults, which `fault heal` and the UI can also remove. */
 export function rulesIn(desk: FaultControl): readonly LinkRule[] {
   const known = new Set(desk.active().map(({ id }) => id));
   return (tables.get(desk) ?? []).filter(({ faults }) => faults.some((id) => known.has(id)));
 }
 
-/** The rules of a lab that is opened again; their faults are on the board already. */
+/** Restores the rules of a reopened lab. Their faults are already active. */
 export function restoreRules(desk: FaultControl, rules: readonly LinkRule[]): void {
   tables.set(desk, rules);
   numbers = Math.max(numbers, ...rules.map(({ number }) => number));
@@ -56,7 +56,7 @@ export function addRule(
   tables.set(desk, first ? [rule, ...rulesIn(desk)] : [...rulesIn(desk), rule]);
 }
 
-/** Undoes their faults, but for those that another rule holds. */
+/** Removes the rules' faults, except those that another rule still needs. */
 export function removeRules({ world }: ShellControl, gone: readonly LinkRule[]): void {
   const desk = world.faults;
   const left = rulesIn(desk).filter(({ number }) => !gone.some((rule) => rule.number === number));
@@ -66,7 +66,7 @@ export function removeRules({ world }: ShellControl, gone: readonly LinkRule[]):
   tables.set(desk, left);
 }
 
-/** @param addresses none: all others @throws Refusal */
+/** @param addresses empty for all other hosts @throws Refusal */
 function othersAt({ host, world }: ShellControl, addresses: readonly string[]): string[] {
   if (addresses.length === 0) return world.hostNames().filter((name) => name !== host.name);
   return addresses.map((address) => {
@@ -79,18 +79,18 @@ function othersAt({ host, world }: ShellControl, addresses: readonly string[]): 
   });
 }
 
-/** What a packet filter looks at. */
+/** The match conditions of a packet filter rule. */
 export interface Match {
   readonly addresses: readonly string[];
-  /** "" where it looks at none */
+  /** "" for any port */
   readonly port: string;
 }
 
 const PEER_PORT = "2380";
 
 /**
- * What is dropped in one direction stops the other as well: no connection lives without its answers.
- * @throws Refusal where the lab has no such fault
+ * Dropping one direction also cuts the other, because a connection needs replies.
+ * @throws Refusal if the lab has no such fault
  */
 export function dropped(shell: ShellControl, { addresses, port }: Match): Link[] {
   if (port !== "" && port !== PEER_PORT)
@@ -100,7 +100,7 @@ export function dropped(shell: ShellControl, { addresses, port }: Match): Link[]
   return othersAt(shell, addresses).flatMap((other) => [cut(own, other), cut(other, own)]);
 }
 
-/** To all others, as a queue before the network has it. */
+/** Faults on the links to all other hosts, like those of an egress qdisc. */
 export function outgoing(shell: ShellControl, amounts: Readonly<Partial<Record<LinkFaultKind, number>>>): Link[] {
   const own = shell.host.name;
   return othersAt(shell, []).flatMap((to) =>

@@ -20,7 +20,7 @@ function portsOf(word: string): number[] {
   return Array.from({ length: last - first + 1 }, (_, at) => first + at);
 }
 
-/** @returns why there is no connection, where there is none */
+/** @returns the reason if the connection fails */
 async function connected({ io, shell }: Tool, host: string, port: number, timeoutMs: number): Promise<Socket | string> {
   const target = resolveHost(shell, host);
   if (target?.off === true) return "No route to host";
@@ -32,7 +32,7 @@ async function connected({ io, shell }: Tool, host: string, port: number, timeou
   return "Connection timed out";
 }
 
-/** Until the other side has closed, or has been silent for as long as -w says. */
+/** Relays data until the peer closes the connection or is idle for the -w timeout. */
 async function talk(call: Tool, socket: Socket, silenceMs: number): Promise<void> {
   const { io } = call;
   const send = async (): Promise<void> => {
@@ -46,7 +46,7 @@ async function talk(call: Tool, socket: Socket, silenceMs: number): Promise<void
   const end = (): void => void socket.destroy();
   io.signal.addEventListener("abort", end, { once: true });
   socket.setTimeout(silenceMs, end);
-  // the talk may be over before its input is
+  // the connection may close before the input ends
   if (!call.has("d")) send().catch(end);
   try {
     for await (const piece of socket) {

@@ -8,7 +8,7 @@ import { addRule, dropped, type LinkRule, type Match, removeRules, rulesOf } fro
 
 const FAMILIES: ReadonlySet<string> = new Set(["ip", "ip6", "inet", "arp", "bridge", "netdev"]);
 
-/** @param words what follows the chain @throws Refusal */
+/** @param words the arguments after the chain @throws Refusal */
 function matchOf(words: readonly string[]): Match {
   const text = words.join(" ").replace(/\bcounter( packets \d+ bytes \d+)?\b|\b[io]if(name)? "?eth0"?/g, "");
   const [, address = "", port = "", rest = ""] =
@@ -20,7 +20,7 @@ function matchOf(words: readonly string[]): Match {
   return { addresses: address.split(/[{},\s]+/).filter((one) => one !== ""), port };
 }
 
-/** Rules are remembered with their table and chain in front. */
+/** Rules are stored with their table and chain as a prefix. */
 const below = (rules: readonly LinkRule[], place: string): readonly LinkRule[] =>
   rules.filter(({ text }) => place === "" || text.startsWith(`${place} `));
 
@@ -43,9 +43,9 @@ function listed(rules: readonly LinkRule[], handles: boolean): string {
     .join("\n");
 }
 
-/** @returns what it prints @throws Refusal */
+/** @returns the output @throws Refusal */
 function perform(shell: ShellControl, [verb = "", object = "", ...rest]: readonly string[], handles: boolean): string {
-  // without a family it is ip
+  // the default family is ip
   const words = rest.length === 0 || FAMILIES.has(rest[0]!) ? rest : ["ip", ...rest];
   const rules = rulesOf(shell, "nft");
   const place = words.slice(0, object === "table" ? 2 : 3).join(" ");

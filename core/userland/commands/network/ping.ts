@@ -9,14 +9,12 @@ import type { Commands } from "../command.ts";
 import { roundTrips } from "../shared/fault-effects.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
-/** After the last packet, while none has been answered. */
+/** How long to wait after the last packet if no reply has arrived. */
 const LINGER_SECONDS = 10;
 const INTERVAL_MS_MIN = 2;
 const HEADER_BYTES = 8;
 const IP_BYTES = 20;
-/**
- * They say which way a packet takes and what it holds: between two hosts of a lab there is one way, for all packets.
- */
+/** These options set a packet's route and contents. Lab hosts have one route between them for all packets. */
 const WITHOUT_EFFECT = "4 I: t: M: Q: m: p: S: l: a b B d L r U v";
 
 function numberOf(call: Tool, option: string, usual: number): number {
@@ -25,7 +23,7 @@ function numberOf(call: Tool, option: string, usual: number): number {
   return text === undefined ? usual : Number(text);
 }
 
-/** All hosts live in the lab's process: one answers as soon as that comes round to it. @returns ms */
+/** All hosts run in the lab's process, so a reply takes one turn of its event loop. @returns ms */
 async function echo(): Promise<number> {
   const started = performance.now();
   await setImmediate();
@@ -90,7 +88,7 @@ async function ping(call: Tool): Promise<number> {
   let [sent, doubles, errors, slowest, sending, answered] = [0, 0, 0, 0, 0, 0];
   const send = async (sequence: number): Promise<void> => {
     if (target.off === true) {
-      // nobody answers who has this address, as its neighbour finds out
+      // the host is down, so neighbor discovery fails
       errors++;
       tell(`From ${shell.host.address} icmp_seq=${sequence} Destination Host Unreachable`);
     } else {
@@ -115,14 +113,14 @@ async function ping(call: Tool): Promise<number> {
   io.stdout.write(`PING ${name} (${address}) ${size}(${size + HEADER_BYTES + IP_BYTES}) bytes of data.\n`);
   if (deadline > 0) void pause(deadline, signal).then(() => end.abort());
   const started = performance.now();
-  // with a deadline it goes on until so many are answered
+  // with a deadline, ping continues until it has `count` replies
   while (!signal.aborted && (sent < count || deadline > 0)) {
     sending = performance.now() - started;
     if (call.has("O") && sent > 0 && answered < sent) tell(`no answer yet for icmp_seq=${sent}`);
     void send(++sent);
     if (sent < count || deadline > 0) await pause(interval, signal);
   }
-  // a busy machine must not look like a link that loses packets
+  // load on the local computer must not look like packet loss
   await echo();
   await pause(times.length > 0 ? Math.max(2 * slowest, interval) : linger, signal);
   end.abort();

@@ -12,7 +12,7 @@ import { existsSync, readdirSync, statSync } from "../../../base/platform/permis
 
 export interface RemotePath {
   readonly host: ShellHost;
-  /** as that host sees it */
+  /** the path on that host */
   readonly path: string;
   readonly real: string;
   readonly remote: boolean;
@@ -22,7 +22,7 @@ export function isDirectoryPath(path: string): boolean {
   return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-/** As ssh finds it: the first `HostName` of ~/.ssh/config whose `Host` fits counts in the name's place. */
+/** Resolves a name as ssh does: the first `HostName` under a matching `Host` in ~/.ssh/config replaces it. */
 export function sshHost(shell: ShellControl, name: string): ShellHost | undefined {
   let fits = true;
   for (const line of configLines(shell.host.files, `${currentUser().home}/.ssh/config`)) {
@@ -34,12 +34,12 @@ export function sshHost(shell: ShellControl, name: string): ShellHost | undefine
   return resolveHost(shell, name);
 }
 
-/** What ssh says of a host that is powered off. */
+/** ssh's error for a host that is powered off. */
 export function noRoute(host: ShellHost, port = "22"): string {
   return `connect to host ${host.name} port ${port}: No route to host`;
 }
 
-/** @returns what ssh says when there is no such host, or nobody there */
+/** @returns ssh's error message if the host is unknown or down */
 export function locate(word: string, io: ProgramIo, shell: ShellControl): RemotePath | string {
   const match = /^(?:scp:\/\/)?(?:[^@/:]+@)?([^/:@]+):(.*)$/s.exec(word);
   if (match === null) return { host: shell.host, path: word, real: shell.host.files.real(word, io.cwd), remote: false };
@@ -50,14 +50,14 @@ export function locate(word: string, io: ProgramIo, shell: ShellControl): Remote
   try {
     return { host, path, real: host.files.real(path, "/root"), remote: true };
   } catch (error) {
-    // the shell here would not know the other host's folder on this machine for what it is
+    // the local shell could not translate the other host's real directory to a host path
     throw Object.assign(error as Error, { path });
   }
 }
 
 /**
- * The other host fills in the stars of a source, which the shell here has left as they are. One that fits nothing stays
- * as it is.
+ * Expands on the remote host the globs that the local shell left in a source. A pattern without matches stays
+ * unchanged.
  */
 export function expandGlobs(source: RemotePath): RemotePath[] {
   const { host, path, remote } = source;

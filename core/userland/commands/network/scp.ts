@@ -71,14 +71,14 @@ function copy(source: RemotePath, target: RemotePath, options: Arguments, io: Pr
     }
     mkdirSync(folder, { recursive: true });
   }
-  // a loop over all hosts comes to this one too
+  // a loop over all hosts may copy a file onto itself
   if (real !== source.real)
     cpSync(source.real, real, { recursive, preserveTimestamps: options.has("p"), verbatimSymlinks: true });
   if (source.host !== target.host) retargetLinks(source, source.real, target, real);
   return true;
 }
 
-/** An absolute link is stored with the root of its host, which the copy must not keep. */
+/** An absolute symlink is stored with its host's root, which must be replaced in the copy. */
 function retargetLinks(source: RemotePath, from: string, target: RemotePath, to: string): void {
   const stats = lstatSync(from);
   if (stats.isDirectory())

@@ -16,7 +16,7 @@ export const statesOf = (call: Tool): States => ({
 
 export function socketsOf(call: Tool, { listening, connected }: States): Socket[] {
   const { host, world } = call.shell;
-  // all that runs here speaks TCP over IPv4
+  // all lab programs use TCP over IPv4
   const named = call.values("A").flatMap((kinds) => kinds.split(","));
   const isTcp = call.has("t") || named.some((kind) => ["tcp", "inet", "all"].includes(kind));
   if ((call.has("6") && !call.has("4")) || (!isTcp && (named.length > 0 || OTHER_KINDS.some((kind) => call.has(kind)))))

@@ -50,7 +50,7 @@ function ss(call: Tool): void {
     (socket) => alternatives.length === 0 || alternatives.some((all) => all.every((holds) => holds(socket))),
   );
   const place = ({ host, port }: Address): string => `${host}:${(call.has("n") ? undefined : SERVICES[port]) ?? port}`;
-  // a column that would say the same in all rows is left out
+  // omit a column that would have the same value in every row
   const columns: (readonly [title: string, of: (socket: Socket) => string] | false)[] = [
     ["t", "A", ...OTHER_KINDS].filter((kind) => call.has(kind)).length !== 1 && ["Netid", () => "tcp"],
     (state === undefined || state === "all" || state === "connected") && [

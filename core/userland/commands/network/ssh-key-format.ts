@@ -13,7 +13,7 @@ function uint32(value: number): Buffer {
 const fields = (...all: readonly (string | Buffer)[]): Buffer =>
   Buffer.concat(all.flatMap((one) => [uint32(Buffer.byteLength(one)), Buffer.from(one)]));
 
-/** A first bit that is set would be a sign. */
+/** A leading 1 bit would make the number negative. */
 const positive = (bytes: Buffer): Buffer => (bytes[0]! >= 0x80 ? Buffer.concat([Buffer.of(0), bytes]) : bytes);
 
 /** @param key Ed25519 or RSA */
@@ -42,7 +42,7 @@ export function sshKeyFiles(key: KeyObject, comment: string): { readonly secret:
   };
 }
 
-/** @param line of a .pub file */
+/** @param line a line of a .pub file */
 export function fingerprintOf(line: string): string {
   const sum = createHash("sha256").update(Buffer.from(line.split(" ")[1]!, "base64"));
   return `SHA256:${sum.digest("base64").replace(/=+$/, "")}`;

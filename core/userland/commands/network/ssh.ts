@@ -10,7 +10,7 @@ const OPTIONS = "p: i: o: l: F: J: c: t T q A a v n x X Y C 4 V";
 
 const ssh: ShellCommand = (io, shell) => {
   const before = new Arguments(io.argv, OPTIONS, 1);
-  // options may also stand between the host and the command
+  // options may also appear between the host and the command
   const options =
     before.words[1]?.startsWith("-") === true && before.words[1] !== "--" ? new Arguments(io.argv, OPTIONS, 2) : before;
   const [target, ...words] = options.words;

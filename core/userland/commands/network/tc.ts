@@ -10,7 +10,7 @@ import { addRule, outgoing, removeRules, rulesOf } from "./link-rules.ts";
 
 type Amounts = Partial<Record<LinkFaultKind, number>>;
 
-/** Bits or bytes a second, as tc tells them apart. */
+/** tc's rate units, which distinguish bits from bytes per second. */
 const RATE_UNITS: Readonly<Record<string, number>> = {
   "": 1 / 8,
   bit: 1 / 8,
@@ -22,7 +22,7 @@ const RATE_UNITS: Readonly<Record<string, number>> = {
   mbps: 1_000_000,
 };
 
-/** ms; a number alone counts microseconds */
+/** Returns ms. A number without a unit is in microseconds. */
 function timeOf(text = ""): number {
   const ms = parseSpan(/^[\d.]+$/.test(text) ? `${text}us` : text);
   if (ms === undefined || !Number.isFinite(ms)) throw new ToolError(`Illegal "latency"`);
@@ -50,7 +50,7 @@ function readNetem(words: readonly string[]): Amounts {
     if (word === "delay" || word === "latency") {
       const delay = timeOf(rest.shift());
       const spread = /^[\d.]+[a-z]*$/.test(rest[0] ?? "") ? Math.min(delay, timeOf(rest.shift())) : 0;
-      // netem's jitter goes to both sides of the delay, the lab's is added to it
+      // netem's jitter is symmetric around the delay, while the lab's is added to it
       Object.assign(amounts, { delay: delay - spread, jitter: 2 * spread });
     } else if (word === "loss" || word === "duplicate" || word === "reorder") {
       if (rest[0] === "random") rest.shift();
@@ -73,7 +73,7 @@ function show(shell: ShellControl, device: string | undefined): string {
     : `qdisc netem 8001: ${own}root refcnt 2 limit 1000 ${rule.text}\n`;
 }
 
-/** @returns what it prints @throws Refusal */
+/** @returns the output @throws Refusal */
 function qdisc(shell: ShellControl, [verb = "show", ...words]: readonly string[]): string {
   const at = words.indexOf("dev");
   const device = at < 0 ? undefined : words[at + 1];

@@ -12,7 +12,7 @@ const PIECE = /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|\$\{(\w+)\}/gs;
 const IN_QUOTES = /\\(.)|\$\{(\w+)\}/gs;
 const ESCAPES: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", f: "\f", v: "\v", _: " " };
 
-/** The words of -S: quotes and `${NAME}` count, nothing else of a shell. */
+/** Splits the argument of -S. Quotes and `${NAME}` are the only shell syntax supported. */
 function split(text: string, { io }: Tool): string[] {
   const meant = (escaped: string | undefined, name = ""): string => {
     if (escaped === undefined) return io.env[name] ?? "";
@@ -41,7 +41,7 @@ function folderOf({ io }: Tool, folder: string | undefined): string {
 
 async function env(call: Tool): Promise<number> {
   const { io } = call;
-  // what -S brings may be options, too
+  // the arguments from -S may include options
   const more = new Arguments([...call.values("S").flatMap((text) => split(text, call)), ...call.words], SPEC);
   if (more.problem !== undefined) throw new ToolError(more.problem, true);
   const has = (option: string): boolean => call.has(option) || more.has(option);

@@ -13,7 +13,7 @@ import { withUsage } from "../shared/help.ts";
 const OPTIONS =
   "timeout,w,wait: conflict-exit-code,E: shared,s exclusive,x,e unlock,u nonblock,n,nb,nonblocking close,o no-fork,F verbose";
 
-/** Of sysexits.h. */
+/** Exit codes from sysexits.h. */
 const [USAGE, BAD_DATA, NO_INPUT] = [64, 65, 66];
 
 class Refusal extends Error {
@@ -44,7 +44,7 @@ const flock: ShellCommand = async (io) => {
   }
 };
 
-/** What runs under the lock; undefined: it is for an open file of the script. */
+/** The command to run under the lock, or undefined if a file descriptor is locked. */
 function commandOf([, ...words]: readonly string[]): readonly string[] | undefined {
   if (words[0] !== "-c" && words[0] !== "--command") return words.length === 0 ? undefined : words;
   if (words.length !== 2) throw new Refusal("-c requires exactly one command argument", USAGE);
@@ -82,7 +82,7 @@ async function run(options: Arguments, io: ProgramIo): Promise<number> {
   }
 }
 
-/** A folder can be locked, too, but not written. */
+/** A directory can be locked too, but not opened for writing. */
 function opened(name: string, io: ProgramIo): number {
   try {
     return openSync(io.path(name), constants.O_RDONLY | constants.O_CREAT, 0o666);

@@ -5,7 +5,7 @@ import { statOf } from "../shared/file-lookup.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { socketsOf, filesOf } from "./open-files.ts";
 
-/** Numbers go to standard output and all else to standard error, so that `kill $(fuser 2379/tcp)` works. */
+/** PIDs go to stdout and everything else to stderr, so that `kill $(fuser 2379/tcp)` works. */
 function fuser(call: Tool): number {
   const { io, shell } = call;
   const { files } = shell.host;

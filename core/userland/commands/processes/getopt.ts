@@ -3,7 +3,7 @@ import { Arguments, type ParsedOption } from "../../tools/text/getopt.ts";
 import type { Commands } from "../command.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
-/** What `getopt -T` ends with, by which scripts know that long options work. */
+/** The exit code of `getopt -T`, which scripts use to detect support for long options. */
 const ENHANCED = 4;
 const MISUSED = 2;
 
@@ -17,7 +17,7 @@ function getopt(call: Tool): number {
     ...call.values("l").flatMap((list) => list.split(/[\s,]+/)),
   ];
   const read = new Arguments(words, `${letters.startsWith("+") ? "+" : ""}${names.join(" ")}`);
-  // called as the first getopt was, it quotes as little
+  // in the traditional calling form, the output is not quoted
   const isPlain = call.has("u") || call.given.length === 0;
   const quoted = (text: string): string => (isPlain ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`);
   const shown = ({ name, value }: ParsedOption): string[] => [

@@ -16,7 +16,7 @@ const start = wrapperCommand("ionice", IONICE, 1, (options) => {
 
 const ionice: ShellCommand = (io, shell) => {
   const options = new Arguments(io.argv, IONICE, 1);
-  // of a process that runs it tells what it has, and what it is to have is the machine's own matter
+  // for a running process, report the priority but do not set it: that is up to the local computer
   if (options.problem !== undefined || (options.words.length > 0 && !options.has("pid"))) return start(io, shell);
   if (options.value("class") === undefined) io.stdout.write(usual);
   return Promise.resolve(0);

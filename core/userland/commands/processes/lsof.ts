@@ -10,7 +10,7 @@ function socketRow({ process, fd, local, peer }: Socket): Row {
 }
 
 interface Asked {
-  /** "" all, ":2379", "TCP:2379"; undefined: not by port */
+  /** "" for all, ":2379" or "TCP:2379"; undefined if not selecting by port */
   place: string | undefined;
   pid: string | undefined;
   program: string;
@@ -21,7 +21,7 @@ interface Asked {
   state: string;
 }
 
-/** lsof joins its options in ways of its own: `-nPi:2379`, `-i :2379`, `-iTCP -sTCP:LISTEN`. */
+/** lsof has its own option syntax: `-nPi:2379`, `-i :2379`, `-iTCP -sTCP:LISTEN`. */
 function asked(argv: readonly string[]): Asked | string {
   const words = [...argv];
   const result: Asked = {

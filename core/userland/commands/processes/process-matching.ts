@@ -8,9 +8,7 @@ import { expressionOf } from "../shared/regex-argument.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { signalOf } from "../../shell/signals.ts";
 
-/**
- * Lines that only lead to a process which is listed itself, or to the search: bash would have put that in their place.
- */
+/** Command lines that only wrap a listed process or the search itself. bash would have replaced them with exec. */
 const LEADING = /^(\S*sh (-c )?|sudo |nohup )*(\S*\/)?(etcd|kube-apiserver)( |$)|\b(pgrep|pkill|pidof|killall)\b/;
 
 function candidates(shell: ShellControl): ProcessRow[] {
@@ -27,7 +25,7 @@ function pidIn({ io }: Tool, file: string): number {
     const [pid] = /^\d+(?=\s|$)/.exec(readFileSync(io.path(file), "utf8")) ?? [];
     if (pid !== undefined) return Number(pid);
   } catch {
-    // procps does not say why
+    // procps prints no reason
   }
   throw new ToolError("pidfile not valid", true);
 }

@@ -6,7 +6,7 @@ const world = smallWorld();
 afterAll(() => world.remove());
 
 describe("su and runuser", () => {
-  it("give a line another user's home and name", async () => {
+  it("run a command with another user's home and name", async () => {
     const ran = await runLines(
       world,
       "useradd -m -d /home/ann -s /bin/bash ann; mkdir -p /home/ann; export KEPT=yes; cd /tmp",
@@ -16,7 +16,7 @@ describe("su and runuser", () => {
     expect(ran.err).toBe("");
     expect(ran.out).toBe("ann /home/ann /home/ann gone\nann /home/ann /tmp yes\n4\n/home/ann\n5\nann\n");
   });
-  it("say who is not there, and who may not log in", async () => {
+  it("reject unknown users and users without a login shell", async () => {
     const ran = await runLines(
       world,
       "su - bob -c id; echo $?; runuser -u bob id",
@@ -42,7 +42,7 @@ describe("setsid -f", () => {
 });
 
 describe("hostnamectl and timedatectl", () => {
-  it("name a host for good or for now, and refuse what is no name", async () => {
+  it("set a static or transient host name, and reject invalid names", async () => {
     const ran = await runLines(
       world,
       "ssh m3",
@@ -59,7 +59,7 @@ describe("hostnamectl and timedatectl", () => {
     );
   });
 
-  it("tell the time, and do not set it", async () => {
+  it("show the time, and refuse to set it", async () => {
     expect((await runLines(world, "timedatectl | grep zone")).out).toBe(
       "                Time zone: Etc/UTC (UTC, +0000)\n",
     );

@@ -4,7 +4,7 @@ import type { Commands } from "../command.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { startAs, enterShellAs } from "./switch-user.ts";
 
-/** A login begins at home. */
+/** A login shell starts in the home directory. */
 const LOGIN =
   'cd "$HOME" 2> /dev/null || echo "$0: warning: cannot change directory to $HOME: No such file or directory" >&2; exec "$@"';
 
@@ -37,7 +37,7 @@ const SU = "c,command,session-command: s,shell: l,login p,m,preserve-environment
 
 export const commands: Commands = {
   su: tool("su", SU, su),
-  // with a user in front it starts a program, whose options are its own
+  // with a leading user option, runuser starts a program, and the remaining options belong to it
   runuser: (io, shell) =>
     tool("runuser", `${/^(-u|--user)/.test(io.argv[0] ?? "") ? "+" : ""}${SU} u,user:`, su)(io, shell),
 };

@@ -8,7 +8,7 @@ import { startAs, enterShellAs } from "./switch-user.ts";
 function sudo(call: Tool): Promise<number> | number {
   const { words, accounts } = call;
   const name = call.value("u")?.replace(/^#/, "") ?? "root";
-  // as for chown: guides take this user for granted
+  // as in chown: guides assume that this user exists
   const passedOver = name === "etcd" && accounts.login(name) === undefined;
   if (passedOver)
     call.shell.remark("ran the command as root: this host has no user etcd; create it with useradd -r etcd");

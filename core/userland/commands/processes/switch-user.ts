@@ -12,7 +12,7 @@ export async function startAs(
   return (await asUser(user, () => io.spawn?.(command, environment, { bare }))) ?? 127;
 }
 
-/** At a terminal, the next lines are that user's. @returns whether there is one */
+/** On a terminal, starts an interactive shell as that user. @returns whether there is a terminal */
 export function enterShellAs({ io, shell }: Tool, user: User): boolean {
   if (!shell.interactive || !io.stdinIsTerminal) return false;
   shell.enter(shell.host, user);

@@ -8,7 +8,7 @@ import { milliseconds } from "./time-interval.ts";
 
 const OPTIONS = "+preserve-status v,verbose k,kill-after: s,signal: foreground";
 const HELP = "Try 'timeout --help' for more information.\n";
-/** For a command that has been told to end. */
+/** How long a signaled command has to exit. */
 const GRACE_MS = 3000;
 
 const timeout: ShellCommand = async (io) => {

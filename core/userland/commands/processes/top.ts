@@ -10,13 +10,13 @@ import { withUsage } from "../shared/help.ts";
 const OPTIONS = "delay,d: iterations,n: pid,p: sort-override,o: user,u: batch,b cmdline-toggle,c threads-show,H";
 const MIB = 1024 ** 2;
 
-/** CPU seconds by process id at a moment */
+/** A sample of CPU seconds by process ID. */
 interface Sample {
   readonly at: number;
   readonly seconds: ReadonlyMap<number, number>;
 }
 
-/** One picture, and what the next one compares with. */
+/** Renders one frame, and returns the sample for the next. */
 function picture(
   shell: ShellControl,
   before: Sample | undefined,
@@ -29,7 +29,7 @@ function picture(
   );
   const rows = processes.map((process) => {
     const usage = usageOf(process);
-    // the first picture tells the mean since each began, as top's does
+    // as in top, the first frame shows the average since each process started
     const [from, spent] =
       before === undefined ? [process.startedAt, 0] : [before.at, before.seconds.get(process.pid) ?? 0];
     return { process, usage, busy: (100_000 * (usage.cpuSeconds - spent)) / Math.max(1, at - from) };
@@ -108,7 +108,7 @@ const top: ShellCommand = async (io, shell) => {
   return 0;
 };
 
-/** What `wait` gives, or undefined when time is up. */
+/** The result of `wait`, or undefined on timeout. */
 async function within<T>(
   ms: number,
   signal: AbortSignal,

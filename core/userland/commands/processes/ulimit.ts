@@ -25,7 +25,7 @@ function limitOf(letter: string, hard: boolean): string {
     : String(Math.floor(Number(value) / (unit === "kbytes" ? 1024 : unit === "blocks" ? 1024 : 1)));
 }
 
-/** A program that is started here has the lab's own limits. */
+/** Programs started here inherit the limits of the lab's process. */
 const ulimit: ShellCommand = (io, shell) => {
   const flags = io.argv
     .filter((word) => word.startsWith("-"))

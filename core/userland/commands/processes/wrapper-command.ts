@@ -4,7 +4,7 @@ import type { ShellCommand } from "../command.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import { printHelpOrVersion, withHelp } from "../shared/help.ts";
 
-/** Options are those in front of the command. */
+/** Only options before the command belong to the wrapper. */
 export function wrapperCommand(
   name: string,
   table: string,

@@ -8,15 +8,15 @@ import { quotedIfNeeded } from "../shared/quoted.ts";
 import { withUsage } from "../shared/help.ts";
 
 interface Options {
-  /** ends a word; undefined: blanks, and quotes count */
+  /** the item delimiter; if undefined, whitespace splits items and quotes apply */
   readonly end: string | undefined;
-  /** stands for a whole line in the command */
+  /** the placeholder that is replaced with an input line */
   readonly place: string | undefined;
   readonly most: number;
   readonly lines: number;
-  /** of a command's words */
+  /** maximum size of a command line */
   readonly bytes: number;
-  /** at this word the input ends */
+  /** the end-of-file string */
   readonly last: string | undefined;
   readonly quiet: boolean;
   readonly shown: boolean;
@@ -30,7 +30,7 @@ const BYTES_MAX = 128 * 1024;
 const SPEC =
   "+n,max-args: L,max-lines: P,max-procs: I: i:: replace:: d,delimiter: a,arg-file: l:: s: E: 0,null r,no-run-if-empty t,verbose x,exit p";
 
-/** @returns the complaint, where there is one */
+/** @returns the error message, if any */
 function read(argv: readonly string[]): Options | string {
   const options = new Arguments(argv, SPEC);
   if (options.problem !== undefined) return options.misuse("xargs")!;
@@ -66,10 +66,7 @@ function read(argv: readonly string[]): Options | string {
   };
 }
 
-/**
- * Words as a shell has them: blanks part them, quotes and backslashes keep them together. Undefined: a quote stays
- * open.
- */
+/** Splits on whitespace, honoring quotes and backslashes. Returns undefined for an unmatched quote. */
 function wordsOf(text: string, last: string | undefined): string[][] | undefined {
   const lines: string[][] = [];
   for (const line of text.split("\n")) {

@@ -6,11 +6,11 @@ import { fdatasyncSync } from "../../../base/platform/confinement/fs.ts";
 
 type Place = Pick<ShellControl, "host" | "world">;
 
-/** @returns undefined where it is not in force */
+/** @returns undefined if the fault is not active */
 const amountOf = ({ world }: Place, id: string): number | undefined =>
   world.faults.active().find((fault) => fault.id === id)?.amount;
 
-/** ms that the host's time of day is ahead */
+/** How far the host's wall clock is ahead, in ms. */
 export const skewOf = (place: Place): number => amountOf(place, `clock-skew:${place.host.name}`) ?? 0;
 
 export const isDiskFull = (place: Place): boolean => amountOf(place, `disk-full:${place.host.name}`) !== undefined;
@@ -21,9 +21,10 @@ export function throwIfDiskFull(place: Place): void {
 }
 
 /**
- * A real sync of an open file, and what a member's would take longer. The lab stands still for the first, so that its
- * other work is not counted as the disk's.
- * @returns ms that it took @throws EIO
+ * Syncs an open file and adds the injected latency that a member would see. The real sync blocks the lab, so that other
+ * work is not counted as disk time.
+ * @returns the duration in ms
+ * @throws EIO
  */
 export async function syncFile(place: Place, file: number, signal: AbortSignal): Promise<number> {
   const started = performance.now();
@@ -35,17 +36,14 @@ export async function syncFile(place: Place, file: number, signal: AbortSignal):
   return own + (delay ?? 0);
 }
 
-/** Both ways must be open: the answer comes back along the other one. */
+/** Both directions must be open, because the reply uses the reverse link. */
 export function isCut(place: Place, other: string): boolean {
   return [`cut:${place.host.name}>${other}`, `cut:${other}>${place.host.name}`].some(
     (id) => amountOf(place, id) !== undefined,
   );
 }
 
-/**
- * @returns ms that a packet and its answer take longer, for each answer that comes: none, one, or more where they are
- *   doubled
- */
+/** @returns the added round-trip time in ms for each reply: none if the packet is lost, several if it is duplicated */
 export function roundTrips(place: Place, other: string): number[] {
   if (isCut(place, other)) return [];
   const way = (link: string, before: number): number[] => {

@@ -3,9 +3,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { piecesOf as ownPiecesOf } from "../../tools/text/input.ts";
 import type { ShellControl } from "../command.ts";
 
-/**
- * A file, or the input for "-". @param from so many bytes of a file are left out @throws an error of the file system
- */
+/** Reads a file, or stdin for "-". @param from the number of bytes to skip @throws a file system error */
 export async function* piecesOf(
   file: string,
   io: ProgramIo,
@@ -15,7 +13,7 @@ export async function* piecesOf(
   try {
     yield* ownPiecesOf(io, file, from);
   } catch (error) {
-    // programs and devices are no files of the host's tree
+    // programs and devices are overlays, not real files
     const path = fileSystem.resolvePath(io.cwd, file);
     if (
       (error as NodeJS.ErrnoException).syscall !== "open" ||

@@ -5,12 +5,12 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import type { ShellHost } from "../../world.ts";
 import { lstatSync, type Stats, readlinkSync, statSync } from "../../../base/platform/permissions/fs.ts";
 
-/** @returns undefined where there is nothing */
+/** @returns undefined if the file does not exist */
 export function lstatOf(io: ProgramIo, name: string): Stats | undefined {
   return seen(() => lstatSync(entryPath(io, name), { throwIfNoEntry: false }));
 }
 
-/** What the name leads to. */
+/** Follows symlinks. */
 export function statOf(io: ProgramIo, name: string): Stats | undefined {
   return seen(() => statSync(io.path(name), { throwIfNoEntry: false }));
 }
@@ -21,20 +21,20 @@ function seen(look: () => Stats | undefined): Stats | undefined {
   try {
     return look();
   } catch (error) {
-    // below a file there is nothing, nor behind links that go in circles
+    // a path under a regular file or through a symlink loop does not exist
     if (["ENOENT", "ENOTDIR", "ELOOP", "EACCES"].includes((error as NodeJS.ErrnoException).code ?? ""))
       return undefined;
     throw error;
   }
 }
 
-/** Where a link leads, in the host's names. */
+/** A symlink's target as a host path. */
 export function targetOf(host: Pick<ShellHost, "files">, real: string): string {
   const target = readlinkSync(real);
   return target.startsWith("/") ? host.files.shown(target) : target;
 }
 
-/** What to write into a link, so that the machine's programs can follow it, too. */
+/** The target to store in a symlink, so that programs on the local computer can follow it too. */
 export function targetFor(host: Pick<ShellHost, "files">, target: string): string {
   return target.startsWith("/") && !linksAreFiles ? host.files.root + target : target;
 }

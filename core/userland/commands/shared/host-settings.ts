@@ -7,7 +7,7 @@ import { withUsage, section } from "./help.ts";
 
 export type Verb = (io: ProgramIo, shell: ShellControl, words: readonly string[], options: Arguments) => number;
 
-/** @param otherwise what it does when it is told nothing */
+/** @param otherwise the default verb */
 export const verbCommand = (
   name: string,
   table: string,
@@ -27,7 +27,7 @@ export const verbCommand = (
     return Promise.resolve(1);
   });
 
-/** Names stand to the right, as systemd's tables have them. */
+/** Names are right-aligned, as in systemd's tables. */
 export function table(io: ProgramIo, rows: readonly (readonly [name: string, value: string])[]): number {
   const width = Math.max(...rows.map(([name]) => name.length));
   io.stdout.write(rows.map(([name, value]) => `${name.padStart(width)}: ${value}\n`).join(""));

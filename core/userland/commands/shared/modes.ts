@@ -3,18 +3,21 @@
 const WHO: Readonly<Record<string, number>> = { u: 0o4700, g: 0o2070, o: 0o1007, a: 0o7777 };
 const WHAT: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111, s: 0o6000, t: 0o1000 };
 
-/** The bits that a letter stands for, in the places of all. */
+/** The bits of a permission letter, for user, group and others. */
 function bitsOf(letter: string, mode: number, isFolder: boolean): number {
   if (letter === "X") return isFolder || (mode & 0o111) !== 0 ? 0o111 : 0;
   const shift = { u: 6, g: 3, o: 0 }[letter];
   return shift === undefined ? WHAT[letter]! : ((mode >> shift) & 7) * 0o111;
 }
 
-/** @param mask what a mode that names nobody leaves alone @returns the new mode, or undefined where the text is none */
+/**
+ * @param mask the bits that a mode without u, g, o or a leaves unchanged
+ * @returns the new mode, or undefined if the text is invalid
+ */
 export function changedMode(text: string, before: number, isFolder: boolean, mask: number): number | undefined {
   if (/^[0-7]{1,5}$/.test(text)) {
     const mode = Number.parseInt(text, 8);
-    // a folder keeps the bits of its group and owner, unless all are told
+    // a directory keeps its setuid and setgid bits, unless the mode specifies all digits
     return mode > 0o7777 ? undefined : isFolder && text.length < 5 ? mode | (before & 0o6000) : mode;
   }
   let mode = before & 0o7777;

@@ -17,8 +17,8 @@ const escaped = (text: string): string =>
   `$'${[...text].map((char) => `\\${ESCAPES[char] ?? char.charCodeAt(0).toString(8).padStart(3, "0")}`).join("")}'`;
 
 /**
- * Always in quotes. What does not print is spelt out: `'snapshot.db'$'\r'` is how people learn that their script came
- * from Windows.
+ * Always quotes, and escapes unprintable characters. `'snapshot.db'$'\r'` shows users that their script has Windows
+ * line endings.
  */
 export function quoted(name: string): string {
   const parts = name.split(UNPRINTABLE);
@@ -29,7 +29,7 @@ export function quoted(name: string): string {
   return name.includes("'") && !/["$`\\!]/.test(name) ? `"${name}"` : inQuotes(name);
 }
 
-/** In quotes where a shell would need them. */
+/** Quotes only if a shell would require it. */
 export function quotedIfNeeded(name: string): string {
   return name === "" || SPECIAL.test(name) ? quoted(name) : name;
 }

@@ -3,7 +3,7 @@ import { type Expression, posixExpression, type ExpressionOptions } from "../../
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 import { ToolError } from "../../tools/text/getopt.ts";
 
-/** @param before what the tool says ahead of the reason for which it is none @throws Refusal */
+/** @param before the prefix of the error message for an invalid expression @throws Refusal */
 export function expressionOf(text: string, wanted: ExpressionOptions, before = ""): Expression {
   try {
     return posixExpression(text, wanted);

@@ -4,7 +4,7 @@ import { quote } from "../../shell/quote.ts";
 import { editFile } from "../../editors/edit-file.ts";
 import type { ShellCommand, ShellControl } from "../command.ts";
 
-/** @param file as the host sees it. @returns the editor's exit code */
+/** @param file a host path @returns the editor's exit code */
 export function runEditor(io: ProgramIo, shell: ShellControl, file: string): Promise<number> {
   // $EDITOR may have arguments: "vim -n"
   const editor = io.env.SYSTEMD_EDITOR ?? io.env.VISUAL ?? io.env.EDITOR ?? "vi";

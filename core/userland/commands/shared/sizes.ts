@@ -2,7 +2,7 @@
 
 const LETTERS = "KMGTPE";
 
-/** @returns undefined where it is none */
+/** @returns undefined if the size is invalid */
 export function bytesOf(text: string): number | undefined {
   const [, digits, unit = "", kind = ""] = /^(\d+)(?:([bcwkKmMgGtTPE])(B|iB)?)?$/.exec(text) ?? [];
   if (digits === undefined) return undefined;
@@ -11,7 +11,7 @@ export function bytesOf(text: string): number | undefined {
   return Number(digits) * (kind === "B" ? 1000 : 1024) ** (LETTERS.indexOf(unit.toUpperCase() || "-") + 1);
 }
 
-/** As `du -h` and `ls -h` round them: up, with one place below ten. */
+/** Rounds up like `du -h` and `ls -h`, with one decimal place below ten. */
 export function shortSize(bytes: number, base = 1024): string {
   let value = bytes;
   let unit = -1;

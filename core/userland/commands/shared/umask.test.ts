@@ -16,14 +16,14 @@ it.each([
   [0o077, "600", "700"],
   [0, "666", "777"],
   [0o027, "640", "750"],
-])("a mask of %o leaves files %s and folders %s", (umask, file, whole) => {
+])("umask %o creates files with mode %s and directories with mode %s", (umask, file, whole) => {
   const io = { path, umask } as unknown as ProgramIo;
   writeWithUmask(io, `f${umask}`, Buffer.from("a"));
   makeDirectory(io, `d${umask}`);
   expect([modeOf(`f${umask}`), modeOf(`d${umask}`)]).toEqual([file, whole]);
 });
 
-it("a file that is there keeps its mode", () => {
+it("an existing file keeps its mode", () => {
   const io = (umask: number): ProgramIo => ({ path, umask }) as unknown as ProgramIo;
   writeWithUmask(io(0o077), "kept", Buffer.from("a"));
   closeSync(openWithUmask(io(0), "kept", "a"));

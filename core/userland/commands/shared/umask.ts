@@ -3,7 +3,7 @@ import { writeAll } from "../../tools/text/write-all.ts";
 import type { ProgramIo } from "../../../programs/program.ts";
 import { chmodSync, closeSync, existsSync, mkdirSync, openSync } from "../../../base/platform/permissions/fs.ts";
 
-/** What programs make, where a shell says nothing else. */
+/** The default if the shell has not set a umask. */
 const USUAL_MASK = 0o022;
 
 export function maskOf(io: ProgramIo): number {
@@ -15,7 +15,7 @@ export function openWithUmask(io: ProgramIo, name: string, flags: string, mode =
   const path = io.path(name);
   const isNew = !existsSync(path);
   const file = openSync(path, flags, mode);
-  // the lab's own process has a mask, too
+  // the lab's own process also has a umask
   if (isNew) chmodSync(path, mode & ~maskOf(io));
   return file;
 }

@@ -31,7 +31,7 @@ function compare(a: string, b: string): number {
   return 0;
 }
 
-/** Endings of a file count only among names that are the same without them. */
+/** File suffixes are compared only if the names are otherwise equal. */
 const withoutEndings = (text: string): string => text.replace(/(?:\.[A-Za-z~][A-Za-z0-9~]*)*$/, "");
 
 export function compareVersions(a: string, b: string): number {

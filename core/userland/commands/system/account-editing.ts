@@ -5,7 +5,7 @@ import type { Database } from "../../accounts.ts";
 import type { ShellCommand } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 
-/** System accounts count down from the one, people up from the other. */
+/** System IDs count down from the first value, and regular user IDs up from the second. */
 const FIRST_ID = { system: 998, person: 1000 } as const;
 
 export function freeId(call: Tool, database: Database): string {
@@ -19,7 +19,7 @@ export function refused(call: Tool, why: string, code: number): number {
   return code;
 }
 
-/** @param edit changes the rows of `call.accounts`, which are written unless it gives an exit code */
+/** @param edit changes the rows of `call.accounts`, which are saved unless it returns an exit code */
 export function accountCommand(
   program: string,
   spec: string,
@@ -40,7 +40,7 @@ export function accountCommand(
   return tool(program, spec, run, 2);
 }
 
-/** One that is named and missing is made: a host lacks most of those that distributions bring along. */
+/** Creates the group if it is missing, because a host lacks most of a distribution's standard groups. */
 export function groupNamed(call: Tool, name: string, id = freeId(call, "group")): string[] {
   if (call.accounts.row("group", name) === undefined) call.accounts.rows("group").push([name, "x", id, ""]);
   return call.accounts.row("group", name)!;
@@ -48,7 +48,7 @@ export function groupNamed(call: Tool, name: string, id = freeId(call, "group"))
 
 export const FIELDS = "u,uid: g,gid,ingroup: c,comment,gecos: d,home-dir,home: s,shell: G,groups:";
 
-/** What useradd and usermod have in common. */
+/** Applies the options that useradd and usermod share. */
 export function fillUserRow(call: Tool, row: string[]): number | undefined {
   for (const [at, letter] of [..."ugcds"].entries()) row[at + 2] = call.value(letter) ?? row[at + 2]!;
   if (!/^\d+$/.test(row[2]!)) return refused(call, `invalid user ID '${row[2]!}'`, 3);

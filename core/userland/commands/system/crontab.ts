@@ -79,7 +79,7 @@ const crontab: ShellCommand = async (io, shell) => {
   if (file !== undefined && file !== "-") {
     let text: string;
     try {
-      // the program may write cron's folder, but reads with the rights of who calls it
+      // crontab may write to cron's directory, but reads with the caller's permissions
       text = asCaller.readFileSync(io.path(file), "utf8");
     } catch (error) {
       io.stderr.write(`${file}: ${fileError(error)}\n`);

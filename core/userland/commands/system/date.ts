@@ -15,7 +15,7 @@ import { linesOf, piecesOf } from "../../tools/text/input.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 import { withUsage } from "../shared/help.ts";
 
-/** @returns undefined where it is no date */
+/** @returns undefined if the date is invalid */
 export function timeOf(words: string, now: Date): Date | undefined {
   return readDate(words, now)?.at;
 }
@@ -23,11 +23,11 @@ export function timeOf(words: string, now: Date): Date | undefined {
 const OPTIONS =
   "date,d: file,f: reference,r: set,s: iso-8601: rfc-3339: utc,u,universal,uct rfc-email,R,rfc-2822,rfc-822";
 
-/** In the order in which they are told to who asks for another one. */
+/** In the order in which the error for an invalid value lists them. */
 const ISO = { hours: "%FT%H%:z", minutes: "%FT%R%:z", date: "%F", seconds: "%FT%T%:z", ns: "%FT%T,%N%:z" } as const;
 const RFC_3339 = { date: "%F", seconds: "%F %T%:z", ns: "%F %T.%N%:z" } as const;
 
-/** `-I`, `-uIseconds`: its value is there at once or not at all. */
+/** `-I`, `-uIseconds`: the value is optional, and must be attached. */
 function spelt(argv: readonly string[]): string[] {
   return argv.flatMap((word) => {
     const [, flags, precision] = /^-([uR]*)I(\w*)$/.exec(word) ?? [];
@@ -36,7 +36,7 @@ function spelt(argv: readonly string[]): string[] {
   });
 }
 
-/** The clock in more than milliseconds: names made of `%N` are to differ. */
+/** The time with sub-millisecond precision, so that names built from `%N` differ. */
 function now(skewMs: number): Read {
   const ms = performance.timeOrigin + performance.now() + skewMs;
   return { at: new Date(ms), nanos: Math.floor((ms % 1000) * 1_000_000) };

@@ -11,7 +11,7 @@ const LIST_HEAD = `Desired=Unknown/Install/Remove/Purge/Hold
 +++-==============-============-============-=================================
 `;
 
-/** It knows the packages whose versions can change. */
+/** Lists only the packages whose versions can change. */
 const dpkg: ShellCommand = async (io, { host }) => {
   if (io.argv[0] === "--print-architecture") {
     io.stdout.write(`${ARCHITECTURE}\n`);

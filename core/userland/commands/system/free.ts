@@ -19,7 +19,7 @@ const POWERS: Readonly<Record<string, number>> = {
 const FREE =
   "b,bytes k,kibi m,mebi g,gibi tebi kilo mega giga tera h,human si l,lohi t,total w,wide s,seconds: c,count: version,V";
 
-/** In three digits at most, with a decimal where there is room. */
+/** At most three digits, with a decimal place if it fits. */
 function human(bytes: number, base: number): string {
   const power = [0, 1, 2, 3].find((one) => bytes / base ** one < 1000) ?? 4;
   const value = bytes / base ** power;

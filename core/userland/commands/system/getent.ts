@@ -7,7 +7,7 @@ import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 const NOT_FOUND = 2;
 
-/** The address is the one that is dialled, where the file says another. */
+/** Reports the address that connections really use, even if /etc/hosts lists another. */
 function hosts({ shell }: Tool, key: string | undefined): HostsLine[] {
   const lines = readHostsFile(shell.host.files);
   if (key === undefined) return lines;

@@ -7,7 +7,7 @@ const RIGHT = /^(SIZE|USED|AVAIL|USE%|RM|RO|ROTA|FSAVAIL|FSUSE%)$/;
 
 export type Row = Readonly<Record<string, string>>;
 
-/** As util-linux lays its tables out. @param usual the columns, unless -o names others or adds some with + */
+/** Formats a table like util-linux. @param usual the default columns, which -o replaces or, with +, extends */
 export function table(call: Tool, usual: string, rows: readonly Row[]): void {
   const names = (call.value("o")?.replace(/^\+/, `${usual},`) ?? usual).toUpperCase().split(",");
   const wrong = names.find((name) => rows[0]![name] === undefined);

@@ -9,7 +9,7 @@ import { KUBERNETES_PACKAGES, Packages, packageVersion } from "../../packages.ts
 import { installService, missingService } from "../../service-packages.ts";
 import type { ShellControl } from "../command.ts";
 
-/** Where a package's program has another name. */
+/** Packages whose program has a different name. */
 const PROGRAMS: Readonly<Record<string, string>> = {
   "etcd-client": "etcdctl",
   "etcd-server": "etcd",
@@ -38,7 +38,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   "containerd.io": "ctr",
 };
 
-/** What guides install first, for a kubelet or for apt itself. Nobody here needs them. */
+/** Prerequisites that guides install for the kubelet or for apt. The lab does not need them. */
 const PREREQUISITES =
   /^(socat|conntrack(-tools)?|ipset|ipvsadm|ebtables|ethtool|bash-completion|software-properties-common|gnupg-agent|yum-utils|epel-release|libseccomp2?|chrony)$/;
 

@@ -5,7 +5,7 @@ import type { Commands, ShellControl } from "../command.ts";
 import { removeRules, rulesOf } from "../network/link-rules.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
-/** It returns at once, as systemd's does; the host is gone for all others from then on. */
+/** Returns immediately, as in systemd. The host is unreachable from then on. */
 export function shutDown(io: ProgramIo, shell: ShellControl, reboots: boolean): number {
   if (currentUser().uid !== 0) {
     io.stderr.write(`Call to ${reboots ? "Reboot" : "PowerOff"} failed: Access denied\n`);
@@ -13,7 +13,7 @@ export function shutDown(io: ProgramIo, shell: ShellControl, reboots: boolean): 
   }
   const { host, world, processes } = shell;
   if (host.off === true) return 0;
-  // a kernel forgets them
+  // kernel rules do not survive a reboot
   for (const program of ["tc", "iptables", "nft"] as const) removeRules(shell, rulesOf(shell, program));
   asUser(ROOT, () => world.faults.shutDown(host.name, reboots));
   processes.endOthers();

@@ -5,7 +5,7 @@ import type { Commands } from "../command.ts";
 import { statOf } from "../shared/file-lookup.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
-/** Lines that set something, and names that are asked for. */
+/** The assignments to apply and the names to query. */
 function asked(call: Tool): string[] {
   const { io, shell, words } = call;
   const { files } = shell.host;

@@ -55,7 +55,7 @@ function tput(call: Tool): number {
   if (!KNOWN.test(terminal)) return refuse(`unknown terminal "${terminal}"`, EXIT.terminal);
   const isDumb = terminal === "dumb";
   const numbers = new Map([
-    // `$(tput cols)` has the terminal only for its errors
+    // in `$(tput cols)`, only stderr is the terminal
     ["cols", Number(env["COLUMNS"]) || ([stdout, stderr].find((one) => one.isTerminal)?.columns ?? COLUMNS)],
     ["lines", Number(env["LINES"]) || LINES],
     ["colors", isDumb ? -1 : terminal.includes("256") ? 256 : 8],

@@ -2,7 +2,7 @@
 import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 
-/** By it scripts tell a person from cron. */
+/** Scripts use it to distinguish an interactive session from cron. */
 function tty(call: Tool): number {
   const is = call.io.stdinIsTerminal;
   if (!call.has("s")) call.write(is ? "/dev/pts/0\n" : "not a tty\n");

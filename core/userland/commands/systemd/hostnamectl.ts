@@ -7,7 +7,10 @@ import { currentUser } from "../../../base/platform/permissions/user.ts";
 import { HOSTNAME_FILE, isHostname, staticHostname } from "../../kernel/hostname.ts";
 import { type Verb, verbCommand, table, osReleaseField } from "../shared/host-settings.ts";
 
-/** systemd takes capitals and blanks too, for a pretty name, and makes a host's name of what is left. */
+/**
+ * systemd also accepts capitals and spaces for the pretty name, and derives the host name by removing invalid
+ * characters.
+ */
 const plainName = (given: string): string => given.replace(/[^a-z0-9.-]/gi, "").replace(/^[.-]+|[.-]+$/g, "");
 
 const naming: Verb = (io, { host }, [given], options) => {

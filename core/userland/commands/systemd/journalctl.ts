@@ -12,7 +12,9 @@ const OPTIONS =
   "unit,u: lines,n: since,S: until,U: output,o: grep,g: priority,p: identifier,t: follow,f no-pager reverse,r pager-end,e catalog,x boot: list-boots dmesg,k full,l " +
   "all,a quiet,q no-tail no-hostname utc";
 
-/** What a program writes is told at the level "info", whatever it says itself; only systemd's own words have others. */
+/**
+ * Program output always has priority "info", whatever it contains. Only systemd's own messages have other priorities.
+ */
 const SYSTEMD: readonly (readonly [RegExp, string])[] = [
   [/^Failed to start /, "err"],
   [/: Failed with result /, "warning"],
@@ -25,7 +27,7 @@ function levelOf({ pid, text, level }: JournalLine): number {
   );
 }
 
-/** "err", "3", "warning..err"; undefined where it is none of them */
+/** Parses "err", "3" or "warning..err". Returns undefined if the text is invalid. */
 function levelsOf(text: string): readonly [number, number] | undefined {
   const ends = text.split("..").map(levelNamed);
   if (ends.length > 2 || ends.includes(-1)) return undefined;
@@ -35,7 +37,7 @@ function levelsOf(text: string): readonly [number, number] | undefined {
 const stamped = (line: JournalLine, host: string, stamp: string): string =>
   `${stamp} ${journalText(line, host).slice("Nov 24 04:15:09 ".length)}`;
 
-/** The journal's own fields, as programs read them. */
+/** The journal fields, for machine-readable output. */
 function fieldsOf(line: JournalLine, host: string): Readonly<Record<string, string>> {
   return {
     __REALTIME_TIMESTAMP: String(Math.round(line.at * 1000)),
@@ -49,7 +51,7 @@ function fieldsOf(line: JournalLine, host: string): Readonly<Record<string, stri
   };
 }
 
-/** By the name that -o takes. */
+/** The output formats of -o. */
 const FORMS: Readonly<Record<string, (line: JournalLine, host: string) => string>> = {
   short: journalText,
   "short-iso": (line, host) => stamped(line, host, `${new Date(line.at).toISOString().slice(0, 19)}+0000`),
@@ -65,7 +67,7 @@ const FORMS: Readonly<Record<string, (line: JournalLine, host: string) => string
   "json-pretty": (line, host) => JSON.stringify(fieldsOf(line, host), null, "\t"),
 };
 
-/** `-b` takes a number if one follows, also one that looks like an option: as `--boot=N`. */
+/** Rewrites `-b N` as `--boot=N`, because a negative number looks like an option. */
 function withBoot(argv: readonly string[]): string[] {
   const words = [...argv];
   for (let at = 0; at < words.length; at++) {
@@ -88,7 +90,7 @@ const withCount = (word: string, at: number, all: readonly string[]): string =>
     ? `${word}${TAIL}`
     : word;
 
-/** Capitals count where the pattern has one. @returns undefined where it is none */
+/** Case-sensitive only if the pattern has an uppercase letter. @returns undefined if the pattern is invalid */
 function grepped(pattern: string): PerlExpression | undefined {
   try {
     return new PerlExpression(pattern, !/[A-Z]/.test(pattern), (source) => source);
@@ -105,7 +107,7 @@ function listBoots(boots: readonly (readonly JournalLine[])[], host: ShellHost):
   return `IDX ${"BOOT ID".padEnd(32)} ${"FIRST ENTRY".padEnd(27)} LAST ENTRY\n${rows.join("")}`;
 }
 
-/** Lines that -f and -e show of what is already there. */
+/** The number of existing lines that -f and -e show. */
 const TAIL = 10;
 
 const journalctl: ShellCommand = async (io, shell) => {
@@ -138,7 +140,7 @@ const journalctl: ShellCommand = async (io, shell) => {
   const units = (options.has("dmesg") ? [KERNEL] : options.values("unit")).map(unitPattern);
   const tags = options.values("identifier");
   const follow = options.has("follow");
-  // a path means what that program has said
+  // a path selects the messages of that executable
   const fields = options.words.map(
     (word) => word.replace(/^\/(.*\/)?/, "_COMM=").split(/=(.*)/s) as [name: string, value?: string],
   );
@@ -163,7 +165,7 @@ const journalctl: ShellCommand = async (io, shell) => {
     pattern.test(line.text);
   const format = (line: JournalLine): string => `${form(line, shell.host.hostname)}\n`;
 
-  // listen before reading, so that no line falls between the two
+  // subscribe before reading, so that no line is missed
   const fresh: JournalLine[] = [];
   let emit = (line: JournalLine): void => void fresh.push(line);
   const stop = follow ? shell.host.journal.follow((line) => emit(line)) : undefined;
@@ -173,7 +175,7 @@ const journalctl: ShellCommand = async (io, shell) => {
       io.stdout.write(listBoots(boots, shell.host));
       return 0;
     }
-    // 0 is this one, -1 the one before, 1 the first
+    // 0 is the current boot, -1 the previous one, 1 the first
     const boot = options.value("boot") ?? (options.has("dmesg") ? "0" : "all");
     const named = boots.find((one) => bootId(shell.host, one[0]!.at) === boot);
     const chosen =
@@ -225,7 +227,7 @@ const UNITS: Readonly<Record<string, number>> = {
   day: 86400,
 };
 
-/** "5 min ago", "-10m", "today", "2026-11-24 04:00"; null when it is none of them. */
+/** Parses "5 min ago", "-10m", "today" or "2026-11-24 04:00". Returns null if the text is invalid. */
 function timeOf(text: string | undefined, now: number): number | undefined | null {
   if (text === undefined) return undefined;
   const relative = /^-?\s*(\d+)\s*([a-z]+?)s?(\s+ago)?$/i.exec(text.trim());

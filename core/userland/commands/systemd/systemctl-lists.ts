@@ -54,12 +54,9 @@ export function listTimers(units: readonly UnitStatus[], now: number, all: boole
     : text;
 }
 
-/**
- * @param names of the properties; none: all of them. They come in systemd's order, whatever the order they are asked
- *   in.
- */
+/** @param names the properties to show, or empty for all. They are always printed in systemd's order. */
 export function show(unit: UnitStatus, names: readonly string[], valueOnly: boolean): string {
-  // of one that runs, nothing has ended yet
+  // a running unit has no exit status yet
   const status = unit.pid === null ? (/status=(\d+)/.exec(unit.result)?.[1] ?? "0") : "0";
   const properties: Record<string, string> = {
     ...(unit.timer !== undefined && {

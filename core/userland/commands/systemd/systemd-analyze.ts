@@ -7,7 +7,7 @@ import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { unitTime } from "./unit-status.ts";
 import { Arguments } from "../../tools/text/getopt.ts";
 
-/** `systemd-analyze verify FILE`: what systemd would say if it loaded it, without loading it. */
+/** `systemd-analyze verify FILE`: reports a unit file's problems without loading it. */
 async function verify(file: string, io: ProgramIo, shell: ShellControl): Promise<boolean> {
   const { fileSystem } = shell;
   const path = /\//.test(file) ? fileSystem.resolvePath(io.cwd, file) : `/etc/systemd/system/${file}`;

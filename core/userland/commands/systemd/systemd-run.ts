@@ -13,7 +13,7 @@ import { mkdirSync, rmSync, writeFileSync } from "../../../base/platform/permiss
 import { withUsage } from "../shared/help.ts";
 
 const FOLDER = "/run/systemd/transient";
-/** of those that it waits for, ms */
+/** Polling interval while waiting for a unit. */
 const LOOK_MS = 50;
 
 const OPTIONS =
@@ -33,7 +33,7 @@ const SETTINGS = { "service-type": "Type", uid: "User", "working-directory": "Wo
 const OF_UNITS =
   /^(After|Before|Wants|Requires|BindsTo|PartOf|Conflicts|Description|StartLimit\w+|Condition\w+|Assert\w+)=/;
 
-/** A word as a unit's lines have it: nothing in it is taken for a variable or a specifier. */
+/** Escapes an argument for a unit file, so that nothing in it is read as a variable or a specifier. */
 const word = (text: string): string =>
   `"${text.replace(/[\\"]/g, "\\$&").replaceAll("$", "$$$$").replaceAll("%", "%%")}"`;
 
@@ -64,7 +64,7 @@ function serviceText(options: Arguments, argv: readonly string[], io: ProgramIo)
   return `${lines.join("\n")}\n`;
 }
 
-/** @returns undefined where no time is asked for @throws Refusal */
+/** @returns undefined if no timer option is given @throws Refusal */
 function timerText(options: Arguments): string | undefined {
   const spans = Object.entries(TIMES).flatMap(([option, key]) =>
     options.values(option).map((span) => {
@@ -80,7 +80,7 @@ function timerText(options: Arguments): string | undefined {
   return times.length === 0 ? undefined : `[Timer]\n${[...times, ...options.values("timer-property")].join("\n")}\n`;
 }
 
-/** All of them, or none where systemd would not load one. @throws Refusal */
+/** Writes all unit files, or none if systemd would reject any of them. @throws Refusal */
 function write({ host }: ShellControl, units: readonly (readonly [name: string, text: string])[]): void {
   const files = units.map(([name]) => `${FOLDER}/${name}`);
   mkdirSync(host.files.real(FOLDER), { recursive: true });
@@ -91,11 +91,11 @@ function write({ host }: ShellControl, units: readonly (readonly [name: string, 
   throw new ToolError(complaint);
 }
 
-/** Until it has ended. @returns its exit code */
+/** Waits for the unit to finish. @returns its exit code */
 async function end({ host }: ShellControl, name: string, signal: AbortSignal): Promise<number> {
   while (!signal.aborted) {
     const unit = host.services.list().find((one) => one.name === name);
-    // one that ended well is there no more
+    // a unit that succeeded has already been removed
     if (unit === undefined || unit.activity === "inactive") return 0;
     if (unit.activity === "failed") return Number(/status=(\d+)/.exec(unit.result)?.[1] ?? 1);
     await pause(LOOK_MS, signal);
@@ -128,13 +128,13 @@ async function run(io: ProgramIo, shell: ShellControl): Promise<number> {
   const say = (text: string): void => void (options.has("q") || io.stderr.write(text));
   write(shell, [[service, serviceText(options, argv, io)], ...(times === undefined ? [] : [[timer, times] as const])]);
   if (times !== undefined) {
-    // a timer starts only what is loaded
+    // a timer can start only a loaded unit
     services.status(service);
     await services.start(timer);
     say(`Running timer as unit: ${timer}\nWill run service as unit: ${service}\n`);
     return 0;
   }
-  // what becomes of it stands in its status and in the journal
+  // the outcome is recorded in the unit's status and in the journal
   const started = services.start(service).catch(() => undefined);
   say(`Running as unit: ${service}\n`);
   if (!options.has("no-block")) await started;

@@ -8,7 +8,7 @@ const MONTHS = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "
 const DAYS = ["Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"];
 const two = (value: number): string => String(value).padStart(2, "0");
 
-/** "Nov 24 04:15:09", as the journal has it; UTC */
+/** "Nov 24 04:15:09", the journal's format, in UTC */
 function journalTime(at: number): string {
   const time = new Date(at);
   return `${MONTHS[time.getUTCMonth()]} ${two(time.getUTCDate())} ${clock(time)}`;
@@ -34,8 +34,8 @@ function ago(ms: number): string {
   return hours < 48 ? `${hours}h ${minutes % 60}min ago` : `${Math.floor(hours / 24)} days ago`;
 }
 
-/** Who writes: systemd itself has the process id 1. */
-/** Of a name as people give it: with or without its suffix, with `*` and `?`. */
+/** The source of a journal line. systemd itself has PID 1. */
+/** Matches a unit name as users type it: with or without its suffix, and with `*` and `?`. */
 export function unitPattern(name: string): RegExp {
   const pattern = name
     .replace(/[.+^${}()|[\]\\]/g, "\\$&")
@@ -92,7 +92,7 @@ function loadedText(unit: UnitStatus): string {
     : `${unit.flaw.state} (Reason: ${unit.flaw.reason})`;
 }
 
-/** As the journal tells it, but for signals' numbers and for codes that only some programs mean so. */
+/** The journal's wording, except for signal numbers and for exit codes whose meaning depends on the program. */
 function endOf({ result }: UnitStatus): string {
   return result
     .replace(/^code=killed, status=\d+\//, "code=killed, signal=")
@@ -103,7 +103,7 @@ function fileStateOf(unit: UnitStatus): string {
   return unit.fileState ?? (unit.enabled ? "enabled" : "disabled");
 }
 
-/** In the order in which they count, each run of them under its folder. */
+/** Lists drop-ins in order of application, grouping consecutive files by directory. */
 function dropInLines(files: readonly string[]): string[] {
   const lines: string[] = [];
   for (const [at, file] of files.entries()) {

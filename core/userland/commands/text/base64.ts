@@ -9,7 +9,7 @@ const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 interface Code {
   readonly encode: (data: Buffer) => string;
   readonly decode: (text: string) => Buffer;
-  /** text that can be read to its end */
+  /** matches fully decodable text */
   readonly whole: RegExp;
   readonly foreign: RegExp;
 }
@@ -39,7 +39,7 @@ const base32: Code = {
   foreign: /[^A-Z2-7=]/g,
 };
 
-/** Whole groups of both codes. */
+/** A multiple of the group size of both encodings. */
 const GROUP_BYTES = 15;
 
 async function written(call: Tool, file: string, encode: Code["encode"], width: number): Promise<void> {
@@ -65,7 +65,7 @@ async function written(call: Tool, file: string, encode: Code["encode"], width: 
 async function read(call: Tool, file: string, { decode, whole, foreign }: Code): Promise<void> {
   const text = (await call.text(file)).replace(call.has("i") ? foreign : /\n/g, "");
   const right = whole.exec(text)![0];
-  // what can be read of the rest comes out before the complaint
+  // print the decodable part of the remainder before the error
   const rest = /^[A-Za-z0-9+/]*/.exec(text.slice(right.length))![0];
   call.io.stdout.write(decode(right + rest));
   if (right !== text) throw new ToolError("invalid input");

@@ -4,15 +4,13 @@ import type { Commands } from "../command.ts";
 import { type Tool, tool } from "../shared/tool.ts";
 import { quotedIfNeeded } from "../shared/quoted.ts";
 
-/** A byte that has no picture: ^A, M-C */
+/** The notation for an unprintable byte: ^A, M-C */
 function picture(byte: number): string {
   if (byte >= 128) return `M-${picture(byte - 128)}`;
   return byte === 127 ? "^?" : byte < 32 ? `^${String.fromCharCode(byte + 64)}` : String.fromCharCode(byte);
 }
 
-/**
- * Lines as the options want them shown. It remembers from one piece to the next whether it stands at a line's start.
- */
+/** Formats lines according to the options. It tracks across chunks whether it is at the start of a line. */
 class Shown {
   private line = 0;
   private blank = 0;

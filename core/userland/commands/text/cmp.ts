@@ -11,7 +11,7 @@ function shown(byte: number): string {
   return byte === 127 ? "^?" : byte < 32 ? `^${String.fromCharCode(byte + 64)}` : String.fromCharCode(byte);
 }
 
-/** One of the two, as far as it has been read and not yet compared. */
+/** One input, with the data that has been read but not yet compared. */
 class Side {
   data: Buffer = Buffer.alloc(0);
   private readonly pieces: AsyncGenerator<Buffer>;
@@ -24,7 +24,7 @@ class Side {
     this.pieces = call.pieces(name);
   }
 
-  /** It stays empty at its end. */
+  /** The buffer stays empty at end of file. */
   async fill(): Promise<void> {
     while (this.data.length === 0) {
       const next = await this.pieces.next().catch((error: unknown) => {
@@ -47,7 +47,7 @@ class Side {
   }
 }
 
-/** Reads both no further than it takes. @throws Refusal */
+/** Reads no more of either input than necessary. @throws Refusal */
 export async function sameBytes(call: Tool, first: string, second: string): Promise<boolean> {
   const [one, other] = [new Side(call, first, 0), new Side(call, second, 0)];
   try {
@@ -71,7 +71,7 @@ function bytesText(call: Tool, x: number, y: number): string {
     : `${left} ${right}`;
 }
 
-/** Of the largest offset that there can be. */
+/** The number of digits in the largest possible offset. */
 const WIDTH_MAX = 19;
 
 async function compare(call: Tool, one: Side, other: Side, limit: number): Promise<number> {

@@ -13,14 +13,14 @@ const padded = (text: string, width: number, right: boolean): string => {
   return right ? blanks + text : text + blanks;
 };
 
-/** Of as many numbers as there are lines. */
+/** Avoids spreading, because there is one number per input line. */
 const most = (numbers: readonly number[]): number => numbers.reduce((before, one) => Math.max(before, one), 0);
 
 function table(call: Tool, lines: readonly string[]): string {
   const separators = call.value("s");
   const limit = Number(call.value("l") ?? Infinity);
   const fieldsOf = (line: string): string[] => {
-    // blanks count once, other signs each time
+    // consecutive spaces count as one separator; other separators count individually
     const fields =
       separators === undefined
         ? line.trim().split(/[ \t]+/)

@@ -28,7 +28,7 @@ async function comm(call: Tool): Promise<void> {
   }
   if (call.has("total")) shown.push(`${[...counts, "total"].join(between)}${end}`);
   call.write(shown.join(""));
-  // nobody minds the order while all lines have their like
+  // the order is not checked as long as all lines are paired
   if (call.has("nocheck-order") || counts[0] + counts[1] === 0) return;
   for (const [at, lines] of [a, b].entries())
     if (lines.some((line, index) => index > 0 && lines[index - 1]! > line))

@@ -10,12 +10,12 @@ import { quoted } from "../shared/quoted.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 
 interface Cut {
-  /** as errors name it */
+  /** as shown in error messages */
   readonly shown: string;
-  /** a line's number, or what it holds */
+  /** a line number or a pattern */
   readonly at: number | Expression;
   readonly offset: number;
-  /** what stands before it is left out */
+  /** discard the lines before the match */
   readonly skips: boolean;
   repeats: number;
 }
@@ -57,7 +57,7 @@ function cutsOf(words: readonly string[]): Cut[] {
 
 class Cutter {
   private readonly made: string[] = [];
-  /** the first line that is in no piece yet, and the first that has not been looked at; from 0 */
+  /** zero-based: the first line not yet written, and the first line not yet examined */
   private from = 0;
   private sought = 0;
 
@@ -86,7 +86,7 @@ class Cutter {
     if (suppresses) this.from++;
   }
 
-  /** @returns false: what is to be repeated for ever has come to the end of the file */
+  /** @returns false if an endlessly repeated pattern has reached the end of the file */
   private atMatch(cut: Cut, time: number, expression: Expression): boolean {
     const { lines } = this;
     let found = Math.max(this.sought, this.from);

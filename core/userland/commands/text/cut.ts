@@ -2,10 +2,10 @@
 import type { Commands } from "../command.ts";
 import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
 
-/** Places from 1, both ends included. */
+/** One-based positions, inclusive. */
 type Range = readonly [from: number, to: number];
 
-/** "2", "1,3-", "-4" @returns in order, without overlaps */
+/** "2", "1,3-", "-4" @returns sorted ranges without overlaps */
 function rangesOf(list: string, isField: boolean): Range[] {
   const ranges = list.split(/[, ]/).map((one): Range => {
     const [, from, dash, to] = /^(\d*)(-?)(\d*)$/.exec(one) ?? [];
@@ -30,7 +30,7 @@ function rangesOf(list: string, isField: boolean): Range[] {
   return merged;
 }
 
-/** What is not listed. */
+/** The complement of the ranges. */
 function othersThan(ranges: readonly Range[]): Range[] {
   const ends = [0, ...ranges.map(([, to]) => to)];
   return ends.map((end, at): Range => [end + 1, (ranges[at]?.[0] ?? Infinity) - 1]).filter(([from, to]) => from <= to);

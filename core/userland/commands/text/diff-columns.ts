@@ -4,12 +4,12 @@ const TAB = 8;
 const GUTTER = 3;
 
 export class Columns {
-  /** how wide each is */
+  /** width of each column */
   private readonly half: number;
-  /** where the second begins */
+  /** offset of the second column */
   private readonly second: number;
 
-  /** @param tabs false: blanks stand for them */
+  /** @param tabs false to pad with spaces */
   constructor(
     width: number,
     private readonly tabs: boolean,
@@ -20,7 +20,7 @@ export class Columns {
     this.second = this.half > 0 ? offset : width;
   }
 
-  /** @param sign " " for a line of both; a side that has none is undefined */
+  /** @param sign " " for a common line; a side without a line is undefined */
   row(left: string | undefined, sign: string, right: string | undefined): string {
     const first = this.cut(left ?? "");
     let { text, column } = first;

@@ -20,7 +20,7 @@ const SPEC =
   "Z,ignore-trailing-space B,ignore-blank-lines I,ignore-matching-lines: a,text L,label: x,exclude: strip-trailing-cr color:: normal d,minimal " +
   "speed-large-files y,side-by-side W,width: left-column suppress-common-lines t,expand-tabs";
 const WIDTH = 130;
-/** Files in which more lines have moved are told as one block. */
+/** Files that need more edits than this are reported as a single block. */
 const MOST_EDITS = 5000;
 const LONG_LINES = 500;
 /** So much of a file tells whether it is text. */

@@ -5,11 +5,11 @@ import type { FileInfo } from "../../../host-file-system.ts";
 export interface Found {
   /** as find prints it */
   readonly path: string;
-  /** the starting point it was found below */
+  /** the starting point under which it was found */
   readonly start: string;
   readonly depth: number;
   readonly info: FileInfo;
-  /** as the shell's file system knows it */
+  /** absolute path in the shell's file system */
   readonly whole: string;
 }
 
@@ -26,7 +26,7 @@ export function kindOf({ isDirectory, isSymbolicLink }: FileInfo): string {
 const BITS: Readonly<Record<string, number>> = { r: 4, w: 2, x: 1 };
 const SHIFTS: Readonly<Record<string, number>> = { u: 6, g: 3, o: 0 };
 
-/** `600`, `-u+x`, `/o=w`: the sign in front is not part of it. @returns undefined where it is no mode */
+/** Parses the mode of `600`, `-u+x` or `/o=w`, without the prefix. @returns undefined if it is invalid */
 export function modeOf(text: string): number | undefined {
   if (/^[0-7]+$/.test(text)) return Number.parseInt(text, 8);
   let mode = 0;

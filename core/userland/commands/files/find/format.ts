@@ -18,7 +18,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   "\\": "\\",
 };
 
-/** @param letter as date(1) knows it, or "@", "+" and "T", which have fractions here */
+/** @param letter a date(1) conversion, or "@", "+" or "T", which include fractional seconds here */
 function timeBy(letter: string, time: Date): string {
   const fraction = `${String(time.getUTCMilliseconds()).padStart(3, "0")}0000000`;
   if (letter === "@") return `${Math.floor(time.getTime() / 1000)}.${fraction}`;

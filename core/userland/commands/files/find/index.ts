@@ -12,7 +12,7 @@ import type { FileInfo } from "../../../host-file-system.ts";
 import { missingFileReason } from "../../../../programs/missing-file-reason.ts";
 import { withUsage, section } from "../../shared/help.ts";
 
-/** Most arguments of one command of `-exec ... +`. */
+/** The maximum number of arguments for one `-exec ... +` command. */
 const GATHERED_MAX = 5000;
 
 const find: ShellCommand = async (io, shell) => {
@@ -22,7 +22,7 @@ const find: ShellCommand = async (io, shell) => {
   while (/^-[HLP]$/.test(words[0] ?? "")) follow = words.shift() === "-L";
   const first = words.findIndex((word) => /^-./.test(word) || word === "(" || word === "!");
   const starts = words.splice(0, first < 0 ? words.length : first);
-  // a link that leads nowhere is told as itself
+  // a dangling symlink is reported as the link itself
   const look = (whole: string): Promise<FileInfo | undefined> =>
     (follow ? fs.stat(whole).catch(() => fs.lstat(whole)) : fs.lstat(whole)).catch(() => undefined);
   let code = 0;
@@ -54,7 +54,7 @@ const find: ShellCommand = async (io, shell) => {
         ),
       ),
     remove: async (file) => {
-      // as find does: the folder it began in stays
+      // like find, do not delete the current directory
       if (file.path === ".") return true;
       if (file.info.isDirectory && (await fs.readdir(file.whole)).length > 0) {
         complain(`cannot delete ‘${file.path}’: Directory not empty`);
@@ -106,7 +106,7 @@ const find: ShellCommand = async (io, shell) => {
       for (const name of names?.sort() ?? []) {
         if (ended || io.signal.aborted) return;
         const whole = fs.resolvePath(file.whole, name);
-        // it may have gone since the folder was read
+        // the file may have been removed since the directory was read
         const info = await look(whole);
         if (info !== undefined)
           await visit(expression, {

@@ -1,7 +1,7 @@
 /** find's `-regex` and `-regextype`. */
 import { type Expression, posixExpression } from "../../../tools/text/expression.ts";
 
-/** In the order in which find names them. */
+/** In the order in which find lists them. */
 export const regexTypes = new Map<string, "emacs" | "basic" | "extended">([
   ["findutils-default", "emacs"],
   ["ed", "basic"],
@@ -18,7 +18,7 @@ export const regexTypes = new Map<string, "emacs" | "basic" | "extended">([
   ["sed", "basic"],
 ]);
 
-/** Emacs's are basic expressions in which `+` and `?` need no backslash, and which count no repetitions. */
+/** Emacs syntax is a basic regular expression with unescaped `+` and `?`, and without repetition counts. */
 function fromEmacs(text: string): string {
   return text.replace(
     /\[\^?\]?(?:\[:\w+:\]|[^\]])*\]|\\([+?{}])|\\.|([+?])/gs,

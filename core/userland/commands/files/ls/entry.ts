@@ -10,13 +10,13 @@ export interface Entry {
   readonly name: string;
   readonly path: string;
   readonly info: FileInfo;
-  /** of the disk; absent for programs and devices, which are no files there */
+  /** on-disk metadata; absent for overlaid programs and devices */
   readonly stats: Stats | undefined;
-  /** where it leads, for a link that is shown itself */
+  /** the target of a symlink that is not followed */
   readonly target: string;
 }
 
-/** @returns undefined where there is nothing */
+/** @returns undefined if the file does not exist */
 export async function entryOf(call: Tool, name: string, path: string, follows: boolean): Promise<Entry | undefined> {
   const { fileSystem } = call.shell;
   const info = await (
@@ -30,7 +30,7 @@ export async function entryOf(call: Tool, name: string, path: string, follows: b
     path,
     info,
     target,
-    // a list of names does without
+    // lazy, because a plain list of names does not need it
     get stats() {
       return (stats ??= (info.isSymbolicLink ? lstatOf : statOf)(call.io, path));
     },
@@ -40,7 +40,7 @@ export async function entryOf(call: Tool, name: string, path: string, follows: b
 const byName = (a: Entry, b: Entry): number => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0);
 const ending = ({ name }: Entry): string => /(?<=.)\.[^.]*$/.exec(name)?.[0] ?? "";
 
-/** When it was written, or what else is asked for; ms since the epoch. */
+/** The modification time, or the time that the options select, in ms since the epoch. */
 export function timeOf(call: Tool, { info, stats }: Entry): number {
   const kind =
     call.last("c", "u") ?? { atime: "u", access: "u", use: "u", ctime: "c", status: "c" }[call.value("time") ?? ""];
@@ -52,7 +52,7 @@ const SORTS: Readonly<Record<string, string>> = { time: "t", size: "S", version:
 export function ordered(call: Tool, entries: Entry[]): Entry[] {
   const how = call.last("t", "S", "v", "X", "U", "f", "sort");
   const order = how === "sort" ? SORTS[call.value("sort") ?? ""] : how;
-  // with a long list, the time is only shown
+  // in the long format, the selected time is shown but does not affect the order
   const byTime =
     order === "t" ||
     (order === undefined && call.has("c") && !call.has("l")) ||

@@ -29,7 +29,7 @@ function mark({ info }: Entry, call: Tool): string {
 function labelOf(call: Tool, entry: Entry): Label {
   const { info } = entry;
   const name = call.has("Q") ? JSON.stringify(entry.name) : entry.name;
-  // where a long list tells the target, its link needs no mark
+  // the long format shows the target, so the link needs no indicator
   const end = info.isSymbolicLink && call.has("l") ? "" : mark(entry, call);
   const when = call.has("color") ? (call.value("color") ?? "always") : "auto";
   const colour = info.isDirectory ? "1;34" : info.isSymbolicLink ? "1;36" : (info.mode & 0o111) !== 0 ? "1;32" : "";
@@ -46,9 +46,7 @@ function labelOf(call: Tool, entry: Entry): Label {
 
 const GAP = 2;
 
-/**
- * As many columns as fit, each as wide as its longest name. @param across row by row, and not down the columns first
- */
+/** Uses as many columns as fit, each as wide as its longest name. @param across fill rows first, not columns */
 function inColumns(labels: readonly Label[], columns: number, across: boolean): string {
   const sizes = labels.map(({ plain }) => textWidth(plain));
   for (let count = Math.max(1, Math.min(labels.length, Math.ceil(columns / (1 + GAP)))); ; count--) {
@@ -96,7 +94,7 @@ async function entriesOf(call: Tool, folder: string): Promise<Entry[]> {
   if (isAll) names.unshift(".", "..");
   const entries: Entry[] = [];
   for (const name of names) {
-    // a file may go between the listing and the look
+    // a file may be removed between readdir and stat
     const entry = await entryOf(call, name, fileSystem.resolvePath(folder, name), call.has("L"));
     if (entry !== undefined) entries.push(entry);
   }
@@ -105,14 +103,14 @@ async function entriesOf(call: Tool, folder: string): Promise<Entry[]> {
 
 async function ls(call: Tool): Promise<number> {
   const { io, shell } = call;
-  // -g, -o and -n are long lists, too
+  // -g, -o and -n imply the long format
   if (["g", "o", "n", "full-time"].some((one) => call.has(one)) || /^(long|verbose)$/.test(call.value("format") ?? ""))
     call.given.push({ name: "l", value: undefined });
   const names = call.words.length > 0 ? call.words : ["."];
   const [files, folders]: [Entry[], Entry[]] = [[], []];
   for (const name of names) {
     const path = shell.fileSystem.resolvePath(io.cwd, name);
-    // a link to a folder is followed, unless its own look is asked for
+    // follow a symlink to a directory, unless the options ask about the link itself
     const isOwn = (call.has("l") || call.has("d") || call.has("F")) && !name.endsWith("/");
     const entry = await entryOf(
       call,

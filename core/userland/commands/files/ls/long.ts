@@ -31,7 +31,7 @@ function timeText(call: Tool, entry: Entry): string {
   return dateText(recent ? "%b %e %H:%M" : "%b %e  %Y", time);
 }
 
-/** In kilobytes, as they stand on the disk. */
+/** Disk usage in kilobytes. */
 export function blocksOf({ info, stats }: Entry): number {
   return stats === undefined ? Math.ceil(info.size / 4096) * 4 : stats.blocks / 2;
 }
@@ -44,7 +44,7 @@ export function sizeText(call: Tool, bytes: number, unit = 1): string {
 
 /** @param labels the names as they are shown */
 export function longList(call: Tool, entries: readonly Entry[], labels: readonly string[]): string {
-  // names stand left, numbers right
+  // names are left-aligned, numbers right-aligned
   const column = (database: Database, id: "uid" | "gid"): string[] => {
     const names = entries.map(({ stats }) =>
       call.has("n") ? String(stats?.[id] ?? 0) : call.accounts.name(database, stats?.[id]),

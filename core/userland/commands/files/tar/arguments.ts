@@ -13,7 +13,7 @@ export const SPEC =
 
 export type Verb = "create" | "extract" | "list" | "compare" | "append" | "update";
 
-/** A name, or a file with names, and what was said before it. */
+/** A name or a file of names, with the options that precede it. */
 export interface Member {
   readonly name: string;
   readonly isList: boolean;
@@ -25,12 +25,12 @@ export interface Member {
 export interface Arguments {
   readonly verb: Verb;
   readonly members: readonly Member[];
-  /** the last of -C */
+  /** the most recent -C directory */
   readonly folder: string;
   readonly excluded: readonly string[];
-  /** how often -v was said */
+  /** number of -v options */
   readonly verbosity: number;
-  /** options that stand behind all names, where they do nothing, in the words for them */
+  /** warnings about options that follow all names and so have no effect */
   readonly late: readonly string[];
   has(option: string): boolean;
   value(option: string): string | undefined;
@@ -48,7 +48,7 @@ export class UsageError extends Error {
 
 const VERBS: readonly Verb[] = ["create", "extract", "list", "compare", "append", "update"];
 
-/** `tar xzf FILE` as `tar -x -z -f FILE`. */
+/** Rewrites `tar xzf FILE` as `tar -x -z -f FILE`. */
 function withDashes(argv: readonly string[]): readonly string[] {
   const [first = "-", ...rest] = argv;
   if (first.startsWith("-")) return argv;
@@ -58,10 +58,10 @@ function withDashes(argv: readonly string[]): readonly string[] {
   ];
 }
 
-/** @param linesOf a file's, for -X @throws Misuse */
+/** @param linesOf reads a file's lines, for -X @throws Misuse */
 export function readArguments(argv: readonly string[], linesOf: (file: string) => readonly string[]): Arguments {
   const first = new Options(withDashes(argv), SPEC);
-  // any packer but gzip is refused as the others are
+  // every compressor except gzip is rejected in the same way
   const packer = first
     .value("use-compress-program")
     ?.replace(/^\s*(?:\S*\/)?(\S*).*/s, (_, name: string) => (/^(?:gzip|gunzip|pigz)$/.test(name) ? "--gzip" : "--xz"));

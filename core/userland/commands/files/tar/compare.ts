@@ -37,7 +37,7 @@ async function hasContents(real: string, data: AsyncIterable<Buffer>): Promise<b
   const file = await open(real, "r");
   let same = true;
   try {
-    // to its end, whatever was found: an archive does not go on behind a member that was left
+    // read the member to its end even after a difference, or the archive stream stalls
     for await (const piece of data) {
       const own = Buffer.alloc(piece.length);
       await file.read(own, 0, own.length);

@@ -35,7 +35,7 @@ const tar: ShellCommand = async (io, shell) => {
   }
 };
 
-/** What ends it at once. */
+/** The message for a fatal error. */
 function lastWords(error: Error): string | undefined {
   const end = "tar: Error is not recoverable: exiting now\n";
   if (error instanceof Fatal) return `tar: ${error.message}\n${end}`;
@@ -77,7 +77,7 @@ async function started(run: Run): Promise<number> {
   return run.code;
 }
 
-/** With the names that -T has in a file, or in what comes through a pipe. */
+/** Adds the names that -T reads from a file or from stdin. */
 async function named(io: ProgramIo, asked: Arguments): Promise<readonly Member[]> {
   const members: Member[] = [];
   for (const member of asked.members) {

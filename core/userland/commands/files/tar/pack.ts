@@ -58,7 +58,7 @@ export async function pack(run: Run, members: readonly Member[]): Promise<void> 
   packer.removePacked();
 }
 
-/** The archive's file, and where in it to write. */
+/** Opens the archive file and finds the write position. */
 function opened({ io, asked, file }: Run): { readonly number: number; readonly start: number; readonly inode: number } {
   const path = io.path(file);
   try {
@@ -72,7 +72,7 @@ function opened({ io, asked, file }: Run): { readonly number: number; readonly s
   }
 }
 
-/** Where the members of an archive end. */
+/** The offset after the archive's last member. */
 function endOf(number: number): number {
   const head = Buffer.alloc(BLOCK);
   for (let at = 0; ;) {
@@ -103,14 +103,14 @@ async function* inRecords(source: AsyncIterable<Buffer>, before: number): AsyncG
 }
 
 class Packer {
-  /** inode of the archive itself, which does not go into itself */
+  /** inode of the archive, which must not be added to itself */
   archive: number | undefined;
   private readonly at: number | undefined;
-  /** by inode, the first names of files that have several */
+  /** the first name of each hard-linked file, by inode */
   private readonly first = new Map<number, string>();
   private readonly done: { readonly real: string; readonly isFolder: boolean }[] = [];
 
-  /** @param times of members that are there already */
+  /** @param times modification times of the members already in the archive */
   constructor(
     private readonly run: Run,
     private readonly times: ReadonlyMap<string, number>,
@@ -133,7 +133,7 @@ class Packer {
     return { user, group, uid, gid };
   }
 
-  /** --mtime: a date, or a file whose time it is to be */
+  /** --mtime takes a date or a reference file. */
   private givenTime(text: string | undefined): number | undefined {
     if (text === undefined) return undefined;
     const { io } = this.run;
@@ -154,7 +154,7 @@ class Packer {
 
   private async one(place: string, name: string, member: Member, add: AddEntry): Promise<void> {
     const { run } = this;
-    // links are followed as the host has them, never as this machine would
+    // resolve symlinks within the host, never against the local computer's root
     const real = run.asked.has("dereference") ? run.io.path(within(member.folder, name)) : place;
     run.io.signal.throwIfAborted();
     if (isExcluded(name, member.excluded)) return;
@@ -222,7 +222,7 @@ class Packer {
     this.run.code ||= 1;
   }
 
-  /** --remove-files: a folder goes behind what was in it, when it has become empty. */
+  /** --remove-files: removes a directory after its contents, if it is then empty. */
   removePacked(): void {
     if (!this.run.asked.has("remove-files")) return;
     for (const { real, isFolder } of this.done) {
@@ -232,7 +232,7 @@ class Packer {
   }
 }
 
-/** So many bytes of a file: one that grows meanwhile goes in as long as it was, one that shrinks is filled up. */
+/** Reads exactly `size` bytes. A file that grows meanwhile is truncated, and one that shrinks is padded. */
 async function* exactly(number: number, size: number): AsyncGenerator<Buffer> {
   if (size === 0) return closeSync(number);
   let left = size;

@@ -12,18 +12,18 @@ import type { Arguments } from "./arguments.ts";
 import { transformOf } from "./transform.ts";
 import { Accounts } from "../../../accounts.ts";
 
-/** It cannot go on. */
+/** An error that aborts tar. */
 export class Fatal extends Error {}
 
 const KINDS = { folder: "d", file: "-", link: "l", twin: "h" } as const;
-/** Owner and size together, as long as they fit. */
+/** The minimum combined width of the owner and size columns. */
 const MIDDLE_WIDTH = 19;
 
 export const ROOT: TarOwner = { user: "root", group: "root", uid: 0, gid: 0 };
 
 export class Run {
   code = 0;
-  /** A member under the name that --transform gives it. */
+  /** Renames a member according to --transform. */
   readonly transformed: (entry: TarEntry) => TarEntry;
   private readonly said = new Set<string>();
   private width = MIDDLE_WIDTH;
@@ -37,17 +37,17 @@ export class Run {
     this.transformed = transformOf(asked.values("transform"));
   }
 
-  /** of the archive; "-" is a stream */
+  /** The archive's name; "-" means stdin or stdout. */
   get file(): string {
     return this.asked.value("file") ?? "-";
   }
 
-  /** Links of a host that begin at its root hold paths of this machine, so that members follow them, too. */
+  /** A host's absolute symlinks store paths of the local computer, so that etcd members can follow them too. */
   targetShown(target: string): string {
     return isAbsolute(target) ? this.files.shown(target) : target;
   }
   targetStored(target: string): string {
-    // by the tree, as a masked unit leads to /dev/null and not to what stands in for it
+    // use the host's tree, so that a masked unit points to /dev/null rather than to its substitute
     return target.startsWith("/") && !linksAreFiles
       ? noFollowPath({ cwd: "/", path: (name) => this.files.real(name) }, target)
       : target;
@@ -61,7 +61,7 @@ export class Run {
     this.code = 2;
   }
 
-  /** A member is named so that it can be unpacked anywhere. */
+  /** Makes a member name relative, so that it can be extracted anywhere. */
   memberName(name: string): string {
     if (this.asked.has("absolute-names")) return name;
     const [prefix] = /^(?:.*\/)?\.\.(?:\/+|$)|^\/+/.exec(name) ?? [""];
@@ -70,7 +70,7 @@ export class Run {
     return name.slice(prefix.length) || ".";
   }
 
-  /** A member's line for -v, or with all that is known of it. */
+  /** A member's line for -v, in the short or the long format. */
   line(entry: TarEntry, long: boolean): string {
     const { io, asked } = this;
     const name = entry.kind === "folder" ? `${entry.path.replace(/\/$/, "")}/` : entry.path;
@@ -88,7 +88,7 @@ export class Run {
   }
 }
 
-/** A pattern of --exclude may fit any part of a name, and takes what lies below with it. */
+/** An --exclude pattern may match any part of a name, and also excludes everything under it. */
 export function isExcluded(name: string, patterns: readonly string[]): boolean {
   if (patterns.length === 0) return false;
   const parts = name.split("/");

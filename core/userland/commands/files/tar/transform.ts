@@ -7,7 +7,7 @@ import type { TarEntry } from "../../../tar-archive.ts";
 import { UsageError } from "./arguments.ts";
 
 const EXPRESSION = /(s(.)(?:(?:\\.|(?!\2)[^\\])*\2){2})([gixrshRSH\d]*)(?:;|$)/gsy;
-/** tar's own flags, which spare names, and the targets of links and of twins. */
+/** tar's own flags, which exempt member names, symlink targets and hard link targets. */
 type Spared = "R" | "S" | "H";
 
 type Change = (name: string, as: Spared) => string;

@@ -24,7 +24,7 @@ import {
   utimesSync,
 } from "../../../../base/platform/permissions/fs.ts";
 
-/** First bytes of what bzip2, xz and zstd write. */
+/** The magic bytes of bzip2, xz and zstd. */
 const OTHER_PACKERS = /^(?:BZh|\xfd7zXZ|\x28\xb5\x2f\xfd)/;
 
 export async function unpack(run: Run, members: readonly Member[]): Promise<void> {
@@ -62,7 +62,7 @@ export async function unpack(run: Run, members: readonly Member[]): Promise<void
   } catch (error) {
     if (!isInside || !(error instanceof GzipError || error instanceof TruncatedArchiveError)) throw error;
     if (error instanceof GzipError) io.stderr.write(`\ngzip: stdin: ${error.message}\n`);
-    // of the member that was being unpacked, and then of the archive
+    // reported once for the member being extracted, and again for the archive
     if (extracts) run.note("Unexpected EOF in archive");
     throw new Fatal("Unexpected EOF in archive");
   } finally {
@@ -85,7 +85,7 @@ function mustOpen({ io, file }: Run): void {
   }
 }
 
-/** The archive's own bytes, whether it was packed or not: its first ones tell. */
+/** The uncompressed archive. Compression is detected from the first bytes. */
 async function bytesOf({ io, asked, file }: Run): Promise<AsyncIterable<Buffer>> {
   if (file === "-" && io.stdinIsTerminal)
     throw new Fatal("Refusing to read archive contents from terminal (missing -f option?)");
@@ -100,7 +100,7 @@ async function bytesOf({ io, asked, file }: Run): Promise<AsyncIterable<Buffer>>
   return gunzipStream(all);
 }
 
-/** Members that were asked for by name. */
+/** The members selected by name. */
 class Selection {
   private readonly names: readonly string[];
   private readonly found = new Set<string>();
@@ -120,7 +120,7 @@ class Selection {
     return this.names.length === 0 || fitting.length > 0;
   }
 
-  /** A folder that fits takes all below with it. */
+  /** A matching directory includes everything under it. */
   private fits(path: string, pattern: string): boolean {
     const parts = path.split("/");
     return parts.some((_, at) => matches(parts.slice(0, at + 1).join("/"), pattern));
@@ -133,7 +133,7 @@ class Selection {
 
 class Extraction {
   private readonly strip: number;
-  /** They get their times last, as each file in them changes these. */
+  /** Directory times are set last, because extracting a file changes them. */
   private readonly folders: { readonly real: string; readonly entry: TarEntry }[] = [];
 
   constructor(private readonly run: Run) {
@@ -142,7 +142,7 @@ class Extraction {
       throw new Fatal(`${run.asked.value("strip-components")!}: Invalid number of elements`);
   }
 
-  /** @returns undefined where nothing is left of it, or where it must not go */
+  /** @returns undefined if the stripped name is empty or unsafe */
   nameOf({ path }: TarEntry): string | undefined {
     const { run } = this;
     const name = run.memberName(path);
@@ -211,7 +211,7 @@ class Extraction {
     chmodSync(real, entry.mode);
   }
 
-  /** Names count before numbers: another host may number its users otherwise. */
+  /** Names take precedence over IDs, because another host may number its users differently. */
   private give(real: string, { owner = ROOT }: TarEntry): void {
     const { asked, accounts } = this.run;
     if (asked.has("no-same-owner")) return;

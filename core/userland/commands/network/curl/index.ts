@@ -15,7 +15,7 @@ import { withUsage } from "../../shared/help.ts";
 const PASSING: ReadonlySet<number> = new Set([408, 429, 500, 502, 503, 504]);
 const DELAY_MAX_S = 600;
 
-/** Why it is worth another try, in curl's words; undefined: it is not. */
+/** curl's reason for a retry, or undefined if the result is not retried. */
 function problemOf(options: Arguments, { status }: Report, failure: WebError | undefined): string | undefined {
   if (failure?.code === 28 || failure?.code === 6) return ": timeout";
   if (failure?.code === 7 && options.has("retry-connrefused")) return ": connection refused";
@@ -95,7 +95,7 @@ export const curl: ShellCommand = async (io, shell) => {
     io.stderr.write(`curl: ${error.message}\n`);
     return error.code;
   }
-  // each address has the next of them
+  // each URL uses the next output option
   const targets = options.given.filter(({ name }) => name === "output" || name === "remote-name");
   let code = 0;
   for (const [at, address] of addresses.entries()) {

@@ -13,7 +13,7 @@ const CONNECTION =
   "retry: retry-delay: retry-max-time: retry-connrefused retry-all-errors";
 const OUTPUT =
   "output,o: remote-name,O output-dir: create-dirs dump-header,D: include,i write-out,w: silent,s show-error,S verbose,v fail,f fail-with-body version,V";
-/** A lab has no proxies, and one kind of address; no progress is shown, and nothing is kept back. */
+/** A lab has no proxies and only one address family. No progress is shown, and output is not buffered. */
 const WITHOUT_EFFECT =
   "no-buffer,N progress-bar,# no-progress-meter globoff,g noproxy: proto: compressed ipv4,4 disable,q http1.1 http2 tlsv1,1 tlsv1.0 tlsv1.1 tlsv1.2 tlsv1.3";
 
@@ -21,9 +21,9 @@ export const OPTIONS = [REQUEST, CONNECTION, OUTPUT, WITHOUT_EFFECT].join(" ");
 
 export interface RequestOptions {
   readonly options: Arguments;
-  /** a later one takes the place of an earlier one of its name; "" leaves it out */
+  /** a later header replaces an earlier one with the same name; "" removes it */
   readonly headers: readonly (readonly [string, string])[];
-  /** undefined where nothing is sent */
+  /** undefined if the request has no body */
   readonly data: Buffer | undefined;
 }
 
@@ -41,7 +41,7 @@ const encoded = (text: string): string =>
     one === "%20" ? "+" : `%${one.charCodeAt(0).toString(16).toUpperCase()}`,
   );
 
-/** @returns undefined for an option that is no data */
+/** @returns undefined if the option supplies no data */
 async function partOf(option: string, value: string, io: ProgramIo): Promise<Buffer | undefined> {
   if (option === "upload-file") return fileOf(value, io);
   if (option === "data-urlencode") {

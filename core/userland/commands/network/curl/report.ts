@@ -11,12 +11,12 @@ export class Report {
   private readonly startedAt = performance.now();
   private readonly times = new Map<string, number>();
 
-  /** @param moment as curl names it behind `time_` */
+  /** @param moment the suffix of a curl `time_` variable */
   reached(moment: string): void {
     this.times.set(moment, (performance.now() - this.startedAt) / 1000);
   }
 
-  /** @param failure that ended it */
+  /** @param failure the error that ended the transfer */
   written(format: string, failure?: { readonly code: number; readonly message: string }): string {
     this.reached("total");
     const code = String(this.status).padStart(3, "0");

@@ -14,18 +14,18 @@ import { hostTime } from "../../../../programs/host-time.ts";
 
 const REDIRECTS_MAX = 50;
 
-/** `m1:2379/health` is plain HTTP, as curl guesses. @throws WebError */
+/** Like curl, assumes plain HTTP for `m1:2379/health`. @throws WebError */
 function urlOf(text: string): URL {
   const full = /^[a-z][a-z0-9+.-]*:\/\//i.test(text) ? text : `http://${text}`;
   if (!URL.canParse(full)) throw new WebError(3, "URL rejected: Malformed input to a URL function");
   return new URL(full);
 }
 
-/** Takes what comes as it comes. A file is made when there is something for it. */
+/** Writes the response as it arrives. The output file is created on the first write. */
 class Sink {
   private file: number | undefined;
 
-  /** @param name "-": the standard output */
+  /** @param name "-" for stdout */
   constructor(
     private readonly name: string,
     private readonly io: ProgramIo,
@@ -51,7 +51,7 @@ class Sink {
   }
 }
 
-/** @param target a file's name; undefined: the standard output @throws WebError */
+/** @param target a file name, or undefined for stdout @throws WebError */
 export async function transfer(
   address: string,
   target: string | undefined,
@@ -119,7 +119,7 @@ async function followed(
         url,
         host,
         method,
-        // what is meant for one server is not told to another
+        // do not forward one server's credentials to another
         headers:
           url.origin === first.origin ? headers : headers.filter(([name]) => !/^(authorization|cookie)$/i.test(name)),
         body,
@@ -157,7 +157,7 @@ async function followed(
     if (report.redirects === most) throw new WebError(47, `Maximum (${most}) redirects followed`);
     report.redirects++;
     url = new URL(next, url);
-    // only 307 and 308 ask for the same again
+    // only 307 and 308 preserve the method and body
     if (status < 307 && !options.has("upload-file")) body = undefined;
   }
 }
@@ -179,6 +179,6 @@ async function receive(answer: IncomingMessage, sink: Sink, report: Report, io: 
     if (io.signal.aborted || error instanceof WebError) throw error;
     throw new WebError(18, "transfer closed with outstanding read data remaining");
   }
-  // an empty answer is an empty file
+  // an empty response creates an empty file
   sink.write(Buffer.alloc(0));
 }

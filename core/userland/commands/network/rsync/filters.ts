@@ -10,7 +10,7 @@ interface Rule {
 
 const WILD: Readonly<Record<string, string>> = { "/***": "(?:/[^]*)?", "**": "[^]*", "*": "[^/]*", "?": "[^/]" };
 
-/** A pattern fits the end of a path, from a slash on; one that begins with a slash, the whole. */
+/** A pattern matches the trailing components of a path. With a leading slash, it must match the whole path. */
 function ruleOf(text: string, includes: boolean): Rule {
   const parts = text.replace(/^\/|\/$/g, "").split(/(\/\*\*\*$|\*\*|(?<!\\)[*?])/);
   const source = parts
@@ -27,7 +27,8 @@ export class Filters {
   private readonly rules: Rule[] = [];
 
   /**
-   * @param kind what a line is that does not say so itself, with `+ ` or `- `; undefined: it has to. @throws RsyncError
+   * @param kind the default for a line without a `+ ` or `- ` prefix; if undefined, the prefix is required
+   * @throws RsyncError
    */
   add(line: string, kind: "include" | "exclude" | undefined): void {
     const [, sign = kind, text] = (
@@ -37,7 +38,7 @@ export class Filters {
     if (text !== "") this.rules.push(ruleOf(text!, sign === "+" || sign === "include"));
   }
 
-  /** @param path below the top of what is copied */
+  /** @param path relative to the transfer root */
   excludes(path: string, isFolder: boolean): boolean {
     return (
       this.rules.find(({ foldersOnly, pattern }) => (isFolder || !foldersOnly) && pattern.test(path))?.includes ===

@@ -25,7 +25,7 @@ const ENDS = {
 };
 const NOT_THERE = "failed: No such file or directory (2)";
 
-/** Of a file, or of the input; without comments. */
+/** The lines of a file or stdin, without comments. */
 async function linesOf(name: string, what: string, io: ProgramIo): Promise<string[]> {
   const parts: Buffer[] = [];
   if (name === "-") for await (const part of io.stdin) parts.push(part);
@@ -92,7 +92,7 @@ function destinationOf(source: RemotePath, { host: { files } }: RemotePath, fold
   };
 }
 
-/** @returns whether all was copied */
+/** @returns whether everything was copied */
 async function copy(options: Options, io: ProgramIo, shell: ShellControl): Promise<boolean> {
   const sources = placesOf(options, io, shell);
   const target = sources.pop()!;

@@ -3,7 +3,7 @@ import { Arguments } from "../../../tools/text/getopt.ts";
 import { changedMode } from "../../shared/modes.ts";
 import { bytesOf } from "../../shared/sizes.ts";
 
-/** What ends the whole run. */
+/** An error that aborts the whole run. */
 export class RsyncError extends Error {
   constructor(
     readonly code: 1 | 3 | 11 | 255,
@@ -20,7 +20,7 @@ export const EFFECTIVE_OPTIONS =
   "exclude: include: filter,f: exclude-from: include-from: files-from: max-size: min-size: " +
   "checksum,c size-only ignore-times,I update,u ignore-existing existing link-dest: inplace force remove-source-files backup,b backup-dir: suffix: " +
   "delete,del,delete-before,delete-during,delete-delay,delete-after delete-excluded";
-/** About how the bytes travel, and about what hosts do not have. */
+/** Ignored options: they concern the transport, or features that lab hosts lack. */
 const PASSED_OVER =
   "rsh,e: rsync-path: bwlimit: timeout: compress,z no-compress,no-z compress-level: partial partial-dir: append-verify whole-file,W sparse,S stats info: " +
   "devices,D specials hard-links,H acls,A xattrs,X numeric-ids one-file-system,x ignore-errors delay-updates fsync";
@@ -35,7 +35,7 @@ export class Options extends Arguments {
     this.takesSize(0);
   }
 
-  /** One of those that `-a` stands for. With a list of files it does not stand for `-r`. */
+  /** Tests an option that `-a` implies. With a file list, `-a` does not imply `-r`. */
   keeps(what: "recursive" | "links" | "perms" | "times" | "group" | "owner"): boolean {
     const last =
       what === "recursive" && this.has("files-from")
@@ -48,14 +48,14 @@ export class Options extends Arguments {
     return this.has("delete") || this.has("delete-excluded");
   }
 
-  /** What is added to the name of a file that is replaced; undefined where none is kept. */
+  /** The suffix for backups of replaced files, or undefined if no backups are made. */
   get backupSuffix(): string | undefined {
     return this.has("backup") || this.has("backup-dir")
       ? (this.value("suffix") ?? (this.has("backup-dir") ? "" : "~"))
       : undefined;
   }
 
-  /** A source's mode as `--chmod` changes it: a D or an F before a part means folders or files only. */
+  /** Applies `--chmod` to a source's mode. A D or F prefix limits a clause to directories or files. */
   mode(mode: number, isFolder: boolean): number {
     return this.values("chmod")
       .flatMap((text) => text.split(","))

@@ -16,9 +16,9 @@ import type { Entry } from "./sender.ts";
 
 export interface Destination {
   readonly files: HostFiles;
-  /** as its host sees it */
+  /** the path on the destination host */
   readonly folder: string;
-  /** of a source's file, by their names: another host may number its users otherwise */
+  /** maps a source file's owner by name, because another host may number its users differently */
   ownerOf(stats: fs.Stats): { readonly uid: number; readonly gid: number };
 }
 
@@ -28,12 +28,12 @@ function statsAt(real: string): fs.Stats | undefined {
   try {
     return fs.lstatSync(real, { throwIfNoEntry: false });
   } catch {
-    // whoever goes on to write there is told why
+    // a later write to this path reports the error
     return undefined;
   }
 }
 
-/** Files before folders, each by name. */
+/** Sorts files before directories, then by name. */
 function inOrder<T>(all: Iterable<readonly [string, T]>, isFolder: (one: T) => boolean): (readonly [string, T])[] {
   return [...all].sort(
     ([a, one], [b, other]) => Number(isFolder(one)) - Number(isFolder(other)) || Buffer.from(a).compare(Buffer.from(b)),
@@ -53,7 +53,7 @@ export class Receiver {
     this.dry = options.has("dry-run");
   }
 
-  /** @param there what stood at `real` before this run */
+  /** @param there what existed at `real` before this run */
   async take(entry: Entry, real: string, there: fs.Stats | undefined): Promise<void> {
     const { options, report } = this;
     const { path, stats } = entry;
@@ -80,12 +80,12 @@ export class Receiver {
     const isThere = report.trying("receiver", `open "${this.to.files.shown(real)}" failed`, () =>
       stats.isFile() ? this.file(entry, real, there) : this.link(entry, real, there),
     );
-    // a file that was copied onto itself is the only copy
+    // if the file was copied onto itself, the source is the only copy
     if (isThere && options.has("remove-source-files") && !this.dry && entry.real !== real)
       report.trying("sender", `sender failed to remove ${path}`, () => fs.unlinkSync(entry.real));
   }
 
-  /** @param isNew a dry run has not made the folder */
+  /** @param isNew the directory does not exist, because this is a dry run */
   async takeAll(entries: ReadonlyMap<string, Entry>, real: string, isNew: boolean): Promise<void> {
     for (const [name, entry] of inOrder(entries, ({ stats }) => stats.isDirectory())) {
       const place = join(real, storedName(name));
@@ -96,7 +96,7 @@ export class Receiver {
   private async folder(entry: Entry, real: string, there: fs.Stats | undefined): Promise<void> {
     const { report } = this;
     const shown = this.to.files.shown(real);
-    // what could not be read may be what is missing
+    // do not delete after a read error: the files may only appear to be missing from the source
     if (there !== undefined && entry.isWhole && this.options.deletes && !report.failed)
       this.empty(entry.path, real, (name) => entry.within.has(name));
     const before = there ?? this.earlier(entry, (found) => found.isDirectory())?.stats;
@@ -129,7 +129,7 @@ export class Receiver {
     const bytes = `${options.has("checksum") ? "c" : ""}${there?.size === entry.stats.size ? "" : "s"}${options.keeps("times") ? "" : "T"}`;
     report.item(entry.path, ">f", there && `${bytes}${this.differences(entry, there)}`);
     if (this.dry) return;
-    // under another name until it is whole: the old bytes stay where they have a second name, as in yesterday's backup
+    // write to a temporary name first, so that hard links to the old file, as in an earlier backup, keep their data
     const passing =
       options.has("inplace") && there !== undefined && options.backupSuffix === undefined
         ? real
@@ -164,7 +164,7 @@ export class Receiver {
     return this.options.has("size-only") || (!this.options.has("ignore-times") && seconds(there) === seconds(stats));
   }
 
-  /** The same path in a folder of `--link-dest`, where it fits. */
+  /** The same path under a `--link-dest` directory, if that file matches. */
   private earlier(
     { path }: Entry,
     fits: (stats: fs.Stats, real: string) => boolean,
@@ -177,7 +177,7 @@ export class Receiver {
     return undefined;
   }
 
-  /** @param folder from the destination on */
+  /** @param folder relative to the destination */
   private beside(folder: string, path: string): string {
     const place = posix.resolve(this.to.folder, folder, path);
     return join(this.to.files.real(posix.dirname(place)), storedName(posix.basename(place)));
@@ -187,7 +187,7 @@ export class Receiver {
     return this.options.keeps("times") && !(stats.isDirectory() && this.options.has("omit-dir-times"));
   }
 
-  /** Of the marks that are to be kept: time, rights, owner, group. */
+  /** Differences in the preserved attributes: time, permissions, owner and group. */
   private differences(entry: Entry, there: fs.Stats): string {
     const { options } = this;
     const { uid, gid } = this.to.ownerOf(entry.stats);
@@ -202,7 +202,7 @@ export class Receiver {
       .join("");
   }
 
-  /** Without `-p`, what was there keeps its rights, and what is new gets the source's, less the umask. */
+  /** Without `-p`, an existing file keeps its permissions, and a new file gets the source's minus the umask. */
   private mark(entry: Entry, real: string, there: fs.Stats | undefined): void {
     if (this.dry) return;
     const { options } = this;
@@ -220,7 +220,7 @@ export class Receiver {
       fs.utimesSync(real, entry.stats.atime, entry.stats.mtime);
   }
 
-  /** Moves a file aside, where backups are wanted. @returns whether it is gone from its place */
+  /** Renames a file to its backup if backups are enabled. @returns whether it was moved */
   private keep(path: string, real: string): boolean {
     const suffix = this.options.backupSuffix;
     if (suffix === undefined) return false;
@@ -234,7 +234,7 @@ export class Receiver {
     return true;
   }
 
-  /** A file stands where a folder is to be, or a folder where a file is. @returns whether it is gone */
+  /** Removes a file that is in the way of a directory, or the reverse. @returns whether it was removed */
   private makeWay({ path, stats }: Entry, real: string, there: fs.Stats): boolean {
     const mayEmpty = this.options.deletes || this.options.has("force");
     if (there.isDirectory() && !this.empty(path, real, () => !mayEmpty)) {
@@ -257,7 +257,7 @@ export class Receiver {
     );
   }
 
-  /** Deletes what is in a folder, but for what stays, is excluded, or is a backup. @returns whether nothing is left */
+  /** Deletes a directory's contents, except kept files, excluded files and backups. @returns whether it is now empty */
   private empty(folder: string, real: string, stays: (name: string) => boolean): boolean {
     const { options } = this;
     const suffix = options.has("backup-dir") ? undefined : options.backupSuffix;

@@ -5,14 +5,14 @@ import type { ProgramIo } from "../../../../programs/program.ts";
 import type { Options } from "./options.ts";
 
 export class Report {
-  /** something was left out that should have been copied */
+  /** a file that should have been copied was skipped */
   failed = false;
-  /** of all files, and of those that were copied */
+  /** size of all files, and of the copied files */
   readonly bytes = { total: 0, copied: 0 };
   private readonly begun = Date.now();
   private readonly isVerbose: boolean;
 
-  /** @param direction as `-i` shows a file that is copied: `<` to another host */
+  /** @param direction the `-i` symbol for a copied file: `<` if it is sent to another host */
   constructor(
     private readonly options: Options,
     private readonly io: ProgramIo,
@@ -25,14 +25,14 @@ export class Report {
     if (!this.options.has("quiet")) this.io.stdout.write(`${text}\n`);
   }
 
-  /** @param alsoItemized `-i` alone shows it too */
+  /** @param alsoItemized also print it with only `-i` */
   verbose(text: string, alsoItemized = false): void {
     if (this.isVerbose || (alsoItemized && this.options.has("itemize-changes"))) this.remark(text);
   }
 
   /**
-   * @param how `>` copied, `c` made, `.` only its marks are changed; then `f`, `d` or `L`
-   * @param differs letters of `cstpog`; undefined: it is new
+   * @param how `>` copied, `c` created, `.` only attributes changed; followed by `f`, `d` or `L`
+   * @param differs letters of `cstpog`, or undefined for a new file
    */
   item(name: string, how: string, differs: string | undefined): void {
     if (how.startsWith(".") && differs === "") return;
@@ -53,7 +53,7 @@ export class Report {
     this.failed = true;
   }
 
-  /** A file that the system refuses is told of, and the others are copied. @returns whether it was done */
+  /** Reports a file system error for one file, so that the others are still copied. @returns whether it succeeded */
   trying(who: "sender" | "receiver" | "generator", what: string, work: () => void): boolean {
     try {
       work();
@@ -66,7 +66,7 @@ export class Report {
     }
   }
 
-  /** No protocol is spoken: what was sent is the files' bytes, and nothing comes back. */
+  /** There is no wire protocol, so the bytes sent are the file data, and nothing is received. */
   summary(isPulled: boolean): void {
     const { total, copied } = this.bytes;
     const [sent, received] = isPulled ? [0, copied] : [copied, 0];

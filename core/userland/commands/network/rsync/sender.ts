@@ -8,23 +8,23 @@ import type { Options } from "./options.ts";
 import type { Report } from "./report.ts";
 
 export interface Entry {
-  /** below the destination; "" is that itself */
+  /** relative to the destination; "" is the destination itself */
   readonly path: string;
   readonly real: string;
-  /** of the host that it is on */
+  /** the files of the source host */
   readonly files: HostFiles;
   readonly stats: Stats;
-  /** by their names */
+  /** children by name */
   readonly within: Map<string, Entry>;
-  /** of a folder: `within` has all that it holds, so that the rest may be deleted */
+  /** for a directory: `within` is complete, so other files at the destination may be deleted */
   isWhole: boolean;
 }
 
-/** No name leads above the destination. */
+/** No path may escape the destination. */
 const namesOf = (path: string): string[] => path.split("/").filter((name) => !["", ".", ".."].includes(name));
 
 export class Sender {
-  /** the source whose contents are copied, where there is one */
+  /** the source whose contents are copied, if any */
   top: Entry | undefined;
   readonly entries = new Map<string, Entry>();
 
@@ -34,13 +34,16 @@ export class Sender {
     private readonly report: Report,
   ) {}
 
-  /** @param source as the host sees it, from its root. @param kept the end of that which the copy has too, with `-R` */
+  /**
+   * @param source an absolute host path
+   * @param kept the trailing part of that path, which `-R` recreates at the destination
+   */
   add(files: HostFiles, source: string, kept: string | undefined): void {
     const { options } = this;
     const contents = /(^|\/)\.{0,2}$/.test(source);
     const names = kept === undefined ? (contents ? [] : [posix.basename(source)]) : namesOf(kept);
     this.report.trying("sender", `${contents ? "change_dir" : "link_stat"} "${posix.resolve(source)}" failed`, () => {
-      // a link is copied as one, unless a slash follows it
+      // a symlink is copied as a link, unless it has a trailing slash
       const place = contents
         ? files.real(source)
         : join(files.real(posix.dirname(source)), storedName(posix.basename(source)));
@@ -66,7 +69,7 @@ export class Sender {
     });
   }
 
-  /** Without the folders in which no file lies. */
+  /** Removes directories that contain no files. */
   prune(entries = this.entries): void {
     for (const [name, { stats, within }] of entries) {
       this.prune(within);
@@ -74,7 +77,7 @@ export class Sender {
     }
   }
 
-  /** Of two sources with one name, the first has it. */
+  /** If two sources have the same name, the first wins. */
   private enter(siblings: Map<string, Entry>, name: string, entry: Entry): Entry {
     if (!siblings.has(name)) siblings.set(name, entry);
     return siblings.get(name)!;
@@ -82,12 +85,12 @@ export class Sender {
 
   private entryAt(files: HostFiles, path: string, place: string): Entry {
     const follows = this.options.has("copy-links");
-    // as the host follows links: none leads out of it
+    // resolve symlinks within the host, so that none escapes it
     const real = follows ? files.real(files.shown(place)) : place;
     return { path, real, files, stats: follows ? statSync(real) : lstatSync(real), within: new Map(), isWhole: false };
   }
 
-  /** @param above real folders on the way here: a link that is followed may lead back to one */
+  /** @param above real paths of the ancestor directories, to detect symlink loops */
   private read(files: HostFiles, folder: Entry, real: string, above: readonly string[]): void {
     if (above.includes(real))
       return this.report.failure(

@@ -5,22 +5,22 @@ import { PAGE_BYTES, programName, type Usage } from "../../../kernel/usage.ts";
 import type { ProcessRow } from "../../../world.ts";
 
 export interface Listed extends ProcessRow, Usage {
-  /** with or without its arguments and variables, as was asked for */
+  /** with arguments and environment if requested */
   readonly shownCommand: string;
   readonly uid: number;
-  /** since it began */
+  /** elapsed time */
   readonly seconds: number;
   readonly terminal: string;
 }
 
 export interface Column {
   readonly title: string;
-  /** at least */
+  /** minimum width */
   readonly width: number;
-  /** texts stand left */
+  /** left-aligned */
   readonly text?: true;
   readonly of: (row: Listed) => string | number;
-  /** what it is sorted by, where that is not what it shows */
+  /** the sort key, if it differs from the displayed value */
   readonly by?: (row: Listed) => number;
 }
 
@@ -90,7 +90,7 @@ export const COLUMNS: Readonly<Record<string, Column>> = {
   vsz: { title: "VSZ", width: 6, of: (row) => Math.floor(row.virtualBytes / 1024) },
   nlwp: { title: "NLWP", width: 4, of: (row) => row.threads },
   sz: { title: "SZ", width: 5, of: (row) => Math.floor(row.virtualBytes / PAGE_BYTES) },
-  // as of any ordinary process: scripts count the columns
+  // typical constant values, because scripts count the columns
   f: { title: "F", width: 1, of: () => 0 },
   opri: { title: "PRI", width: 3, of: () => 80 },
   pri: { title: "PRI", width: 3, of: () => 19 },

@@ -10,7 +10,7 @@ import { type Column, COLUMNS, type Listed } from "./columns.ts";
 import { columnsOf, listOf, optionsOf } from "./options.ts";
 import type { ProcessRow } from "../../../world.ts";
 
-/** Variables are for their owner's eyes, and root's. */
+/** Only the owner and root may see a process's environment. */
 function commandOf(row: ProcessRow, options: Arguments): string {
   const variables =
     options.has("variables") && [row.user, "root"].includes(currentUser().name)
@@ -23,8 +23,7 @@ function commandOf(row: ProcessRow, options: Arguments): string {
 }
 
 /**
- * What is chosen in any of the ways; without one, what has a terminal. A shell that only waits is listed where it is
- * asked for.
+ * The processes that match any selector, or by default those with a terminal. An idle shell is listed only on request.
  */
 function chosen(options: Arguments, { host }: ShellControl): Listed[] {
   const [accounts, services, logins] = [new Accounts(host.files), host.processes(), loginsOf(host)];
@@ -79,7 +78,7 @@ function sorted(rows: readonly Listed[], keys: readonly string[]): Listed[] {
   return rows.toSorted((a, b) => orders.reduce((found, order) => found || order(a, b), 0));
 }
 
-/** `-o pid=,args:40`: an empty title for all takes the line of titles away. */
+/** `-o pid=,args:40`. If all titles are empty, the header is omitted. */
 function tableOf(rows: readonly Listed[], options: Arguments): string {
   const columns = columnsOf(options).map((one) => {
     const [, name = "", width, title] = /^([^:=]*)(?::(\d{1,3}))?(?:=(.*))?$/.exec(one) ?? [];

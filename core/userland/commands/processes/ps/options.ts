@@ -3,10 +3,10 @@ import { Arguments, ToolError } from "../../../tools/text/getopt.ts";
 
 const CHOOSING = "e,A d a x N,deselect p,q,pid,quick-pid,s,sid: ppid: C: u,U,user,User: g,G,group,Group: t,tty:";
 const SHOWING = "f F l L T j c y P M,context o,format: O: sort: no-headers,no-heading,no-header";
-/** No line is too wide, no page too long, and no service has threads or children that are listed. */
+/** Output has no width or page limit, and no threads or children of services are listed. */
 const WITHOUT_EFFECT = "w cols,columns,width: lines,rows: headers H,forest m cumulative";
 
-/** Letters without a dash that mean another thing than with one. */
+/** BSD options whose meaning differs from that of the same letter with a dash. */
 const BSD: Readonly<Record<string, string>> = {
   u: "--user-form",
   l: "--long-form",
@@ -21,7 +21,7 @@ const BSD: Readonly<Record<string, string>> = {
 };
 const OPTIONS = `${CHOOSING} ${SHOWING} ${WITHOUT_EFFECT} bsd user-form long-form jobs-form program-only variables`;
 
-/** `aux`, `axo pid`, as the options that mean the same. Scripts write `-aux` too. */
+/** Translates `aux` or `axo pid` to the equivalent options. Scripts also write `-aux`. */
 function fromBsd(word: string): string[] {
   const [, letters, valued] = /^(?:-(?=aux|ax))?([axuwfhljceHmSZ]*)([oOpUk]?)$/.exec(word) ?? [];
   if (letters === undefined || word === "") return /^\d+$/.test(word) ? ["--bsd", "-p", word] : [word];
@@ -49,7 +49,7 @@ function formOf(options: Arguments): string {
   if (options.has("F")) return "user=UID pid ppid c sz rss psr stime tname time cmd";
   if (options.has("l") && options.has("f")) return "f s user=UID pid ppid c opri ni addr sz wchan stime tname time cmd";
   if (options.has("l")) return "f s uid pid ppid c opri ni addr sz wchan tname time ucmd";
-  // of a process's threads the first one is listed
+  // only the first thread of a process is listed
   if (options.has("L"))
     return options.has("f") ? "user=UID pid ppid pid=LWP c nlwp stime tname time cmd" : "pid pid=LWP tname time ucmd";
   if (options.has("j"))
@@ -60,7 +60,7 @@ function formOf(options: Arguments): string {
   return options.has("bsd") ? "pid tname stat bsdtime args" : "pid tname time ucmd";
 }
 
-/** What an option makes of any of those forms. */
+/** How each option modifies those formats. */
 const CHANGES: Readonly<Record<string, (form: string) => string>> = {
   T: (form) => form.replace(/\bpid /, "pid pid=SPID "),
   c: (form) => (form.includes(" c ") ? form.replace(" c ", " cls pri ") : form.replace(" tname", " cls pri tname")),
@@ -69,7 +69,7 @@ const CHANGES: Readonly<Record<string, (form: string) => string>> = {
   M: (form) => `label ${form}`,
 };
 
-/** As -o names them. */
+/** The columns to print, by their -o names. */
 export function columnsOf(options: Arguments): string[] {
   if (options.has("o")) return listOf(options, "o");
   return Object.entries(CHANGES)

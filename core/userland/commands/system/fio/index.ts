@@ -18,7 +18,7 @@ import { asJson, asText, heading, type Result } from "./report.ts";
 const ERRORS: Readonly<Record<string, number>> = { EIO: 5, EACCES: 13, ENOSPC: 28 };
 const PROGRESS_MS = 1000;
 
-/** Ctrl-C ends it with what it has measured so far. */
+/** Ctrl-C stops the job and reports the results so far. */
 async function run(call: Tool, job: Job, showsProgress: boolean): Promise<Result> {
   const { io, shell } = call;
   const { signal } = io;

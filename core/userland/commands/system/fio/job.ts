@@ -13,13 +13,13 @@ export interface Job {
   readonly file: string;
   readonly size: number;
   readonly blockSize: number;
-  /** it syncs after so many writes; 0: never */
+  /** writes between syncs; 0 for never */
   readonly syncEvery: number;
-  /** each write returns when it is on the disk */
+  /** each write returns only when it is on disk */
   readonly writesThrough: boolean;
   readonly syncsAtEnd: boolean;
   readonly limitMs: number;
-  /** it writes the file again and again until its time is over */
+  /** rewrite the file until the run time is over */
   readonly repeats: boolean;
 }
 

@@ -28,7 +28,7 @@ export class Latencies {
     return this.count < 2 ? 0 : Math.sqrt(this.squares / (this.count - 1));
   }
 
-  /** So many percent took this long at most. */
+  /** The latency at this percentile. */
   percentile(percent: number): number {
     let seen = 0;
     return (

@@ -3,7 +3,7 @@ import type { Job } from "./job.ts";
 import { Latencies } from "./latencies.ts";
 import { asText } from "./report.ts";
 
-it("has three percentiles in a row where the largest has seven digits, as fio 3.33 has", () => {
+it("prints three percentiles per row if the largest has seven digits, like fio 3.33", () => {
   const writes = new Latencies();
   for (const nanos of [10, 20, 4_014_080]) writes.add(nanos);
   const text = asText({ name: "job", blockSize: 512 } as Job, { writes, syncs: new Latencies(), ms: 5, error: 0 }, 1);

@@ -9,11 +9,11 @@ export interface Result {
   readonly writes: Latencies;
   readonly syncs: Latencies;
   readonly ms: number;
-  /** the number of the error that ended it; 0 for none */
+  /** the errno that stopped the job, or 0 */
   readonly error: number;
 }
 
-/** In four digits at most: "9463KiB", "62.5MiB", "12.3k". */
+/** At most four digits: "9463KiB", "62.5MiB", "12.3k". */
 function short(value: number, base: number, units: readonly string[]): string {
   let power = 0;
   while (Math.round(value) >= 10_000 && power < units.length - 1) [value, power] = [value / base, power + 1];
@@ -24,7 +24,7 @@ const decimal = (bytes: number): string => short(bytes, 1000, ["B", "kB", "MB", 
 
 const UNITS = ["nsec", "usec", "msec"] as const;
 
-/** The largest unit in which the least is above 2 and the most above 99. */
+/** The largest unit in which the minimum is above 2 and the maximum above 99. */
 const powerFor = (least: number, most: number): number =>
   least > 2e6 && most > 99e6 ? 2 : least > 2e3 && most > 99e3 ? 1 : 0;
 
@@ -111,6 +111,6 @@ export function asJson(job: Job, { writes, syncs, ms, error }: Result): string {
     time: formatted(TIME, new Date(now)),
     jobs,
   };
-  // scripts cut its lines at the blanks around the colon
+  // scripts rely on the spaces around the colon
   return `${JSON.stringify(all, null, 2).replace(/^( *"[^"]*"): /gm, "$1 : ")}\n`;
 }

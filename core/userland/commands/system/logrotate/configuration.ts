@@ -2,35 +2,35 @@
 
 export interface LogSettings {
   readonly every: "hour" | "day" | "week" | "month" | "year" | "size";
-  /** bytes, of `size`; and the bounds that go with a time */
+  /** in bytes: `size`, and the limits that combine with a time interval */
   readonly size: number;
   readonly minSize: number;
   readonly maxSize: number;
-  /** old logs that are kept */
+  /** number of old logs to keep */
   readonly rotate: number;
   readonly compress: boolean;
   readonly delayCompress: boolean;
   readonly missingOk: boolean;
   readonly ifEmpty: boolean;
   readonly copyTruncate: boolean;
-  /** the log stays as it is */
+  /** leave the original log unchanged */
   readonly copy: boolean;
-  /** days after which an old log goes; 0: never */
+  /** days after which an old log is deleted; 0 for never */
   readonly maxAge: number;
-  /** the number of the youngest */
+  /** the number of the newest old log */
   readonly start: number;
-  /** stays behind the number */
+  /** the extension that follows the number */
   readonly extension: string;
-  /** where old logs go, from the log's folder; "": beside it */
+  /** directory for old logs, relative to the log's; "" for the same directory */
   readonly oldDir: string;
-  /** its mode, where it is to be made */
+  /** the mode of that directory, if it is to be created */
   readonly oldDirMode: number | undefined;
-  /** undefined: the day, or with `hourly` the hour */
+  /** defaults to the date, plus the hour with `hourly` */
   readonly dateFormat: string | undefined;
-  /** a new empty log; its mode, or undefined for that of the old one */
+  /** create a new empty log; the mode defaults to that of the old log */
   readonly create: boolean;
   readonly mode: number | undefined;
-  /** user and group, as far as they are named */
+  /** user and group, if given */
   readonly owner: readonly string[];
   readonly dateExt: boolean;
   readonly sharedScripts: boolean;
@@ -38,9 +38,9 @@ export interface LogSettings {
 }
 
 export interface LogBlock extends LogSettings {
-  /** as they were written, with their patterns */
+  /** as written, with unexpanded globs */
   readonly patterns: readonly string[];
-  /** file and line of its first name, and of its end */
+  /** file and line of the block's start and end */
   readonly from: string;
   readonly to: string;
 }
@@ -71,7 +71,7 @@ const START: LogSettings = {
   scripts: {},
 };
 
-/** Settings that are one word. */
+/** Directives without a value. */
 const PLAIN: Readonly<Record<string, Partial<LogSettings>>> = {
   hourly: { every: "hour" },
   daily: { every: "day" },
@@ -97,7 +97,7 @@ const PLAIN: Readonly<Record<string, Partial<LogSettings>>> = {
   nocopy: { copy: false },
   noolddir: { oldDir: "" },
   nocreateolddir: { oldDirMode: undefined },
-  // nothing is sent anywhere, and scripts and packing are the caller's
+  // no mail is sent, and scripts and compression run as the caller
   nomail: {},
   su: {},
 };
@@ -108,7 +108,7 @@ const SIZES: Readonly<Record<string, "size" | "minSize" | "maxSize">> = {
 };
 const SCRIPTS: ReadonlySet<string> = new Set(["prerotate", "postrotate", "firstaction", "lastaction"]);
 
-/** 100, 100k, 10M, 1G @returns undefined where it is no size */
+/** 100, 100k, 10M, 1G @returns undefined if the size is invalid */
 function bytesOf(text: string): number | undefined {
   const [, count, unit = ""] = /^(\d+)([kMG]?)$/.exec(text.replace("K", "k")) ?? [];
   return count === undefined ? undefined : Number(count) * 1024 ** ["", "k", "M", "G"].indexOf(unit);
@@ -125,7 +125,9 @@ const TEXTS: Readonly<Record<string, "extension" | "oldDir" | "dateFormat">> = {
   dateformat: "dateFormat",
 };
 
-/** @returns what a line changes; a text for a value that is wrong; undefined where nobody knows it */
+/**
+ * @returns the settings that a line changes, an error message for a bad value, or undefined for an unknown directive
+ */
 function settingOf([name = "", value = "", ...rest]: readonly string[]): Partial<LogSettings> | string | undefined {
   if (name in Object.prototype) return undefined;
   if (name === "create" || name === "createolddir") {
@@ -151,13 +153,13 @@ const wordsOf = (line: string): string[] =>
   [...line.matchAll(/"([^"]*)"|'([^']*)'|[^\s"']+/g)].map(([word, double, single]) => double ?? single ?? word);
 
 export interface ConfigurationSource {
-  /** of a file, or of all that count in a folder */
+  /** reads a file, or all eligible files in a directory */
   textsOf(name: string): readonly { readonly name: string; readonly text: string }[];
-  /** @param fails the run ends with 1 */
+  /** @param fails whether logrotate exits with 1 */
   complain(problem: string, fails: boolean): void;
 }
 
-/** Settings outside of a block count for all blocks that follow, in other files too. */
+/** Settings outside a block apply to all later blocks, including those in other files. */
 export class Configuration {
   readonly blocks: LogBlock[] = [];
   private all = START;
@@ -177,7 +179,7 @@ export class Configuration {
     let from = "";
     let block: LogSettings | undefined;
     let isSpoilt = false;
-    // a brace may share its line with names and settings
+    // a brace may share a line with file names and directives
     const lines = text.split("\n").flatMap((line, at) =>
       line
         .replace(/^\s*#.*|(?<!^\s*(?:rotate|maxage|start) .*)\s#.*/, "")

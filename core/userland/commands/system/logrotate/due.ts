@@ -3,7 +3,7 @@ import type { LogSettings } from "./configuration.ts";
 
 const HEAD = "logrotate state -- version 2";
 
-/** @returns wall ms by the log's name */
+/** @returns wall-clock times in ms, by log name */
 export function readState(text: string): Map<string, number> {
   const state = new Map<string, number>();
   for (const [, name, ...time] of text.matchAll(/^"(.*)" (\d+)-(\d+)-(\d+)-(\d+):(\d+):(\d+)$/gm)) {
@@ -25,7 +25,7 @@ export function stateText(state: ReadonlyMap<string, number>): string {
 export const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
-/** How many hours, days or months of the calendar lie between. */
+/** The number of calendar hours, days or months between two times. */
 function passed(every: LogSettings["every"], last: number, now: number): boolean {
   const [before, after] = [new Date(last), new Date(now)];
   const months = (time: Date): number => time.getUTCFullYear() * 12 + time.getUTCMonth();
@@ -45,7 +45,7 @@ function passed(every: LogSettings["every"], last: number, now: number): boolean
   }
 }
 
-/** @returns why it stays as it is; undefined: it is to be rotated */
+/** @returns the reason not to rotate the log, or undefined if it is due */
 export function reasonToWait(
   settings: LogSettings,
   size: number,

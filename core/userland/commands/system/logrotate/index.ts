@@ -25,7 +25,7 @@ const STATE = "/var/lib/logrotate/status";
 const USAGE = "Usage: logrotate [-dfv] [-s|--state STATEFILE] <configfile>\n";
 const DRY =
   "warning: logrotate in debug mode does nothing except printing debug messages!  Consider using verbose mode (-v) instead if this is not what you want.\n\n";
-/** What editors and packages leave in a folder of settings. */
+/** Backup files that editors and package managers leave in a configuration directory. */
 const LEFT_OVER = /(?:~|,v|\.(?:bak|disabled|swp|dpkg-\w+|rpm\w+|ucf-\w+))$/;
 const TIMES = { hour: "hourly", day: "after 1 days", week: "weekly", month: "monthly", year: "yearly" } as const;
 
@@ -73,7 +73,7 @@ class Run implements ConfigurationSource {
     }
   }
 
-  /** The logs of a block, before any is rotated; undefined where the block does not count. */
+  /** A block's logs before any rotation, or undefined if the block is skipped. */
   async logsOf(block: LogBlock): Promise<string[] | undefined> {
     const logs: string[] = [];
     for (const pattern of block.patterns) {
@@ -98,7 +98,7 @@ class Run implements ConfigurationSource {
 
   async rotate(block: LogBlock, logs: readonly string[]): Promise<void> {
     const { patterns, scripts } = block;
-    // as logrotate keeps them, and hands them to scripts
+    // in the form that logrotate stores and passes to scripts
     const all = patterns.map((pattern) => `${pattern} `).join("");
     const when = this.options.has("f")
       ? "forced from command line"
@@ -138,7 +138,7 @@ class Run implements ConfigurationSource {
   private isDue(block: LogBlock, log: string): boolean {
     const now = this.now.getTime();
     const last = this.state.get(log) ?? now - (now % HOUR_MS);
-    // a log that is new here counts from this hour on
+    // a log seen for the first time counts as rotated in this hour
     this.state.set(log, last);
     const reason = reasonToWait(block, statSync(this.io.path(log)).size, last, now, this.options.has("f"));
     this.say(
@@ -147,7 +147,7 @@ class Run implements ConfigurationSource {
     return reason === undefined;
   }
 
-  /** @param one where it runs for one log: of which, and what that is called now @returns false where it failed */
+  /** @param one for a per-log script: the log and its rotated name @returns false if the script failed */
   private async script(
     name: string,
     scripts: LogBlock["scripts"],

@@ -8,7 +8,7 @@ const configured = (text: string): string =>
   `mkdir -p /var/log/etcd; cd /var/log/etcd; rm -f *; cat > /root/rotate <<'END'\n${text}\nEND`;
 
 describe("logrotate", () => {
-  it("keeps so many old logs, packed but for the youngest, and runs what is to follow", async () => {
+  it("keeps the configured number of logs, compresses all but the newest, and runs postrotate", async () => {
     const ran = await runLines(
       world,
       configured(
@@ -23,7 +23,7 @@ describe("logrotate", () => {
       "backup.log\nbackup.log.1\nbackup.log.2.gz\n640 0\n4\n3\n      4 rotated /var/log/etcd/backup.log\n3\n",
     );
   });
-  it("copies and empties a log that somebody has open", async () => {
+  it("copies and truncates an open log", async () => {
     const ran = await runLines(
       world,
       configured("/var/log/etcd/open.log { size 3\n copytruncate\n rotate 1 }"),
@@ -40,7 +40,7 @@ describe("logrotate", () => {
     );
     expect(ran).toMatchObject({ err: "", out: "a.log\nb.log\na.log.1\nb.log\n" });
   });
-  it("names old logs by their day, once a day, and tells a failed script", async () => {
+  it("adds the date to old logs, rotates once a day, and reports a failed script", async () => {
     const ran = await runLines(
       world,
       configured(
@@ -54,7 +54,7 @@ describe("logrotate", () => {
       /^error: destination \S+\.gz already exists, skipping rotation\nerror: error running shared postrotate script for '\S+ '\n$/,
     );
   });
-  it("only tells with -d, and names what it does not know", async () => {
+  it("changes nothing with -d, and reports unknown directives", async () => {
     const ran = await runLines(
       world,
       configured("/var/log/etcd/x.log {\n rotate 1\n oldest /x\n}\n/var/log/etcd/none.log {\n}"),

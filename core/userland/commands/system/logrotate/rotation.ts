@@ -30,7 +30,7 @@ export const oldDirectoryOf = (log: string, { oldDir }: LogSettings): string =>
   posix.resolve(posix.dirname(log), oldDir);
 
 export class Rotation {
-  /** what stands before and behind the number or the date of an old log */
+  /** the parts of an old log's name before and after its number or date */
   private readonly stem: string;
   private readonly ending: string;
   private readonly dateFormat: string;
@@ -40,9 +40,9 @@ export class Rotation {
     private readonly accounts: Accounts,
     private readonly settings: LogSettings,
     private readonly log: string,
-    /** told of each step */
+    /** called for each step */
     private readonly say: (text: string) => void,
-    /** the steps are only told */
+    /** only report the steps */
     private readonly dry: boolean,
   ) {
     this.ending = log.endsWith(settings.extension) ? settings.extension : "";
@@ -90,7 +90,7 @@ export class Rotation {
     return name;
   }
 
-  /** After the scripts have run: what was rotated may be packed, and those that are too many go. */
+  /** Runs after the scripts: compresses the rotated log if configured, and deletes excess logs. */
   async finish(name: string): Promise<void> {
     const { settings } = this;
     if (settings.compress && !settings.delayCompress) await this.pack(name);
@@ -110,7 +110,7 @@ export class Rotation {
     return `${this.stem}.${number}${this.ending}`;
   }
 
-  /** Plain or packed. */
+  /** Both the uncompressed and the compressed file. */
   private filesOf(number: number): string[] {
     return ["", ".gz"].map((end) => `${this.numberedAs(number)}${end}`).filter((name) => this.isThere(name));
   }
@@ -139,7 +139,7 @@ export class Rotation {
     }
   }
 
-  /** Old logs, with what stands between the stem and the ending of each. */
+  /** The old logs, each with the number or date in its name. */
   private marked(): (readonly [name: string, mark: string])[] {
     const folder = posix.dirname(this.stem);
     return (this.isThere(folder) ? readdirSync(this.io.path(folder)) : []).sort().flatMap((file) => {
@@ -151,13 +151,13 @@ export class Rotation {
     });
   }
 
-  /** Numbers of the old logs, the youngest first. */
+  /** The numbers of the old logs, newest first. */
   private numbered(): number[] {
     const numbers = this.marked().flatMap(([, mark]) => /^\.(\d+)$/.exec(mark)?.[1] ?? []);
     return [...new Set(numbers.map(Number))].sort((a, b) => a - b);
   }
 
-  /** Old logs by their dates, the oldest first. */
+  /** The dated old logs, oldest first. */
   private dated(): string[] {
     const form = (text: string): string => text.replace(/\d/g, "0");
     return this.marked().flatMap(([name, mark]) =>

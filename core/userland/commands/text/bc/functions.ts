@@ -14,10 +14,10 @@ import {
   ZERO,
 } from "./number.ts";
 
-/** Decimals that are worked out beyond those that are shown. */
+/** Guard digits, computed beyond the displayed scale. */
 const GUARD = 12;
 
-/** The sum of a series whose members get smaller. @param next makes the member of that number from the one before */
+/** Sums a series of decreasing terms. @param next computes the nth term from the previous one */
 function series(
   first: Decimal,
   next: (member: Decimal, at: number) => Decimal,
@@ -33,7 +33,7 @@ function series(
 
 function exponential(x: Decimal, scale: number): Decimal {
   if (x.digits < 0n) return divide(ONE, exponential(negated(x), scale), scale);
-  // small numbers need few members
+  // small arguments need fewer terms
   let [halvings, small] = [0, withScale(x, scale)];
   for (; compare(small, ONE) > 0; halvings++) small = divide(small, whole(2), scale);
   let value = series(withScale(ONE, scale), (member, at) => divide(multiply(member, small, scale), whole(at), scale));

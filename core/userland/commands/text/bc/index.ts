@@ -4,7 +4,7 @@ import { type Tool, tool } from "../../shared/tool.ts";
 import { BcError } from "./number.ts";
 import { BcProgram, BcSyntaxError, Quit } from "./program.ts";
 
-/** A block goes on until its last bracket. */
+/** A block continues until its brackets are closed. */
 const isOpen = (text: string): boolean => {
   const bare = text.replace(/"[^"]*"|\/\*[\s\S]*?\*\/|#.*/g, "");
   return bare.split("{").length > bare.split("}").length || /\/\*|"|\\\n$/.test(bare);
@@ -27,7 +27,7 @@ async function bc(call: Tool): Promise<number> {
       else throw error;
     }
   };
-  /** Answers line by line. */
+  /** Evaluates the input line by line. */
   const read = async (file: string, pieces: AsyncIterable<Buffer> | Iterable<Buffer>): Promise<void> => {
     let [left, waiting, line] = ["", "", 0];
     for await (const piece of pieces) {

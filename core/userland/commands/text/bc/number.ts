@@ -1,9 +1,9 @@
 /** Decimal numbers that follow the scale rules of bc(1). */
 
 export interface Decimal {
-  /** without the point */
+  /** without the decimal point */
   readonly digits: bigint;
-  /** so many of them stand behind the point */
+  /** number of digits after the point */
   readonly scale: number;
 }
 
@@ -15,14 +15,14 @@ export const ONE: Decimal = { digits: 1n, scale: 0 };
 export const whole = (value: number | bigint): Decimal => ({ digits: BigInt(value), scale: 0 });
 export const truth = (value: boolean): Decimal => (value ? ONE : ZERO);
 
-/** One step with a longer number would hold up the whole lab. */
+/** A single operation on a longer number would block the whole lab. */
 const DIGITS_MAX = 100_000;
 const LARGEST = 1n << BigInt(Math.ceil(DIGITS_MAX * Math.log2(10)));
 const tooLong = (): BcError => new BcError(`numbers are limited to ${DIGITS_MAX} digits in the lab`);
 
 const tens = new Map<number, bigint>();
 
-/** A series asks for the same few again and again. */
+/** Cached, because a series uses the same few powers repeatedly. */
 function tenTo(exponent: number): bigint {
   if (exponent > 2 * DIGITS_MAX) throw tooLong();
   if (tens.size > 64) tens.clear();
@@ -30,7 +30,7 @@ function tenTo(exponent: number): bigint {
   return tens.get(exponent)!;
 }
 
-/** What is too much is cut off, as bc does it. */
+/** Excess digits are truncated, as in bc. */
 export function withScale({ digits, scale }: Decimal, wanted: number): Decimal {
   return { digits: wanted >= scale ? digits * tenTo(wanted - scale) : digits / tenTo(scale - wanted), scale: wanted };
 }
@@ -88,7 +88,7 @@ export function squareRoot(value: Decimal, scale: number): Decimal {
 
 const DIGITS = "0123456789ABCDEF";
 
-/** @param base of the text, 2 to 16 */
+/** @param base the input base, 2 to 16 */
 export function parsed(text: string, base: number): Decimal {
   const [before, behind = ""] = text.split(".") as [string, string?];
   if (base === 10) return { digits: BigInt((before + behind).replace(/[A-F]/g, "9") || "0"), scale: behind.length };
@@ -105,7 +105,7 @@ export function parsed(text: string, base: number): Decimal {
 
 const LINE = 69;
 
-/** As bc writes it: no zero before the point, and long numbers in lines. */
+/** Formats like bc: no zero before the point, and long numbers are wrapped. */
 export function shown({ digits, scale }: Decimal, base: number): string {
   const sign = digits < 0n ? "-" : "";
   const size = digits < 0n ? -digits : digits;
@@ -123,7 +123,7 @@ export function shown({ digits, scale }: Decimal, base: number): string {
   for (; before > 0n; before /= BigInt(base)) text = digitOf(before % BigInt(base)) + text;
   if (scale > 0) {
     text += ".";
-    // so many digits that as much is told as in tens
+    // print enough digits to match the decimal precision
     for (let reached = 1n; reached < unit; reached *= BigInt(base)) {
       behind *= BigInt(base);
       text += digitOf(behind / unit);

@@ -20,7 +20,7 @@ import {
 } from "./number.ts";
 
 export class BcSyntaxError extends Error {
-  /** @param token that was not expected; a line's end counts to the next line */
+  /** @param token the unexpected token; a newline counts as part of the next line */
   constructor(readonly token: string | undefined) {
     super("syntax error");
   }
@@ -29,7 +29,7 @@ export class Quit extends Error {}
 class Break extends Error {}
 
 type Value = () => Decimal;
-/** Only a loop waits: for others to have their turn. */
+/** Only loops are asynchronous, so that they can yield to the event loop. */
 type Step = () => void | Promise<void>;
 
 const TOKEN =
@@ -55,7 +55,7 @@ export class BcProgram {
     this.tokens = [];
     this.at = 0;
     TOKEN.lastIndex = 0;
-    // blanks at the end are nothing; a line's end is a token of its own
+    // trailing spaces are ignored; a newline is a token
     const all = text.replace(/[ \t]+$/gm, "");
     for (let from = 0; from < all.length; from = TOKEN.lastIndex) {
       if (all[from] === "\n") {
@@ -157,7 +157,7 @@ export class BcProgram {
     }
   }
 
-  /** A value is written, unless a variable got it. */
+  /** An expression statement prints its value, unless it is an assignment. */
   private told(): Step {
     const from = this.at;
     const value = this.expression();
@@ -168,7 +168,7 @@ export class BcProgram {
     };
   }
 
-  /** `a = 1` and `a[2] += 1` say nothing; `(a = 1)` does. */
+  /** `a = 1` and `a[2] += 1` print nothing; `(a = 1)` does. */
   private endsAssigned(from: number): boolean {
     let at = from + 1;
     if (!/^[a-z]/.test(this.tokens[from]!)) return false;
@@ -235,7 +235,7 @@ export class BcProgram {
   private chain(part: () => Value, operators: Readonly<Record<string, (a: Decimal, b: Decimal) => Decimal>>): Value {
     const first = part();
     const signs = Object.keys(operators);
-    // a list, and not calls within calls: `paste -sd+ | bc` adds up whole files
+    // use a list instead of nested calls, because `paste -sd+ | bc` sums whole files
     const rest: [operator: (a: Decimal, b: Decimal) => Decimal, right: Value][] = [];
     for (let token = this.taken(...signs); token !== undefined; token = this.taken(...signs))
       rest.push([operators[token]!, part()]);
