@@ -44,7 +44,7 @@ export class Completer {
     return /^__start_(.+)$/.exec(options[options.indexOf("-F") + 1] ?? "")?.[1] ?? name;
   }
 
-  /** Undefined: files. */
+  /** Returns undefined to complete file names. */
   private async argument(name: string, args: readonly string[], typed: string): Promise<readonly string[] | undefined> {
     const hosts = this.world.hostNames().map((host) => `${host} `);
     const units = (): string[] =>
@@ -142,7 +142,7 @@ export class Completer {
 
 const ANSWER_MS = 2000;
 
-/** What a program of the host prints, for its own completion; "" where it fails or takes too long. */
+/** Runs a host program to get its own completions. Returns "" if it fails or times out. */
 async function answerOf(world: ShellWorld, host: ShellHost, argv: readonly string[]): Promise<string> {
   const [name = "", ...rest] = argv;
   let text = "";

@@ -7,7 +7,7 @@ import { readFileSync, statSync } from "../base/platform/confinement/fs.ts";
 
 const BYTES_MAX = 64 * 1024;
 
-/** @returns its lines without comments and outer blanks; none where it is no small file */
+/** @returns the trimmed lines without comments, or none if the path is not a small regular file */
 export function configLines(files: HostFiles, name: string): string[] {
   try {
     const path = files.real(name);

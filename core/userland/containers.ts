@@ -7,7 +7,7 @@ export interface ContainerRow {
   readonly name: string;
   readonly image: string;
   readonly imageId: string;
-  /** 0 for the first one of its name in this pod */
+  /** 0 for the first container with this name in the pod */
   readonly attempt: number;
   readonly podId: string;
   readonly podName: string;

@@ -3,17 +3,17 @@ import { fstatSync } from "../base/platform/confinement/fs.ts";
 
 type Kind = "shared" | "exclusive";
 
-/** By file, who holds it: an owner is the open file by which it was locked. */
+/** Lock holders by file. An owner is the open file through which the lock was taken. */
 const locks = new Map<string, Map<object, Kind>>();
 const waiting = new Set<() => void>();
 
-/** @param file number of an open one */
+/** @param file an open file descriptor */
 export function fileKey(file: number): string {
   const { dev, ino } = fstatSync(file, { bigint: true });
   return `${dev}:${ino}`;
 }
 
-/** @returns whether `owner` has it now; what it had before of the same file is changed */
+/** @returns whether `owner` now holds the lock; an existing lock of that owner on the file is converted */
 export function lock(key: string, owner: object, kind: Kind): boolean {
   const holders = locks.get(key) ?? new Map<object, Kind>();
   const others = [...holders].filter(([holder]) => holder !== owner);
@@ -34,7 +34,7 @@ function wake(): void {
   for (const look of [...waiting]) look();
 }
 
-/** Waits for a lock. @returns false where `signal` came first */
+/** Waits for a lock. @returns false if `signal` aborts first */
 export function locked(key: string, owner: object, kind: Kind, signal: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
     const end = (has: boolean): void => {

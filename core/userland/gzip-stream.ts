@@ -10,17 +10,17 @@ export class GzipError extends Error {
 }
 
 export interface Header {
-  /** "" where the packer did not know it */
+  /** "" if the compressor stored no name */
   readonly name: string;
-  /** seconds; 0 where it was not told */
+  /** seconds; 0 if no time was stored */
   readonly at: number;
   readonly length: number;
 }
 
-/** zlib's own are small, and each is a way through the event loop. */
+/** zlib's default chunks are small, and each costs a turn of the event loop. */
 const CHUNK_BYTES = 256 * 1024;
 const PLAIN_HEADER = 10;
-/** Where its parts lie, and the flag of a name. */
+/** Header field offsets, and the FNAME flag. */
 const [FLAGS, TIME, NAMED] = [3, 4, 8];
 /** Checksum and length at a file's end. */
 export const TRAILER_BYTES = 8;
@@ -35,7 +35,7 @@ export function isGzip(start: Buffer): boolean {
   return start[0] === 0x1f && start[1] === 0x8b;
 }
 
-/** @param start of a packed file, as far as it came */
+/** @param start the first bytes of a gzip file, possibly incomplete */
 export function headerOf(start: Buffer): Header {
   if (start.length < PLAIN_HEADER) return { name: "", at: 0, length: start.length };
   const end = (start[FLAGS]! & NAMED) === 0 ? -1 : start.indexOf(0, PLAIN_HEADER);
@@ -46,7 +46,7 @@ export function headerOf(start: Buffer): Header {
   };
 }
 
-/** The first bytes, to see what they are, and then all of them. */
+/** Returns the first bytes, for format detection, and the complete stream. */
 export async function peekStart(source: Bytes): Promise<{ readonly start: Buffer; readonly all: Bytes }> {
   const pieces = source[Symbol.asyncIterator]();
   let start: Buffer = Buffer.alloc(0);
@@ -67,7 +67,7 @@ export async function peekStart(source: Bytes): Promise<{ readonly start: Buffer
   return { start, all: all() };
 }
 
-/** @param header what to tell of the file; zlib's own says nothing */
+/** @param header the file's metadata, which zlib's own header omits */
 export async function* gzipStream(
   source: Bytes,
   level: number,
@@ -75,7 +75,7 @@ export async function* gzipStream(
 ): AsyncGenerator<Buffer> {
   const packer = createGzip({ level, chunkSize: CHUNK_BYTES });
   const fed = pipeline(source, packer);
-  // whoever reads it is told
+  // the error is reported to the stream's reader
   fed.catch(() => undefined);
   let isFirst = true;
   for await (const piece of packer as Bytes) {

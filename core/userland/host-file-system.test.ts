@@ -11,7 +11,7 @@ for (const name of ["bin/own", "bin/ls", "motd"]) writeFileSync(join(root, name)
 const system = new HostFileSystem(new HostTree(root), ["ls", "cat"]);
 afterAll(() => rmSync(root, { recursive: true }));
 
-it("lists what is laid over the real folder, and the folders that lead there", async () => {
+it("lists overlaid files and their parent directories", async () => {
   expect(await system.readdir("/")).toEqual(["bin", "dev", "motd", "usr"]);
   expect([await system.readdir("/usr/"), await system.readdir("/usr/../bin")]).toEqual([["bin"], ["cat", "ls", "own"]]);
   expect(Buffer.from(await system.readFileBuffer("/bin/ls")).toString()).toBe("#!lab ls\n");

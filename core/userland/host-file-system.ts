@@ -29,7 +29,7 @@ export interface FileInfo {
   readonly ino?: number;
 }
 
-/** A file that is nowhere. */
+/** A virtual file. */
 interface Made {
   readonly mode: number;
   readonly size: number;
@@ -37,8 +37,7 @@ interface Made {
 }
 
 /**
- * Endless files, of which each reader gets a piece that is long enough for what one does with them: `head -c 32
- * /dev/urandom`.
+ * Each reader of an infinite device gets this many bytes, enough for typical uses such as `head -c 32 /dev/urandom`.
  */
 const ENDLESS_BYTES = 1024 * 1024;
 
@@ -72,13 +71,13 @@ function described(stats: Stats): FileInfo {
   };
 }
 
-/** Where an empty name leads: no process has this number. */
+/** An empty name resolves to this path, which never exists because no process has ID 0. */
 const NOWHERE = "/proc/0";
 
 const whole = (path: string): string => posix.resolve("/", path);
 
 export class HostFileSystem {
-  /** by folder; they hide real files of their names */
+  /** by directory; they hide real files with the same name */
   private readonly laidOver: ReadonlyMap<string, ReadonlyMap<string, Made>>;
   private readonly mountPoints: readonly string[];
   private readonly madeAt = new Date();
@@ -109,7 +108,7 @@ export class HostFileSystem {
         existsSync(this.files.real(whole(path)))
       );
     } catch {
-      return false; // links that go in circles, too
+      return false; // includes symlink loops
     }
   }
 
@@ -134,7 +133,7 @@ export class HostFileSystem {
     ].sort();
   }
 
-  /** As the link was made. */
+  /** The target as it was given when the link was created. */
   async readlink(path: string): Promise<string> {
     if (this.madeOf(whole(path)) !== undefined) throw fileSystemError("EINVAL", path);
     const target = readlinkSync(this.itself(whole(path)));
@@ -154,12 +153,12 @@ export class HostFileSystem {
     rmSync(this.itself(gone), options);
   }
 
-  /** @returns undefined where nothing is laid over it */
+  /** @returns undefined if the path is not overlaid */
   private madeOf(path: string): Made | "folder" | undefined {
     return this.laidOver.has(path) ? "folder" : this.laidOver.get(posix.dirname(path))?.get(posix.basename(path));
   }
 
-  /** The names in a folder that lead to mount points. */
+  /** The entries of a directory that lead to mount points. */
   private waysFrom(folder: string): string[] {
     const start = folder === "/" ? folder : `${folder}/`;
     return this.mountPoints
@@ -184,7 +183,7 @@ export class HostFileSystem {
     };
   }
 
-  /** The real path, with a link at its end not followed. */
+  /** The real path, without following a final symlink. */
   private itself(path: string): string {
     return join(this.files.real(posix.dirname(path)), storedName(posix.basename(path)));
   }

@@ -12,7 +12,7 @@ import { runLines, type SmallWorld, smallWorld } from "./testing/small-world.ts"
 const REFUSAL = /needs Kubernetes' own kubectl/;
 const REFUSED = "error: the lab does not pass this to your computer's kubectl: ";
 
-describe.skipIf(process.platform === "win32")("the machine's kubectl on a host", () => {
+describe.skipIf(process.platform === "win32")("the installed kubectl on a host", () => {
   let world: SmallWorld;
   const env: Record<string, string> = {};
   const install = (minor: number, then = ""): void => {
@@ -27,7 +27,7 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
 
   beforeEach(() => {
     const { kubectl } = withInstalledPrograms({ env, platform: "linux" });
-    // ours would dial: it is to find no server of the machine
+    // the built-in kubectl would connect, and must not reach a server on the local computer
     const nowhere = { resolve: () => ({ host: "127.0.0.1", port: 0 }) };
     world = smallWorld({ kubectl: (io) => kubectl!({ ...io, addressBook: { ...io.addressBook, ...nowhere } }) });
     env["PATH"] = join(world.folder, "bin");
@@ -127,7 +127,7 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
     expect(await typed("cd /root", before, "kubectl kustomize")).toContain(reason);
   });
 
-  it("reads copies of the files, in which a link leads to the host's file", async () => {
+  it("reads copies of the files, in which symlinks resolve within the host", async () => {
     install(32, "cd copied-from-host/root; /bin/cat kustomization.yaml; echo; /bin/cat link; echo changed > link");
     const before =
       "cd /root; echo mine > /etc/passwd; ln -s /etc/passwd link; echo 'resources: [link]' > kustomization.yaml";
@@ -136,14 +136,14 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
     );
   });
 
-  it("has none of the user's variables, and finds no program", async () => {
+  it("gets none of the user's variables, and finds no program", async () => {
     vi.stubEnv("A_SECRET", "secret");
     onTestFinished(() => void vi.unstubAllEnvs());
     install(32, 'echo "[$A_SECRET]"; command -v sh; [ "$HOME" = "$PWD" ] && echo private');
     expect(await typed("kubectl api-versions")).toBe("given: api-versions\n[]\nprivate");
   });
 
-  it("gets credentials and namespace of a kubeconfig, and not the program that it names", async () => {
+  it("gets a kubeconfig's credentials and namespace, but not its exec plugin", async () => {
     install(34, '/bin/cat "$KUBECONFIG"');
     const config = `{current-context: c, contexts: [{name: c, context: {cluster: k, user: u, namespace: shop}}],
       clusters: [{name: k, cluster: {server: "https://lb:6443", certificate-authority: ca}}], users: [{name: u, user: {token: t, exec: {command: evil}}}]}`;
@@ -167,7 +167,7 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
     });
   });
 
-  it("leaves it to ours if it is a wrapper that needs the user's PATH", async () => {
+  it("is replaced by the built-in one if it is a wrapper that needs the user's PATH", async () => {
     mkdirSync(env["PATH"]!);
     writeFileSync(join(env["PATH"]!, "kubectl"), "#!/usr/bin/env sh\necho v1.32.0\n", { mode: 0o755 });
     const inner = world.programs["kubectl"]!;
@@ -176,7 +176,7 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
     expect(err).toContain("kubectl does not run without your PATH and home directory");
   });
 
-  it("is not for the scripts of drills, nor for who has asked for ours", async () => {
+  it("is not used for drill scripts, or if the user chose the built-in one", async () => {
     install(32);
     expect((await runLines(withOwnKubectl(world), "kubectl kustomize")).err).toMatch(REFUSAL);
     env["QUORUM_LAB_KUBECTL"] = "own";
@@ -186,7 +186,7 @@ describe.skipIf(process.platform === "win32")("the machine's kubectl on a host",
   it.each([
     [undefined, "none is installed on your computer"],
     [20, "the one on your computer is 1.20, too old for this cluster"],
-  ])("of version %s leaves it to ours, which says so once at a terminal", async (minor, why) => {
+  ])("of version %s is replaced by the built-in one, with a single notice on a terminal", async (minor, why) => {
     if (minor !== undefined) install(minor);
     const inner = world.programs["kubectl"]!;
     const atTerminal = (io: ProgramIo): Promise<number> => inner({ ...io, stderr: { ...io.stderr, isTerminal: true } });

@@ -2,10 +2,10 @@
 import type { Process } from "./shell/processes.ts";
 
 export class Job {
-  /** undefined until it has ended */
+  /** undefined until the job has finished */
   status: number | undefined;
   readonly done: Promise<number>;
-  /** the state that was told last */
+  /** the last reported state */
   told = "Running";
 
   constructor(
@@ -34,20 +34,20 @@ const ENDS: Readonly<Record<number, string>> = {
   143: "Terminated",
   137: "Killed",
 };
-/** Exit codes that `wait` can still ask for. */
+/** The number of exit codes remembered for `wait`. */
 const ENDED_MAX = 1000;
 
 export class Jobs {
-  /** what Ctrl-Z stops */
+  /** the process that Ctrl-Z stops */
   foreground: Process | undefined;
-  /** the one that was started or stopped last comes last */
+  /** the most recently started or stopped job is last */
   private known: Job[] = [];
   private readonly told = new Map<string, Job>();
 
-  /** @param outer those of the shell that this one is a copy of: `kill $(jobs -p)` lists them */
+  /** @param outer the parent shell's jobs, so that `kill $(jobs -p)` lists them */
   constructor(readonly outer?: Jobs) {}
 
-  /** One that is known keeps its number. */
+  /** An existing job keeps its number. */
   add(line: string, process: Process, done: Promise<number>): Job {
     const job =
       this.find(String(process.pid)) ??
@@ -84,7 +84,7 @@ export class Jobs {
         );
   }
 
-  /** One that has been told of, by its process id: `wait` still knows how it ended. */
+  /** Finds a finished and reported job by process ID, so that `wait` can return its exit code. */
   ended(pid: string): Job | undefined {
     return this.told.get(pid);
   }
@@ -97,7 +97,7 @@ export class Jobs {
     if (this.told.size > ENDED_MAX) this.told.delete(this.told.keys().next().value!);
   }
 
-  /** Rows of the jobs that have ended or stopped since the last call. Those that have ended are forgotten. */
+  /** Status lines for the jobs that finished or stopped since the last call. Finished jobs are removed. */
   takeNews(): string[] {
     const news = this.list().filter((job) => job.state !== job.told || job.status !== undefined);
     const rows = news.map((job) => this.tell(job));

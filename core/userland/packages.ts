@@ -24,7 +24,7 @@ export interface Package {
 export class Packages {
   constructor(private readonly files: HostFiles) {}
 
-  /** Of one of Kubernetes'. */
+  /** The installed version of a Kubernetes package. */
   installed(name: string): Package {
     const [, wish, version] =
       new RegExp(`^Package: ${name}\\nStatus: (\\w+).*\\nVersion: ([\\d.]+)`, "m").exec(this.read(STATUS)) ?? [];
@@ -39,7 +39,7 @@ export class Packages {
     this.write(STATUS, entries.join("\n"));
   }
 
-  /** Reads which archives the sources name. @returns their addresses */
+  /** Reads the repositories from the package sources. @returns their URLs */
   update(): string[] {
     const folder = this.files.real(SOURCES);
     const text = (existsSync(folder) ? readdirSync(folder) : [])

@@ -76,13 +76,13 @@ it.each([
   expect(await said(`su ann -c '${line}' || echo failed`)).toBe(`${expected}\nfailed`),
 );
 
-it("leaves every file to whoever runs the lab, readable and writable", async () => {
+it("keeps every file readable and writable for the user who runs the lab", async () => {
   expect(await said("chmod 0 d/f; chmod 100 d; echo y >> d/f; stat -c %a d d/f")).toBe("100\n0");
   const [folder, file] = ["/tmp/d", "/tmp/d/f"].map((name) => statSync(world.host("m1")!.files.real(name)));
   expect([folder!.mode & 0o700, file!.mode & 0o600, file!.uid]).toEqual([0o700, 0o600, statSync(world.folder).uid]);
 });
 
-it("has the same owners in a copy, whose log is compacted and may have been cut off", async () => {
+it("keeps the owners in a copy, whose log is compacted and may be truncated", async () => {
   await said("chown ann d/f; chmod 400 d/f");
   for (const end of ["", ".owners"])
     cpSync(join(world.folder, `m1${end}`), join(world.folder, `copy${end}`), { recursive: true });
@@ -99,7 +99,7 @@ it.each([
   ["/etc/systemd/system/etcd.service", "[Service]\nUser=etcd\n", true],
   ["/etc/cron.d/backup", "0 * * * * etcd /backup.sh\n", true],
   ["/etc/cron.d/backup", "0 * * * * root /backup.sh\n", false],
-])("a host stored without owners, whose %s says %j, runs all as root: %s", (file, text, asRoot) => {
+])("on a host stored without owners, whose %s contains %j, everything runs as root: %s", (file, text, asRoot) => {
   const root = join(world.folder, "old");
   mkdirSync(dirname(root + file), { recursive: true });
   writeFileSync(root + file, text);

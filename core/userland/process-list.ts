@@ -22,7 +22,7 @@ export function allProcesses(host: ShellHost): ProcessRow[] {
   ];
 }
 
-/** The shells themselves, whose numbers are `$$`. */
+/** The shells themselves, whose PIDs are `$$`. */
 export function loginsOf(host: ShellHost): ProcessRow[] {
   return shellProcesses(host).logins.map((pid) => ({
     pid,
@@ -33,7 +33,7 @@ export function loginsOf(host: ShellHost): ProcessRow[] {
   }));
 }
 
-/** @param root of the host's tree */
+/** @param root the root of the host's tree */
 export function procDirectoryOf(root: string, host: () => ShellHost): ProcDirectory {
   return new ProcDirectory(root, () => procOf(host(), [...loginsOf(host()), ...allProcesses(host())]));
 }

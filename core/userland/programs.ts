@@ -17,7 +17,7 @@ export const labPrograms: Readonly<Record<string, Program>> = {
   kubectl: async (io) => (await import("../programs/kubectl/index.ts")).kubectl(io),
 };
 
-/** For labs in which people type: their kubectl is the machine's, where it has one. */
+/** For interactive labs: uses the kubectl on the local computer, if one is installed. */
 export function withInstalledPrograms(search: Search = process): Readonly<Record<string, Program>> {
   let kubectl: Promise<Program> | undefined;
   const load = async (): Promise<Program> =>
@@ -25,7 +25,7 @@ export function withInstalledPrograms(search: Search = process): Readonly<Record
   return { ...labPrograms, kubectl: async (io) => (await (kubectl ??= load()))(io) };
 }
 
-/** For scripts that set a drill up or mark it: they do the same on every machine. */
+/** For drill setup and scoring scripts, which must behave the same on every computer. */
 export function withOwnKubectl(world: ShellWorld): ShellWorld {
   return { ...world, programs: { ...world.programs, kubectl: labPrograms["kubectl"]! } };
 }

@@ -1,10 +1,7 @@
 /** Resolves a name or an address to a lab host. */
 import type { ShellHost, ShellWorld } from "./world.ts";
 
-/**
- * The host that a name or an address leads to from where a shell stands: by its /etc/hosts too, and by addresses that
- * the lab once had.
- */
+/** Resolves a name or an address from a shell's host, including its /etc/hosts and the lab's former addresses. */
 export function resolveHost(
   { host, world }: { readonly host: ShellHost; readonly world: ShellWorld },
   name: string,

@@ -11,7 +11,10 @@ const world = smallWorld({ openssl });
 const host = world.host("m1")!;
 afterAll(() => world.remove());
 
-/** Ctrl-C comes from a timer, and so only if the line lets others have their turn. @param due when; default: soon */
+/**
+ * Sends Ctrl-C from a timer, which fires only if the command yields to the event loop.
+ * @param due when to interrupt; by default, soon
+ */
 async function interrupted(
   line: string,
   due = (): Promise<unknown> => new Promise((resolve) => setTimeout(resolve, 40)),
@@ -27,7 +30,7 @@ async function interrupted(
   return { code, out: terminal.stdout.toString(), err: terminal.stderr.toString() };
 }
 
-describe("Ctrl-C ends without a word, and without a result of half the input", () => {
+describe("Ctrl-C stops a command silently, without a result for partial input", () => {
   const readers = [
     "wc",
     "md5sum",
@@ -57,9 +60,9 @@ describe("Ctrl-C ends without a word, and without a result of half the input", (
     expect(await interrupted(line)).toEqual({ code: 130, out: "", err: "" });
   });
 
-  // again and again, since it is chance whether the signal finds it reading or writing
+  // repeated, because the signal may arrive during either a read or a write
   it.each(["dd if=/dev/zero bs=1", "dd </dev/zero bs=1", "yes | dd bs=1"])(
-    "%s tells how far it came",
+    "%s reports its progress",
     { repeats: 9 },
     async (copy) => {
       const { code, err } = await interrupted(`${copy} of=begun`, () =>
@@ -72,30 +75,26 @@ describe("Ctrl-C ends without a word, and without a result of half the input", (
     },
   );
 
-  it.each(["sort -o kept </dev/zero", "sed -i 1d kept", "gzip kept"])("%s leaves the file as it is", async (line) => {
+  it.each(["sort -o kept </dev/zero", "sed -i 1d kept", "gzip kept"])("%s leaves the file unchanged", async (line) => {
     await runLines(world, "yes before | head -n 9999 >kept; truncate -s 400M kept");
     expect((await interrupted(line)).code).toBe(130);
     expect((await runLines(world, "stat -c %s kept; head -1 kept; rm kept*")).out).toBe("419430400\nbefore\n");
   });
 });
 
-it(
-  "a shell ends although a job of it ignores SIGTERM, and one that tidies up has its time",
-  { timeout: 20_000 },
-  async () => {
-    const job = (action: string, name: string): string =>
-      `bash -c 'trap "${action}" TERM; touch ${name}; while :; do sleep 0.02; done' &`;
-    await runLines(
-      world,
-      job(":", "deaf"),
-      job("sleep 0.2; echo done >tidied; exit", "tidy"),
-      "until [ -e deaf -a -e tidy ]; do sleep 0.01; done",
-    );
-    expect((await runLines(world, "cat tidied; ps aux | grep -c '[t]ouch deaf'")).out).toBe("done\n0\n");
-  },
-);
+it("a shell exits even if a job ignores SIGTERM, and gives jobs time to clean up", { timeout: 20_000 }, async () => {
+  const job = (action: string, name: string): string =>
+    `bash -c 'trap "${action}" TERM; touch ${name}; while :; do sleep 0.02; done' &`;
+  await runLines(
+    world,
+    job(":", "deaf"),
+    job("sleep 0.2; echo done >tidied; exit", "tidy"),
+    "until [ -e deaf -a -e tidy ]; do sleep 0.01; done",
+  );
+  expect((await runLines(world, "cat tidied; ps aux | grep -c '[t]ouch deaf'")).out).toBe("done\n0\n");
+});
 
-describe("what would have no end is refused", () => {
+describe("unbounded resource use is rejected", () => {
   const [memory, fork, nested] = [
     /xmalloc: cannot allocate memory/,
     /fork: Resource temporarily unavailable/,
@@ -114,7 +113,7 @@ describe("what would have no end is refused", () => {
     expect([out, err]).toEqual(["next\n", expect.stringMatching(complaint)]);
   });
 
-  // other systems may give a file all of its length at once
+  // other systems may allocate a file's full length immediately
   it.runIf(process.platform === "linux").each([
     ["yes >>full", "yes: write error"],
     ["yes | tee -a full >/dev/null", "tee: full"],
@@ -135,7 +134,7 @@ describe("what would have no end is refused", () => {
   it.each([
     ["grep -P '(a+)+b'", "grep: (standard input)", "2"],
     [String.raw`sed -E 's/(a*)*\1b//'`, "sed", "1"],
-  ])("%s gives up where it would try for ever", async (line, who, code) => {
+  ])("%s gives up instead of retrying forever", async (line, who, code) => {
     const ran = await runLines(world, `echo ${"a".repeat(60)} | ${line}; echo $?`);
     expect(ran).toMatchObject({
       out: `${code}\n`,
@@ -143,7 +142,7 @@ describe("what would have no end is refused", () => {
     });
   });
 
-  it("answers at once where a pattern has many ways to fail, and draws from a range without making it", async () => {
+  it("avoids exponential pattern backtracking, and samples a range without generating it", async () => {
     const { out } = await runLines(
       world,
       `[[ ${"a".repeat(60)} =~ (a+)+b ]]; echo $?`,
@@ -154,7 +153,7 @@ describe("what would have no end is refused", () => {
 });
 
 it.each(["yes", "awk 'BEGIN { while (1) print }'", "echo | sed ':a;p;ba'", "bc <<<'while (1) 1'"])(
-  "a terminal takes no more of %s than a window can draw",
+  "a terminal limits the output of %s to what the UI can draw",
   async (line) => {
     let size = 0;
     const session = new TerminalSession({
@@ -170,7 +169,7 @@ it.each(["yes", "awk 'BEGIN { while (1) print }'", "echo | sed ':a;p;ba'", "bc <
     session.write(`${line}\r`);
     await expect.poll(() => size).toBeGreaterThan(10_000);
     await pause(300, new AbortController().signal);
-    // a slower machine only has less; a quick one may write for one turn before it is asked to wait
+    // a slower computer only writes less; a fast one may write for one turn before backpressure applies
     expect(size).toBeLessThan(200 * (performance.now() - began) + 1_200_000);
     await session.close();
   },

@@ -23,7 +23,7 @@ it.each([
   expect([terminal.stdout.toString(), status]).toEqual([out, code]);
 });
 
-it("quorum-lab sh goes on behind prose that is no shell, as in a page that was copied whole", async () => {
+it("quorum-lab sh continues after prose, as in a pasted documentation page", async () => {
   const [world, terminal] = [smallWorld(), new CapturingTerminal()];
   onTestFinished(() => world.remove());
   const status = await runScript(

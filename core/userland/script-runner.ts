@@ -2,13 +2,13 @@
 import { commandsOf, readSource } from "./shell/syntax.ts";
 import { ShellSession, type ShellSessionOptions } from "./shell-session.ts";
 
-/** For what the script has left to say by way of another process. */
+/** How long to wait for output that the script still sends through another process. */
 const LAST_WORDS_MS = 200;
 const SYNTAX_ERROR = 2;
 
 /**
- * Runs `script` command by command, as a shell reads it, and gives the last command's exit code. Stops at `exit`, when
- * `set -e` or `set -u` says so, and when `signal` aborts (130).
+ * Runs `script` command by command, like a shell, and returns the last command's exit code. Stops on `exit`, on a
+ * failure under `set -e` or `set -u`, and when `signal` aborts (130).
  */
 export async function runScript(
   script: string,
@@ -25,7 +25,7 @@ export async function runScript(
       read = first + own.length;
       const status = await session.run(command, signal, first + 1);
       if (session.ended || signal.aborted) break;
-      // a page that was copied whole has prose between its commands: only `set -e` makes an error of syntax the end
+      // a pasted page has prose between its commands, so a syntax error is fatal only under `set -e`
       if (
         status === SYNTAX_ERROR &&
         session.state?.options.has("errexit") === true &&

@@ -78,13 +78,16 @@ const ETCD_USER =
 export interface ServicePackage {
   readonly unit: string;
   readonly files: Readonly<Record<string, string>>;
-  /** a line that runs before */
+  /** a command to run first */
   readonly prepare?: string;
-  /** Debian's are started at once: an etcd is then a cluster of one, whose data has to go before it can join others */
+  /**
+   * Debian starts services on installation: etcd then forms a one-member cluster, whose data must be deleted before it
+   * can join another
+   */
   readonly starts: boolean;
 }
 
-/** @returns undefined where the package brings no service, or the host has that already, as a unit or as a pod */
+/** @returns undefined if the package has no service, or the host already has it as a unit or a pod */
 export function missingService(name: string, isDebian: boolean, { host }: ShellControl): ServicePackage | undefined {
   const packages = new Packages(host.files);
   if (name === "haproxy")
@@ -108,6 +111,6 @@ export async function installService(
   services.reload();
   if (!starts) return;
   services.setEnabled(unit, true);
-  // one that does not start says so in its journal
+  // a failed start is logged in the journal
   await services.start(unit).catch(() => undefined);
 }

@@ -28,12 +28,12 @@ export interface ShellSessionOptions {
   readonly world: ShellWorld;
   readonly host: ShellHost;
   readonly terminal: ShellTerminal;
-  /** a person types: jobs are announced, errors do not end it */
+  /** job status is reported, and errors do not exit the shell */
   readonly interactive: boolean;
   readonly history?: { list(): readonly string[]; clear(): void };
-  /** what runs here is part of a command line that is told of elsewhere */
+  /** commands here are part of a command line that is reported elsewhere */
   readonly inner?: boolean;
-  /** a service or a cron job: no login shell, with this folder and environment in place of a user's */
+  /** for a service or a cron job: not a login shell, and with this directory and environment instead of a user's */
   readonly service?: {
     readonly cwd: string;
     readonly user: User;
@@ -44,13 +44,13 @@ export interface ShellSessionOptions {
 /** One host on the stack. */
 interface Frame {
   readonly host: ShellHost;
-  /** of the host, when this shell began */
+  /** the host's boot time when this shell started */
   readonly bootedAt: number;
   readonly user: User;
   readonly shell: HostShell;
   readonly processes: Processes;
   readonly remarks: LabRemarks;
-  /** what a login shell reads has been read */
+  /** the login files have been read */
   loggedIn: boolean;
 }
 
@@ -67,7 +67,7 @@ export class ShellSession {
   get ended(): boolean {
     return this.frames.length === 0;
   }
-  /** of the last command */
+  /** The exit code of the last command. */
   get status(): number {
     return this.lastStatus;
   }
@@ -90,8 +90,8 @@ export class ShellSession {
   }
 
   /**
-   * Runs one whole command; gives its exit code. `signal` aborts with reason "SIGINT" or "SIGTERM". @param line where
-   * it stands in its script
+   * Runs one complete command and returns its exit code. `signal` aborts with reason "SIGINT" or "SIGTERM".
+   * @param line the command's line number in its script
    */
   async run(source: string, signal: AbortSignal, line = 1): Promise<number> {
     const frame = this.frames.at(-1);
@@ -111,7 +111,7 @@ export class ShellSession {
     if (frame.shell.state.ended) {
       this.frames.splice(this.frames.indexOf(frame), 1);
       await frame.processes.endAll();
-      // `su` has opened a second shell where one is already
+      // `su` may have opened a second shell on the same host
       if (this.frames.length > 0 && this.host !== frame.host)
         this.options.terminal.err(`Connection to ${frame.host.name} closed.\n`);
     } else if (frame.host.off === true && this.hasLost(frame))
@@ -119,7 +119,7 @@ export class ShellSession {
     return this.lastStatus;
   }
 
-  /** The host was switched off under it: a shell that came by ssh ends, and the first one has nobody who answers. */
+  /** Handles a host that was powered off: an ssh shell is closed, and the initial shell does not respond. */
   private async cutOff(frame: Frame): Promise<number> {
     const { terminal } = this.options;
     if (this.frames.length === 1)
@@ -128,12 +128,12 @@ export class ShellSession {
     return (this.lastStatus = 255);
   }
 
-  /** A connection does not outlive its host's boot. The first shell is the host's console, and stays. */
+  /** A connection does not survive a reboot. The initial shell is the host's console, and stays open. */
   private hasLost(frame: Frame): boolean {
     return frame !== this.frames[0] && (frame.host.off === true || frame.host.bootedAt !== frame.bootedAt);
   }
 
-  /** With the shells that `su` has opened there. */
+  /** Also closes the shells that `su` opened on that host. */
   private async dropHost({ host }: Frame, words: string): Promise<void> {
     while (this.frames.length > 1 && this.host === host) await this.frames.pop()!.processes.endAll();
     this.options.terminal.err(words);
@@ -145,7 +145,7 @@ export class ShellSession {
     await Promise.race([host.rebooting, signal.aborted || once(signal, "abort")]);
   }
 
-  /** Lines about jobs that ended or stopped since the last prompt. */
+  /** Status lines for jobs that finished or stopped since the last prompt. */
   jobNews(): string[] {
     return this.state?.jobs.takeNews() ?? [];
   }
@@ -155,7 +155,7 @@ export class ShellSession {
     await this.run("exit", new AbortController().signal);
   }
 
-  /** A script has come to its last line: what it left for its end is done. */
+  /** Runs the exit trap after a script's last line. */
   async finish(): Promise<number> {
     const frame = this.frames.at(-1);
     if (frame !== undefined) {
@@ -165,14 +165,12 @@ export class ShellSession {
     return this.lastStatus;
   }
 
-  /**
-   * What scripts have left running gets so much time to end by itself: `exec > >(tee log)` has something to say yet.
-   */
+  /** Gives processes that scripts left running time to finish: `exec > >(tee log)` may still have output. */
   async settled(limitMs: number): Promise<void> {
     await Promise.all(this.frames.map((frame) => frame.processes.settled(limitMs)));
   }
 
-  /** Ends all jobs; the session takes no more commands. */
+  /** Kills all jobs. The session accepts no more commands. */
   async close(): Promise<void> {
     for (const frame of this.frames.splice(0)) await frame.processes.endAll();
   }
@@ -211,10 +209,10 @@ function homeEnvironment(host: ShellHost, world: ShellWorld): Record<string, str
   };
 }
 
-/** Where pods reach the API server, with the range that kubeadm gives services. */
+/** The API server's service IP in kubeadm's default service range. */
 const FIRST_SERVICE_IP = "10.96.0.1";
 
-/** Variables that commands of Kubernetes' and etcd's documentation use without saying where they come from. */
+/** Variables that commands in the Kubernetes and etcd documentation use without defining them. */
 function documentationNames(host: ShellHost, world: ShellWorld): Record<string, string> {
   const numbered = world.hostNames().map((name, at) => [`IP${at + 1}`, world.host(name)?.address ?? ""] as const);
   const master = { MASTER_IP: host.address, MASTER_CLUSTER_IP: FIRST_SERVICE_IP };
@@ -272,8 +270,8 @@ function makeFrame(options: ShellSessionOptions, host: ShellHost, user: User, en
 }
 
 /**
- * /etc/profile.d and ~/.bashrc, where the host has them. Every shell of a lab is a login shell, also the one that runs
- * a single command.
+ * Reads /etc/profile.d and ~/.bashrc if they exist. Every lab shell is a login shell, even one that runs a single
+ * command.
  */
 async function logIn(frame: Frame, signal: AbortSignal): Promise<void> {
   frame.loggedIn = true;
@@ -308,7 +306,7 @@ async function runOnHost(
   }
 }
 
-/** The lab's own voice: dim at a terminal, and always marked by its first word. */
+/** Prints a remark from the lab: dimmed on a terminal, and always prefixed. */
 function writeRemark(terminal: ShellTerminal, text: string): void {
   terminal.err(terminal.isTerminal ? `\x1b[2mlab: ${text}\x1b[22m\n` : `lab: ${text}\n`);
 }

@@ -2,7 +2,7 @@
 import { type CommandWords, programOf, type Rule } from "./correction.ts";
 
 const PROGRAMS = new Set(["etcd", "etcdctl", "etcdutl"]);
-/** 10.0.0.1 and on are Kubernetes' examples, 10.0.1.10 and on etcd's, 10.2.0.9 is the host that one is on. */
+/** Example addresses: Kubernetes counts from 10.0.0.1 and etcd from 10.0.1.10; 10.2.0.9 is the current host. */
 const EXAMPLE = /\b10\.(?:0\.0\.(\d)|0\.1\.1(\d)|2\.0\.9)\b/g;
 
 export const exampleAddresses: Rule = {
@@ -31,10 +31,7 @@ export const exampleAddresses: Rule = {
   },
 };
 
-/**
- * Ids of the pages' members, by the host that each of them is on: those of etcd's page on runtime reconfiguration, and
- * of Kubernetes'.
- */
+/** Example member IDs by host, from etcd's page on runtime reconfiguration and from the Kubernetes documentation. */
 const EXAMPLE_IDS: readonly (readonly string[])[] = [
   ["a8266ecf031671f3", "8211f1d0f64f3269"],
   ["6e3bd23ae5f1eae0", "91bc3c398fb3c146"],
@@ -111,7 +108,7 @@ export const givenTwice: Rule = {
   },
 };
 
-/** Words and variables of a command with `change` put to each; of the variables, only what it changed. */
+/** Applies `change` to a command's arguments and variables. Only the changed variables are returned. */
 function changedBy(
   command: CommandWords,
   prefix: string,

@@ -6,10 +6,7 @@ import { wordOf } from "../shell/syntax.ts";
 
 const OPAQUE = "\0";
 
-/**
- * The command's words; what is to be expanded is opaque, but for the flag that it is the value of:
- * `--endpoints=$ENDPOINT`.
- */
+/** The command's words. Unexpanded words are opaque, except for a flag prefix as in `--endpoints=$ENDPOINT`. */
 export function wordsOf(command: Command): string[] {
   return nodesOf(command).map((node, at) => textOf(node) ?? `${flagOf(node)}${OPAQUE}${at}`);
 }
@@ -18,7 +15,7 @@ function flagOf(node: Word): string {
   return /^--?[a-zA-Z][\w-]*=/.exec(node.text)?.[0] ?? "";
 }
 
-/** Assignments in front of the command whose values are plain. */
+/** The assignments before the command that have literal values. */
 export function assignmentsOf(command: Command): Record<string, string> {
   const env: Record<string, string> = {};
   for (const part of command.prefix) {
@@ -29,7 +26,7 @@ export function assignmentsOf(command: Command): Record<string, string> {
   return env;
 }
 
-/** Other words in place of the command's. Words that stayed keep their node, so globs stay globs. */
+/** Replaces the command's words. Unchanged words keep their node, so globs stay globs. */
 export function replacement(
   command: Command,
   words: readonly string[],
@@ -48,17 +45,14 @@ function nodesOf(command: Command): Word[] {
   return [command.name, ...command.args.map((word) => (word.type === "Word" ? word : wordOf(word.text)))];
 }
 
-/** An opaque word whose flag is spelt otherwise now. */
+/** An opaque word whose flag has been renamed. */
 function renamed(word: string, nodes: readonly Word[]): Word | undefined {
   const [flag = "", at] = word.split(OPAQUE);
   const node = nodes[Number(at)];
   return at === undefined || node === undefined ? undefined : wordOf(flag + node.text.slice(flagOf(node).length));
 }
 
-/**
- * What a word with nothing to expand says; a pattern counts as the text it is written with: `**snapshot` is a word
- * here.
- */
+/** The text of a word without expansions. A glob counts as literal text, such as `**snapshot`. */
 function textOf(node: Word): string | undefined {
   const plain = (parts: Word["parts"]): boolean =>
     parts?.every(

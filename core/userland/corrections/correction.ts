@@ -13,7 +13,7 @@ import type { EtcdFiles, StagedRestore } from "../world.ts";
  */
 export interface CommandWords {
   readonly words: readonly string[];
-  /** assignments in front of it, and the exported variables of the shell */
+  /** the command's assignments, and the shell's exported variables */
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
@@ -21,7 +21,7 @@ export interface CommandWords {
 export interface RuleContext {
   readonly host: string;
   readonly hosts: readonly string[];
-  /** of a host by its name or alias; undefined when there is none */
+  /** a host's address by name or alias; undefined if it is unknown */
   addressOf(name: string): string | undefined;
   /** the ID of the member that last ran there; undefined if no member has reported one */
   memberIdOf(host: string): string | undefined;
@@ -58,11 +58,11 @@ export interface RestoreCommand {
 
 export interface Correction {
   readonly words?: readonly string[];
-  /** more assignments in front of the command */
+  /** additional assignments before the command */
   readonly env?: Readonly<Record<string, string>>;
   readonly remark?: string;
   readonly followUp?: FollowUp;
-  /** there is nothing to run: the remark is the answer */
+  /** nothing is run; only the remark is printed */
   readonly answered?: boolean;
 }
 

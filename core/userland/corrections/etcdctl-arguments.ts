@@ -23,7 +23,7 @@ const PLAIN = new Set(
 export const V3_FLAGS: ReadonlySet<string> = new Set([...VALUED_FLAGS, ...PLAIN].filter((name) => name.length > 1));
 
 export interface EtcdctlArguments {
-  /** words that are neither flags nor their values, from the command on */
+  /** words that are neither flags nor flag values, starting with the subcommand */
   readonly positional: readonly string[];
   /** values by flag name; "" for flags without one */
   readonly flags: ReadonlyMap<string, string>;
@@ -57,7 +57,7 @@ export function etcdctlArguments(command: CommandWords): EtcdctlArguments | unde
   return { positional, flags };
 }
 
-/** 2 or 3, as ETCDCTL_API says; undefined when it says nothing. */
+/** The version in ETCDCTL_API, 2 or 3; undefined if it is not set. */
 export function apiOf(command: CommandWords): "2" | "3" | undefined {
   const value = command.env.ETCDCTL_API;
   return value === "2" || value === "3" ? value : undefined;

@@ -18,7 +18,7 @@ function bare(word: string): string {
   return word.replace(/^\*\*(?=[\w./-])/, "").replace(/(?<=[\w./-])\*\*$/, "");
 }
 
-/** etcd's flags that a text about etcd may show on a line of their own. */
+/** etcd flags that documentation may show on a line of their own. */
 const ETCD_FLAGS = new Set(
   "data-dir wal-dir name initial-cluster initial-cluster-state initial-cluster-token advertise-client-urls listen-client-urls listen-peer-urls initial-advertise-peer-urls cert-file key-file trusted-ca-file".split(
     " ",
@@ -96,7 +96,7 @@ export const etcdPod: Rule = {
   },
 };
 
-/** The one unit that begins like this, or that is at most two letters away. */
+/** The only unit that has this prefix or is within an edit distance of two. */
 function nearest(name: string, units: readonly string[]): string | undefined {
   const begun = name.length >= 4 ? units.filter((unit) => unit.startsWith(name)) : [];
   const close =
@@ -106,7 +106,7 @@ function nearest(name: string, units: readonly string[]): string | undefined {
   return close.length === 1 ? close[0] : undefined;
 }
 
-/** Letters to add, drop, change or swap with their neighbour. */
+/** Edit distance: insertions, deletions, substitutions and adjacent transpositions. */
 export function distance(a: string, b: string): number {
   const rows = Array.from({ length: a.length + 1 }, (_, i) =>
     Array.from({ length: b.length + 1 }, (_unused, j) => (i === 0 ? j : j === 0 ? i : 0)),

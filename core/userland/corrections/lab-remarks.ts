@@ -12,7 +12,7 @@ import { readPasted } from "./pasted-text.ts";
 import { rules } from "./rules.ts";
 import { existsSync, rmSync, symlinkSync } from "../../base/platform/permissions/fs.ts";
 
-/** Exported variables that rules look at. */
+/** Exported variables that rules may read. */
 const VARIABLES = [
   ..."API ENDPOINTS CACERT CERT KEY CA_FILE CERT_FILE".split(" ").map((name) => `ETCDCTL_${name}`),
   ..."INITIAL_CLUSTER INITIAL_ADVERTISE_PEER_URLS LISTEN_PEER_URLS LISTEN_CLIENT_URLS ADVERTISE_CLIENT_URLS"
@@ -20,7 +20,7 @@ const VARIABLES = [
     .map((name) => `ETCD_${name}`),
 ];
 
-/** Done after the pipeline, with its exit code. */
+/** Runs after the pipeline, with its exit code. */
 export type After = (status: number) => Promise<void>;
 
 export class LabRemarks implements PipelineInterceptor {
@@ -49,7 +49,7 @@ export class LabRemarks implements PipelineInterceptor {
     return { replaced, after };
   }
 
-  /** The line without what belongs to the page that it was copied from. */
+  /** Strips documentation artifacts from a pasted line. */
   pasted(source: string): string {
     const { host } = this.shell;
     const [ca, cert, key] = ["CACERT", "CERT", "KEY"].map((name) => this.state.exported(`ETCDCTL_${name}`));
@@ -67,10 +67,10 @@ export class LabRemarks implements PipelineInterceptor {
     return read.source;
   }
 
-  /** @returns the words as they were meant */
+  /** @returns the corrected words */
   private read(command: Command, replaced: Map<Command, Replacement>, followUps: FollowUp[]): readonly string[] {
     const words = wordsOf(command);
-    // somebody's own function gives what it wants to
+    // the arguments of a user-defined function are not corrected
     if (words.length === 0 || this.state.functions.has(words[0]!)) return words;
     const env = {
       ...Object.fromEntries(VARIABLES.map((name) => [name, this.state.exported(name)])),
@@ -92,7 +92,7 @@ export class LabRemarks implements PipelineInterceptor {
       hosts: world.hostNames(),
       addressOf: (name) => world.host(name)?.address,
       memberIdOf: (name) => world.host(name)?.member?.id || undefined,
-      // both are read from files, and few lines need them
+      // lazy: both are read from files, and few commands need them
       get units() {
         return host.services.list().map((unit) => unit.name.replace(/\.service$/, ""));
       },
@@ -130,7 +130,7 @@ export class LabRemarks implements PipelineInterceptor {
     }
   }
 
-  /** A second name that always leads to the file saved last. */
+  /** Adds a second name that always refers to the most recently saved file. */
   private nameToo(saved: string, as: string): void {
     const target = this.shell.host.files.real(saved, this.state.cwd);
     const link = this.shell.host.files.real(as.slice(0, as.lastIndexOf("/") + 1) || ".", this.state.cwd);

@@ -2,7 +2,7 @@
 import { builtins } from "../shell/builtins/index.ts";
 import { distance } from "./host-rules.ts";
 
-/** Programs that people know from other machines, and what does their work here. */
+/** Programs that users know from other systems, and their equivalents here. */
 const SAME_WORK: Readonly<Record<string, string>> = {
   netcat: "nc",
   ncat: "nc",
@@ -47,12 +47,12 @@ const SAME_WORK: Readonly<Record<string, string>> = {
   "firewall-cmd": "iptables",
 };
 
-/** Almost every short name is near to another one. */
+/** Short names need a closer match, because almost every one resembles another. */
 function isMeant(name: string, known: string, mistakes: number): boolean {
   return name.length < 3 ? known === `${name[1]}${name[0]}` : mistakes <= (name.length > 4 ? 2 : 1);
 }
 
-/** @param programs names of all that can be run @returns undefined where nothing is near */
+/** @param programs the names of all available commands @returns undefined if none is similar */
 export function nearestTo(name: string, programs: readonly string[]): string | undefined {
   const same = SAME_WORK[name];
   if (same !== undefined) return `${name} is not available in the lab; the closest alternative is ${same}`;

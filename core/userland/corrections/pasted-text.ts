@@ -7,7 +7,7 @@ export interface PasteContext {
   readonly host: string;
   readonly address: string;
   readonly dataDirectory: string;
-  /** a client's certificate files on this host; undefined where etcd asks for none */
+  /** a client's certificate files on this host; undefined if etcd requires none */
   readonly certificates: { readonly ca: string; readonly cert: string; readonly key: string } | undefined;
 }
 
@@ -18,7 +18,10 @@ export interface PastedLine {
 
 const PROMPT = /^\s*\$ +(?=[\w./~(-])/;
 
-/** Kubernetes' page on operating etcd, and etcd's pages on maintenance and on runtime reconfiguration have these. */
+/**
+ * The placeholders in the Kubernetes page on operating etcd, and in etcd's pages on maintenance and runtime
+ * reconfiguration.
+ */
 function blanks({
   host,
   address,

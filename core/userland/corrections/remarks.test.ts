@@ -24,7 +24,7 @@ function read(line: string, env: Record<string, string> = {}) {
   return correct({ words: line.split(" "), env }, facts, rules);
 }
 
-describe("the playbook's lines are read as they were meant", () => {
+describe("corrections of playbook commands", () => {
   it.each([
     ["./etcdctl set key1 value1", "./etcdctl set key1 value1", { ETCDCTL_API: "2" }],
     ["./etcdctl get key1", "./etcdctl get key1", { ETCDCTL_API: "2" }],
@@ -38,7 +38,7 @@ describe("the playbook's lines are read as they were meant", () => {
     expect(corrected.env).toEqual(env);
     expect(corrected.remarks).toHaveLength(1);
   });
-  it("the backup's line, with bold marks, port 4001, and placeholders in place of certificates", () => {
+  it("corrects a backup command with bold markup, port 4001, and placeholders for certificates", () => {
     const line =
       "etcdctl --endpoints http://127.0.0.1:4001 **snapshot save** snapshotdb --cert-file /xxx --key-file /... --ca-file";
     const corrected = read(line, { ETCDCTL_API: "3" });
@@ -52,7 +52,7 @@ describe("the playbook's lines are read as they were meant", () => {
     expect(corrected.remarks[0]).toContain("--data-dir");
     expect(corrected.remarks[0]).toContain("/var/lib/etcd");
   });
-  it("the restore of one member of the lab's cluster restores all", () => {
+  it("restoring one member of the lab's cluster restores all members", () => {
     const cluster = "m1=http://host1:2380,m2=http://host2:2380,m3=http://host3:2380";
     const line = `etcdctl snapshot restore snapshot.db --name m1 --initial-cluster ${cluster} --initial-advertise-peer-urls http://host1:2380`;
     const corrected = read(line, { ETCDCTL_API: "3" });
@@ -63,7 +63,7 @@ describe("the playbook's lines are read as they were meant", () => {
   });
 });
 
-describe("what is spelled right is not touched", () => {
+describe("correct commands are left unchanged", () => {
   it.each([
     "etcdctl get / --prefix --keys-only",
     "etcdctl get key2",
@@ -88,7 +88,7 @@ describe("what is spelled right is not touched", () => {
     expect(corrected.env).toEqual({});
     expect(corrected.remarks).toEqual([]);
   });
-  it("one dash is right on v2", () => {
+  it("accepts single-dash flags with the v2 API", () => {
     expect(read("etcdctl -endpoints http://127.0.0.1:2379 ls", { ETCDCTL_API: "2" }).remarks).toEqual([]);
   });
   it("v2 commands under an explicit ETCDCTL_API=3 fail as they do in production", () => {
@@ -98,12 +98,12 @@ describe("what is spelled right is not touched", () => {
 
 describe("certificates", () => {
   const files = "--cert-file /etc/kubernetes/pki/c --key-file=/etc/kubernetes/pki/k --ca-file /etc/kubernetes/pki/ca";
-  it("keep their files under v3's names where they exist", () => {
+  it("keep existing files, under the v3 flag names", () => {
     expect(read(`etcdctl --endpoints https://127.0.0.1:2379 ${files} get a`).words.join(" ")).toBe(
       "etcdctl --endpoints https://127.0.0.1:2379 --cert /etc/kubernetes/pki/c --key=/etc/kubernetes/pki/k --cacert /etc/kubernetes/pki/ca get a",
     );
   });
-  it("are not left out for an https endpoint, so that the mistake is seen", () => {
+  it("are not removed for an https endpoint, so that the user sees the mistake", () => {
     expect(read("etcdctl --endpoints https://127.0.0.1:2379 --ca-file /nosuch get a").words.join(" ")).toBe(
       "etcdctl --endpoints https://127.0.0.1:2379 --cacert /nosuch get a",
     );
@@ -116,14 +116,14 @@ describe("names", () => {
     expect(read("systemctl restart ectd").words.join(" ")).toBe("systemctl restart etcd");
     expect(read("service docker start").remarks).toEqual([]);
   });
-  it("counts a swap of neighbours as one", () => {
+  it("counts a transposition as one edit", () => {
     expect(distance("ectd", "etcd")).toBe(1);
     expect(distance("daemon-relaod", "daemon-reload")).toBe(1);
     expect(distance("", "abc")).toBe(3);
   });
 });
 
-it("a restore that the lab has done already is not done again", () => {
+it("does not repeat a restore that the lab has already done", () => {
   const cluster = "m1=http://host1:2380,m2=http://host2:2380,m3=http://host3:2380";
   const on = (host: string, file: string) =>
     correct(
@@ -134,7 +134,7 @@ it("a restore that the lab has done already is not done again", () => {
   expect([on("m2", "snapshot.db"), on("m2", "other.db"), on("m1", "snapshot.db")]).toEqual([true, false, false]);
 });
 
-describe("where etcd speaks TLS", () => {
+describe("when etcd uses TLS", () => {
   const folder = "/etc/etcd/pki";
   const etcdFiles = {
     ca: `${folder}/ca.crt`,
@@ -157,24 +157,24 @@ describe("where etcd speaks TLS", () => {
       "etcd --data-dir /tmp/x --listen-client-urls http://127.0.0.1:12379",
     ],
   ])("%s", (line, meant) => expect(read(line).words.join(" ")).toBe(meant));
-  it("etcd gets the certificates that its peers ask for", () => {
+  it("adds the certificates that etcd's peers require", () => {
     const { words, env } = read("etcd --name m4", { ETCD_INITIAL_CLUSTER: "m2=http://m2:2380,m4=http://m4:2380" });
     expect(env).toEqual({ ETCD_INITIAL_CLUSTER: "m2=https://m2:2380,m4=https://m4:2380" });
     expect(words).toContain("--peer-cert-file=/etc/etcd/pki/peer.crt");
   });
 });
 
-describe("certificates that etcd asks for", () => {
+describe("required client certificates", () => {
   /** a word that the shell has yet to expand */
   const opaque = (at: number): string => `${String.fromCharCode(0)}${at}`;
   const memberFiles = { ca: "/ca", cert: "/c", key: "/k" };
   const asked = (...words: string[]) => correct({ words, env: {} }, { ...facts, memberFiles }, rules).env;
   const given = { ETCDCTL_CACERT: "/ca", ETCDCTL_CERT: "/c", ETCDCTL_KEY: "/k" };
-  it("are added, whatever a flag's variable holds", () => {
+  it("are added even if a flag's value is a variable", () => {
     expect(asked("etcdctl", "--endpoints", opaque(2), "snapshot", "save", "x")).toEqual(given);
     expect(asked("etcdctl", "--endpoints=" + opaque(1), "get", "k")).toEqual(given);
   });
-  it("are not where a variable may be those flags, and where nobody is asked", () => {
+  it("are not added if a variable may hold those flags, or for offline commands", () => {
     expect(asked("etcdctl", opaque(1), "get", "k")).toEqual({});
     expect(asked("etcdctl", "snapshot", "status", "x")).toEqual({});
   });
@@ -192,13 +192,13 @@ describe("services that are static pods", () => {
     expect(corrected).toMatchObject({ answered: true, followUps: [{ kind: "static-pod", pod, verb }] });
     expect(corrected.remarks[0]).toContain(`/etc/kubernetes/manifests/${pod}.yaml`);
   });
-  it("what only asks is left to systemctl, with a word on where to look", () => {
+  it("leaves queries to systemctl, with a hint on where to look", () => {
     expect(kubeadm("systemctl status etcd")).toMatchObject({ answered: false, followUps: [] });
     expect(kubeadm("systemctl restart kubelet").remarks).toEqual([]);
   });
 });
 
-describe("what the documentation's pages mean in a lab", () => {
+describe("example addresses and IDs from the documentation", () => {
   it.each([
     [
       "etcdctl --endpoints=http://10.0.0.2,http://10.0.0.3 member list",
@@ -218,11 +218,11 @@ describe("what the documentation's pages mean in a lab", () => {
       "etcdctl --endpoints=m1:2379 member promote 91bc3c398fb3c146",
       "etcdctl --endpoints=m1:2379 member promote m2's-id",
     ],
-    // nobody has told an id there, there is no fourth host, and a key may be called as it likes
+    // no member has reported an ID there, there is no fourth host, and a key may have any name
     ["etcdctl member remove fd422379fda50e48", "etcdctl member remove fd422379fda50e48"],
     ["etcdctl member promote 9bf1b35fc7761a23", "etcdctl member promote 9bf1b35fc7761a23"],
     ["etcdctl get a8266ecf031671f3", "etcdctl get a8266ecf031671f3"],
-    // there is no ninth host, and localhost is a name that etcd takes
+    // there is no ninth host, and etcd accepts the name localhost
     ["etcdctl --endpoints=http://10.0.0.9 get a", "etcdctl --endpoints=http://10.0.0.9 get a"],
     ["etcd --listen-client-urls=http://localhost:2379", "etcd --listen-client-urls=http://localhost:2379"],
   ])("%s", (line, meant) => {
@@ -230,14 +230,14 @@ describe("what the documentation's pages mean in a lab", () => {
     expect(corrected.words.join(" ")).toBe(meant);
     expect(corrected.remarks).toHaveLength(line === meant ? 0 : 1);
   });
-  it("also in what was exported for etcd", () => {
+  it("are also corrected in exported etcd variables", () => {
     const cluster = "member2=http://10.0.0.2:2380,member3=http://10.0.0.3:2380";
     expect(read("etcd --name member3", { ETCD_INITIAL_CLUSTER: cluster }).env).toEqual({
       ETCD_INITIAL_CLUSTER: "member2=http://127.0.1.2:2380,member3=http://127.0.1.3:2380",
     });
     expect(read("etcdctl get a", { ETCD_INITIAL_CLUSTER: cluster }).env).toEqual({});
   });
-  it("flags win over what the login shell exports", () => {
+  it("flags override the variables that the login shell exports", () => {
     expect(read("etcdctl --cacert=/a get k", { ETCDCTL_CACERT: "/b", ETCDCTL_CERT: "/c" }).env).toEqual({
       ETCDCTL_CACERT: "",
     });
@@ -264,7 +264,7 @@ describe("what the documentation's pages mean in a lab", () => {
   });
 });
 
-it("leaves a function of one's own as it was called", async () => {
+it("does not correct a call to a user-defined function", async () => {
   const world = smallWorld();
   const ran = await runLines(
     world,

@@ -12,7 +12,7 @@ const URL_VARIABLES = [
   "ETCD_LISTEN_CLIENT_URLS",
   "ETCD_ADVERTISE_CLIENT_URLS",
 ];
-/** Of the cluster; whoever takes another port has an etcd of his own there, and says how that one speaks. */
+/** Only the cluster's ports. Another port belongs to the user's own etcd, whose scheme the user chooses. */
 const PLAIN_URL = /http:\/\/(?=[^/,:]+(?::(?:2379|2380|4001))?(?:[/,]|$))/g;
 
 export const secureUrls: Rule = {
@@ -33,7 +33,7 @@ export const secureUrls: Rule = {
   },
 };
 
-/** Commands that read files and ask nobody. */
+/** Commands that only read files and contact no server. */
 const OFFLINE = new Set(["status", "restore", "version", "help", "completion"]);
 const CERTIFICATE_FLAGS = ["cacert", "cert", "key", "ca-file", "cert-file", "key-file", "insecure-skip-tls-verify"];
 const CERTIFICATE_VARIABLES = ["ETCDCTL_CACERT", "ETCDCTL_CERT", "ETCDCTL_KEY", "ETCDCTL_CA_FILE", "ETCDCTL_CERT_FILE"];
@@ -47,7 +47,7 @@ export const clientCertificates: Rule = {
     const [group, verb] = parsed.positional;
     if (group === undefined || OFFLINE.has(group) || (group === "snapshot" && OFFLINE.has(verb ?? "")))
       return undefined;
-    // a variable that is not a flag's value may hold just these flags
+    // a variable that is not a flag's value may contain these very flags
     if (
       parsed.positional.some((word) => word.startsWith("\0")) ||
       CERTIFICATE_FLAGS.some((name) => parsed.flags.has(name))
@@ -105,7 +105,7 @@ export const memberCertificates: Rule = {
   },
 };
 
-/** It is to listen or to find its peers by https. */
+/** Whether the command listens or contacts its peers over https. */
 function asksForTls(command: CommandWords): boolean {
   return [...command.words, ...URL_VARIABLES.map((name) => command.env[name] ?? "")].some((text) =>
     text.includes("https://"),

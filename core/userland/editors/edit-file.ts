@@ -31,7 +31,7 @@ class OpenFile {
     this.text = Text.of(this.isNew ? "" : readFileSync(path, "utf8"));
   }
 
-  /** @returns what is wrong, where it cannot be written */
+  /** @returns an error message if the file cannot be written */
   write(name: string, lines?: readonly string[]): string | undefined {
     if (name === "") return "E32: No file name";
     try {
@@ -207,7 +207,7 @@ function nanoEditor(
   };
 }
 
-/** @param argv as the programs take them: `+12 file`, `-l file`. @returns the exit code */
+/** @param argv the editor's arguments, such as `+12 file` or `-l file` @returns the exit code */
 export async function editFile(program: "vi" | "nano", io: ProgramIo, terminal: FullScreenTerminal): Promise<number> {
   const plus = io.argv.find((word) => word.startsWith("+"))?.slice(1);
   const name = io.argv.find((word) => !/^[+-]/.test(word)) ?? "";

@@ -30,11 +30,11 @@ const SHORT: Readonly<Record<string, keyof Settings>> = {
   softtabstop: "tabstop",
   sw: "shiftwidth",
 };
-/** They change nothing here, and stand in many people's .vimrc. */
+/** Options that are common in a .vimrc but have no effect here. */
 const HARMLESS =
   /^(no)?(paste|hlsearch|hls|incsearch|is|list|wrap|ruler|ru|showmode|compatible|cp|syntax|cursorline|cul|cursorcolumn|cuc|relativenumber|rnu|mouse=.*|background=.*|bg=.*|encoding=.*|smartindent|si|smartcase|scs|showcmd|sc)$/;
 
-/** @returns what is wrong with it */
+/** @returns an error message, if any */
 export function setOption(settings: Settings, word: string): string | undefined {
   const match = /^(no)?([a-z]+)(?:=(\d+))?$/.exec(word);
   const known = (name: string): keyof Settings | undefined =>
@@ -50,14 +50,14 @@ export function setOption(settings: Settings, word: string): string | undefined 
 }
 
 export interface ExCommand {
-  /** lines from 0, both inclusive; undefined: none was typed */
+  /** zero-based lines, inclusive; undefined if no range was typed */
   readonly range: readonly [number, number] | undefined;
   readonly name: string;
   readonly bang: boolean;
   readonly rest: string;
 }
 
-/** @throws Error with vi's words */
+/** @throws Error with vi's message */
 export function readEx(
   typed: string,
   text: Text,
@@ -107,7 +107,7 @@ export function readEx(
   if (range !== undefined && Math.max(...range) > text.lines.length - 1 && !/^\s*$/.test(rest))
     throw new Error("E16: Invalid range");
   const match = /^\s*([a-zA-Z]+|[><!&=]|)(!?)\s*(.*)$/s.exec(rest)!;
-  // `s/a/b/`, `g/a/d`: the pattern may follow at once
+  // `s/a/b/`, `g/a/d`: the pattern may directly follow the command name
   const [, name = "", bang = "", tail = ""] = match;
   return { range, name, bang: bang === "!", rest: tail };
 }
@@ -124,7 +124,7 @@ function pieces(text: string): string[] {
   return parts;
 }
 
-/** @returns how many were put in place, and the pattern. @throws Error with vi's words */
+/** @returns the number of substitutions, and the pattern @throws Error with vi's message */
 export function substitute(
   text: Text,
   [first, last]: readonly [number, number],
@@ -152,7 +152,7 @@ export function substitute(
   return { count, pattern };
 }
 
-/** `g/pattern/d` and `v/pattern/d`; of other commands only s. @throws Error with vi's words */
+/** `g/pattern/d` and `v/pattern/d`. The only other supported command is s. @throws Error with vi's message */
 export function global(
   text: Text,
   [first, last]: readonly [number, number],

@@ -3,11 +3,11 @@ import type { Position, Text } from "./text.ts";
 
 export interface Motion {
   readonly to: Position;
-  /** an operator takes whole lines, the character under the end too, or what stands before it */
+  /** whether an operator covers whole lines, includes the end character, or stops before it */
   readonly kind: "lines" | "inclusive" | "exclusive";
 }
 
-/** What was looked for in the line last, for ; and , */
+/** The last character search within a line, for ; and , */
 export interface LineSearch {
   readonly key: "f" | "F" | "t" | "T";
   readonly letter: string;
@@ -70,7 +70,7 @@ function repeated(count: number, from: Position, step: (place: Position) => Posi
 
 const PAIRS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}" };
 
-/** The bracket that belongs to the next one in the line. */
+/** The bracket that matches the next bracket in the line. */
 function bracket(text: Text, from: Position): Position | undefined {
   const at = text
     .line(from.line)
@@ -111,7 +111,7 @@ export function findInLine(text: Text, { key, letter }: LineSearch, count: numbe
   };
 }
 
-/** The next match from the cursor on, around the end of the text; undefined where nothing matches. */
+/** The next match after the cursor, wrapping around the end; undefined if there is none. */
 export function findPattern(
   text: Text,
   pattern: RegExp,
@@ -130,10 +130,7 @@ export function findPattern(
   return undefined;
 }
 
-/**
- * @param count undefined: none was typed
- * @returns undefined where the keys are no motion, or it leads nowhere
- */
+/** @param count undefined if none was typed @returns undefined if the keys are not a motion, or the motion fails */
 export function motionOf(
   text: Text,
   keys: string,
@@ -222,7 +219,7 @@ export function motionOf(
   }
 }
 
-/** `iw`, `i"`, `a(` and so on: from and to (exclusive). */
+/** Text objects such as `iw`, `i"` and `a(`. The end is exclusive. */
 export function objectOf(text: Text, keys: string): { readonly from: Position; readonly to: Position } | undefined {
   const around = keys[0] === "a";
   const row = text.line();

@@ -4,7 +4,7 @@ import type { Position, Text } from "./text.ts";
 
 export interface NanoHooks {
   window(): { readonly first: number; readonly height: number };
-  /** @returns what is to be said, or undefined when it was written */
+  /** @returns an error message, or undefined on success */
   write(name: string): string | undefined;
   leave(): void;
   readonly name: string;
@@ -13,7 +13,7 @@ export interface NanoHooks {
 interface Question {
   readonly text: string;
   typed: string;
-  /** one key answers it, without Enter */
+  /** answered with a single key, without Enter */
   readonly quick?: boolean;
   answer(typed: string): void;
 }
@@ -29,7 +29,7 @@ export class Nano {
   private cut: string[] = [];
   private cutting = false;
   private searched = "";
-  /** letters that are typed in a row are undone together */
+  /** consecutively typed characters are undone together */
   private typing = false;
 
   constructor(
@@ -76,7 +76,7 @@ export class Nano {
         else if (line < text.lines.length - 1) text.replace(text.cursor, { line: line + 1, column: 0 }, "");
         return;
       case "<C-k>":
-        // cuts in a row are pasted together
+        // consecutive cuts are pasted together
         this.cut = [...(wasCutting ? this.cut : []), text.line()];
         text.replaceLines(line, 1, []);
         text.cursor = { line: Math.min(line, text.lines.length - 1), column: 0 };

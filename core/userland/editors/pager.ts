@@ -44,7 +44,7 @@ export async function page(
   const draw = (): void => {
     const height = Math.max(1, terminal.rows - 1);
     top = Math.max(0, Math.min(top, text.lines.length - height));
-    // the cursor stands in the last row, so the window is where these two lines are both seen
+    // the cursor is in the last row, so scroll until both of these lines are visible
     for (const line of [top, Math.min(text.lines.length - 1, top + height - 1)]) {
       text.cursor = { line, column: 0 };
       const end = top + height >= text.lines.length;

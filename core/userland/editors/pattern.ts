@@ -3,7 +3,7 @@ import { boundedExpression } from "../../base/expressions/bounded.ts";
 
 const TURNED = new Set("(){}|+?");
 
-/** @throws SyntaxError where it is no pattern */
+/** @throws SyntaxError if the pattern is invalid */
 export function patternOf(text: string, flags: string): RegExp {
   let source = "";
   for (let at = 0; at < text.length; at++) {
@@ -14,7 +14,7 @@ export function patternOf(text: string, flags: string): RegExp {
       else if (next === "=") source += "?";
       else if (next === "c") flags += flags.includes("i") ? "" : "i";
       else source += TURNED.has(next) ? next : /[\w\\.*^$[\]/]/.test(next) ? `\\${next}` : next;
-      // \{1,3} ends in a plain brace
+      // \{1,3} ends with an unescaped brace
       if (next === "{") {
         const end = text.indexOf("}", at);
         source += text.slice(at + 1, end < 0 ? text.length : end).replace(/\\$/, "") + (end < 0 ? "" : "}");

@@ -6,16 +6,16 @@ import { cellWidth, graphemes, textWidth } from "../line-editor/width.ts";
 import type { Position, Text } from "./text.ts";
 
 export interface Frame {
-  /** rows above and below the text, as they are written; undefined: none */
+  /** preformatted rows above and below the text, if any */
   readonly top?: string;
   readonly bottom: readonly string[];
   readonly numbers: boolean;
   readonly tabWidth: number;
-  /** what stands in rows behind the end of the text */
+  /** shown in rows after the end of the text */
   readonly filler: string;
-  /** text that is marked */
+  /** the selection */
   readonly marked?: { readonly from: Position; readonly to: Position };
-  /** where the cursor stands when it is not in the text: a row of `bottom` and a column of it */
+  /** the cursor position if it is outside the text: a row and column of `bottom` */
   readonly prompt?: { readonly row: number; readonly column: number };
 }
 
@@ -49,11 +49,11 @@ export class Screen {
     this.write("\x1b[2J");
   }
 
-  /** rows that the text has */
+  /** The number of rows available for the text. */
   height(frame: Pick<Frame, "top" | "bottom">): number {
     return Math.max(1, this.size().rows - frame.bottom.length - (frame.top === undefined ? 0 : 1));
   }
-  /** first line that is seen */
+  /** The first visible line. */
   get firstLine(): number {
     return this.first;
   }

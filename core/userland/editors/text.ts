@@ -56,7 +56,7 @@ export class Text {
     return this.all[at] ?? "";
   }
 
-  /** What comes until the next call is undone as one. */
+  /** Starts an undo step: all edits until the next call are undone together. */
   remember(): void {
     if (this.past.at(-1)?.lines === this.all) return;
     this.past.push({ lines: this.all, cursor: this.cursor });
@@ -79,7 +79,7 @@ export class Text {
     return true;
   }
 
-  /** Puts `text` in place of what stands between two places; gives the place behind it. */
+  /** Replaces a range with `text`, and returns the position after it. */
   replace(from: Position, to: Position, text: string): Position {
     const parts = text.split("\n");
     const head = this.line(from.line).slice(0, from.column);
@@ -91,7 +91,7 @@ export class Text {
     this.all = [...this.all.slice(0, from.line), ...joined, ...this.all.slice(to.line + 1)];
     return { line: from.line + parts.length - 1, column: last };
   }
-  /** Whole lines; there is always one left. */
+  /** Replaces whole lines. At least one line always remains. */
   replaceLines(first: number, count: number, lines: readonly string[]): void {
     const rest = [...this.all.slice(0, first), ...lines, ...this.all.slice(first + count)];
     this.all = rest.length === 0 ? [""] : rest;
@@ -105,7 +105,7 @@ export class Text {
     ].join("\n");
   }
 
-  /** The column one character on or back. */
+  /** The column of the next or previous character. */
   next(column: number, line = this.cursor.line): number {
     const text = this.line(line);
     return Math.min(text.length, column + (graphemes(text.slice(column, column + 16))[0]?.length ?? 0));

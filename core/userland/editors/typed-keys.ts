@@ -35,8 +35,8 @@ const CONTROLS: Readonly<Record<string, string>> = {
 };
 
 /**
- * What has no name is left out. Alt and a key is `<M-u>`, which an editor without such keys takes for <Esc> and the
- * key.
+ * Unknown sequences are dropped. Alt plus a key is `<M-u>`, which an editor without Alt bindings treats as <Esc> and
+ * the key.
  */
 export function typedKeys(data: string): string[] {
   const keys: string[] = [];

@@ -18,7 +18,7 @@ const MANIFEST = `spec:
     name: etcd-data
 `;
 
-/** @param keys as typed; Esc is written out */
+/** @param keys the typed keys, with Esc spelled out */
 function typed(keys: string, content = "one two three\nfour five\n\nsix\n") {
   const text = Text.of(content);
   const asked: ExCommand[] = [];
@@ -62,7 +62,7 @@ describe("vi", () => {
     [":set sw=2 et<CR>>>", "  one two three\nfour five\n\nsix\n"],
   ])("%s", (keys, content) => expect(typed(keys).content).toBe(content));
 
-  it("changes the data folder of a manifest, as an exam asks for it", () => {
+  it("changes the data directory in a manifest, as in an exam task", () => {
     const { content, asked } = typed("/hostPath<CR>j$a-restored<Esc>:wq<CR>", MANIFEST);
     expect(content).toBe(MANIFEST.replace("path: /var/lib/etcd", "path: /var/lib/etcd-restored"));
     expect(asked).toMatchObject([{ name: "wq", bang: false }]);
@@ -79,8 +79,8 @@ describe("vi", () => {
     ["jwb", [1, 0]],
     [":2<CR>", [1, 0]],
     ["ee", [0, 6]],
-  ])("%s leads to %j", (keys, cursor) => expect(typed(keys).cursor).toEqual(cursor));
-  it("says what it cannot do", () => {
+  ])("%s produces %j", (keys, cursor) => expect(typed(keys).cursor).toEqual(cursor));
+  it("reports unsupported commands", () => {
     expect(typed("/nosuch<CR>").vi.message).toBe("E486: Pattern not found: nosuch");
     expect(typed(":set nosuch<CR>").vi.message).toBe("E518: Unknown option: nosuch");
   });
@@ -99,7 +99,7 @@ describe("nano", () => {
     for (const key of typedKeys(keys)) editor.press(key);
     return { content: text.content(), done };
   };
-  it("writes, cuts, pastes, looks for and replaces", () => {
+  it("saves, cuts, pastes, searches and replaces", () => {
     expect(nano("a\x0b\x15\x15").content).toBe("aone\naone\ntwo\nthree\n");
     expect(nano("\x17three\rX").content).toBe("one\ntwo\nXthree\n");
     expect(nano("\x1cone\runo\r\x0f\r")).toEqual({ content: "uno\ntwo\nthree\n", done: ["write f"] });

@@ -15,13 +15,13 @@ interface Register {
 }
 
 export interface ViHooks {
-  /** the rows that are seen */
+  /** the visible rows */
   window(): { readonly first: number; readonly height: number };
-  /** :w, :q and all that concerns files; gives what is to be said */
+  /** runs :w, :q and other file commands, and returns the status message */
   file(command: ExCommand): string;
 }
 
-/** What is typed behind : / or ? */
+/** The text typed after :, / or ? */
 interface Prompt {
   readonly mark: string;
   typed: string;
@@ -42,7 +42,7 @@ export class Vi {
   private pattern = "";
   private forward = true;
   private wanted = 0;
-  /** keys of the command under way, and of the last one that changed something */
+  /** keys of the current command, and of the last command that made a change */
   private typing: string[] = [];
   private change: readonly string[] = [];
   private replaying = false;
@@ -75,7 +75,7 @@ export class Vi {
       else if (this.mode === "insert" || this.mode === "replace") this.inserted(key);
       else this.commanded(key);
     } catch (error) {
-      // E486 and the like: a command that cannot be done leaves the text alone
+      // E486 and similar errors: a failed command leaves the text unchanged
       if (!(error instanceof Error)) throw error;
       this.message = error.message;
       this.pending = "";
@@ -88,7 +88,7 @@ export class Vi {
     if (idle) this.clamp();
   }
 
-  /** In normal mode the cursor stands on a character, not behind the last. */
+  /** In normal mode the cursor is on a character, never past the last one. */
   private clamp(): void {
     const line = Math.max(0, Math.min(this.text.cursor.line, this.text.lines.length - 1));
     const row = this.text.line(line);
@@ -105,7 +105,7 @@ export class Vi {
     this.pending += key === "<M-" ? "" : key;
     const match = /^(?:"(.))?(\d*)(.*)$/s.exec(this.pending)!;
     const [, register = "", digits = "", keys = ""] = match;
-    // a 0 alone is a motion; behind other digits it is one of them
+    // 0 alone is a motion; after other digits it is part of the count
     const zero = digits === "0" && keys === "";
     if (keys === "" && !zero) return;
     const done = this.run(zero ? "0" : keys, digits === "" || zero ? undefined : Number(digits), register);
@@ -125,7 +125,7 @@ export class Vi {
     if (found === "more") return false;
     if (found === undefined) return true;
     const vertical = /^([jk]|<Up>|<Down>)$/.test(keys);
-    // moving on through short lines comes back to the column where it began
+    // vertical movement through short lines returns to the original column
     if (!vertical) this.wanted = keys === "$" || keys === "<End>" ? Number.POSITIVE_INFINITY : found.to.column;
     this.text.cursor = vertical
       ? { line: found.to.line, column: Math.min(this.wanted, this.text.line(found.to.line).length) }
@@ -190,7 +190,7 @@ export class Vi {
       if (object !== undefined) this.apply(operator, object.from, object.to, false, register);
       return true;
     }
-    // cw changes the word and leaves the blank behind it
+    // cw changes the word but keeps the space after it
     const onWord = /\S/.test(this.text.line()[cursor.column] ?? " ");
     const meant =
       operator === "c" && onWord && /^[wW]$/.test(keys) ? (keys === "w" ? "e" : "E") : digits === "0" ? "0" : keys;
@@ -206,7 +206,7 @@ export class Vi {
     return true;
   }
 
-  /** @param to exclusive; of whole lines the last one */
+  /** @param to exclusive, but for a linewise operation the last line */
   private apply(operator: string, from: Position, to: Position, lines: boolean, register: string): void {
     const { text } = this;
     const count = to.line - from.line + 1;
@@ -285,7 +285,7 @@ export class Vi {
     return expandtab ? " ".repeat(width) : "\t".repeat(Math.floor(width / tabstop)) + " ".repeat(width % tabstop);
   }
 
-  /** Commands that are no motions and take none. @returns undefined where it is none of them */
+  /** Commands that neither are nor take a motion. @returns undefined for any other keys */
   private simple(keys: string, count: number | undefined, register: string): boolean | undefined {
     const { text } = this;
     const { line, column } = text.cursor;
@@ -582,7 +582,7 @@ export class Vi {
       default:
     }
     if (/^<M-.>$/.test(key)) {
-      // Esc and a key that came in one piece
+      // Esc and a key that arrived in one chunk
       this.press("<Esc>");
       this.press(key[3]!);
       return;

@@ -3,7 +3,7 @@ import type { BufferEncoding, IFileSystem } from "just-bash";
 import { appendFileSync, chmodSync, mkdirSync, renameSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
 import { fileSystemError, type HostFileSystem } from "../host-file-system.ts";
 
-/** They hold a file as one text. */
+/** just-bash's programs hold a whole file in one string. */
 const FILE_BYTES_MAX = 400 * 1024 * 1024;
 
 const encodingOf = (options?: { readonly encoding?: BufferEncoding | null } | BufferEncoding): BufferEncoding =>

@@ -22,7 +22,7 @@ const PIECE_BYTES = 64 * 1024;
 
 const libraries = new WeakMap<HostFileSystem, Bash>();
 
-/** It is large, and most sessions never need it. */
+/** Loaded on demand, because it is large and most sessions never need it. */
 async function libraryOf(files: HostFileSystem): Promise<Bash> {
   const { Bash } = await import("just-bash");
   let library = libraries.get(files);
@@ -64,7 +64,7 @@ async function call(
     result.stdout,
     result.stdoutKind === "bytes" || result.stdoutEncoding === "binary" ? "latin1" : "utf8",
   );
-  // piece by piece: who reads may have enough before the end
+  // write in chunks, because the reader may exit early
   for (let at = 0; at < output.length && !io.signal.aborted; at += PIECE_BYTES) {
     io.stdout.write(output.subarray(at, at + PIECE_BYTES));
     await io.stdout.drained?.();
@@ -73,7 +73,7 @@ async function call(
   return result.exitCode;
 }
 
-/** Options of yq's whose value is no file. */
+/** yq options whose value is not a file. */
 const VALUED = /^(?:-[opI]|--(?:input|output)-format|--indent)$/;
 
 function readsInput(name: string, args: readonly string[]): boolean {
@@ -93,7 +93,7 @@ function programOf(name: string, files: HostFileSystem): Program {
         ? buffer(piecesOf(io, file))
         : Buffer.from(await files.readFileBuffer(files.resolvePath(io.cwd, file)));
     };
-    // the library's own would lose a change such as `(.a[] | select(.b)).c = 1` without a word
+    // the library's yq would silently drop an update such as `(.a[] | select(.b)).c = 1`
     const code = name === "yq" ? await (await import("../tools/yq/index.ts")).yq(io, read) : undefined;
     if (code !== undefined) return code;
     const argv = io.argv.map((word) => (isStandardInput(word) ? "-" : word));

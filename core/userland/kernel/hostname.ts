@@ -7,10 +7,10 @@ export const HOSTNAME_FILE = "/etc/hostname";
 export const isHostname = (name: string): boolean =>
   name.length <= 64 && /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/i.test(name);
 
-/** The name that a host takes when it starts. @returns undefined where its file has none */
+/** The host name that is set at boot. @returns undefined if the file contains none */
 export function staticHostname(files: HostFiles): string | undefined {
   return configLines(files, HOSTNAME_FILE).slice(0, 1).find(isHostname);
 }
 
-/** Up to the first dot, as prompts and logs have it. */
+/** The name up to the first dot, as in prompts and logs. */
 export const shortName = (hostname: string): string => hostname.split(".")[0]!;

@@ -5,22 +5,22 @@ import { BUILD, RELEASE } from "./machine.ts";
 export const KERNEL = "kernel";
 export const BANNER = `Linux version ${RELEASE} ${BUILD}`;
 
-/** Of syslog, from 0. */
+/** The syslog levels, starting at 0. */
 export const LEVELS = ["emerg", "alert", "crit", "err", "warning", "notice", "info", "debug"];
 
-/** @returns -1 where it is none */
+/** @returns -1 if the name is unknown */
 export function levelNamed(name: string): number {
   return /^[0-7]$/.test(name)
     ? Number(name)
     : LEVELS.indexOf(name.replace(/^error$/, "err").replace(/^warn$/, "warning"));
 }
 
-/** But for its first words, it speaks of errors only. */
+/** Apart from the boot banner, the kernel logs only errors. */
 export function logKernelMessage(journal: JournalAccess, text: string): void {
   journal.add(KERNEL, 0, text, undefined, levelNamed(text === BANNER ? "notice" : "err"));
 }
 
-/** Oldest first. Of the oldest the journal may have lost the beginning. */
+/** Oldest first. The start of the oldest boot may have been dropped from the journal. */
 export function bootsIn(lines: readonly JournalLine[]): JournalLine[][] {
   const boots: JournalLine[][] = [];
   for (const line of lines) {

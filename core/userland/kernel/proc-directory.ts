@@ -16,7 +16,7 @@ import {
   writeFileSync,
 } from "../../base/platform/confinement/fs.ts";
 
-/** What is set there stays while a lab is closed, as the programs that were started by hand do not. */
+/** These settings persist while a lab is closed, unlike manually started programs. */
 const SETTINGS: ReadonlySet<string> = new Set(["swaps", "sys"]);
 
 const remove = (path: string): void => rmSync(path, { recursive: true, force: true });
@@ -24,7 +24,7 @@ const remove = (path: string): void => rmSync(path, { recursive: true, force: tr
 export class ProcDirectory {
   private readonly folder: string;
 
-  /** @param root of the host's tree */
+  /** @param root the root of the host's tree */
   constructor(
     private readonly root: string,
     private readonly contents: () => Entry,
@@ -32,14 +32,14 @@ export class ProcDirectory {
     this.folder = join(root, "proc");
   }
 
-  /** @param names of a path below /proc */
+  /** @param names the components of a path under /proc */
   refresh(names: readonly string[]): void {
     let [entry, path] = [this.contents(), this.folder];
     for (const name of names) {
       this.write(path, entry);
       if (!("folder" in entry)) return;
       path = join(path, name);
-      // a process that has ended, a descriptor that was closed
+      // remove entries for exited processes and closed descriptors
       if (!Object.hasOwn(entry.folder, name)) return /^\d+$/.test(name) ? remove(path) : undefined;
       entry = entry.folder[name]!();
     }
@@ -50,13 +50,13 @@ export class ProcDirectory {
     for (const [name, make] of Object.entries(entry.folder)) this.write(join(path, name), make());
   }
 
-  /** @param settings swap and sysctl too, as when the host starts again */
+  /** @param settings also reset swap and sysctl, as on a reboot */
   forget(settings = false): void {
     try {
       this.write(this.folder, { folder: {} });
       for (const name of readdirSync(this.folder)) if (settings || !SETTINGS.has(name)) remove(join(this.folder, name));
     } catch (error) {
-      // a disk that is full or gone keeps no host from starting or ending: what is stale goes when somebody looks
+      // a full or missing disk must not block a host's start or stop; stale entries are removed on the next read
       if ((error as NodeJS.ErrnoException).code === undefined) throw error;
     }
   }

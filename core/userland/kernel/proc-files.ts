@@ -12,15 +12,15 @@ import { asUuid, DISK, idOf, RELEASE } from "./machine.ts";
 import { NO_SWAPS, SWAP_BYTES, usedSwaps, DEFAULT_SYSCTLS } from "./settings.ts";
 import { descriptorsOf, limitsText, programName, usageOf } from "./usage.ts";
 
-/** Each is made when somebody asks for it. */
+/** Each entry is generated on demand. */
 export type ProcEntries = Readonly<Record<string, () => Entry>>;
 export type Entry =
   | { readonly folder: ProcEntries }
   | { readonly link: string }
-  /** `kept`: what somebody writes there stays. `secret`: root alone may read it */
+  /** `kept`: writes to the file persist. `secret`: only root may read it */
   | { readonly text: string; readonly kept?: true; readonly secret?: true };
 
-/** Those that Kubernetes needs are loaded. */
+/** The modules that Kubernetes needs are always loaded. */
 export const MODULES = { br_netfilter: 32_768, ip_vs: 188_416, nf_conntrack: 188_416, overlay: 163_840 } as const;
 
 const STATES: Readonly<Record<string, string>> = { S: "S (sleeping)", T: "T (stopped)" };
@@ -50,7 +50,7 @@ function status(host: ShellHost, row: ProcessRow): Entry {
   return lines(...Object.entries(fields).map(([name, value]) => `${name}:\t${value}`));
 }
 
-/** Files of this machine that are not the host's, such as node's own, have no name there. */
+/** Files outside the host's tree, such as Node's own, have no host path. */
 function descriptors(host: ShellHost, row: ProcessRow): ProcEntries {
   const named = descriptorsOf(row).map(({ fd, target }) => {
     const shown = host.files.shown(target);

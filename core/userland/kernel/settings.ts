@@ -10,7 +10,7 @@ export const SWAPS = "/proc/swaps";
 export const NO_SWAPS = "Filename\tType\tSize\tUsed\tPriority\n";
 export const SWAP_BYTES = 2_097_148 * 1024;
 
-/** As a host has them on which nobody has set anything. */
+/** The defaults of an unconfigured host. */
 export const DEFAULT_SYSCTLS: Readonly<Record<string, string>> = {
   "fs.file-max": "9223372036854775807",
   "fs.inotify.max_user_watches": "8192",
@@ -24,7 +24,7 @@ export const DEFAULT_SYSCTLS: Readonly<Record<string, string>> = {
   "vm.swappiness": "60",
 };
 
-/** Without comments; none where there is no such file. */
+/** The lines without comments, or none if the file does not exist. */
 export function linesIn(files: HostFiles, path: string, cwd?: string): string[] {
   const real = files.real(path, cwd);
   return (existsSync(real) ? readFileSync(real, "utf8").split("\n") : []).filter((line) => /^\s*[^#;\s]/.test(line));
@@ -41,7 +41,7 @@ export function usedSwaps(files: HostFiles): string[] {
     .map((line) => line.split("\t")[0]!);
 }
 
-/** Those of /etc/fstab. */
+/** The swap entries in /etc/fstab. */
 export function listedSwaps(files: HostFiles): string[] {
   return linesIn(files, "/etc/fstab")
     .map((line) => line.trim().split(/\s+/))
@@ -57,13 +57,13 @@ export const settingPath = (name: string): string => `/proc/sys/${name.replaceAl
 /** @param line `name = value`, or a name alone @returns the name */
 export function applySetting(files: HostFiles, line: string): string {
   const [name = "", value] = line.split("=").map((one) => one.trim());
-  // a kernel has a thousand settings, so any name counts that begins as one of them
+  // a kernel has about a thousand settings, so accept any name with a known prefix
   if (value !== undefined && /^(abi|debug|dev|fs|kernel|net|user|vm)[./]./.test(name))
     put(files, settingPath(name), `${value}\n`);
   return name;
 }
 
-/** What `sysctl --system` reads, in its order. */
+/** The files that `sysctl --system` reads, in order. */
 export function settingFiles(files: HostFiles): string[] {
   const folder = "/etc/sysctl.d";
   const names = existsSync(files.real(folder)) ? readdirSync(files.real(folder)) : [];
@@ -76,7 +76,7 @@ export function settingFiles(files: HostFiles): string[] {
   ];
 }
 
-/** A host that starts has what its files say. As systemd does, it passes over what cannot be read or set. */
+/** Applies a host's configuration files at boot. Like systemd, it skips anything that cannot be read or set. */
 export function setUpKernel(files: HostFiles): void {
   const orNothing = <T>(step: () => T): T | undefined => {
     try {

@@ -11,14 +11,14 @@ export interface Socket {
   readonly process: ProcessRow;
   readonly fd: number;
   readonly local: Address;
-  /** undefined: it listens */
+  /** undefined for a listening socket */
   readonly peer: Address | undefined;
-  /** bytes that wait to be read, and to be acknowledged */
+  /** bytes in the receive queue and in the send queue */
   readonly received: number;
   readonly sent: number;
 }
 
-/** The first descriptor of a Go program that listens. */
+/** The first listening file descriptor of a typical Go program. */
 const FIRST_FD = 7;
 const ESTABLISHED = "01";
 
@@ -37,7 +37,7 @@ function addressOf(text: string): Address {
   return { host: Buffer.from(host, "hex").reverse().join("."), port: Number.parseInt(port, 16) };
 }
 
-/** @returns undefined where this system does not tell */
+/** @returns undefined if the operating system does not report connections */
 export function connectionsOf(host: ShellHost, world: ShellWorld): Socket[] | undefined {
   const table = ifKnown(() => readFileSync("/proc/net/tcp", "latin1"));
   if (table === undefined) return undefined;
@@ -64,7 +64,7 @@ export function connectionsOf(host: ShellHost, world: ShellWorld): Socket[] | un
     .filter(({ on }) => on.name === host.name)
     .map(({ process, fd, local, peer, queues }) => {
       const [sent = 0, received = 0] = queues.split(":").map((one) => Number.parseInt(one, 16));
-      // all who dial come from 127.0.0.1: their host is known by who has that end
+      // all clients connect from 127.0.0.1, so identify the host by the owner of the client socket
       const other = addressOf(peer);
       const from = ends.get(`${peer} ${local}`)?.on.address ?? other.host;
       return {

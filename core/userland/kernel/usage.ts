@@ -4,7 +4,7 @@ import type { ProcessRow } from "../world.ts";
 
 export const TICKS_PER_SECOND = 100;
 export const PAGE_BYTES = 4096;
-/** Programs with a process of their own; the others run inside the lab's, under ids that it made up. */
+/** Programs that run as a separate OS process. The others run in the lab's process, with simulated PIDs. */
 const OWN_PROCESS = /(^|\/)(etcd|kube-apiserver)( |$)/;
 
 export interface Usage {
@@ -16,7 +16,7 @@ export interface Usage {
 
 const NO_USAGE: Usage = { cpuSeconds: 0, threads: 1, virtualBytes: 0, residentBytes: 0 };
 
-/** @returns undefined where the process has ended, the file was closed, or this system has no /proc */
+/** @returns undefined if the process has exited, the file was closed, or the system has no /proc */
 export function ifKnown<T>(read: () => T): T | undefined {
   try {
     return read();
@@ -29,13 +29,13 @@ export function programName(row: ProcessRow): string {
   return row.command.split(" ")[0]!.split("/").at(-1)!;
 }
 
-/** A shell's line may name such a program too, but its number means nothing to this machine. */
+/** A shell command line may name such a program too, but its PID is simulated. */
 const hasOwnProcess = (row: ProcessRow): boolean => row.ports !== undefined && OWN_PROCESS.test(row.command);
 
 export function usageOf(row: ProcessRow): Usage {
   const text = hasOwnProcess(row) ? ifKnown(() => readFileSync(`/proc/${row.pid}/stat`, "utf8")) : undefined;
   if (text === undefined) return NO_USAGE;
-  // the name in brackets may hold anything; after it come state, ppid, ...
+  // the name in parentheses may contain anything; it is followed by state, ppid, ...
   const fields = text
     .slice(text.lastIndexOf(")") + 2)
     .split(" ")
@@ -48,7 +48,7 @@ export function usageOf(row: ProcessRow): Usage {
   };
 }
 
-/** What it has open: paths of this machine, and names such as `socket:[123]`. */
+/** A process's open files: paths on the local computer, and names such as `socket:[123]`. */
 export function descriptorsOf(row: ProcessRow): { readonly fd: number; readonly target: string }[] {
   const folder = `/proc/${row.pid}/fd`;
   return ((hasOwnProcess(row) ? ifKnown(() => readdirSync(folder)) : undefined) ?? []).flatMap((fd) => {
@@ -57,7 +57,7 @@ export function descriptorsOf(row: ProcessRow): { readonly fd: number; readonly 
   });
 }
 
-/** A program that is started on a host has the lab's own. */
+/** A program started on a host inherits the limits of the lab's process. */
 export function limitsText(): string | undefined {
   return ifKnown(() => readFileSync("/proc/self/limits", "utf8"));
 }

@@ -53,13 +53,13 @@ describe("editing a line", () => {
   ])("%j gives %j", async (typed, text) => {
     expect(await make().type(typed)).toEqual({ type: "line", text });
   });
-  it("goes on in the next row while the command is open", async () => {
+  it("continues on the next row while the command is incomplete", async () => {
     const { type, screen } = make();
     expect(await type("a \\\r")).toBeUndefined();
     expect(screen.text()).toBe("$ a \\\n> ");
     expect(await type("b\r")).toEqual({ type: "line", text: "a \\\nb" });
   });
-  it("tells of Ctrl-C, and of Ctrl-D on an empty line alone", async () => {
+  it("reports Ctrl-C, and Ctrl-D only on an empty line", async () => {
     expect(await make().type("abc\x03")).toEqual({ type: "interrupt" });
     expect(await make().type("\x04")).toEqual({ type: "end" });
     expect(await make().type("a\x04")).toBeUndefined();
@@ -67,7 +67,7 @@ describe("editing a line", () => {
 });
 
 describe("drawing", () => {
-  it("wraps over rows and keeps the cursor where it belongs", async () => {
+  it("wraps long lines and positions the cursor correctly", async () => {
     const { type, screen } = make(10);
     await type("abcdefghij");
     expect(screen.text()).toBe("$ abcdefgh\nij");
@@ -87,7 +87,7 @@ describe("drawing", () => {
     await type("\x7f");
     expect(screen.text().trimEnd()).toBe("$ abcdefg");
   });
-  it("gives wide characters two cells, and no half of one to the last", () => {
+  it("gives wide characters two cells, and never splits one at the last column", () => {
     expect(place("日本", 10)).toEqual({ row: 0, column: 4 });
     expect(place("a日本", 4)).toEqual({ row: 1, column: 2 });
     expect(place("abcd", 4)).toEqual({ row: 1, column: 0 });
@@ -95,26 +95,26 @@ describe("drawing", () => {
 });
 
 describe("history", () => {
-  it("is walked up and down, and the line being typed comes back", async () => {
+  it("is navigated with Up and Down, which restores the line being typed", async () => {
     const { type, history } = make();
     history.add("first");
     history.add("second");
     expect(await type(`typed${UP}${UP}${UP}${DOWN}${DOWN}\r`)).toEqual({ type: "line", text: "typed" });
     expect(await type(`${UP}${UP}\r`)).toMatchObject({ text: "second" });
   });
-  it("keeps no repetition and nothing that begins with a blank", () => {
+  it("omits duplicates and lines that start with a space", () => {
     const history = new History();
     for (const line of ["a", "a", " secret", "", "b"]) history.add(line);
     expect(history.list()).toEqual(["a", "b"]);
   });
-  it("is searched with Ctrl-R, further back with each", async () => {
+  it("is searched with Ctrl-R, which finds older matches when repeated", async () => {
     const { type, history, screen } = make(60);
     for (const line of ["etcdctl get a", "ls", "etcdctl get b"]) history.add(line);
     await type("\x12get");
     expect(screen.text()).toBe("(reverse-i-search)`get': etcdctl get b");
     expect(await type("\x12\r")).toEqual({ type: "line", text: "etcdctl get a" });
   });
-  it("leaves an empty line when a search is given up", async () => {
+  it("leaves an empty line when a search is canceled", async () => {
     const { type, history } = make();
     history.add("abc");
     expect(await type("\x12a\x07x\r")).toEqual({ type: "line", text: "x" });
@@ -122,12 +122,12 @@ describe("history", () => {
 });
 
 describe("completion", () => {
-  it("puts in the one candidate", async () => {
+  it("inserts a unique candidate", async () => {
     expect(await make(40, { replaced: 2, candidates: ["etcdctl "] }).type("et\tget\r")).toMatchObject({
       text: "etcdctl get",
     });
   });
-  it("goes as far as candidates agree, and shows them at the second Tab", async () => {
+  it("inserts the common prefix, and lists the candidates on the second Tab", async () => {
     const { type, screen } = make(40, { replaced: 1, candidates: ["status ", "start ", "stop "] });
     await type("s\t");
     expect(screen.text()).toBe("$ st");
@@ -148,13 +148,13 @@ describe("keys", () => {
       { type: "text", text: "c" },
     ]);
   });
-  it("drops sequences that it does not know", () => {
+  it("drops unknown sequences", () => {
     expect(new KeyDecoder().decode("\x1b[99;5ua")).toEqual([{ type: "text", text: "a" }]);
   });
 });
 
 describe("input of a running program", () => {
-  it("is echoed, edited with backspace, and handed over line by line until Ctrl-D", async () => {
+  it("is echoed, edited with Backspace, and delivered line by line until Ctrl-D", async () => {
     let echo = "";
     const input = new TypedInput((text) => (echo += text));
     const decoder = new KeyDecoder();

@@ -5,11 +5,11 @@ const ENTRY_CHARS_MAX = 16 * 1024;
 
 export class History {
   private entries: string[] = [];
-  /** the place of the walk; entries.length is the line being typed */
+  /** the navigation index; entries.length is the line being typed */
   private at = 0;
   private typed = "";
 
-  /** Empty lines, repetitions and lines that begin with a blank are not kept. */
+  /** Empty lines, duplicates and lines that start with a space are not stored. */
   add(line: string): void {
     if (line.trim() !== "" && !line.startsWith(" ") && line !== this.entries.at(-1) && line.length <= ENTRY_CHARS_MAX) {
       this.entries.push(line);
@@ -32,7 +32,7 @@ export class History {
     this.typed = "";
   }
 
-  /** @param current what stands in the line now; comes back at the end of the walk */
+  /** @param current the line being typed, which is restored when navigation returns to it */
   older(current: string): string | undefined {
     if (this.at === 0) return undefined;
     if (this.at === this.entries.length) this.typed = current;
@@ -44,7 +44,7 @@ export class History {
     return this.at === this.entries.length ? this.typed : this.entries[this.at];
   }
 
-  /** The newest entry before place `from` that contains `text`. */
+  /** The newest entry before index `from` that contains `text`. */
   search(text: string, from = this.entries.length): { readonly line: string; readonly place: number } | undefined {
     for (let place = Math.min(from, this.entries.length) - 1; place >= 0; place--) {
       if (this.entries[place]!.includes(text)) return { line: this.entries[place]!, place };

@@ -95,7 +95,7 @@ const SEQUENCES: Readonly<Record<string, KeyName>> = {
 const PASTE_START = "\x1b[200~";
 const PASTE_END = "\x1b[201~";
 
-/** Keeps what is incomplete for the next call. */
+/** Buffers an incomplete sequence until the next call. */
 export class KeyDecoder {
   private pending = "";
 

@@ -4,7 +4,7 @@ import { graphemes } from "./width.ts";
 export class LineBuffer {
   private parts: string[] = [];
   private at = 0;
-  /** what was cut last, for yank */
+  /** the most recently cut text, for yank */
   private cut = "";
 
   get text(): string {
@@ -34,7 +34,7 @@ export class LineBuffer {
     this.at = before.length;
   }
 
-  /** Takes away `count` characters before the cursor and puts `text` there. */
+  /** Replaces the `count` characters before the cursor with `text`. */
   replaceBefore(count: number, text: string): void {
     const start = Math.max(0, this.at - count);
     this.parts.splice(start, this.at - start);
@@ -46,7 +46,7 @@ export class LineBuffer {
     this.at = Math.min(this.parts.length, Math.max(0, this.at + by));
   }
 
-  /** To the start or end of the line the cursor is in. */
+  /** Moves to the start or end of the current line. */
   home(): void {
     while (this.at > 0 && this.parts[this.at - 1] !== "\n") this.at--;
   }
@@ -71,7 +71,7 @@ export class LineBuffer {
   killToEnd(): void {
     const from = this.at;
     this.end();
-    // at the end of a line, the line break goes
+    // at the end of a line, delete the line break
     const to = this.at === from && from < this.parts.length ? from + 1 : this.at;
     this.at = from;
     this.cut = this.parts.splice(from, to - from).join("");
@@ -81,7 +81,7 @@ export class LineBuffer {
     this.home();
     this.cut = this.parts.splice(this.at, to - this.at).join("");
   }
-  /** Back to the last blank, as Ctrl-W does. */
+  /** Deletes back to the previous space, as Ctrl-W does. */
   killWordBack(): void {
     const to = this.at;
     this.at = this.wordStart(/\S/);

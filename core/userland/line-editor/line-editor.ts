@@ -10,14 +10,14 @@ import { type Cell, graphemes, place, textWidth } from "./width.ts";
 export interface Completion {
   /** characters before the cursor that a candidate replaces */
   readonly replaced: number;
-  /** words that may stand there; a candidate that is whole ends in a blank or a slash */
+  /** possible completions; a complete one ends in a space or a slash */
   readonly candidates: readonly string[];
 }
 
 export interface EditorHooks {
   readonly columns: () => number;
   write(ansi: string): void;
-  /** a line break was typed: either it is a whole command, which is taken, or the typing goes on in the next row */
+  /** called on Enter: a complete command is submitted, and otherwise input continues on the next row */
   isWhole(text: string): boolean;
   complete(before: string): Promise<Completion>;
 }
@@ -34,13 +34,13 @@ const HISTORY_PROMPT = "(reverse-i-search)";
 export class LineEditor {
   private readonly buffer = new LineBuffer();
   private prompt = "";
-  /** the same with its colours */
+  /** the prompt with colors */
   private painted = "";
-  /** where the cursor is, counted from the start of the prompt */
+  /** cursor position relative to the start of the prompt */
   private cursor: Cell = { row: 0, column: 0 };
   private search: { text: string; place: number; failed: boolean } | undefined;
   private tabs = 0;
-  /** a completion is under way; keys wait for it */
+  /** keys are queued while a completion is in progress */
   private busy: Promise<void> = Promise.resolve();
 
   constructor(
@@ -48,7 +48,7 @@ export class LineEditor {
     private readonly history: History,
   ) {}
 
-  /** Begins a new line. @param prompt without colours; `painted` is how it is written */
+  /** Starts a new line. @param prompt the prompt without colors; `painted` is the form that is written */
   begin(prompt: string, painted = prompt): void {
     this.prompt = prompt;
     this.painted = painted;
@@ -65,7 +65,7 @@ export class LineEditor {
     this.draw();
   }
 
-  /** Wipes prompt and text, for something to be written in their place. */
+  /** Erases the prompt and text, so that other output can take their place. */
   wipe(): void {
     this.hooks.write(this.toStart());
     this.cursor = { row: 0, column: 0 };
@@ -80,7 +80,7 @@ export class LineEditor {
     this.draw();
   }
 
-  /** Takes one key; an outcome ends the line. */
+  /** Handles one key. Returns an outcome if the key finishes the line. */
   async press(key: Key): Promise<Outcome | undefined> {
     await this.busy;
     if (this.search !== undefined && this.searching(key)) return undefined;
@@ -90,7 +90,7 @@ export class LineEditor {
       return undefined;
     }
     if (key.type === "paste") {
-      // the last line break of a paste is not Enter: one looks first, then presses it
+      // a paste's trailing newline does not act as Enter, so the user can review the command first
       this.type(
         key.text
           .replace(/\r\n?/g, "\n")
@@ -192,7 +192,7 @@ export class LineEditor {
     return { type: "line", text };
   }
 
-  /** The cursor goes below what was typed. */
+  /** Moves the cursor below the typed text. */
   private leaveLine(mark: string): void {
     this.search = undefined;
     this.buffer.set(this.buffer.text);
@@ -211,7 +211,7 @@ export class LineEditor {
     } else this.draw();
   }
 
-  /** Keys of a search; false when the key ends it and is to be taken as usual. */
+  /** Handles a key during a search. Returns false if the key ends the search and needs normal handling. */
   private searching(key: Key): boolean {
     const search = this.search!;
     if (key.type === "text") this.find(search.text + key.text, this.history.list().length);
@@ -303,7 +303,7 @@ export class LineEditor {
     const end = place(body, columns, start);
     const at = place(this.laid(this.buffer.before), columns, start);
     let ansi = this.toStart() + (this.search === undefined ? this.painted : prompt) + body.replaceAll("\n", "\r\n");
-    // a text that ends in the last cell leaves the cursor there; the next row is made by hand
+    // text that ends in the last column leaves the cursor there, so start the next row explicitly
     if (end.column === 0 && end.row > 0 && !body.endsWith("\n")) ansi += "\r\n";
     if (end.row > at.row) ansi += `\x1b[${end.row - at.row}A`;
     ansi += "\r" + (at.column > 0 ? `\x1b[${at.column}C` : "");

@@ -25,7 +25,7 @@ export class TypedInput implements ShellInput {
 
   constructor(private readonly show: (text: string) => void) {}
 
-  /** Without echo only Enter shows: a password is being typed. */
+  /** With echo off, as for a password, only Enter is shown. */
   setEcho(on: boolean): void {
     this.visible = on;
   }
@@ -120,7 +120,7 @@ export class TypedInput implements ShellInput {
   }
 
   private enter(): void {
-    // whoever asked in silence goes on to the next line by himself
+    // with echo off, the program prints the newline itself
     this.echo("\r\n");
     this.give(Buffer.from(`${this.line}\n`));
     this.line = "";

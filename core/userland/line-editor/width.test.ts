@@ -6,7 +6,7 @@ import type { Terminal } from "@xterm/xterm";
 import { expect, it } from "vitest";
 import { graphemes, textWidth } from "./width.ts";
 
-/** What the addon hands to a terminal. */
+/** The provider that the addon registers with a terminal. */
 interface Widths {
   wcwidth(code: number): number;
 }
@@ -36,7 +36,7 @@ it.each([
   "🇩🇪",
   "│─┐",
   "½",
-])("%j is as wide as in the window's terminal", (text) => {
+])("%j has the same width as in the UI's terminal", (text) => {
   const widths = windowsWidths();
   expect(textWidth(text)).toBe(
     [...text].reduce((sum, character) => sum + widths.wcwidth(character.codePointAt(0)!), 0),

@@ -1,13 +1,13 @@
 /** Character widths in terminal cells, and splitting text into the graphemes that the cursor moves over. */
 import { eastAsianWidth } from "get-east-asian-width";
 
-/** made when it is first needed: it reads tables that a plain line does without */
+/** created lazily, because it loads tables that ASCII lines do not need */
 let segmenter: Intl.Segmenter | undefined;
 
 /** The segmenter's time grows with the square of a text's length, so a large paste is segmented in pieces. */
 const SEGMENTED_CHARS = 256;
 
-/** What one cursor key moves over. */
+/** Splits text into the units that an arrow key moves over. */
 export function graphemes(text: string): string[] {
   const found: string[] = [];
   let unfinished = "";
@@ -22,15 +22,15 @@ export function graphemes(text: string): string[] {
 }
 
 function segments(text: string): string[] {
-  // most lines are plain, and then this is what segmenting would give
+  // fast path: most lines are ASCII, for which segmenting gives the same result
   if (/^[\x20-\x7e\t\n]*$/.test(text)) return [...text];
   segmenter ??= new Intl.Segmenter(undefined, { granularity: "grapheme" });
   return Array.from(segmenter.segment(text), (part) => part.segment);
 }
 
 /**
- * Cells that a terminal gives it. Each character counts by itself, as in the window's terminal: a family of three takes
- * six, and not `string-width`'s two.
+ * The width in terminal cells. Each code point counts separately, as in the UI's terminal: a three-person family emoji
+ * takes six cells, where `string-width` gives two.
  */
 export function cellWidth(grapheme: string): number {
   let width = 0;
@@ -54,7 +54,7 @@ export interface Cell {
   readonly column: number;
 }
 
-/** Where the cursor stands behind `text`, written from `from` on, in a terminal of this width. */
+/** The cursor position after writing `text` at `from` in a terminal of this width. */
 export function place(text: string, columns: number, from: Cell = { row: 0, column: 0 }): Cell {
   let { row, column } = from;
   for (const character of text) {
@@ -71,6 +71,6 @@ export function place(text: string, columns: number, from: Cell = { row: 0, colu
     }
     column += width;
   }
-  // behind the last cell the next row begins
+  // wrap after the last column
   return column >= columns ? { row: row + 1, column: 0 } : { row, column };
 }

@@ -7,7 +7,7 @@ interface Place {
   end: number;
 }
 
-/** Each word in the place of a command's name, and the word behind one whose alias ends in a blank. */
+/** Finds each word in command position, and the word after an alias that ends in a space. */
 function firstWords(
   text: string,
   more: (end: number) => boolean,
@@ -29,7 +29,7 @@ function firstWords(
 
 export function withAliases(source: string, aliases: ReadonlyMap<string, string>): string {
   if (aliases.size === 0 || ![...aliases.keys()].some((name) => source.includes(name))) return source;
-  /** what came from an alias: it is not put into itself */
+  /** text that came from an alias, which is not expanded recursively */
   const done: Place[] = [];
   const blanks = new Set<Place>();
   let text = source;

@@ -4,7 +4,7 @@
  */
 import { ShellError, ArithmeticError } from "./control-flow.ts";
 
-/** Where variables are; `index` is what stands in brackets behind a name. */
+/** Access to variables. `index` is the subscript after a name. */
 export interface ArithmeticVariables {
   read(name: string, index: string | undefined): string | undefined;
   write(name: string, index: string | undefined, value: string): void;
@@ -46,11 +46,11 @@ interface Place {
 }
 interface Operand {
   readonly value: bigint;
-  /** what can be assigned to */
+  /** set if the operand is assignable */
   readonly place?: Place | undefined;
 }
 
-/** @throws ShellError in bash's words */
+/** @throws ShellError with bash's message */
 export function calculate(expression: string, numbers: ArithmeticVariables, depth = 0): bigint {
   if (depth > DEPTH_MAX)
     throw new ShellError(`${expression}: expression recursion level exceeded (error token is "${expression}")`);
@@ -61,10 +61,10 @@ class Sum {
   private at = 0;
   private token = "";
   private kind: string = "end";
-  /** where the token begins, and the one before it, for errors */
+  /** offsets of the current and previous token, for error messages */
   private start = 0;
   private before = 0;
-  /** in the half of `a && b` that does not count, nothing is assigned */
+  /** nothing is assigned in the short-circuited side of `a && b` */
   private idle = 0;
 
   constructor(
@@ -108,7 +108,7 @@ class Sum {
     this.token = match[1] ?? match[2] ?? match[3]!;
   }
 
-  /** An operand, and whatever binds it more tightly than `power`. */
+  /** Parses an operand and all operators that bind more tightly than `power`. */
   private expression(power: number): Operand {
     let left = this.operand();
     for (;;) {
@@ -130,7 +130,7 @@ class Sum {
       else if (operator === "&&") left = { value: BigInt(this.half(left.value !== 0n, own) && left.value !== 0n) };
       else if (operator === "||") left = { value: BigInt(this.half(left.value === 0n, own) || left.value !== 0n) };
       else if (operator === ",") left = { value: this.expression(own).value };
-      // powers are worked out from the right
+      // exponentiation is right-associative
       else left = { value: this.apply(operator, left.value, this.expression(operator === "**" ? own - 1 : own).value) };
     }
   }
@@ -186,7 +186,7 @@ class Sum {
       case "--": {
         const { value, place } = this.tight();
         const step = token === "++" ? 1n : -1n;
-        // `--5` is a sign twice
+        // `--5` is a double negation
         return place === undefined ? { value } : this.assign(place, value + step);
       }
       default:
@@ -195,7 +195,7 @@ class Sum {
     }
   }
 
-  /** What a sign stands in front of. */
+  /** Parses the operand of a unary operator. */
   private tight(): Operand {
     return this.expression(POWERS["*"]! + 1);
   }
@@ -205,7 +205,7 @@ class Sum {
     const index = this.text[this.at] === "[" ? this.subscript() : undefined;
     const place = { name, index };
     this.next();
-    // what is assigned to need not be set
+    // an assignment target may be unset
     const value = this.idle > 0 || this.token === "=" ? 0n : this.valueOf(place);
     if (this.kind === "operator" && (this.token === "++" || this.token === "--")) {
       const step = this.token === "++" ? 1n : -1n;
@@ -263,7 +263,7 @@ class Sum {
   private apply(operator: string, left: bigint, right: bigint): bigint {
     if (this.idle > 0) return 0n;
     if ((operator === "/" || operator === "%") && right === 0n) {
-      // the one that divides is what the error shows
+      // the error message shows the divisor
       const divisor =
         /[/%]=?\s*([^/%]*)$/.exec(this.text.slice(0, this.kind === "end" ? undefined : this.start))?.[1] ?? "0";
       throw new ArithmeticError(

@@ -6,7 +6,7 @@ import { traceQuoted } from "./quote.ts";
 import { wordOf } from "./syntax.ts";
 import type { ExpandedAssignment } from "./variables.ts";
 
-/** An assignment, worked out. */
+/** Expands an assignment. */
 export async function expandAssignment(node: Assignment, words: Expander): Promise<ExpandedAssignment> {
   const { name, value, append = false } = node;
   const index = node.index === undefined ? undefined : await words.index(name, node.index);
@@ -28,7 +28,7 @@ export async function expandAssignment(node: Assignment, words: Expander): Promi
   return { name, index, append, value: elements };
 }
 
-/** As a word of the command that it stands behind. */
+/** Formats an assignment as an argument of the command that it follows. */
 export function textOf({ name, index, append, value }: ExpandedAssignment): string {
   const start = `${name}${index === undefined ? "" : `[${index}]`}${append ? "+" : ""}=`;
   return start + (typeof value === "string" ? value : `(${value.map(([, text]) => traceQuoted(text)).join(" ")})`);

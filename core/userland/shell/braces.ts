@@ -1,6 +1,6 @@
 /** Brace expansion: `a{b,c}` and `{1..9}` turn one word into several, before any other expansion. */
 
-/** Where the thing that begins at `at` ends: a quote, an expansion, an escaped character. */
+/** The end of the quote, expansion or escaped character that starts at `at`. */
 function skipped(text: string, at: number): number {
   const char = text[at];
   if (char === "\\") return at + 2;
@@ -86,7 +86,7 @@ function sequence(text: string): string[] | undefined {
   return made;
 }
 
-/** @returns at least one text @throws RangeError where they would be millions */
+/** @returns at least one word @throws RangeError if there would be millions */
 export function expandBraces(text: string): string[] {
   const braces = firstBraces(text);
   if (braces === undefined) return [text];

@@ -4,7 +4,7 @@ import type { Runner } from "./builtins/builtin.ts";
 import { LoopControl, ShellError } from "./control-flow.ts";
 import { matches } from "../tools/text/patterns.ts";
 
-/** What blocks ask of the evaluator. */
+/** The evaluator operations that compound commands need. */
 export interface BlockRunner extends Runner {
   statements(statements: readonly Statement[]): Promise<void>;
 }
@@ -31,7 +31,7 @@ export function runBlock(node: Block, run: BlockRunner): Promise<void> {
 async function choice(node: If, run: BlockRunner): Promise<void> {
   for (const branch of [node, ...node.elif])
     if (await condition(branch.clause.commands, run)) return run.statements(branch.then.commands);
-  // until something runs, `$?` is what the condition left
+  // until a command runs, `$?` is the condition's exit code
   if (node.else !== undefined) await run.statements(node.else.commands);
   else run.shell.status = 0;
 }
@@ -47,7 +47,7 @@ async function condition(statements: readonly Statement[], run: BlockRunner): Pr
   }
 }
 
-/** Of a loop: its condition, or its body. @returns whether the loop goes on */
+/** Runs a loop's condition or body once. @returns whether the loop continues */
 async function round(body: () => Promise<unknown>, { shell }: BlockRunner): Promise<boolean> {
   shell.loops++;
   try {

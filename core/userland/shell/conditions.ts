@@ -52,7 +52,7 @@ export const isBinary = (operator: string): boolean =>
 
 const OF_ALL_OPEN = ["-e", "-a", "-r", "-w"];
 
-/** `[ -p /dev/stdin ]` is how scripts ask whether something is piped in. */
+/** Scripts use `[ -p /dev/stdin ]` to detect piped input. */
 function holdsOf(open: OpenFile | undefined, operator: string): boolean {
   if (open === undefined) return false;
   if (OF_ALL_OPEN.includes(operator)) return true;
@@ -60,7 +60,7 @@ function holdsOf(open: OpenFile | undefined, operator: string): boolean {
   return operator === (open.ofLogin || open.input?.isDevice === true || open.output?.isTerminal === true ? "-c" : "-p");
 }
 
-/** @returns undefined also where links go in circles */
+/** @returns undefined for a missing file or a symlink loop */
 function statOf(path: string, look = statSync): Stats | undefined {
   try {
     return look(path, { throwIfNoEntry: false });
@@ -73,7 +73,7 @@ export class Conditions {
   constructor(
     private readonly shell: Shell,
     private readonly files: HostFiles,
-    /** with the programs that are no files anywhere */
+    /** includes the virtual programs */
     private readonly all: HostFileSystem,
     private readonly words: Expander,
   ) {}
@@ -130,12 +130,12 @@ export class Conditions {
     try {
       return this.files.real(name, this.shell.cwd);
     } catch {
-      // a link that leads out of the tree leads nowhere
+      // a symlink that escapes the host's tree is treated as dangling
       return undefined;
     }
   }
 
-  /** The last part of a name is not followed. */
+  /** The last path component is not followed. */
   private linked(name: string): boolean {
     const slash = name.lastIndexOf("/");
     const folder = this.real(slash < 0 ? "." : name.slice(0, slash) || "/");
@@ -145,7 +145,7 @@ export class Conditions {
     );
   }
 
-  /** All but `==`, `!=` and `=~`, which each of the two commands reads in its own way. */
+  /** All binary operators except `==`, `!=` and `=~`, which `[[ ]]` and `test` interpret differently. */
   binary(left: string, operator: string, right: string): boolean {
     const compare = COMPARED[operator];
     if (compare !== undefined)

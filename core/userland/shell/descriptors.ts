@@ -1,7 +1,7 @@
 /** The file descriptor table of a shell and its commands. */
 import type { OpenFile } from "./streams.ts";
 
-/** `{name}>file` takes numbers from here on, as bash does. */
+/** `{name}>file` allocates descriptors starting here, as bash does. */
 const FIRST_FREE = 10;
 
 export class Descriptors {
@@ -28,7 +28,7 @@ export class Descriptors {
     return number;
   }
 
-  /** The same files for somebody else, who closes them himself. */
+  /** Duplicates the table. The new owner must close its copy. */
   copy(): Descriptors {
     const copy = new Descriptors();
     for (const [number, file] of this.files) copy.files.set(number, file.hold());

@@ -12,14 +12,12 @@ import { type OpenFile, realFile } from "./streams.ts";
 
 const words = (text: string): ReadonlySet<string> => new Set(text.split(" "));
 
-/** They are about names, and open nothing; and a lock on a stand-in would keep nobody out. */
+/** These commands only handle names and open nothing. A lock on a temporary file would also exclude no one. */
 const NAMING = words(
   "chgrp chmod chown df du file find findmnt flock fuser ln ls lsof mkdir mountpoint namei readlink realpath rm rmdir stat systemctl unlink",
 );
 
-/**
- * They get all of /dev/stdin before they begin. Others read it as it comes, or hand it on to a program that they start.
- */
+/** These commands get all of /dev/stdin before they start. Others stream it, or pass it to a child program. */
 const READING_WHOLE = words(
   "auger cfssl cfssljson cp crontab curl etcdutl haproxy kubeadm kubectl logrotate openssl rsync ssh-keygen tar wget",
 );
@@ -31,9 +29,9 @@ const PIECE_BYTES = 64 * 1024;
 export class DeviceFiles {
   private readonly scratch: ScratchFiles;
   private readonly program: string;
-  /** real paths, by the number of an open file or the name of a device */
+  /** real paths, by descriptor number or device name */
   private readonly paths = new Map<number | string, string>();
-  /** each is read on as the program writes it */
+  /** each is read incrementally as the program writes it */
   private readonly outputs: { readonly from: number; readonly to: OpenFile }[] = [];
   private input: OpenFile | undefined;
 
@@ -51,7 +49,7 @@ export class DeviceFiles {
     return this.input ?? this.descriptors.get(0);
   }
 
-  /** Reads the inputs that the program's words name, or KUBECONFIG. @returns undefined where there are none */
+  /** Reads the inputs named in the program's arguments or in KUBECONFIG. @returns undefined if there are none */
   gather({
     env,
     process,
@@ -76,7 +74,7 @@ export class DeviceFiles {
     const known = this.paths.get(key);
     if (known !== undefined) return known;
     const to = key === NULL ? undefined : this.descriptors.get(key);
-    // an input that was not gathered is not to pass for an empty one
+    // an input that was not read in advance must not appear to be empty
     const isOutput = to?.output !== undefined && (key === 1 || key === 2 || to.input === undefined);
     if (key !== NULL && !isOutput) return real;
     const path = this.scratch.blank();
@@ -85,7 +83,7 @@ export class DeviceFiles {
     return path;
   }
 
-  /** Hands on what has been written since the last time. @throws what the outputs do */
+  /** Forwards the data written since the last call. @throws the errors of the outputs */
   passOn(): void {
     for (const { from, to } of this.outputs) {
       for (;;) {

@@ -5,21 +5,21 @@ import type { Shell } from "./shell.ts";
 export const NULL = "/dev/null";
 const STANDARD = ["in", "out", "err"];
 
-/** @returns the number of the open file that a name stands for */
+/** @returns the file descriptor that a path refers to */
 export function descriptorNamed(name: string): number | undefined {
   const [, number, standard] = /^\/(?:dev|proc\/self)\/fd\/(\d+)$|^\/dev\/std(in|out|err)$/.exec(name) ?? [];
   return standard !== undefined ? STANDARD.indexOf(standard) : number === undefined ? undefined : Number(number);
 }
 
-/** `ln -s /dev/null etcd.log` is as good as the name itself. @param real what a name has led to */
+/** A symlink, as from `ln -s /dev/null etcd.log`, acts like the device itself. @param real the resolved path */
 export function deviceAt(files: HostFiles, real: string): string | undefined {
-  // asked of each path of each program
+  // fast path, because this runs for every path of every program
   if (!/(?:null|stdin|stdout|stderr|fd.\d+)$/.test(real)) return undefined;
   const name = files.shown(real);
   return name === NULL || descriptorNamed(name) !== undefined ? name : undefined;
 }
 
-/** All of a script that comes by such a name. @returns undefined where it is another name, or nothing is open there */
+/** Reads a whole script from a device path. @returns undefined for other paths, or if the descriptor is not open */
 export async function scriptFrom(name: string, { descriptors, process }: Shell): Promise<string | undefined> {
   if (name === NULL) return "";
   const file = descriptors.get(descriptorNamed(name) ?? -1);

@@ -41,25 +41,25 @@ import { exitCodeOf } from "./signals.ts";
 import { inForeground } from "./foreground.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 
-/** What all shells of one user on a host have in common. */
+/** The state shared by all shells of one user on a host. */
 export interface ShellContext {
   readonly host: ShellHost;
   readonly files: HostFileSystem;
   readonly programs: ReadonlyMap<string, Program>;
   readonly processes: Processes;
-  /** `bash` typed or called */
+  /** runs `bash`, typed or called from a script */
   readonly startShell: (start: Start) => Promise<number>;
-  /** told of a name that no command has; scripts have nobody whom they could ask what was meant */
+  /** called for an unknown command; not set for scripts, which get no suggestions */
   readonly onUnknown?: ((name: string) => void) | undefined;
 }
 
-/** Other words in place of a command's own, with assignments in front. */
+/** Replacement words for a command, with leading assignments. */
 export interface Replacement {
   readonly words: readonly Word[];
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Looks at each pipeline that was typed before it runs. */
+/** Inspects each typed pipeline before it runs. */
 export interface PipelineInterceptor {
   before(commands: readonly Command[]): Promise<{
     readonly replaced: ReadonlyMap<Command, Replacement>;
@@ -67,7 +67,7 @@ export interface PipelineInterceptor {
   }>;
 }
 
-/** A text or a list has outgrown what there can be. */
+/** Whether a string or an array has exceeded the runtime's size limit. */
 const isTooLong = (error: unknown): boolean =>
   error instanceof RangeError || /^(ERR_STRING_TOO_LONG|ENOMEM)$/.test((error as NodeJS.ErrnoException).code ?? "");
 
@@ -79,9 +79,9 @@ export class Evaluator implements BlockRunner {
   readonly programs: Programs;
   readonly scratch: ScratchFiles;
   readonly substitutions: Substitutions;
-  /** by the reader, in the pipeline that runs */
+  /** the interceptor's replacements in the current pipeline */
   replaced: ReadonlyMap<Command, Replacement> = new Map();
-  /** a block that has not run, since one of its files could not be opened */
+  /** a compound command that did not run because a redirection failed */
   unopened: CommandNode | undefined;
 
   constructor(
@@ -107,7 +107,7 @@ export class Evaluator implements BlockRunner {
     return this.place.processes;
   }
 
-  /** Runs `body` to this shell's very end: its exit, the trap for it, and the closing of its files. */
+  /** Runs `body` and then shuts this shell down: handles `exit`, runs the EXIT trap, and closes its files. */
   async toEnd(body: () => Promise<unknown>): Promise<number> {
     const { shell, processes } = this;
     processes.shells++;
@@ -118,7 +118,7 @@ export class Evaluator implements BlockRunner {
       if (action !== undefined && action !== "" && shell.process.signal.reason !== "SIGKILL") {
         const { status } = shell;
         shell.process.goOn();
-        // what the trap's last command says does not count, an `exit` in it does
+        // the trap's own exit status is ignored, unless it calls `exit`
         if (!(await this.landing(() => trap(this, action)))) shell.status = status;
       }
     } catch (error) {
@@ -132,7 +132,7 @@ export class Evaluator implements BlockRunner {
     return shell.status;
   }
 
-  /** @returns whether something left it before its end */
+  /** @returns whether `body` exited early */
   private async landing(body: () => Promise<unknown>): Promise<boolean> {
     const { shell } = this;
     try {
@@ -155,13 +155,13 @@ export class Evaluator implements BlockRunner {
     for (const statement of statements) await this.statement(statement, false);
   }
 
-  /** @param typed the reader looks at it first */
+  /** @param typed whether the interceptor inspects it first */
   async statement(statement: Statement, typed: boolean): Promise<void> {
     if (statement.background === true) await background(this, statement, typed);
     else await list(this, statement.command, typed);
   }
 
-  /** A copy of this shell for what runs beside it or may not change it. */
+  /** Copies this shell, for commands that run concurrently or must not change its state. */
   fork(process: Process, reader?: PipelineInterceptor): Evaluator {
     const copy = new Evaluator(this.shell.fork(process, new Jobs(this.shell.jobs)), this.place, reader);
     copy.replaced = this.replaced;
@@ -202,7 +202,7 @@ export class Evaluator implements BlockRunner {
     }
   }
 
-  /** Says what is wrong, and leaves as much as the error asks for. What is no error of the language is thrown on. */
+  /** Reports a shell error, and aborts the command, line or shell as it requires. Other errors are rethrown. */
   fail(thrown: unknown): void {
     const { shell } = this;
     const error = isTooLong(thrown)
@@ -294,7 +294,7 @@ export class Evaluator implements BlockRunner {
     shell.say(to, `${start.slice(0, 1).repeat(shell.traced)}${start}${words.join(" ")}\n`);
   }
 
-  /** `PS4='$(date) '`: what it runs is neither traced itself, nor does it count for `$?`. */
+  /** `PS4='$(date) '`: commands in PS4 are not traced and do not affect `$?`. */
   private async traceMark(mark: string): Promise<string> {
     const { shell, substitutions } = this;
     const [{ status, pipeStatus }, substituted] = [shell, substitutions.status];

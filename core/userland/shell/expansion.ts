@@ -17,17 +17,17 @@ import { documentOf, indexIn, wordOf } from "./syntax.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 import { type RegexSegment, regexOperandOf } from "./regex-operand.ts";
 
-/** What the evaluator does for words. */
+/** The evaluator operations that word expansion needs. */
 export interface Substitutions {
-  /** what a script writes, without the line breaks at its end */
+  /** command substitution: a script's output without trailing newlines */
   capture(script: Script | undefined, text: string): Promise<string>;
-  /** a name under which a command reads or writes what another one does */
+  /** process substitution: a path connected to another command's input or output */
   place(part: ProcessSubstitutionPart): Promise<string>;
 }
 
 /**
- * Where a word stands: in an assignment `~` counts behind each colon, too, and so it does in an argument that looks
- * like one (`dd of=~/a`).
+ * A word's context. `~` also expands after each colon in an assignment, and in an argument that looks like one (`dd
+ * of=~/a`).
  */
 type Place = "word" | "argument" | "assignment";
 
@@ -40,11 +40,11 @@ export class Expander {
     private readonly commands: Substitutions,
   ) {}
 
-  /** All fields of a command's words. */
+  /** Expands a command's words to fields. */
   async words(words: readonly Word[]): Promise<string[]> {
     const found: string[] = [];
     for (const word of words) {
-      // most words are only text
+      // fast path: most words are literal
       if (word.parts === undefined && !/[\\~]/.test(word.text)) found.push(word.value);
       else addAll(found, await this.fields(word));
     }
@@ -69,7 +69,7 @@ export class Expander {
     return found;
   }
 
-  /** The files that a pattern finds. */
+  /** The files that match a glob. */
   matching(pattern: string): Promise<string[]> {
     const { shopts, cwd } = this.shell;
     return filesOf(pattern, cwd, this.files, {
@@ -87,7 +87,7 @@ export class Expander {
     return shopts.has("nullglob") ? [] : [text];
   }
 
-  /** One text, whatever it is made of: neither split nor a pattern. */
+  /** Expands a word to one string, without field splitting or globbing. */
   async text(word: Word, place: Place = "word"): Promise<string> {
     if (word.parts === undefined && !/[\\~]/.test(word.text)) return word.value;
     const fields = new Fields(undefined);
@@ -99,8 +99,8 @@ export class Expander {
   }
 
   /**
-   * A pattern to compare with: what is quoted is only text. @param extended `+(a|b)` is one, whatever `shopt extglob`
-   * says
+   * Expands a word to a pattern, in which quoted text is literal.
+   * @param extended enables `+(a|b)` regardless of `shopt extglob`
    */
   async pattern(word: Word, extended = false): Promise<string> {
     const fields = new Fields(undefined);
@@ -110,7 +110,7 @@ export class Expander {
     return pattern.replace(/(?<!\\)([@!+])\(/g, "\\$1\\(").replace(/(?<!\\)([?*])\(/g, "$1\\(");
   }
 
-  /** A regular expression: what is quoted, by a backslash too, stands for itself. */
+  /** Expands a word to a regular expression, in which quoted or escaped text is literal. */
   async regular(word: Word): Promise<string> {
     const parts = word.parts ?? [{ type: "Literal", text: word.text, value: word.value, pos: 0, end: 0 } as const];
     const pieces: RegexSegment[] = [];
@@ -136,7 +136,7 @@ export class Expander {
     return regexOperandOf(pieces);
   }
 
-  /** Of a here-document, and of anything else in which quotes are characters. */
+  /** Expands a here-document, or other text in which quotes are literal. */
   async document(body: Pick<HereDocBody, "text" | "parts">): Promise<string> {
     const fields = new Fields(undefined);
     for (const part of body.parts ?? [
@@ -151,12 +151,12 @@ export class Expander {
       .join(" ");
   }
 
-  /** A sum, as it is written in the source. */
+  /** Evaluates an arithmetic expression from its source text. */
   async sum(text: string): Promise<bigint> {
     return evaluateArithmetic(this.shell, await this.inner(text));
   }
 
-  /** As in double quotes, of which those that it has are none. */
+  /** Expands text as if in double quotes. Its own double quotes are removed. */
   private async inner(text: string): Promise<string> {
     if (!/[$`\\]/.test(text)) return text.replaceAll('"', "");
     const fields = new Fields(undefined);
@@ -174,7 +174,7 @@ export class Expander {
     return new Fields(this.shell.variables.text("IFS") ?? " \t\n");
   }
 
-  /** @param kind of what stands there as text */
+  /** @param kind how the word's literal text is treated */
   private async add(word: Word, fields: Fields, kind: Kind, place: Place): Promise<void> {
     const parts = word.parts ?? [{ type: "Literal", text: word.text, value: word.value, pos: 0, end: 0 } as const];
     let first = true;
@@ -185,7 +185,7 @@ export class Expander {
           fields,
           kind,
         );
-      // in "${x:+--name='$x'}" they are characters
+      // in "${x:+--name='$x'}" the single quotes are literal
       else if (part.type === "SingleQuoted" && kind === "quoted")
         fields.add((await this.document(documentOf(part.text))).slice(0, -1), "quoted");
       else await this.part(part, fields, kind, kind === "quoted");
@@ -193,7 +193,7 @@ export class Expander {
     }
   }
 
-  /** Text in which a backslash quotes. What `~` became stands behind backslashes. */
+  /** Adds text in which a backslash escapes. The result of tilde expansion is already escaped. */
   private plain(text: string, fields: Fields, kind: Kind): void {
     if (!text.includes("\\")) {
       fields.add(text, kind);
@@ -215,7 +215,7 @@ export class Expander {
     };
     const turned = (part: string, last: boolean): string => {
       const match = /^~([\w+-]*)(?=\/|$)/.exec(part);
-      // what follows in quotes or from a variable belongs to the name
+      // quoted text or a variable that follows is part of the user name
       if (match === null || (last && !whole && match[0].length === part.length)) return part;
       const folder = home(match[1]!);
       return folder === undefined ? part : folder.replace(/[\\*?[\]() ]/g, "\\$&") + part.slice(match[0].length);
@@ -249,7 +249,7 @@ export class Expander {
         return;
       case "DoubleQuoted":
       case "LocaleString":
-        // "" is a field; "$@" of nothing is none
+        // "" is a field, but an empty "$@" is not
         if (part.parts.length === 0) fields.add("", "quoted");
         for (const inner of part.parts) await this.part(inner, fields, "quoted", true);
         return;
@@ -288,7 +288,7 @@ export class Expander {
     fields.add(end, kind);
   }
 
-  /** @throws ShellError where `set -u` asks for more */
+  /** @throws ShellError if the variable is unset under `set -u` */
   private needed(name: string, index: string | undefined): Value {
     const value = valueOf(this.shell, name, index);
     if (value.text === undefined && value.many === undefined && this.shell.options.has("nounset"))
@@ -366,7 +366,7 @@ export class Expander {
       const operator = operation.operator.slice(-1);
       if (operator === "+") {
         if (!missing) await this.add(operation.operand, fields, quoted ? "quoted" : "split", "word");
-        // "${list[@]+...}" of an empty list is no field, as "$@" is none
+        // like "$@", "${list[@]+...}" produces no field for an empty array
         else if (quoted && (value.many?.length !== 0 || value.star === true)) fields.add("", "quoted");
         return;
       }
@@ -393,7 +393,7 @@ export class Expander {
     this.show(await this.operated(part, name, index), fields, quoted);
   }
 
-  /** `${!x}`: the variable that another one names. */
+  /** `${!x}`: indirect expansion. */
   private async named(name: string, index: string | undefined, text: string): Promise<[string, string | undefined]> {
     const variable = this.shell.variables.get(name);
     const target = this.needed(name, index).text ?? "";
@@ -426,7 +426,7 @@ export class Expander {
           await this.pattern(operation.pattern),
           await this.pattern(operation.replacement),
         ];
-        // `&` is what was found, unless it is quoted
+        // an unquoted `&` is replaced with the match
         const ampersand = this.shell.shopts.has("patsub_replacement");
         const made = (found: string): string =>
           replacement.replace(/\\([\s\S])|&/g, (whole, char?: string) => char ?? (ampersand ? found : whole));
@@ -446,7 +446,7 @@ export class Expander {
       case "Transform": {
         const variable = this.shell.variables.get(name);
         if (/^k$/i.test(operation.operand.text) && value.many !== undefined) return { text: pairsOf(variable) };
-        // also of a map, which has no text of its own
+        // this also applies to an associative array, which has no scalar value
         if (operation.operand.text === "a" && value.many === undefined)
           return { text: transformed("", "a", name, variable) };
         const bad = (): never => {
@@ -465,7 +465,7 @@ export class Expander {
   }
 
   private slice(value: Value, name: string, offset: bigint, length: bigint | undefined): Value {
-    // a list with gaps is cut by its numbers
+    // a sparse array is sliced by index
     const list = value.many === undefined ? undefined : this.shell.variables.get(name)?.list;
     if (list !== undefined && (length === undefined || length >= 0n)) {
       const first = offset < 0n ? list.length + Number(offset) : Number(offset);
@@ -475,7 +475,7 @@ export class Expander {
           : list.filter((_, at) => at >= first).slice(0, length === undefined ? undefined : Number(length));
       return { ...value, text: many.join(" "), many };
     }
-    // of the shell's own words, $0 is the first
+    // for positional parameters, offset 0 is $0
     const many = name === "@" || name === "*" ? [this.shell.name, ...this.shell.positional] : value.many;
     const chars = many ?? charactersOf(value.text ?? "");
     const start = offset < 0n ? chars.length + Number(offset) : Number(offset);
@@ -486,32 +486,32 @@ export class Expander {
     const part = start < 0 ? [] : chars.slice(start, end);
     if (typeof part === "string") return { text: part };
     if (many === undefined) return { text: part.join("") };
-    // `${@:0}` is the only way to $0
+    // only `${@:0}` includes $0
     const own = (name === "@" || name === "*") && offset === 0n && length === undefined ? many : part;
     return { ...value, text: own.join(" "), many: own };
   }
 
-  /** A name that comes as text, as in `unset 'map[$key]'`: the variable, and its brackets worked out. */
+  /** Parses a name given as text, as in `unset 'map[$key]'`, into the variable and its expanded subscript. */
   async element(text: string): Promise<[name: string, index: string | undefined]> {
     const [, name = text, index] = /^(\w+)\[(.*)\]$/s.exec(text) ?? [];
-    // of `"map[$key]"` that is done already, whatever the key has in it
+    // in `"map[$key]"` the subscript is already expanded, whatever the key contains
     const isDone =
       index === undefined || !/[$`"'\\]/.test(index) || this.shell.variables.get(name)?.map?.has(index) === true;
     const word = isDone ? undefined : indexIn(index);
     return [name, word === undefined ? index : await this.index(name, word)];
   }
 
-  /** What stands in brackets: a key as it is, a number still to be worked out. */
+  /** Expands a subscript. A key is then final, while a numeric index still needs evaluating. */
   async index(name: string, word: Word): Promise<string> {
     if (isMany(word.text)) return word.text;
     return this.shell.variables.get(name)?.map === undefined ? this.inner(word.text) : this.text(word);
   }
 }
 
-/** To count and cut: the text itself, unless a character of it takes two units. */
+/** For length and slicing: the string itself, or its characters if it contains surrogate pairs. */
 const charactersOf = (text: string): string | readonly string[] => (/[\ud800-\udbff]/.test(text) ? [...text] : text);
 
-/** `${x[@]@K}`: keys and values side by side. */
+/** `${x[@]@K}`: alternating keys and values. */
 function pairsOf(variable: Variable | undefined): string {
   if (variable?.map !== undefined)
     return [...variable.map].map(([key, text]) => `${key} ${declaredValue(text)} `).join("");

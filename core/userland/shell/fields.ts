@@ -1,7 +1,7 @@
 /** A word during expansion: fields made of segments that record whether they were quoted. */
 import { patternQuoted } from "../tools/text/patterns.ts";
 
-/** text: may be a pattern, is not split; split: of an expansion, may be both; quoted: neither */
+/** text: globbed but not split; split: an expansion result, globbed and split; quoted: neither */
 export type Kind = "text" | "split" | "quoted";
 
 interface Piece {
@@ -13,7 +13,7 @@ export class Fields {
   private readonly done: Piece[][] = [];
   private current: Piece[] | undefined;
 
-  /** @param separators IFS; undefined: it is to be one text */
+  /** @param separators IFS, or undefined to disable splitting */
   constructor(private readonly separators: string | undefined) {}
 
   get single(): boolean {
@@ -25,7 +25,7 @@ export class Fields {
     else if (text !== "" || kind === "quoted") (this.current ??= []).push({ text, quoted: kind === "quoted" });
   }
 
-  /** The next piece begins another field. */
+  /** The next segment starts a new field. */
   end(): void {
     if (this.current !== undefined) this.done.push(this.current);
     this.current = undefined;
@@ -42,8 +42,7 @@ export class Fields {
       while (next < text.length && !separators.includes(text[next]!)) next++;
       if (next > at) (this.current ??= []).push({ text: text.slice(at, next), quoted: false });
       if (next === text.length) return;
-      // blanks around a separator belong to it, and a separator that is no blank ends a field also where there is
-      // nothing
+      // whitespace around a separator is part of it, and a non-whitespace separator also terminates an empty field
       let visible = false;
       for (; next < text.length && separators.includes(text[next]!); next++) {
         if (/[ \t\n]/.test(text[next]!)) continue;
@@ -56,18 +55,18 @@ export class Fields {
     }
   }
 
-  /** Each as a pattern: what was quoted stands behind backslashes. */
+  /** Each field as a pattern, with quoted text escaped. */
   patterns(): string[] {
     this.end();
     return this.done.map((field) => field.map(({ text, quoted }) => (quoted ? patternQuoted(text) : text)).join(""));
   }
 
-  /** Each as it is, and its pattern where it has one. */
+  /** Each field's text, and its glob pattern if it has one. */
   finished(): { readonly text: string; readonly pattern: string | undefined }[] {
     this.end();
     return this.done.map((field) => {
       const text = field.length === 1 ? field[0]!.text : field.map((piece) => piece.text).join("");
-      // a bracket that does not close is text: `nullglob` is not to take the name of `[` away
+      // an unclosed bracket is literal, so that `nullglob` does not remove the command name `[`
       const special = text.includes("]") ? /[*?[]|[@!+]\(/ : /[*?]|[@!+]\(/;
       const isPattern = field.some((piece) => !piece.quoted && special.test(piece.text));
       return {

@@ -7,7 +7,7 @@ import { LineAbort } from "./control-flow.ts";
 import type { Process } from "./processes.ts";
 import { exitCodeOf } from "./signals.ts";
 
-/** @param process that of a job which `fg` brings back */
+/** @param process the process of a job that `fg` resumes */
 export async function inForeground(
   { shell, processes }: Runner,
   line: string,
@@ -29,9 +29,9 @@ export async function inForeground(
   }
   process.inBackground = true;
   processes.add(process, line, done);
-  // the next prompt tells of it
+  // the job is reported at the next prompt
   jobs.add(line, process, done);
-  // a loop would start the next one at once
+  // otherwise a loop would start its next iteration immediately
   if (shell.loops > 0) throw new LineAbort(exitCodeOf(process.stoppedBy));
   return exitCodeOf(process.stoppedBy);
 }

@@ -4,16 +4,16 @@ import { isPattern, matches, unquoted } from "../tools/text/patterns.ts";
 import type { HostFileSystem } from "../host-file-system.ts";
 
 export interface GlobOptions {
-  /** `*` finds names that begin with a dot */
+  /** `*` matches names that start with a dot */
   readonly dots: boolean;
   readonly ignoreCase: boolean;
-  /** `**` goes through all folders below */
+  /** `**` matches directories recursively */
   readonly star: boolean;
 }
 
 const byText = (left: string, right: string): number => (left < right ? -1 : left > right ? 1 : 0);
 
-/** The files that `pattern` finds, in order; none: it is left as it stands, or whatever the shell's options say. */
+/** The sorted files that match `pattern`. If there are none, the shell's options decide what happens to the word. */
 export async function filesOf(
   pattern: string,
   cwd: string,

@@ -22,7 +22,7 @@ export interface HostShellOptions extends Omit<ShellContext, "startShell"> {
   readonly user: User;
   readonly cwd: string;
   readonly environment: Readonly<Record<string, string>>;
-  /** jobs are told of when they begin */
+  /** jobs are announced when they start */
   readonly interactive: boolean;
   readonly reader?: (shell: Shell) => PipelineInterceptor;
 }
@@ -35,7 +35,7 @@ function terminalFiles(terminal: ShellTerminal): Descriptors {
         return terminal.columns;
       },
       write: (data) => {
-        // who listens there is the lab itself
+        // the listener is the lab itself, so it runs as root
         asUser(ROOT, () => terminal[stream](data));
         return true;
       },
@@ -74,7 +74,7 @@ export class HostShell {
     );
   }
 
-  /** Runs one whole command. Never rejects for what the command did; gives its exit code. */
+  /** Runs one complete command and returns its exit code. A failing command never rejects the promise. */
   async run(typed: string, signal: AbortSignal, line = 1): Promise<number> {
     const { state: shell } = this;
     const source = withAliases(typed, shell.aliases);
@@ -96,7 +96,7 @@ export class HostShell {
         shell.say(2, "Killed (out of memory)\n");
         shell.status = exitCodeOf("KILL");
       } else if (jump instanceof ShellExit) await this.end(jump.status);
-      // `kill $$` ends a script
+      // `kill $$` terminates a script
       else if (jump instanceof FatalSignal && jump.signal !== "PIPE" && !signal.aborted && !shell.interactive)
         await this.end(exitCodeOf(jump.signal));
       else if (jump instanceof FatalSignal) shell.status = jump.signal === "TERM" ? 143 : 130;
@@ -110,7 +110,7 @@ export class HostShell {
     return shell.status;
   }
 
-  /** It has come to its end: its trap runs, and its files are closed. */
+  /** Shuts the shell down: runs its EXIT trap and closes its files. */
   async end(status: number): Promise<void> {
     if (this.state.ended) return;
     this.state.status = status;

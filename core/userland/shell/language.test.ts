@@ -8,8 +8,8 @@ import { commandsOf, readSource } from "./syntax.ts";
 const world = smallWorld();
 afterAll(() => world.remove());
 
-describe("state from line to line", () => {
-  it("keeps variables, arrays, exports, functions, aliases, options and the folder", async () => {
+describe("state between commands", () => {
+  it("keeps variables, arrays, exports, functions, aliases, options and the working directory", async () => {
     const ran = await runLines(
       world,
       "x=5; arr=(1 '2 3'); export Y=\"q 'w\"",
@@ -25,7 +25,7 @@ describe("state from line to line", () => {
     expect(ran.err).toBe("");
     expect(ran.out).toBe("5 2 3 q 'w\nf a\nhello there\n/etc\nchild q 'w\n/root\n2 2 3\n");
   });
-  it("finds the way back through the folders that were pushed", async () => {
+  it("returns through the directory stack", async () => {
     const ran = await runLines(
       world,
       "pushd /etc > /dev/null",
@@ -42,7 +42,7 @@ describe("state from line to line", () => {
       err: "bash: popd: directory stack empty\n",
     });
   });
-  it("takes as many words as a command's first word becomes", async () => {
+  it("splits an expanded command name into several words", async () => {
     const ran = await runLines(
       world,
       'say="echo a"; $say "b  c"; x=1 $say | cat',
@@ -55,7 +55,7 @@ describe("state from line to line", () => {
     expect(ran.err).toBe("");
     expect(ran.out).toBe("a b  c\na\nd  e\n1\n0\n/etc\n1\nf g\nh\ni\nj  k\n0\n");
   });
-  it("carries $? over and runs && and || by it", async () => {
+  it("preserves $? and uses it for && and ||", async () => {
     expect(
       (
         await runLines(
@@ -68,39 +68,39 @@ describe("state from line to line", () => {
       ).out,
     ).toBe("1\nyes\nfailed\n");
   });
-  it("forgets a function that was unset, and what a subshell set", async () => {
+  it("forgets unset functions and a subshell's variables", async () => {
     const ran = await runLines(world, "f() { echo f; }; x=1", "unset -f f", "(x=2; cd /tmp)", "f; echo $x; pwd");
     expect(ran.out).toBe("1\n/root\n");
     expect(ran.err).toContain("f: command not found");
   });
-  it("ends at exit with its code, and at a failure under set -e", async () => {
+  it("exits on exit with its code, and on a failure under set -e", async () => {
     expect(await runLines(world, "echo a; exit 7", "echo never")).toMatchObject({ out: "a\n", code: 7 });
     expect(await runLines(world, "set -e", "false || echo kept", "false", "echo never")).toMatchObject({
       out: "kept\n",
       code: 1,
     });
   });
-  it("remembers how each command of a pipe ended", async () => {
+  it("records the exit code of each pipeline stage", async () => {
     expect((await runLines(world, "false | (exit 3) | true", 'echo "$? ${PIPESTATUS[*]}"')).out).toBe("0 1 3 0\n");
   });
-  it("does not end at an exit inside a subshell or a pipe", async () => {
+  it("does not exit on an exit inside a subshell or a pipeline", async () => {
     expect((await runLines(world, "(exit 3); echo $?", "exit 4 | cat", "echo on")).out).toBe("3\non\n");
   });
-  it("looks a script over by bash -n, without running it", async () => {
+  it("checks a script's syntax with bash -n, without running it", async () => {
     const ran = await runLines(
       world,
       "printf 'if true; then\\n echo no\\n' > /tmp/half; bash -n /tmp/half; echo $?; printf 'echo no\\n' > /tmp/half; bash -n /tmp/half; echo $?",
     );
     expect(ran).toMatchObject({ out: "2\n0\n", err: "/tmp/half: line 3: syntax error: unexpected end of file\n" });
   });
-  it("tells a syntax error and goes on", async () => {
+  it("reports a syntax error and continues", async () => {
     const ran = await runLines(world, "fi", "echo $?");
     expect(ran.err).toContain("syntax error near unexpected token `fi'");
     expect(ran.out).toBe("2\n");
   });
 });
 
-describe("commands inside sums", () => {
+describe("command substitution in arithmetic", () => {
   it.each([
     ['echo $(( $(date -d "2026-01-02 03:08" +%s) - $(date -d "2026-01-02 02:08" +%s) ))', "3600\n"],
     ['x="a  b"; f() { echo "$x" | wc -c; }; echo $(( $(f) + $(echo "$x)" | wc -c) )) "$(( `f` * 2 ))"', "11 10\n"],
@@ -118,8 +118,8 @@ describe("commands inside sums", () => {
   ])("%s", async (line, out) => expect((await runLines(world, line)).out).toBe(out));
 });
 
-describe("text that is read as commands", () => {
-  it("sets variables and functions, and keeps to itself what it pipes", async () => {
+describe("eval and source", () => {
+  it("set variables and functions, except inside a pipeline", async () => {
     const file = String.raw`printf 'x=$(echo "a  b" | wc -c)\nf() { echo "f $x $1"; }\n[ $# = 0 ] || return 4\n' > /tmp/s.sh`;
     const ran = await runLines(
       world,
@@ -133,15 +133,15 @@ describe("text that is read as commands", () => {
     );
     expect(ran).toEqual({ out: "f 5 1\n4\nf 5 c\n<f 5 c>\n", err: "", code: 0 });
   });
-  it("ends the shell by exit, and tells what is missing or wrong", async () => {
+  it("can exit the shell, and report missing files and syntax errors", async () => {
     const ran = await runLines(world, ". ./none", "eval 'echo \"a'", "eval 'exit 3'", "echo never");
     expect(ran).toMatchObject({ out: "", code: 3 });
     expect(ran.err).toMatch(/none: No such file.*\n.*unexpected/);
   });
 });
 
-describe("ids of 64 bits", () => {
-  it("keep their digits in jq", async () => {
+describe("64-bit IDs", () => {
+  it("keep their precision in jq", async () => {
     const members = '{"members":[{"ID":10999839998388888571,"name":"m2: 10999839998388888571"},{"ID":5}]}';
     const ran = await runLines(
       world,
@@ -166,12 +166,12 @@ describe("ids of 64 bits", () => {
   });
 });
 
-describe("what a line means", () => {
+describe("command corrections", () => {
   it.each([
     ['x=5; echo ${x}px "${x}_a"; f() { echo "${1}st${x}"; }', "5px 5_a\n", "f 1", "1st5\n"],
     ["cat <<< $'a\nb $x'; { echo c & }; wait", "a\nb $x\nc\n", "{ echo d; sleep 0 & }", "d\n"],
   ])("%s", async (line, out, next, nextOut) => expect((await runLines(world, line, next)).out).toBe(out + nextOut));
-  it("holds for programs that start others, with their streams and variables", async () => {
+  it("also apply to wrapper commands, with their streams and variables", async () => {
     const ran = await runLines(
       world,
       'echo a | sudo tee /tmp/b | tr a c; sudo cat /tmp/b | tr a d; x=$(sudo cat /tmp/b); echo "<$x>"',
@@ -182,7 +182,7 @@ describe("what a line means", () => {
 });
 
 describe("streams", () => {
-  it("go where the other one goes when a line says so", async () => {
+  it("redirects one stream to the other", async () => {
     const ran = await runLines(
       world,
       "echo a >&2; echo b",
@@ -196,7 +196,7 @@ describe("streams", () => {
     );
     expect(ran.err.replace(/ +/g, " ")).toBe("a\nc\nc\nd\ne\netcdctl ran\ng\nh\n");
   });
-  it("sends output where pipes, files and substitutions say, in order", async () => {
+  it("sends output to pipes, files and substitutions in order", async () => {
     const ran = await runLines(
       world,
       "etcdctl get a | tr a-z A-Z",
@@ -209,7 +209,7 @@ describe("streams", () => {
       "ETCDCTL RAN\netcdctl ran\n<etcdctl ran>\n2\netcdctl ran\n1\netcdctl ran\n2\n",
     );
   });
-  it("takes what a case compares with from its commands", async () => {
+  it("expands command substitutions in a case statement", async () => {
     expect(
       (
         await runLines(
@@ -220,7 +220,7 @@ describe("streams", () => {
       ).out,
     ).toBe("here\nelsewhere\n");
   });
-  it("reads here-documents, in front of a pipe and of a redirection too", async () => {
+  it("reads here-documents, also before a pipe or a redirection", async () => {
     const ran = await runLines(
       world,
       "x=5",
@@ -232,7 +232,7 @@ describe("streams", () => {
     );
     expect(ran.out).toBe("a 5 'q' \"w\" $x\nbb $x '\ntabbed\n");
   });
-  it("hands a program its standard input, bytes and all", async () => {
+  it("passes binary data to a program's stdin", async () => {
     const seen: Buffer[] = [];
     const reader: Program = async (io) => {
       for await (const chunk of io.stdin) seen.push(chunk);
@@ -243,7 +243,7 @@ describe("streams", () => {
     own.remove();
     expect(Buffer.concat(seen).toString()).toBe("a\nbü\n");
   });
-  it("hands a program what a substitution gives, as a file, and its bytes on where its errors go nowhere", async () => {
+  it("passes a process substitution to a program as a file, and keeps binary output when stderr is discarded", async () => {
     const ran = await runLines(
       world,
       "cmp <(echo a) <(echo a); echo $?; echo //4= | base64 -d > /tmp/bytes; dd if=/tmp/bytes 2>/dev/null | xxd -p",
@@ -270,12 +270,12 @@ describe("streams", () => {
     await session.close();
     own.remove();
   });
-  it("tells the time of a pipeline", async () => {
+  it("times a pipeline", async () => {
     const ran = await runLines(world, "time etcdctl get a", "time false || echo failed");
     expect(ran.out).toBe("etcdctl ran\nfailed\n");
     expect(ran.err.match(/^real\t0m0\.\d+s$/gm)).toHaveLength(2);
   });
-  it("runs a program by the path of its file", async () => {
+  it("runs a program by its path", async () => {
     const own = smallWorld();
     expect((await runLines(own, "./etcdctl get 'a b' ''", "cd /; /usr/local/bin/etcdctl x")).out).toBe(
       "etcdctl ran\netcdctl ran\n",
@@ -285,8 +285,8 @@ describe("streams", () => {
   });
 });
 
-describe("filters behind a command that does not end", () => {
-  it("show each line when it comes, and the rest after Ctrl-C", async () => {
+describe("filters after a command that never exits", () => {
+  it("print each line as it arrives, and the rest after Ctrl-C", async () => {
     let write: (text: string) => void = () => undefined;
     const watch: Program = (io) =>
       new Promise((resolve) => {
@@ -314,7 +314,7 @@ describe("filters behind a command that does not end", () => {
 });
 
 describe("interruption", () => {
-  it("ends a program and the line it stands in with 130", async () => {
+  it("stops a program and its command line with exit code 130", async () => {
     let reason: unknown;
     const waits: Program = (io) =>
       new Promise((resolve) => {
@@ -338,7 +338,7 @@ describe("interruption", () => {
     await session.close();
     own.remove();
   });
-  it("by `timeout` keeps what was written until then", async () => {
+  it("by `timeout` keeps the output so far", async () => {
     const own = smallWorld({
       etcdctl: (io) =>
         new Promise(
@@ -355,7 +355,7 @@ describe("interruption", () => {
     expect(ran.out).toBe("124\n3\n143\n1\n1\n125\n");
     own.remove();
   });
-  it("by `head` ends what would never end", async () => {
+  it("by `head` stops an infinite writer", async () => {
     const own = smallWorld({
       etcdctl: (io) =>
         new Promise(
@@ -367,7 +367,7 @@ describe("interruption", () => {
     ).toBe("PUT\na\n0\nPUT\n");
     own.remove();
   });
-  it("ends an endless loop", async () => {
+  it("stops an infinite loop", async () => {
     const session = new ShellSession({
       world,
       host: world.host("m1")!,
@@ -383,7 +383,7 @@ describe("interruption", () => {
 });
 
 describe("background jobs", () => {
-  it("run beside the shell, are listed, waited for and ended", async () => {
+  it("run concurrently, and can be listed, waited for and killed", async () => {
     const waits: Program = (io) => new Promise((resolve) => io.signal.addEventListener("abort", () => resolve(0)));
     const own = smallWorld({ etcdctl: waits });
     const ran = await runLines(own, "etcdctl watch a &", "jobs", "kill %1", "wait %1; echo done $?");
@@ -391,7 +391,7 @@ describe("background jobs", () => {
     expect((await runLines(own, "(sleep 0.3; echo late) & wait; echo later")).out).toBe("late\nlater\n");
     own.remove();
   });
-  it("write into their files as they go, and keep what they wrote when they are ended", async () => {
+  it("write to files incrementally, and keep their output when killed", async () => {
     const speaks: Program = (io) => {
       io.stdout.write("out\n");
       io.stderr.write("err\n");
@@ -410,7 +410,7 @@ describe("background jobs", () => {
     expect(ran).toMatchObject({ out: "before\nout\nerr\n-\nout\n-\nerr\n-\ntick\ntick\n4\n", err: "" });
     own.remove();
   });
-  it("give a pipe what they wrote before their time was up", async () => {
+  it("pass their output to a pipe before they time out", async () => {
     const ran = await runLines(
       world,
       "timeout 0.5 sh -c 'echo b; echo a; sleep 3' | sort",
@@ -418,7 +418,7 @@ describe("background jobs", () => {
     );
     expect(ran).toMatchObject({ out: "a\nb\n2\n", err: "" });
   });
-  it("lead their output where it is told, from left to right, or say why not", async () => {
+  it("apply redirections from left to right, or report the error", async () => {
     const speaks: Program = (io) => {
       io.stdout.write("out\n");
       io.stderr.write("err\n");
@@ -443,7 +443,7 @@ describe("background jobs", () => {
   });
 });
 
-describe("reading source", () => {
+describe("parsing input", () => {
   it.each([
     "for i in 1 2; do",
     "echo 'a",
@@ -457,16 +457,18 @@ describe("reading source", () => {
     "f() {",
     "echo $(ls",
     "{ echo",
-  ])("wants more after %j", (source) => expect(readSource(source).kind).toBe("open"));
+  ])("waits for more input after %j", (source) => expect(readSource(source).kind).toBe("open"));
   it.each(["echo a", "cat <<EOF\na\nEOF", "echo 'a\\'", "echo a \\\\", "true # a |", "f() { :; }"])(
-    "takes %j as whole",
+    "treats %j as complete",
     (source) => expect(readSource(source).kind).toBe("whole"),
   );
-  it.each(["ls >", "cat <file> ", "if true; then cat <<"])("takes %j as wrong: its line has ended", (source) =>
-    expect(readSource(source)).toMatchObject({
-      kind: "wrong",
-      message: "syntax error near unexpected token `newline'",
-    }),
+  it.each(["ls >", "cat <file> ", "if true; then cat <<"])(
+    "treats %j as a syntax error at the end of the line",
+    (source) =>
+      expect(readSource(source)).toMatchObject({
+        kind: "wrong",
+        message: "syntax error near unexpected token `newline'",
+      }),
   );
   it.each([
     "f() {\na\n}",
@@ -477,7 +479,7 @@ describe("reading source", () => {
     "for x\ndo\ncase $x in\na)\nb\n;;\nesac\ndone",
     "x=(\na\n)",
     "x=$(\na\n)",
-  ])("takes %j as one command, with comments and empty lines anywhere in it", (source) => {
+  ])("treats %j as one command, with comments and empty lines anywhere in it", (source) => {
     for (const between of ["\n", "\n\n", "\n \t\n", "\n  # it's a note\n", " # a note\n"]) {
       const text = source.replaceAll("\n", between);
       expect([...commandsOf(`${text}\nnext`)]).toEqual([text, "next"]);
@@ -488,7 +490,7 @@ describe("reading source", () => {
     "does not wait for more after %j",
     (source) => expect(readSource(source).kind).toBe("wrong"),
   );
-  it("cuts a script into commands", () => {
+  it("splits a script into commands", () => {
     expect([
       ...commandsOf(
         'a\n\n# note\nb \\\n  c\ncat <<E\nx\nE\nif x; then\n y\nfi\nfor x in 1; do\ncat <<E\nz $x\nE\ndone\n"open',

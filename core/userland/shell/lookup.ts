@@ -7,12 +7,12 @@ import { accessSync, constants, readFileSync, type Stats, statSync } from "../..
 
 export type Found =
   | { readonly kind: "program"; readonly path: string; readonly program: Program }
-  /** `words` stand in front of the file's path */
+  /** `words` precede the file's path */
   | { readonly kind: "script"; readonly path: string; readonly words: readonly string[] }
-  /** `byEnv`: the first line's env says it, and not the shell */
+  /** `byEnv`: the error comes from env in the shebang line, not from the shell */
   | { readonly kind: "problem"; readonly message: string; readonly code: number; readonly byEnv?: boolean };
 
-/** Folders in which a host has the lab's programs, whatever else lies there. */
+/** Directories that contain the lab's programs, in addition to any real files. */
 const PROGRAM_FOLDER = /^\/(?:usr\/)?s?bin$/;
 const NOT_FOUND: Found = { kind: "problem", message: "command not found", code: 127 };
 
@@ -36,7 +36,7 @@ export class Lookup {
       const program = PROGRAM_FOLDER.test(folder) ? this.program(name, folder) : undefined;
       if (program !== undefined) return program;
       const found = this.file(`${folder || "."}/${name}`, cwd);
-      // one that may be run and cannot says why; all others are passed over
+      // an executable file that cannot run reports why; other files are skipped
       if (
         found.kind === "script" ||
         (found.kind === "problem" && (found.byEnv === true || found.message.startsWith("cannot execute")))
@@ -53,7 +53,7 @@ export class Lookup {
     return program === undefined ? undefined : { kind: "program", path: `${folder}/${name}`, program };
   }
 
-  /** How a file is run, by its first line; or why it cannot be. */
+  /** Determines from the shebang line how to run a file, or why it cannot run. */
   private file(path: string, cwd: string): Found {
     const problem = (message: string, code: number): Found => ({ kind: "problem", message, code });
     let real: string;
@@ -75,9 +75,9 @@ export class Lookup {
         ? problem("cannot execute binary file: Exec format error", 126)
         : { kind: "script", path, words: ["bash"] };
     }
-    // the CR of a line from Windows belongs to the last word, as for Linux
+    // as on Linux, the CR of a Windows line ending is part of the last word
     const [, interpreter = "", flag = ""] = /^#![ \t]*([^ \t\n]+)[ \t]*([^\n]*?)[ \t]*(?:\n|$)/.exec(start) ?? [];
-    // env takes the words apart only when it is told to
+    // env splits its argument only with -S
     const words = interpreter.endsWith("/env")
       ? flag.replace(/^-S\s*/, "").split(/[ \t]+/)
       : [interpreter, ...(flag === "" ? [] : [flag])];

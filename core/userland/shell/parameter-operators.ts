@@ -27,7 +27,7 @@ export function withCase(
   operator: "^" | "^^" | "," | ",," | "~" | "~~",
   pattern: string | undefined,
 ): string {
-  // a letter that would become two stays
+  // a character whose case mapping has two characters stays unchanged
   const turn = (char: string): string => (turned(char).length === char.length ? turned(char) : char);
   const turned = (char: string): string =>
     pattern !== undefined && pattern !== "" && !matches(char, pattern)
@@ -43,7 +43,7 @@ export function withCase(
       : turn(chars[0]!) + chars.slice(1).join("");
 }
 
-/** `${x@Q}` and its like. @returns undefined where there is no such one */
+/** `${x@Q}` and similar transformations. @returns undefined if the operator is unknown */
 export function transformed(
   text: string,
   letter: string,
@@ -95,10 +95,10 @@ const ESCAPE =
   /\\(?:(0[0-7]{0,3}|[1-7][0-7]{0,2})|x([0-9a-fA-F]{1,2})|u([0-9a-fA-F]{1,4})|U([0-9a-fA-F]{1,8})|(c)|([\s\S]))/g;
 
 /**
- * `\n`, `\t`, `\x41`, as `echo -e` and `printf` read them. Bytes above 127 are told as U+DC80 and up, until `bytesOf`
- * writes them.
- * @param as in a "format" `\c` is text, and a number has three digits with its 0; in an "argument", as of `%b`, `\c`
- *   ends the text; for "echo" too, and only numbers that begin with 0 count
+ * Interprets `\n`, `\t` and `\x41` as `echo -e` and `printf` do. Bytes above 127 are represented as U+DC80 and up until
+ * `bytesOf` encodes them.
+ * @param as in a "format", `\c` is literal and an octal escape has three digits including its 0. In an "argument", as
+ * for `%b`, `\c` ends the text. For "echo" it does too, and octal escapes must start with 0.
  */
 export function escapesRead(
   text: string,

@@ -4,7 +4,7 @@ import { ShellError } from "./control-flow.ts";
 import type { Shell } from "./shell.ts";
 import { elementsOf, type ExpandedAssignment, type Variable } from "./variables.ts";
 
-/** Letters of `$-` for what is on. */
+/** The letters of `$-` for enabled options. */
 const LETTERS: readonly (readonly [string, string])[] = [
   ["allexport", "a"],
   ["errexit", "e"],
@@ -20,12 +20,12 @@ const LETTERS: readonly (readonly [string, string])[] = [
   ["functrace", "T"],
 ];
 
-/** One text, or the many of `$@` and `${x[*]}`. */
+/** A single string, or the several values of `$@` and `${x[*]}`. */
 export interface Value {
-  /** undefined: not set */
+  /** undefined if the parameter is unset */
   readonly text: string | undefined;
   readonly many?: readonly string[];
-  /** they become one text in quotes */
+  /** inside quotes, the values are joined into one string */
   readonly star?: boolean;
 }
 
@@ -33,7 +33,7 @@ export function isMany(index: string | undefined): boolean {
   return index === "@" || index === "*";
 }
 
-/** @param index what stands in brackets, worked out */
+/** @param index the expanded subscript */
 export function valueOf(shell: Shell, name: string, index: string | undefined): Value {
   if (name === "@" || name === "*")
     return {
@@ -52,7 +52,7 @@ export function valueOf(shell: Shell, name: string, index: string | undefined): 
   return { text: index === undefined ? shell.variables.text(name) : elementOf(shell, name, variable, index) };
 }
 
-/** Of `map['key']`, where no word has been read. */
+/** Removes the quotes from a subscript, as in `map['key']`, that was not parsed as a word. */
 const bare = (index: string): string => index.replace(/^(['"])(.*)\1$/s, "$2");
 
 /** `declare -n x='list[1]'` */
@@ -95,7 +95,7 @@ function elementOf(shell: Shell, name: string, variable: Variable | undefined, i
   return variable.list[at < 0 ? variable.list.length + at : at];
 }
 
-/** A sum whose `$` has been worked out. */
+/** Evaluates an arithmetic expression whose `$` expansions are already applied. */
 export function evaluateArithmetic(shell: Shell, expression: string): bigint {
   const place = (name: string, index: string): string | number =>
     shell.variables.get(name)?.map === undefined ? Number(evaluateArithmetic(shell, index)) : bare(index);
@@ -113,7 +113,7 @@ export function evaluateArithmetic(shell: Shell, expression: string): bigint {
   });
 }
 
-/** Sets a variable or an element. @param index worked out */
+/** Sets a variable or an element. @param index the expanded subscript */
 export function assign(shell: Shell, name: string, index: string | undefined, text: string, append = false): void {
   const item = index === undefined ? itemOf(shell, name) : undefined;
   if (item !== undefined) return assign(shell, ...item, text, append);
@@ -128,7 +128,7 @@ export function assign(shell: Shell, name: string, index: string | undefined, te
   if (shell.options.has("allexport")) shell.variables.declare(name, { exported: true });
 }
 
-/** Carries out an assignment that has been worked out. */
+/** Performs an expanded assignment. */
 export function store(shell: Shell, { name, index, append, value }: ExpandedAssignment): void {
   if (typeof value === "string") return assign(shell, name, index, value, append);
   const isMap = shell.variables.get(name)?.map !== undefined;

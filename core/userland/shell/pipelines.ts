@@ -44,7 +44,7 @@ export async function background(run: Evaluator, statement: Statement, typed: bo
   shell.lastPid = process.pid;
   shell.status = 0;
   if (shell.interactive) shell.say(2, `[${job.id}] ${job.pid}\n`);
-  // it begins before what follows it
+  // let the job start before the next command
   await new Promise((resolve) => setImmediate(resolve));
 }
 
@@ -86,7 +86,7 @@ async function plainPipeline(run: Evaluator, node: PipelineNode): Promise<void> 
 
 const TIME_FORMATS = { bash: "\nreal\t%3lR\nuser\t%3lU\nsys\t%3lS", posix: "real %2R\nuser %2U\nsys %2S" };
 
-/** Programs are functions of one process here: nobody counts the processor's time of each. */
+/** Programs are functions in a single process here, so their individual CPU times are unknown. */
 function tellTime({ shell }: Evaluator, seconds: number, posix: boolean): void {
   const format = posix ? TIME_FORMATS.posix : (shell.variables.text("TIMEFORMAT") ?? TIME_FORMATS.bash);
   const text = format.replace(

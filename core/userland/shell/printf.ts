@@ -14,7 +14,7 @@ export interface Printed {
   readonly errors: readonly string[];
 }
 
-/** @param zone TZ, for times */
+/** @param zone the value of TZ, for time formats */
 export function printed(format: string, args: readonly string[], zone?: string): Printed {
   const errors: string[] = [];
   let text = "";
@@ -126,7 +126,7 @@ function one(
 function integerOf(value: string | undefined, errors: string[]): bigint {
   const text = (value ?? "").trimStart();
   if (text === "") return 0n;
-  // 'a is the character's number
+  // 'a means the character's code
   if (/^['"]/.test(text)) return BigInt(text.codePointAt(1) ?? 0);
   const [all, sign = "", digits = ""] = /^([-+]?)(0[xX][0-9a-fA-F]+|\d+)/.exec(text) ?? ["", "", "0"];
   if (all.length < text.length)

@@ -10,39 +10,43 @@ import { MemoryUsage } from "./memory-usage.ts";
 import { ShellError } from "./control-flow.ts";
 import type { OpenFile } from "./streams.ts";
 
-/** They do nothing to a process. */
+/** Signals that are ignored by default. */
 const HARMLESS: ReadonlySet<string> = new Set(["SIG0", "SIGCHLD", "SIGWINCH", "SIGURG"]);
 const STOPPING: ReadonlySet<string> = new Set(["SIGSTOP", "SIGTSTP", "SIGTTIN", "SIGTTOU"]);
-/** They say something to one process, which mostly has a trap for them. */
+/** Signals that are delivered to a single process, which usually traps them. */
 const OWN: ReadonlySet<string> = new Set(["SIGUSR1", "SIGUSR2", "SIGALRM"]);
 
 /**
- * After Ctrl-C who reads from a pipe has so long to say what came through it, unless that was more than it could work
- * through meanwhile.
+ * After Ctrl-C, a pipe's reader has this long to print what it received, unless it cannot process all of it in time.
  */
 const REST_MS = 300;
 const RESTS_MAX = 2;
 const REST_BYTES = 1024 * 1024;
 
 /**
- * Shells, subshells and jobs of one login at a time. A new job waits at fewer, so that those that run have room for
- * their pipes.
+ * The limit on concurrent shells, subshells and jobs per login. New jobs wait at a lower count, so that running ones
+ * can still start pipelines.
  */
 const SHELLS_MAX = 1536;
 const JOBS_MAX = 1024;
-/** As long as bash tries again. */
+/** As long as bash retries a failed fork. */
 const FORK_WAIT_MS = 15_000;
 const LOOK_MS = 100;
-/** For the traps of jobs whose shell ends: one that goes on would keep its terminal and its lab from closing. */
+/**
+ * The time allowed for job traps when their shell exits. A trap that ran on would keep its terminal and lab from
+ * closing.
+ */
 const GRACE_MS = 5000;
 
-/** A function cannot be frozen: a stopped one is held where it next reads, writes, starts a command or ends. */
+/**
+ * A function cannot be suspended, so a stopped process blocks when it next reads, writes, starts a command or exits.
+ */
 export class Process {
   /** the signal's name; undefined while it runs */
   stoppedBy: string | undefined;
   /** a job that does not have the terminal */
   inBackground = false;
-  /** a signal has cut its work short */
+  /** a signal interrupted its work */
   isCut = false;
   isOutOfMemory = false;
   private bytesRead = 0;
@@ -64,15 +68,14 @@ export class Process {
     return this.controller.signal;
   }
 
-  /** @param rests how many readers within readers may still have their time */
+  /** @param rests how many levels of nested pipe readers may still get a grace period */
   kill(signal: string, rests = RESTS_MAX): void {
     if (HARMLESS.has(signal)) return;
     if (STOPPING.has(signal) || signal === "SIGCONT") return this.stop(signal === "SIGCONT" ? undefined : signal);
     this.controller.abort(signal);
     if (OWN.has(signal)) return;
     this.stop(undefined);
-    // what it runs in the foreground ends with it, as at a terminal; who reads from a pipe may still say what came
-    // through it
+    // foreground children are killed too, as on a terminal; a pipe's reader may still print what it received
     for (const child of this.children) {
       if (child.reads && signal === "SIGINT" && rests > 0 && !child.hasReadMuch)
         setTimeout(() => child.kill(signal, rests - 1), REST_MS).unref();
@@ -88,9 +91,9 @@ export class Process {
     return [...this.children].reduce((sum, child) => sum + child.allRead, this.bytesRead);
   }
 
-  /** Between two steps of work that may have no end. @returns what to wait for, if anything */
+  /** Call between the steps of potentially endless work. @returns a promise to wait for, if any */
   turn(): Promise<void> | undefined {
-    // with all of its line or job: who goes on in a pipe would take what came so far for the whole
+    // kill the whole command line or job: a surviving pipeline stage would treat partial input as complete
     const { head } = this;
     if (head.appetite.isExcessive) {
       head.isOutOfMemory = true;
@@ -99,7 +102,7 @@ export class Process {
     return this.continued() ?? yieldIfDue();
   }
 
-  /** The same for who does not look at the signal itself. */
+  /** The same, for callers that do not check the signal themselves. */
   async heed(): Promise<void> {
     await this.turn();
     if (!this.signal.aborted) return;
@@ -114,7 +117,7 @@ export class Process {
     if (changes) for (const listener of this.listeners) listener(signal !== undefined);
   }
 
-  /** Tells when it is stopped and when it goes on. @returns the way to end that */
+  /** Notifies the listener when the process is stopped or continued. @returns a function that unsubscribes */
   onStop(listener: (stopped: boolean) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
@@ -128,7 +131,7 @@ export class Process {
     });
   }
 
-  /** @returns undefined where it is stopped first */
+  /** @returns undefined if the process is stopped first */
   unlessStopped<T>(promise: Promise<T>): Promise<T | undefined> {
     if (this.stoppedBy !== undefined) return Promise.resolve(undefined);
     return new Promise((resolve, reject) => {
@@ -137,7 +140,7 @@ export class Process {
     });
   }
 
-  /** @returns undefined where a signal ends it first */
+  /** @returns undefined if a signal kills the process first */
   async unlessEnded<T>(promise: Promise<T>): Promise<T | undefined> {
     const { signal } = this;
     if (signal.aborted) return undefined;
@@ -152,7 +155,7 @@ export class Process {
   }
 
   /**
-   * Only who runs in the foreground waits for keys: a job that asks for them is stopped. Rejects when `signal` aborts
+   * Only a foreground process may read the terminal; a background job that tries is stopped. Rejects if `signal` aborts
    * first.
    */
   async read(file: OpenFile, signal = this.signal): Promise<Buffer | undefined> {
@@ -185,7 +188,7 @@ export class Process {
     return this.inBackground ? this : (this.leader?.head ?? this);
   }
 
-  /** The job in the background that it is part of. */
+  /** The background job that this process belongs to. */
   private get job(): Process | undefined {
     return this.inBackground ? this : this.leader?.job;
   }

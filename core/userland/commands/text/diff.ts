@@ -23,25 +23,25 @@ const WIDTH = 130;
 /** Files that need more edits than this are reported as a single block. */
 const MOST_EDITS = 5000;
 const LONG_LINES = 500;
-/** So much of a file tells whether it is text. */
+/** The number of bytes examined to decide whether a file is text. */
 const LOOK_BYTES = 4096;
 
-/** Lines [from, to) of the one stand where those of the other do. */
+/** Lines [from, to) of the first file correspond to the given range of the second. */
 export interface Change {
   readonly a: readonly [from: number, to: number];
   readonly b: readonly [from: number, to: number];
 }
 
 /**
- * The places of those lines that are searched for in the other file. Of long ones only those that it has: the search
- * costs by the lines that differ.
+ * The indexes of the lines to search for in the other file. For long files, only lines that occur in both, because the
+ * cost grows with the number of differences.
  */
 function candidates(lines: readonly string[], other: readonly string[]): number[] {
   const known = lines.length + other.length > LONG_LINES ? new Set(other) : undefined;
   return [...lines.keys()].filter((at) => known?.has(lines[at]!) ?? true);
 }
 
-/** What to take out and put in: all that lies between the lines that stay. */
+/** The deletions and insertions: everything between the common lines. */
 function changes(a: readonly string[], b: readonly string[]): Change[] {
   const [inA, inB] = [candidates(a, b), candidates(b, a)];
   const parts =
@@ -65,7 +65,7 @@ const NO_END = "\\ No newline at end of file\n";
 
 interface Text {
   readonly lines: readonly string[];
-  /** the last line has no end */
+  /** the last line has no newline */
   readonly open: boolean;
 }
 
@@ -92,7 +92,7 @@ function normal(a: Text, b: Text, all: readonly Change[]): string {
     .join("");
 }
 
-/** Changes whose lines of context touch stand together. */
+/** Groups changes whose context lines touch into one hunk. */
 function hunksOf(all: readonly Change[], context: number): Change[][] {
   const hunks: Change[][] = [];
   for (const change of all) {
@@ -209,7 +209,7 @@ class Comparison {
     }
     const [isFolderA, isFolderB] = [a !== "-" && isDirectoryAt(io, a), b !== "-" && isDirectoryAt(io, b)];
     if (isFolderA && isFolderB) return this.folders(a, b);
-    // a folder stands for its file of the other's name
+    // a directory operand means the file in it with the other operand's name
     return this.files(
       isFolderA ? posix.join(a, posix.basename(b)) : a,
       isFolderB ? posix.join(b, posix.basename(a)) : b,
@@ -262,7 +262,7 @@ class Comparison {
     return 1;
   }
 
-  /** Where no lines are shown. */
+  /** Reports the result if no lines are printed. */
   private verdict(nameA: string, nameB: string, same: boolean): number {
     const { call } = this;
     if (!same) call.io.stdout.write(`${call.has("q") ? "Files" : "Binary files"} ${nameA} and ${nameB} differ\n`);
@@ -275,14 +275,14 @@ class Comparison {
     return `${name}\t${time.toISOString().replace("T", " ").replace("Z", "000000 +0000")}`;
   }
 
-  /** Whether a change is more than what is to be overlooked. */
+  /** Whether a change consists of more than ignored differences. */
   private counts(a: Text, b: Text, change: Change): boolean {
     const lines = [...a.lines.slice(...change.a), ...b.lines.slice(...change.b)];
     if (this.call.has("B") && lines.every((line) => line.trim() === "")) return false;
     return this.ignored.length === 0 || !lines.every((line) => this.ignored.some((one) => one.test(line)));
   }
 
-  /** Lines as they are compared. */
+  /** The lines, normalized for comparison. */
   private keys({ lines, open }: Text): string[] {
     const { call } = this;
     return lines.map((line, index) => {

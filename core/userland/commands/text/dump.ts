@@ -17,15 +17,15 @@ export function numberOf(text: string | undefined, otherwise: number): number {
   return value;
 }
 
-/** As many bytes as are worked through in a moment. */
+/** Small enough that processing one batch does not block the event loop. */
 const BATCH_BYTES = 8192;
 
 /**
- * The bytes of files, one after the other, in batches of whole rows: a dump of a database begins at once, and ends with
- * who reads it.
+ * The concatenated bytes of files, in batches of whole rows. A dump of a database starts immediately, and stops when
+ * its reader exits.
  */
 export class Dump {
-  /** of the batch that has come, in all files together; then of the end */
+  /** offset of the current batch across all files; finally, the end offset */
   at: number;
   readonly from: number;
   private readonly end: number;
@@ -42,7 +42,7 @@ export class Dump {
     this.end = this.from + numberOf(length, Infinity);
   }
 
-  /** Only the last one may end within a row. */
+  /** Only the last batch may end in the middle of a row. */
   async *batches(rowBytes: number): AsyncGenerator<Buffer> {
     const most = Math.ceil(BATCH_BYTES / rowBytes) * rowBytes;
     let left: Buffer = Buffer.alloc(0);
@@ -60,7 +60,7 @@ export class Dump {
     this.at += left.length;
   }
 
-  /** Writes the rows, and one star for those that are as the one before. */
+  /** Writes the rows, replacing repeated rows with a single `*`. */
   async write(rowBytes: number, shown: (row: Buffer, at: number) => string): Promise<void> {
     const squeezes = !this.call.has("v");
     for await (const batch of this.batches(rowBytes)) {

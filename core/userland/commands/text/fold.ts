@@ -16,7 +16,7 @@ class Folding {
     private readonly atBlanks: boolean,
   ) {}
 
-  /** @returns the rows that are whole */
+  /** @returns the completed rows */
   take(text: string): string {
     let out = "";
     for (const char of text) {
@@ -74,6 +74,6 @@ async function fold(call: Tool): Promise<void> {
 const command = tool("fold", "b,bytes s,spaces w,width:", fold);
 
 export const commands: Commands = {
-  // the old form: -20
+  // the obsolete form: -20
   fold: (io, shell) => command({ ...io, argv: io.argv.map((word) => word.replace(/^-(?=\d+$)/, "-w")) }, shell),
 };

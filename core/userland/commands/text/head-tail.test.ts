@@ -113,7 +113,7 @@ it.each([
   ],
   "bash -c 'set -e; x=1; trap \"echo gone \\$x \\$?\" EXIT; x=2; echo a; false; echo never'; echo $?",
   'bash -c \'f() { echo bye; }; trap f EXIT; bash -c "trap \\"echo inner\\" EXIT; echo i"; trap - EXIT; echo b\'',
-])("says what the real programs say: %s", async (line) => {
+])("matches the real programs: %s", async (line) => {
   const said = spawnSync("bash", ["--norc", "-c", line], {
     cwd: real,
     encoding: "utf8",
@@ -124,7 +124,7 @@ it.each([
 });
 
 it.each(["-F", "-f --retry", "--follow=name --retry"])(
-  "tail %s waits for a file that is not there yet",
+  "tail %s waits for a file that does not exist yet",
   async (flags) => {
     const writer = "(until [ -s said ]; do sleep 0.05; done; echo here > later) &";
     const { out } = await runLines(
@@ -137,7 +137,7 @@ it.each(["-F", "-f --retry", "--follow=name --retry"])(
   },
 );
 
-it("tail -f tells what is added, and what filters make of it", async () => {
+it("tail -f prints appended data, also through filters", async () => {
   const { out } = await runLines(
     world,
     "cd /root/w; echo one > log",

@@ -12,7 +12,7 @@ import { Arguments } from "../../tools/text/getopt.ts";
 const NEWLINE = 0x0a;
 const FOLLOW_MS = 200;
 
-/** What is wrong with a file shows with its first piece: that has been read. */
+/** Reads the first chunk eagerly, so that errors on opening the file surface here. */
 async function opened(pieces: AsyncGenerator<Buffer>): Promise<AsyncIterable<Buffer>> {
   const start = await pieces.next();
   return (async function* () {
@@ -26,7 +26,7 @@ async function opened(pieces: AsyncGenerator<Buffer>): Promise<AsyncIterable<Buf
   })();
 }
 
-/** Where line `count` (from 0) begins; the end where there are fewer. */
+/** The offset of line `count` (zero-based), or the end if there are fewer lines. */
 function startOfLine(text: Buffer, count: number): number {
   let at = 0;
   for (let line = 0; line < count && at < text.length; line++) {
@@ -44,7 +44,7 @@ function newlinesIn(text: Buffer): number {
 
 const lineCount = (text: Buffer): number => newlinesIn(text) + (text.length > 0 && text.at(-1) !== NEWLINE ? 1 : 0);
 
-/** "5", "-5" (all but the last), "+5" (from the fifth on), "10K" */
+/** "5", "-5" (all but the last five), "+5" (starting at the fifth), "10K" */
 interface Amount {
   readonly sign: string;
   readonly count: number;
@@ -58,13 +58,13 @@ function amountOf(text: string): Amount | undefined {
   return { sign: match[1]!, count: Number(match[2]) * unit };
 }
 
-/** What is to be shown of one file. */
+/** The part of one file to print. */
 export interface Excerpt {
   readonly io: ProgramIo;
   readonly file: string;
   readonly pieces: AsyncIterable<Buffer>;
   readonly count: number;
-  /** else lines */
+  /** count bytes instead of lines */
   readonly bytes: boolean;
 }
 
@@ -72,7 +72,7 @@ const sizeOf = (text: Buffer, bytes: boolean): number => (bytes ? text.length : 
 const placeOf = (text: Buffer, count: number, bytes: boolean): number =>
   bytes ? Math.min(count, text.length) : startOfLine(text, count);
 
-/** Reads no further than it must: what writes into the pipe ends with it, and what it has read too far goes back. */
+/** Reads no more than necessary, so that the pipe's writer stops too. Any excess is pushed back. */
 async function first({ io, file, pieces, count, bytes }: Excerpt): Promise<void> {
   let left = count;
   for await (const chunk of pieces) {
@@ -86,7 +86,7 @@ async function first({ io, file, pieces, count, bytes }: Excerpt): Promise<void>
   }
 }
 
-/** Leaves out the beginning, and gives on what follows as it comes. */
+/** Skips the beginning, and streams the rest. */
 export async function rest({ io, pieces, count, bytes }: Excerpt): Promise<void> {
   let left = Math.max(0, count - 1);
   for await (const chunk of pieces) {
@@ -97,7 +97,7 @@ export async function rest({ io, pieces, count, bytes }: Excerpt): Promise<void>
   }
 }
 
-/** Holds back no more than the end, and shows either that or what is in front of it. */
+/** Buffers only the tail, and prints either the tail or everything before it. */
 export async function splitAtTail({ io, pieces, count, bytes }: Excerpt, shown: "front" | "end"): Promise<void> {
   const held: { readonly chunk: Buffer; readonly size: number }[] = [];
   let all = 0;
@@ -128,7 +128,7 @@ export function headOrTailCommand(program: "head" | "tail", part: typeof headOf)
       io.stderr.write(`${program}: ${why}\n`);
       return 1;
     };
-    // the old form: -5, and tail's +5
+    // the obsolete form: -5, and tail's +5
     const old = program === "tail" ? /^(?:-(?=\d)|(?=\+\d))(\+?\d+)$/ : /^-(\d+)$/;
     const argv = io.argv.map((word, at) =>
       /^-[ncs]$/.test(io.argv[at - 1] ?? "") ? word : word.replace(old, "--lines=$1"),
@@ -155,9 +155,9 @@ export function headOrTailCommand(program: "head" | "tail", part: typeof headOf)
         io.stdout.write(`${shown === "" ? "" : "\n"}==> ${file === "-" ? "standard input" : file} <==\n`);
       shown = file;
     };
-    /** A file from there on, of which `seen` tells how far it was read. */
+    /** Reads a file from an offset, and records the position reached in `seen`. */
     async function* piecesFrom(file: string, from: number): AsyncGenerator<Buffer> {
-      // an input that has ended brings no more
+      // stdin has no more data after EOF
       if (file === "-") return yield* piecesOf(file, io, shell);
       let at = from;
       for await (const piece of piecesOf(file, io, shell, from)) {
@@ -174,7 +174,7 @@ export function headOrTailCommand(program: "head" | "tail", part: typeof headOf)
           program === "tail" && bytes !== undefined && sign !== "+" ? Math.max(0, (lengthOf(file) ?? 0) - count) : 0;
         const pieces = file === "-" ? piecesFrom(file, 0) : await opened(piecesFrom(file, from));
         title(file);
-        // nobody waits for an input of which nothing is wanted
+        // do not wait for input if none of it is needed
         if (program === "tail" || sign === "-" || count > 0 || file !== "-")
           await part({ io, file, pieces, count, bytes: bytes !== undefined }, sign);
       } catch (error) {
@@ -191,10 +191,10 @@ export function headOrTailCommand(program: "head" | "tail", part: typeof headOf)
     if (follows && seen.size === 0 && code !== 0) return refuse("no files remaining");
     for (let goesOn = follows && seen.size > 0; goesOn && !io.signal.aborted;) {
       await pause(FOLLOW_MS, io.signal);
-      // what the process wrote last is still shown
+      // the process's final output is still printed
       goesOn = pid === undefined || allProcesses(shell.host).some((row) => row.pid === Number(pid));
       for (const [file, before] of seen) {
-        // it may come back
+        // the file may reappear
         const length = lengthOf(file);
         if (length === undefined || length === before) continue;
         if (length < before) io.stderr.write(`tail: ${file}: file truncated\n`);

@@ -60,14 +60,14 @@ function shown({ bytes, format }: Unit, data: Buffer, at: number, from: number):
   );
 }
 
-/** @param from the place of the data in the file */
+/** @param from the file offset of the data */
 function formatted(data: Buffer, from: number, units: readonly Unit[]): string {
   let text = "";
   for (let at = 0; at < data.length;) {
     for (const unit of units) {
       for (let time = 0; time < unit.times && (unit.bytes === 0 || at + unit.bytes <= data.length); time++) {
         const one = shown(unit, data, at, from);
-        // blanks between numbers do not stand behind the last one
+        // no trailing space after the last number
         text += unit.times > 1 && time === unit.times - 1 ? one.trimEnd() : one;
         at += unit.bytes;
       }
@@ -77,7 +77,7 @@ function formatted(data: Buffer, from: number, units: readonly Unit[]): string {
   return text;
 }
 
-/** With -C, or words of two bytes as without it. */
+/** The -C format, or by default two-byte words. */
 async function rows(call: Tool, dump: Dump): Promise<void> {
   const canonical = call.has("C");
   const address = (at: number): string => at.toString(16).padStart(canonical ? 8 : 7, "0");

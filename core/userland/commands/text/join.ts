@@ -46,7 +46,7 @@ async function join(call: Tool): Promise<void> {
   };
   const alone = (file: string): boolean => [...call.values("a"), ...call.values("v")].includes(file);
   if (call.has("header") && a.length + b.length > 0) show(a.shift(), b.shift());
-  /** lines that were read when the first one without its like was found: nobody minds the order of those */
+  /** lines read up to the first unpaired line; their order is not checked */
   let paired: readonly [number, number] | undefined;
   for (let [x, y] = [0, 0]; x < a.length || y < b.length;) {
     const order = x === a.length ? 1 : y === b.length ? -1 : byBytes(a[x]!.key, b[y]!.key);

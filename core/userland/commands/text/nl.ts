@@ -12,7 +12,7 @@ function numberOf(call: Tool, option: string, otherwise: number, what: string): 
   return Number(text);
 }
 
-/** Parts of a page: the lines that begin them hold one, two or three of these. */
+/** The section delimiters of a logical page: a line with one, two or three of these. */
 const PART = /^(?:\\:){1,3}$/;
 
 async function nl(call: Tool): Promise<void> {

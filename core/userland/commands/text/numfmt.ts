@@ -77,7 +77,7 @@ async function numfmt(call: Tool): Promise<number> {
         .map((field, at) => (isWanted(at + 1) ? one(field) : field))
         .join(separator);
     let count = 0;
-    // a field that is not the first keeps the width that it had with its blanks
+    // fields after the first keep their original width, including spaces
     return text.replace(/(\s*)(\S+)/g, (whole, blanks: string, field: string) => {
       if (!isWanted(++count)) return whole;
       const made = one(field);

@@ -3,12 +3,12 @@ import type { Commands } from "../command.ts";
 import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { visible, numberOf, Dump } from "./dump.ts";
 
-/** How one kind of number is shown, and how wide. */
+/** The format and width of one output type. */
 interface Kind {
   readonly bytes: number;
   readonly width: number;
   readonly show: (row: Buffer, at: number) => string;
-  /** characters behind the row */
+  /** print the characters after the row */
   readonly trailing: boolean;
 }
 
@@ -106,7 +106,7 @@ async function od(call: Tool): Promise<void> {
   const dump = new Dump(call, call.value("j"), call.value("N"));
   const width = call.last("w", "width");
   const wide = width === undefined ? 16 : numberOf(call.value(width), 32) || 16;
-  // columns of all kinds stand below each other
+  // align the columns of all output types
   const perByte = Math.max(...kinds.map(({ bytes, width }) => (width + 1) / bytes));
   await dump.write(wide, (row, at) => {
     const lines = kinds.map(({ bytes, show, trailing }, index) => {

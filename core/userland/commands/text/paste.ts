@@ -17,7 +17,7 @@ async function paste(call: Tool): Promise<void> {
   const columns: string[][] = [];
   for (const name of names) {
     if (name === "-") {
-      // those who share the input take turns
+      // operands that share stdin read from it in turn
       const turn = columns.length;
       const nth = names.slice(0, turn).filter((one) => one === "-").length;
       columns.push(call.has("s") ? (nth === 0 ? input : []) : input.filter((_, at) => at % inputs === nth));

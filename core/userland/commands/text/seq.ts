@@ -5,10 +5,10 @@ import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { decimals } from "./decimals.ts";
 
 const NUMBER = /^[+-]?(?:inf(?:inity)?|\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/;
-/** Written together, before one waits for who reads. */
+/** Numbers written per batch, before waiting for the reader. */
 const BATCH = 4096;
 
-/** printf's %g and its kin. */
+/** printf's floating-point conversions, such as %g. */
 function formatted(format: string, value: number): string {
   return format.replace(
     /%%|%([-+ 0#]*)(\d*)(?:\.(\d+))?([aefgAEFG])/g,
@@ -51,13 +51,13 @@ async function seq(call: Tool): Promise<number> {
   if (format !== undefined && call.has("w"))
     throw new ToolError("format string may not be specified when printing equal width strings", true);
   const places = Math.max(decimals(from), decimals(step));
-  // counted in the last place, so that no fractions add up
+  // count in units of the last decimal place, so that rounding errors do not accumulate
   const scale = 10 ** Math.max(places, decimals(to));
   const [first, by, last] = [from, step, to].map((text) =>
     Math.round(Number(text.replace(/inf.*/, "Infinity")) * scale),
   ) as [number, number, number];
   const plain = (value: number): string => (value / scale).toFixed(places);
-  // `seq -w 01 03`: zeros that were written in front count
+  // `seq -w 01 03`: leading zeros count toward the width
   const written = [from, to].map((text) => (/^-?0\d+/.exec(text)?.[0].length ?? 0) + (places > 0 ? places + 1 : 0));
   const width = call.has("w") ? Math.max(plain(first).length, plain(last).length, ...written) : 0;
   const shown = (value: number): string => {
@@ -85,7 +85,7 @@ async function seq(call: Tool): Promise<number> {
   return 0;
 }
 
-/** Numbers below zero are no options. */
+/** Negative numbers are not options. */
 const withNegatives = (argv: readonly string[]): string[] => {
   const at = argv.findIndex((word, index) => /^-[\d.]/.test(word) && !/^-[fs]$/.test(argv[index - 1] ?? ""));
   return at < 0 ? [...argv] : [...argv.slice(0, at), "--", ...argv.slice(at)];

@@ -5,7 +5,7 @@ import { writeWithUmask } from "../shared/umask.ts";
 import { linesOf, ToolError, type Tool, tool } from "../shared/tool.ts";
 import { latin1 } from "./latin1.ts";
 
-/** So many lines are drawn before one waits for who reads. */
+/** Lines drawn per batch, before waiting for the reader. */
 const BATCH = 1024;
 
 async function shuf(call: Tool): Promise<void> {
@@ -18,7 +18,7 @@ async function shuf(call: Tool): Promise<void> {
   if (count !== undefined && !/^\d+$/.test(count)) throw new ToolError(`invalid line count: ‘${count}’`);
   if (!call.has("e")) call.noMoreThan(range === undefined ? 1 : 0);
   const lines = low !== undefined ? [] : call.has("e") ? call.words.map(latin1) : linesOf(await call.allText(), end);
-  // the numbers of a range are not made before they are drawn
+  // the numbers of a range are generated only when drawn
   const lineAt = (at: number): string => (low === undefined ? lines[at]! : String(Number(low) + at));
   let left = low === undefined ? lines.length : Number(high) - Number(low) + 1;
   const most = count === undefined ? Infinity : Number(count);
@@ -28,7 +28,7 @@ async function shuf(call: Tool): Promise<void> {
   for (let done = 0; left > 0 && done < most; done++) {
     const at = randomInt(left);
     drawn.push(lineAt(moved.get(at) ?? at));
-    // the last one takes the place of the one that is drawn
+    // move the last line into the drawn line's slot
     if (!call.has("r")) moved.set(at, moved.get(--left) ?? left);
     if (done % BATCH !== 0) continue;
     if (!call.has("o")) call.write(drawn.splice(0).join(end) + end);

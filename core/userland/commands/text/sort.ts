@@ -15,7 +15,7 @@ const SPEC =
 type Value = string | number;
 
 interface Order {
-  /** what is compared of a text, worked out once */
+  /** the sort key of a text, computed once */
   readonly value: (text: string) => Value;
   readonly compare: (a: Value, b: Value) => number;
 }
@@ -28,7 +28,7 @@ interface Key {
 const byBytes = (a: Value, b: Value): number => (a < b ? -1 : a > b ? 1 : 0);
 const asIs = (text: string): string => text;
 
-/** As many digits as a number of JavaScript keeps. */
+/** The number of digits that a JavaScript number represents exactly. */
 const SAFE_DIGITS = 15;
 
 function decimal(text: string): { readonly sign: number; readonly whole: string; readonly digits: string } {
@@ -37,7 +37,7 @@ function decimal(text: string): { readonly sign: number; readonly whole: string;
   return { sign: whole === "" && digits === "" ? 0 : sign === "-" ? -1 : 1, whole: whole!, digits };
 }
 
-/** Digits before and after the point, however many. */
+/** Compares decimal numbers of any length. */
 function compareDigits(a: string, b: string): number {
   const [x, y] = [decimal(a), decimal(b)];
   if (x.sign !== y.sign) return x.sign - y.sign;
@@ -52,7 +52,7 @@ const byNumber: Order = {
   compare: (a, b) => (typeof a === "number" && typeof b === "number" ? a - b : compareDigits(String(a), String(b))),
 };
 
-/** By the unit first: 1K is more than 900. */
+/** Compares units first: 1K is greater than 900. */
 function compareSizes(a: string, b: string): number {
   const rank = (text: string): number => {
     const [, sign, digits, unit] = /^[ \t]*(-?)([\d.]*)([kKMGTPEZY]?)/.exec(text)!;
@@ -70,12 +70,12 @@ const ORDERS: Readonly<Record<string, Order>> = {
   M: { value: (text) => MONTHS.indexOf(text.trimStart().slice(0, 3).toUpperCase()), compare: byBytes },
   g: {
     value: (text) => Number.parseFloat(text.replace(/^\s*([+-]?)inf(inity)?/i, "$1Infinity")),
-    // what is no number comes first
+    // non-numbers sort first
     compare: (a, b) => Number(!Number.isNaN(a)) - Number(!Number.isNaN(b)) || byBytes(a, b),
   },
 };
 
-/** Equal texts stay together, as the same number is drawn for them. */
+/** Random order. Equal texts stay together, because they get the same random number. */
 function drawn(): Order {
   const seed = randomBytes(8);
   return { value: (text) => createHash("md5").update(seed).update(text).digest("hex"), compare: byBytes };
@@ -99,9 +99,7 @@ function orderOf(letters: string): Order {
   };
 }
 
-/**
- * Where each field begins and ends. Blanks before a field belong to it, unless something else stands between fields.
- */
+/** The start and end of each field. Leading blanks belong to a field, unless a separator is given. */
 function fieldsOf(line: string, separator: string | undefined): readonly (readonly [from: number, to: number])[] {
   if (separator === undefined)
     return [...line.matchAll(/[ \t\n]*[^ \t\n]+|[ \t\n]+$/g)].map(
@@ -184,7 +182,7 @@ async function read(call: Tool, files: readonly string[], end: string): Promise<
   return lines.flat();
 }
 
-/** `sort -c`: says which line is the first that stands wrong. */
+/** `sort -c`: reports the first line that is out of order. */
 function checked(
   call: Tool,
   file: string,
@@ -233,7 +231,7 @@ async function sort(call: Tool): Promise<number> {
   let lines = await read(call, files, end);
   if (["c", "C", "check"].some((one) => call.has(one)))
     return checked(call, files[0]!, lines, keys, isStable ? () => 0 : reversed ? (a, b) => byBytes(b, a) : byBytes);
-  // lines with equal keys stand in the order of their bytes: they are brought into it first, and keep it
+  // ties are broken by byte order: sort by bytes first, and the stable sort by key preserves that
   if (isPlain || !isStable) {
     lines.sort();
     if (reversed) lines.reverse();

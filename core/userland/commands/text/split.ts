@@ -63,7 +63,7 @@ function partsOf(call: Tool, data: string): string[] {
     kind === "l" ? "" : data.slice(at * size, at === count - 1 ? data.length : (at + 1) * size),
   );
   if (kind !== "l") return parts;
-  // a line belongs to the part in which it begins
+  // a line belongs to the part in which it starts
   let at = 0;
   for (const line of lines) {
     parts[Math.min(count - 1, Math.floor(at / size))] += line;
@@ -88,7 +88,7 @@ async function split(call: Tool): Promise<void> {
   const given = call.value("a");
   let length = Number(given ?? 2);
   if (!(length >= 0 && length <= NAME_MAX)) throw new ToolError(`invalid suffix length: ‘${given!}’`);
-  // without a length, more names are longer ones
+  // without a suffix length, suffixes grow as needed
   if (given === undefined && numbered !== undefined) while (digits.length ** length < parts.length + first) length++;
   for (const [at, part] of parts.entries()) {
     const name = `${call.words[1] ?? "x"}${suffixOf(first + at, length, digits)}${call.value("additional-suffix") ?? ""}`;

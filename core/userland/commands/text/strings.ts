@@ -25,7 +25,7 @@ async function strings(call: Tool): Promise<void> {
         from += text.length;
       };
       for await (const piece of call.pieces(file)) {
-        // what is readable at its end may go on in the next one
+        // a printable run at the end of a chunk may continue in the next
         const whole = piece.findLastIndex((byte) => byte !== 9 && (byte < 0x20 || byte > 0x7e)) + 1;
         if (whole > 0) show(left + piece.toString("latin1", 0, whole));
         left = (whole > 0 ? "" : left) + piece.toString("latin1", whole);
@@ -48,6 +48,6 @@ async function strings(call: Tool): Promise<void> {
 const command = tool("strings", "a,all f,print-file-name n,bytes: t,radix:", strings);
 
 export const commands: Commands = {
-  // the old form: -8
+  // the obsolete form: -8
   strings: (io, shell) => command({ ...io, argv: io.argv.map((word) => word.replace(/^-(?=\d+$)/, "-n")) }, shell),
 };

@@ -3,7 +3,7 @@ import { ToolError, type Tool } from "../shared/tool.ts";
 
 const USUAL_STOP = 8;
 
-/** @returns the next place at which a tab ends */
+/** @returns a function that gives the next tab stop */
 export function stopsOf(call: Tool): (column: number) => number {
   const text = call.value("t") ?? String(USUAL_STOP);
   const stops = text.split(/[ ,]+/).map(Number);

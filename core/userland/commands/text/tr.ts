@@ -22,7 +22,7 @@ const BYTES = Array.from({ length: 256 }, (_, byte) => byte);
 
 interface Listed {
   readonly bytes: number[];
-  /** `[x*]`: as often as the other set needs it */
+  /** `[x*]`: repeated to match the length of the other set */
   readonly filler?: { readonly at: number; readonly byte: number };
 }
 
@@ -97,7 +97,7 @@ function operands(call: Tool): readonly [string, string | undefined] {
   return [first, second];
 }
 
-/** What becomes of each byte. */
+/** The translation table, by byte. */
 function tableOf(call: Tool, from: readonly number[], second: string): number[] {
   const { bytes, filler } = listOf(second);
   const to = [...bytes];

@@ -19,7 +19,7 @@ async function unexpand(call: Tool): Promise<void> {
       column = char === "\t" ? stop : column + 1;
       blanks++;
       if (column !== stop) continue;
-      // one blank alone stays one
+      // a single space is not converted
       made += char === " " && blanks === 1 && text[at + 1] !== " " && text[at + 1] !== "\t" ? " " : "\t";
       blanks = 0;
     }

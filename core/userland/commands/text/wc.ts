@@ -11,7 +11,7 @@ const COLUMNS = ["l", "w", "m", "c", "L"] as const;
 type Counts = Readonly<Record<(typeof COLUMNS)[number], number>>;
 const TAB = 8;
 
-/** Columns that a line takes at a terminal. */
+/** The display width of a line on a terminal. */
 function lineWidth(line: string): number {
   return line
     .split("\t")
@@ -48,7 +48,7 @@ async function counted(pieces: AsyncIterable<Buffer>, isWanted: (column: keyof C
   return { ...counts, L: Math.max(counts.L, lineWidth(line)) };
 }
 
-/** As wide as all sizes together need it; what is no regular file may be long. */
+/** Wide enough for the total size. The size of a non-regular file is unknown, and may be large. */
 function widthFor(call: Tool, files: readonly string[], columns: number): number {
   if (files.length === 0) return columns === 1 ? 1 : 7;
   if (files.length === 1 && columns === 1) return 1;

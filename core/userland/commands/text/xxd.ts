@@ -6,7 +6,7 @@ import { ToolError, type Tool, tool } from "../shared/tool.ts";
 import { visible, Dump } from "./dump.ts";
 import { closeSync } from "../../../base/platform/confinement/fs.ts";
 
-/** What xxd wrote, as bytes again: the characters behind two blanks are for people. */
+/** Converts a dump back to bytes. The text column after two spaces is ignored. */
 function reverted(text: string, plain: boolean): Buffer {
   const hex = plain ? text : text.replace(/^[\da-f]+:[ \t]*/gim, "").replace(/ {2}.*$/gm, "");
   return Buffer.from(hex.replace(/[^\da-f]/gi, ""), "hex");

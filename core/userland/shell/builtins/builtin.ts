@@ -8,7 +8,7 @@ import type { Shell } from "../shell.ts";
 import type { Source } from "../syntax.ts";
 import type { ExpandedAssignment } from "../variables.ts";
 
-/** What built-ins ask of the evaluator. */
+/** The evaluator operations that builtins need. */
 export interface Runner {
   readonly shell: Shell;
   readonly host: ShellHost;
@@ -16,28 +16,28 @@ export interface Runner {
   readonly words: Expander;
   readonly conditions: Conditions;
   readonly lookup: Lookup;
-  /** commands of a text, in this shell */
+  /** runs source text in this shell */
   runText(source: Source): Promise<number>;
-  /** a command by its words */
+  /** runs a command from its expanded words */
   call(
     argv: readonly string[],
     options?: { readonly functions?: boolean; readonly builtins?: boolean },
   ): Promise<number>;
-  /** a line of `set -x` */
+  /** prints a `set -x` line */
   trace(words: readonly string[]): Promise<void>;
-  /** waits, unless a signal comes */
+  /** waits until the promise settles or a signal arrives */
   untilSignal<T>(promise: Promise<T>): Promise<T | undefined>;
 }
 
 export interface BuiltinCall {
-  /** with its own name first */
+  /** includes the builtin's name */
   readonly argv: readonly string[];
-  /** of `declare` and its like: what stands between the flags */
+  /** for `declare` and similar builtins: the operands, including assignments */
   readonly given: readonly (string | ExpandedAssignment)[];
   readonly shell: Shell;
   readonly run: Runner;
   out(text: string | Buffer): void;
-  /** an error with the command's name in front */
+  /** prints an error prefixed with the command's name */
   fail(message: string, status?: number): number;
 }
 

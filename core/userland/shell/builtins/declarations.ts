@@ -18,7 +18,7 @@ const ATTRIBUTES: Readonly<Record<string, keyof Attributes>> = {
 const NAME = /^[A-Za-z_]\w*$/;
 
 interface Flags {
-  /** letters behind - and + */
+  /** the option letters after - and + */
   readonly on: string;
   readonly off: string;
   readonly rest: readonly (string | ExpandedAssignment)[];
@@ -36,7 +36,7 @@ function flagsOf(given: readonly (string | ExpandedAssignment)[]): Flags {
   return { on, off, rest: given[at] === "--" ? given.slice(at + 1) : given.slice(at) };
 }
 
-/** `name=value` that was no assignment when the line was read, as `"$1=$2"`. */
+/** Parses a `name=value` that was not an assignment at parse time, such as `"$1=$2"`. */
 function givenOf(word: string | ExpandedAssignment): ExpandedAssignment | string {
   if (typeof word !== "string") return word;
   const [, name, index, append, value] = /^([A-Za-z_]\w*)(?:\[([^\]]*)\])?(\+?)=([\s\S]*)$/.exec(word) ?? [];
@@ -106,7 +106,7 @@ function declared(
       status = fail(`\`${typeof word === "string" ? word : name}': not a valid identifier`);
       continue;
     }
-    // `local -n list=$1`, called with `list`: bash warns, and goes on with the caller's
+    // `local -n list=$1`, called with `list`: bash warns, and uses the caller's variable
     if (on.includes("n") && typeof word !== "string" && word.value === name && shell.calls.length > 0) {
       fail(`warning: ${name}: circular name reference`);
       continue;
@@ -126,7 +126,7 @@ function declared(
   return status;
 }
 
-/** `declare -a list="(a 'b c')"`: a text in brackets is read as the list that it spells. */
+/** `declare -a list="(a 'b c')"`: a string in parentheses is parsed as an array. */
 async function withLists({ given, run }: BuiltinCall): Promise<readonly (string | ExpandedAssignment)[]> {
   if (!/[aA]/.test(flagsOf(given).on)) return given;
   const read: (string | ExpandedAssignment)[] = [];
@@ -214,7 +214,7 @@ function sums({ argv, shell, fail }: BuiltinCall): number {
   return last === 0n ? 1 : 0;
 }
 
-/** Where in a word like -abc the next option stands; OPTIND only counts words. */
+/** The position of the next option within a word like -abc. OPTIND only counts words. */
 const places = new WeakMap<object, { word: number; letter: number }>();
 
 function getopts({ argv, shell }: BuiltinCall): number {

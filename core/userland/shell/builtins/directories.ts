@@ -5,14 +5,14 @@ import { printable } from "../quote.ts";
 import type { BuiltinCall, Builtins } from "./builtin.ts";
 import { accessSync, constants, statSync } from "../../../base/platform/permissions/fs.ts";
 
-/** With -P, and after `set -P`, a folder is named without the links that lead to it. */
+/** With -P or after `set -P`, symlinks in the directory's path are resolved. */
 function pathOf({ argv, shell, run }: BuiltinCall, name: string): string {
   const asked = argv.findLast((word) => /^-[LPe@]+$/.test(word))?.includes("P") ?? shell.options.has("physical");
   const { files } = run.host;
   return asked ? files.shown(files.real(name, shell.cwd)) : posix.resolve(shell.cwd, name);
 }
 
-/** @returns what is the matter with it */
+/** @returns an error message, if any */
 function go(call: BuiltinCall, name: string): string | undefined {
   const { shell, run } = call;
   let path: string;
@@ -41,7 +41,7 @@ function cd(call: BuiltinCall): number {
   const [word] = words;
   const name = word === undefined ? shell.variables.text("HOME") : word === "-" ? shell.variables.text("OLDPWD") : word;
   if (name === undefined) return fail(word === undefined ? "HOME not set" : "OLDPWD not set");
-  // places where folders are looked for that are named without a path
+  // CDPATH is searched unless the name starts with /, . or ..
   const places = /^\.{0,2}(\/|$)/.test(name)
     ? []
     : (shell.variables.text("CDPATH") ?? "").split(":").filter((place) => place !== "");

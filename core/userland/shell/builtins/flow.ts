@@ -35,7 +35,7 @@ function codeOf({ argv, shell, fail }: BuiltinCall): number {
   return fail(`${argv[1]}: numeric argument required`, 2);
 }
 
-/** With more zero bytes bash takes a file for binary: it allows 256, and counts only every second one of a row. */
+/** bash treats a file with more NUL bytes as binary: it allows 256, but counts only every second one of a run. */
 const NULS_MAX = 512;
 
 async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
@@ -66,7 +66,7 @@ async function source({ argv, shell, run, fail }: BuiltinCall): Promise<number> 
   }
 }
 
-/** It need not be a program. */
+/** The file need not be executable. */
 function onPath(name: string, { host, shell }: BuiltinCall["run"]): string | undefined {
   const paths = (shell.variables.text("PATH") ?? "").split(":").map((folder) => `${folder || "."}/${name}`);
   return paths.find((path) => statAt(host.files, posix.resolve(shell.cwd, path))?.isFile() === true);
@@ -87,7 +87,7 @@ async function exec({ argv, run, shell, fail }: BuiltinCall): Promise<number> {
   throw new ShellExit(await run.call(words, { functions: false, builtins: false }));
 }
 
-/** What a name is, as `type`, `command -v` and `which` say it. */
+/** Classifies a name for `type`, `command -v` and `which`. */
 function kindOf(
   name: string,
   { shell, run }: BuiltinCall,
@@ -106,7 +106,7 @@ function kindOf(
   return found.kind === "problem" ? undefined : { kind: "file", text: `${name} is ${found.path}`, brief: found.path };
 }
 
-/** @param names of all built-ins */
+/** @param names the names of all builtins */
 export function flow(names: ReadonlySet<string>): Builtins {
   const type: Builtin = (call) => {
     const flags = call.argv

@@ -27,5 +27,5 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map(
 );
 for (const name of builtins.keys()) names.add(name);
 
-/** Those whose `name=value` are assignments: not split, and lists too. */
+/** Builtins whose `name=value` arguments are assignments: they are not split, and may be arrays. */
 export const declaring: ReadonlySet<string> = new Set(["declare", "typeset", "local", "export", "readonly"]);

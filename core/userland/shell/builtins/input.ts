@@ -13,11 +13,11 @@ const NEWLINE = 10;
 
 interface Piece {
   readonly bytes: Buffer;
-  /** "cut": the time was up, or somebody wants it to end; undefined: the input ended */
+  /** "cut" means a timeout or a signal; undefined means EOF */
   readonly end: "found" | "count" | "cut" | undefined;
 }
 
-/** Bytes up to `end`, or so many of them; what comes behind stays for who reads next. */
+/** Reads up to the delimiter `end` or a given count. The rest stays for the next reader. */
 async function upTo(process: Process, file: OpenFile, end: number, count: number, signal: AbortSignal): Promise<Piece> {
   const parts: Buffer[] = [];
   for (let size = 0; ;) {
@@ -38,12 +38,12 @@ async function upTo(process: Process, file: OpenFile, end: number, count: number
     }
     parts.push(chunk);
     mustFit((size += chunk.length));
-    // an input that always has more lets nobody wait, and so nobody see the signal
+    // an input that is always ready never blocks, so the signal must be checked explicitly
     if (signal.aborted) return { bytes: Buffer.concat(parts), end: "cut" };
   }
 }
 
-/** A backslash takes the next character as it is: told by a mark in front of it. */
+/** Precedes a character that was escaped with a backslash. */
 const MARK = "\0";
 
 /** As many fields as there are names; the last one takes the rest. */
@@ -66,7 +66,7 @@ function fieldsOf(text: string, separators: string, count: number): string[] {
   }
   let rest = text.slice(at);
   while (isBlank(rest.at(-1)) && rest.at(-2) !== MARK) rest = rest.slice(0, -1);
-  // one separator at the end closes the last field; of several, all are its text
+  // a single trailing separator terminates the last field; several are part of its text
   if (rest !== "" && isSeparator(rest.at(-1)!) && ![...rest.slice(0, -1)].some(isSeparator)) rest = rest.slice(0, -1);
   return [...fields, rest.replaceAll(MARK, "")];
 }
@@ -144,12 +144,12 @@ async function read({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   return status;
 }
 
-/** `read -t 0`: whether a read would end at once, as it also does at the input's end. What is there stays there. */
+/** `read -t 0`: whether a read would return immediately, which includes EOF. No input is consumed. */
 async function hasInput(file: OpenFile, process: Process): Promise<boolean> {
   const over = new AbortController();
   void pause(1, process.signal).then(() => over.abort());
   try {
-    // the clock says nothing of a read that did end: others may have had their turn since
+    // elapsed time is irrelevant if the read completed, because other tasks may have run since
     const chunk = await process.read(file, over.signal);
     if (chunk !== undefined) file.unread(chunk);
     return true;
@@ -167,7 +167,7 @@ async function timedLine(
 ): Promise<{ readonly line: string; readonly status: number }> {
   const { signal } = process;
   const over = new AbortController();
-  // a file lets nobody wait: bash sets no limit for one
+  // a regular file never blocks, so bash sets no timeout for it
   const limitMs = Math.min(Number(flags["t"]) * 1000, 2 ** 31 - 1);
   const limit =
     flags["t"] === undefined || file.input?.seeks === true ? undefined : setTimeout(() => over.abort(), limitMs);
@@ -193,7 +193,7 @@ async function timedLine(
   }
 }
 
-/** Why nothing can be read from what `-u` names. */
+/** The error for a `-u` descriptor that cannot be read. */
 function noInput(descriptor = "0"): string {
   return `${descriptor}: invalid file descriptor${/^\d+$/.test(descriptor) ? ": Bad file descriptor" : " specification"}`;
 }
@@ -209,7 +209,7 @@ async function mapfile({ argv, shell, run, fail }: BuiltinCall): Promise<number>
   const most = Number(flags["n"] ?? 0) || Infinity;
   const lines: string[] = [];
   for (let skipped = Number(flags["s"] ?? 0); lines.length < most;) {
-    // what cannot be read has no lines
+    // an unreadable input has no lines
     const piece = await upTo(shell.process, file, end, Infinity, shell.process.signal).catch((): Piece => ({
       bytes: Buffer.alloc(0),
       end: undefined,

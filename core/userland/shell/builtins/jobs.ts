@@ -25,7 +25,7 @@ function jobs({ argv, shell, out, fail }: BuiltinCall): number {
   return 0;
 }
 
-/** fg and bg, which take a job's number without its `%` too. */
+/** fg and bg, which also accept a job number without `%`. */
 async function resume({ argv: [name, word], shell, run, out, fail }: BuiltinCall): Promise<number> {
   const job = shell.jobs.find(word ?? "%+") ?? shell.jobs.find(`%${word}`);
   if (job === undefined) return fail(`${word ?? "current"}: no such job`);
@@ -44,7 +44,7 @@ async function resume({ argv: [name, word], shell, run, out, fail }: BuiltinCall
 async function wait({ argv, shell, run, fail }: BuiltinCall): Promise<number> {
   const words = argv.slice(1);
   const interrupted = (): number => exitCodeOf(shell.process.signal.reason);
-  // at a prompt nobody else would let a stopped job go on
+  // in an interactive shell, nothing else would resume a stopped job
   const end = async ({ process, done }: Job): Promise<number> =>
     shell.interactive ? ((await process.unlessStopped(done)) ?? exitCodeOf(process.stoppedBy)) : done;
   const forget = (job: Job): void => (job.status === undefined ? undefined : shell.jobs.forget(job));

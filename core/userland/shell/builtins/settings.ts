@@ -38,7 +38,7 @@ const SHOPTS =
     " ",
   );
 
-/** Turns options of `set` on and off. @returns undefined where there is no such one */
+/** Turns a `set` option on or off. @returns undefined if the option is unknown */
 export function setShellOption(options: Set<string>, name: string, on: boolean): boolean | undefined {
   const found = OPTIONS.find(([long, letter]) => long === name || (name.length === 1 && letter === name))?.[0];
   if (found === undefined) return undefined;
@@ -64,7 +64,7 @@ function set({ argv, shell, out }: BuiltinCall): number {
     if (!/^[-+]./.test(word)) break;
     words.shift();
     const on = word.startsWith("-");
-    // before any of them counts: `set -e` with a CR behind it sets nothing
+    // validate all letters first: `set -e` followed by a CR sets nothing
     const wrong = [...word.slice(1)].find((letter) => letter !== "o" && !OPTIONS.some(([, known]) => known === letter));
     if (wrong !== undefined) {
       shell.complain(
@@ -126,7 +126,7 @@ function shopt({ argv, shell, out, fail }: BuiltinCall): number {
   return status;
 }
 
-/** Rights of new files, as a number or by `u=rwx,g=,o=`. */
+/** The permission mask for new files, as a number or as `u=rwx,g=,o=`. */
 function umask({ argv, shell, out, fail }: BuiltinCall): number {
   const shown = (letters: boolean): string =>
     letters

@@ -2,7 +2,7 @@
 import { parsePatch, type StructuredPatch, type StructuredPatchHunk } from "diff";
 import { ToolError } from "../../../tools/text/getopt.ts";
 
-/** Lines with their ends, so that a last one without is another. */
+/** Lines keep their newline, so that a last line without one compares as different. */
 export const linesOf = (text: string): string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? [];
 
 function sidesOf(hunk: StructuredPatchHunk): { readonly before: string[]; readonly after: string[] } {
@@ -18,15 +18,15 @@ function sidesOf(hunk: StructuredPatchHunk): { readonly before: string[]; readon
 
 export interface AppliedHunk {
   readonly lines: readonly string[];
-  /** where it went, from 0 */
+  /** zero-based line at which it was applied */
   readonly at: number;
-  /** so many lines of its edges are others */
+  /** number of mismatched context lines at its edges */
   readonly fuzz: number;
 }
 
 /**
- * Puts a hunk near to where it was, and with as few strange lines as possible. @param shift how far it is to be from
- * there
+ * Applies a hunk as close to its original position as possible, with the least fuzz.
+ * @param shift the expected offset from that position
  */
 export function applyHunk(
   lines: readonly string[],
@@ -55,7 +55,7 @@ export function applyHunk(
   return undefined;
 }
 
-/** `2c2`, `5a6,7`, `3d2`: what diff tells without -u. */
+/** The normal diff format, without -u: `2c2`, `5a6,7`, `3d2`. */
 function normalPatch(text: string): StructuredPatch | undefined {
   const hunks: StructuredPatchHunk[] = [];
   for (const line of text.split("\n")) {
@@ -63,7 +63,7 @@ function normalPatch(text: string): StructuredPatch | undefined {
     if (from !== undefined) {
       const count = (first: string, last: string | undefined): number => Number(last ?? first) - Number(first) + 1;
       const [oldLines, newLines] = [kind === "a" ? 0 : count(from, to), kind === "d" ? 0 : count(newFrom!, newTo)];
-      // where there are no lines, the one before them is told
+      // an empty range is given as the preceding line
       hunks.push({
         oldStart: Number(from) + (oldLines === 0 ? 1 : 0),
         oldLines,
@@ -92,7 +92,7 @@ export function patchesOf(text: string): StructuredPatch[] {
   return [normal];
 }
 
-/** Hunks as a patch tells them. */
+/** Formats hunks as patch text. */
 export function written(hunks: readonly StructuredPatchHunk[]): string {
   const range = (start: number, count: number): string =>
     count === 1 ? String(start) : `${count === 0 ? start - 1 : start},${count}`;

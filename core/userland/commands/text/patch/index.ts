@@ -8,13 +8,13 @@ import { ToolError, type Tool, tool } from "../../shared/tool.ts";
 import { applyHunk, linesOf, patchesOf, written } from "./hunks.ts";
 import { existsSync, rmSync } from "../../../../base/platform/permissions/fs.ts";
 
-/** So many lines of a hunk's edges may be others. */
+/** The number of context lines at a hunk's edges that may differ. */
 const FUZZ = 2;
 
 interface Outcome {
   readonly lines: readonly string[];
   readonly failed: readonly StructuredPatchHunk[];
-  /** not all hunks were where they were to be */
+  /** some hunks did not apply at their stated position */
   readonly moved: boolean;
 }
 
@@ -22,7 +22,7 @@ class Patching {
   private readonly fuzz: number;
   private readonly isTrial: boolean;
 
-  /** @param folder in which the files are */
+  /** @param folder the directory that contains the files */
   constructor(
     private readonly call: Tool,
     private readonly folder: string,
@@ -56,7 +56,7 @@ class Patching {
     if (!this.call.has("s")) this.call.io.stdout.write(`${line}\n`);
   }
 
-  /** Of the names that the patch tells, the one that is there. */
+  /** Of the file names in the patch, the one that exists. */
   private nameOf(patch: StructuredPatch): string {
     const { call } = this;
     if (call.words[0] !== undefined) return call.words[0];
@@ -78,7 +78,7 @@ class Patching {
       applyHunk(text, hunks[0]!, 0, this.fuzz) === undefined &&
       applyHunk(text, reversePatch({ ...patch, hunks }).hunks[0]!, 0, 0) !== undefined;
     if (isPutAlready) {
-      // nobody is there to be asked
+      // the user cannot be prompted
       this.say(
         `Reversed (or previously applied) patch detected!  ${this.call.has("N") ? "Skipping patch." : "Assume -R? [n] \nApply anyway? [n] \nSkipping patch."}`,
       );
