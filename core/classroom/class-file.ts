@@ -9,11 +9,12 @@ import { buffer } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { createGunzip, createGzip } from "node:zlib";
 import { goError } from "../base/platform/errno-text.ts";
+import { plainLine } from "../base/text/plain-line.ts";
 import { CLASS_BYTES_MAX, MATERIAL_NAME } from "../contract/classroom.ts";
 import { FILE_BYTES_MAX } from "../drills/format/material.ts";
 import { spaceProblem } from "../lab/library/free-space.ts";
 import { ArchiveError, readTar, type TarEntry, writeTar } from "../userland/tar-archive.ts";
-import { ClassError, MANIFEST, type Manifest, parseManifest, plain } from "./manifest.ts";
+import { ClassError, type Manifest, MANIFEST, parseManifest } from "./manifest.ts";
 
 const FILES_MAX = 2000;
 const LABS_MAX = 20;
@@ -141,7 +142,7 @@ async function unpackEntry(
   rules: EntryRules,
 ): Promise<void> {
   const problem = kind === "file" ? rules.admit(path, size) : "is not a regular file";
-  if (problem !== "") throw new ClassError(`${plain(path.slice(0, 200))}: ${problem}`);
+  if (problem !== "") throw new ClassError(`${plainLine(path.slice(0, 200))}: ${problem}`);
   const noSpace = size > FILE_BYTES_MAX ? await spaceProblem(directory, [size], "the class") : "";
   if (noSpace !== "") throw new ClassError(noSpace);
   await mkdir(dirname(join(directory, path)), { recursive: true });

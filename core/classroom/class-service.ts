@@ -1,4 +1,5 @@
 /** Serves the UI's classroom commands. */
+import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
 import type { ClassCommands, OverviewFormat } from "../contract/classroom.ts";
 import type { DrillFile } from "../contract/drills.ts";
@@ -6,7 +7,7 @@ import type { Material } from "../drills/format/material.ts";
 import { type Progress, ProgressError, readProgress, RECORD_BYTES_MAX, type RecordFile } from "../drills/progress.ts";
 import type { ClassStore, OwnMaterial } from "./class-store.ts";
 import { chosenName, exportResults } from "./learner.ts";
-import { ClassError, plain } from "./manifest.ts";
+import { ClassError } from "./manifest.ts";
 import { overview } from "./overview.ts";
 import { OverviewSize } from "./overview-size.ts";
 import { readResults } from "./results-file.ts";
@@ -100,7 +101,7 @@ export class ClassService {
     const all = new Map([...this.collected, ...records.map((one) => [JSON.stringify(one), one] as const)]);
     const chars = [...all.keys()].reduce((sum, text) => sum + text.length, 0);
     if (all.size > RECORDS_MAX || chars > RECORD_BYTES_MAX || new OverviewSize().admit([...all.values()]) !== "")
-      return { problems: [`${plain(file)} was not added: the overview would have too many results`] };
+      return { problems: [`${plainLine(file)} was not added: the overview would have too many results`] };
     this.collected = all;
     return { problems };
   }

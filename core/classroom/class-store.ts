@@ -6,10 +6,11 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSy
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { isRunning } from "../base/platform/node/is-running.ts";
+import { plainLine } from "../base/text/plain-line.ts";
 import type { AddedClass, ClassItem, ClassView } from "../contract/classroom.ts";
 import { DrillFormatError } from "../drills/format/drill.ts";
 import { type Kind, Material } from "../drills/format/material.ts";
-import { ClassError, MANIFEST, type Manifest, parseManifest, plain } from "./manifest.ts";
+import { ClassError, type Manifest, MANIFEST, parseManifest } from "./manifest.ts";
 
 const GENERATION = /^([a-z0-9][a-z0-9-]{0,63})\.(\d{1,9})$/;
 const TEMPORARY = /^\.new-(\d+)-/;
@@ -87,7 +88,7 @@ export class ClassStore {
   /** Results and imported labs are kept. @throws ClassError */
   remove(name: string): void {
     const generations = this.generations().filter((one) => one.name === name);
-    if (generations.length === 0) throw new ClassError(`there is no class named ${plain(name)}`);
+    if (generations.length === 0) throw new ClassError(`there is no class named ${plainLine(name)}`);
     for (const { directory } of generations) this.discard(directory);
   }
 

@@ -1,8 +1,9 @@
 /** A learner's name, and the file of results that they hand in. */
+import { plainLine } from "../base/text/plain-line.ts";
 import { LEARNER_CHARS_MAX } from "../contract/classroom.ts";
 import type { DrillFile } from "../contract/drills.ts";
 import { readProgress, type RecordFile, saveName } from "../drills/progress.ts";
-import { ClassError, plain } from "./manifest.ts";
+import { ClassError } from "./manifest.ts";
 
 /** "" until the learner has chosen one: the name of an account, such as root, says little and may be private. */
 export function chosenName({ file, learner }: RecordFile): string {
@@ -12,7 +13,7 @@ export function chosenName({ file, learner }: RecordFile): string {
 
 /** Stores the name, and returns the record. @throws ClassError, ProgressError */
 export function exportResults(record: RecordFile, given: string, now: number): DrillFile {
-  const name = plain(given).replace(/\s+/g, " ").trim().normalize();
+  const name = plainLine(given).replace(/\s+/g, " ").trim().normalize();
   if (!/[\p{L}\p{N}]/u.test(name)) throw new ClassError("a name needs at least one letter or digit");
   if (name.length > LEARNER_CHARS_MAX) throw new ClassError(`a name can have at most ${LEARNER_CHARS_MAX} characters`);
   saveName(record, name, now);

@@ -1,4 +1,5 @@
 /** class.json, which describes a class. It is the first entry of a class file, and is kept with the unpacked class. */
+import { plainLine } from "../base/text/plain-line.ts";
 import { MATERIAL_NAME } from "../contract/classroom.ts";
 import { laterFormat } from "../contract/later-format.ts";
 
@@ -29,9 +30,6 @@ export class ClassError extends Error {
   override readonly name = "ClassError";
 }
 
-/** Replaces line breaks, terminal escape characters and bidirectional controls with spaces. */
-export const plain = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, " ");
-
 /** @throws ClassError */
 export function parseManifest(text: string): Manifest {
   let value: Partial<Record<keyof Manifest, unknown>> | null;
@@ -55,10 +53,10 @@ export function parseManifest(text: string): Manifest {
     format: FORMAT,
     version: version === VERSION ? version : invalid("version"),
     name: typeof name === "string" && MATERIAL_NAME.test(name) ? name : invalid("name"),
-    title: plain(textOf("title", TITLE_CHARS_MAX)).trim() || invalid("title"),
-    description: textOf("description", DESCRIPTION_CHARS_MAX).split("\n").map(plain).join("\n"),
-    exam: plain(textOf("exam", 100)),
+    title: plainLine(textOf("title", TITLE_CHARS_MAX)).trim() || invalid("title"),
+    description: textOf("description", DESCRIPTION_CHARS_MAX).split("\n").map(plainLine).join("\n"),
+    exam: plainLine(textOf("exam", 100)),
     packedAt: typeof packedAt === "number" && packedAt >= 0 && packedAt <= TIME_MAX ? packedAt : invalid("packedAt"),
-    program: plain(textOf("program", 100)),
+    program: plainLine(textOf("program", 100)),
   };
 }

@@ -1,6 +1,6 @@
 /** An overview as CSV: one line for each learner and drill, lesson or exam. */
+import { plainLine } from "../base/text/plain-line.ts";
 import { best, type Progress } from "../drills/progress.ts";
-import { plain } from "./manifest.ts";
 import type { Learner } from "./roster.ts";
 import { groupsOf, type Outcome, outcomesOf } from "./summary.ts";
 
@@ -56,6 +56,6 @@ function failed({ tries }: Outcome): string {
 
 /** Spreadsheets split at semicolons in many locales, whatever the quotes say, so a formula can also start behind one. */
 function csvCell(cell: Cell): string {
-  const safe = plain(String(cell)).replace(/(^|;)(?=[\s"]*[=+\-@])/g, "$1'");
+  const safe = plainLine(String(cell)).replace(/(^|;)(?=[\s"]*[=+\-@])/g, "$1'");
   return /[",;]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }

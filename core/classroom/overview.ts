@@ -1,4 +1,5 @@
 /** A teacher's overview of many learners' records, as a file. Records are untrusted, so every format escapes them. */
+import { plain } from "../base/text/markdown.ts";
 import type { Overview, OverviewFormat, ResultKind } from "../contract/classroom.ts";
 import type { Progress } from "../drills/progress.ts";
 import { escapeHtml, htmlPage } from "../drills/run/html.ts";
@@ -70,13 +71,12 @@ function resultsSection(
 }
 
 function toMarkdown(sections: readonly Section[], notes: readonly string[]): string {
-  const escape = (text: string): string => text.replace(/[\\`*_[\]<>&|~$]|:(?=\/\/)/g, "\\$&");
-  const line = (cells: readonly string[]): string => `| ${cells.map(escape).join(" | ")} |`;
+  const line = (cells: readonly string[]): string => `| ${cells.map(plain).join(" | ")} |`;
   const blocks = sections.flatMap(({ heading, rows: [head = [], ...rows], textColumns }) => {
     const alignment = `|${"---|".repeat(textColumns)}${"---:|".repeat(head.length - textColumns)}`;
     return [...(heading === "" ? [] : [`## ${heading}`]), [line(head), alignment, ...rows.map(line)].join("\n")];
   });
-  return `${[`# ${TITLE}`, ...blocks, ...notes.map(escape)].join("\n\n")}\n`;
+  return `${[`# ${TITLE}`, ...blocks, ...notes.map(plain)].join("\n\n")}\n`;
 }
 
 function toHtml(sections: readonly Section[], notes: readonly string[]): string {

@@ -5,8 +5,8 @@ import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { decodeInput, InputError } from "../base/platform/input-text.ts";
 import { readInputFile } from "../base/platform/node/input-file.ts";
+import { plainLine } from "../base/text/plain-line.ts";
 import { parseRecords, type Progress, ProgressError, RECORD_BYTES_MAX } from "../drills/progress.ts";
-import { plain } from "./manifest.ts";
 import { OverviewSize } from "./overview-size.ts";
 
 const ZIP_ENTRIES_MAX = 5000;
@@ -35,7 +35,7 @@ export async function readResultFiles(paths: readonly string[]): Promise<Results
 }
 
 export async function readResults(bytes: Buffer, file: string): Promise<Results> {
-  return resultsOf(await readContent(bytes, plain(file)));
+  return resultsOf(await readContent(bytes, plainLine(file)));
 }
 
 /** Admits the smallest files first, so that an odd one cannot displace the others. */
@@ -58,12 +58,12 @@ async function readPaths(paths: readonly string[]): Promise<Found[]> {
   const found: Found[][] = [];
   for (const path of paths) {
     try {
-      if (!existsSync(path)) found.push([`${plain(path)} does not exist`]);
+      if (!existsSync(path)) found.push([`${plainLine(path)} does not exist`]);
       else if (statSync(path).isDirectory()) found.push(await readDirectory(path));
-      else found.push(await readContent(readInputFile(path, RECORD_BYTES_MAX), plain(path)));
+      else found.push(await readContent(readInputFile(path, RECORD_BYTES_MAX), plainLine(path)));
     } catch (error) {
       if (!(error instanceof InputError || (error instanceof Error && "syscall" in error))) throw error;
-      found.push([plain(error.message)]);
+      found.push([plainLine(error.message)]);
     }
   }
   return found.flat();
@@ -71,7 +71,7 @@ async function readPaths(paths: readonly string[]): Promise<Found[]> {
 
 async function readDirectory(directory: string): Promise<Found[]> {
   const names = readdirSync(directory).filter((name) => /^[^.].*\.(json|gz|zip)$/i.test(name));
-  if (names.length === 0) return [`${plain(directory)} contains no .json files`];
+  if (names.length === 0) return [`${plainLine(directory)} contains no .json files`];
   return readPaths(names.sort().map((name) => join(directory, name)));
 }
 
@@ -81,10 +81,10 @@ async function readContent(bytes: Buffer, name: string): Promise<Found[]> {
   const found: Found[] = [];
   try {
     for await (const [entry, content] of jsonFilesOf(bytes))
-      found.push(readJson(content, `${plain(entry)} in ${name}`));
+      found.push(readJson(content, `${plainLine(entry)} in ${name}`));
     if (found.length === 0) return [`${name} contains no .json files`];
   } catch (error) {
-    found.push(`${name} cannot be unpacked: ${plain((error as Error).message)}`);
+    found.push(`${name} cannot be unpacked: ${plainLine((error as Error).message)}`);
   }
   return found;
 }

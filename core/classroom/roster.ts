@@ -1,6 +1,6 @@
 /** Turns the records that were handed in into one for each learner. */
+import { plainLine } from "../base/text/plain-line.ts";
 import type { Progress } from "../drills/progress.ts";
-import { plain } from "./manifest.ts";
 
 export interface Learner {
   /** the name, followed by the start of the ID if another learner has the same name */
@@ -38,9 +38,9 @@ export function learnersOf(records: readonly Progress[]): Learner[] {
     const isAmbiguous = id !== undefined && all.indexOf(group.name) !== all.lastIndexOf(group.name);
     const names = new Set(group.records.map((one) => one.learner));
     return {
-      label: plain(isAmbiguous ? `${learner} (${id.slice(0, 4)})` : learner),
+      label: plainLine(isAmbiguous ? `${learner} (${id.slice(0, 4)})` : learner),
       record: merged(group),
-      formerNames: [...names].filter((name) => folded(name) !== group.name).map(plain),
+      formerNames: [...names].filter((name) => folded(name) !== group.name).map(plainLine),
     };
   });
 }

@@ -1,7 +1,7 @@
 /** Computes who passed what, and which checks and questions most learners failed. */
+import { plainLine } from "../base/text/plain-line.ts";
 import type { CommonFailure, Overview, OverviewCell, ResultKind } from "../contract/classroom.ts";
 import type { LessonResult, Progress } from "../drills/progress.ts";
-import { plain } from "./manifest.ts";
 import type { Learner } from "./roster.ts";
 
 /** The order of the columns. Other names follow the known ones. */
@@ -84,7 +84,7 @@ export function summarize(learners: readonly Learner[], known: KnownMaterial): O
     const byLearner = learners.map(({ record }) => outcomesOf(record, kind));
     const tried = new Set(byLearner.flatMap((outcomes) => [...outcomes.keys()]));
     const names = new Set([...(known[kind] ?? []).filter((name) => tried.has(name)), ...[...tried].sort()]);
-    return [...names].map((name) => ({ kind, name: plain(name), outcomes: byLearner.map((one) => one.get(name)) }));
+    return [...names].map((name) => ({ kind, name: plainLine(name), outcomes: byLearner.map((one) => one.get(name)) }));
   });
   return {
     columns: columns.map(({ kind, name, outcomes }) => ({
@@ -121,7 +121,7 @@ function failuresOf(
   for (const history of histories) {
     const last = new Set(history.at(-1)!.map(({ id }) => id));
     for (const [id, text] of new Map(history.flat().map((one) => [one.id, one.text]))) {
-      const count = counts.get(id) ?? { text: plain(text), failed: 0, stillFailed: 0 };
+      const count = counts.get(id) ?? { text: plainLine(text), failed: 0, stillFailed: 0 };
       count.failed++;
       if (last.has(id)) count.stillFailed++;
       counts.set(id, count);

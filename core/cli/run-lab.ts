@@ -166,6 +166,7 @@ function shapeWords(
   ].join(", ");
 }
 
+/** Not `formatBytes`: these are sizes on disk, in the binary units of `du -h` and of the limits on a lab. */
 function sizeWords(bytes: number): string {
   const units = ["B", "KiB", "MiB", "GiB"];
   const step = Math.min(units.length - 1, bytes < 1 ? 0 : Math.floor(Math.log2(bytes) / 10));

@@ -1,4 +1,5 @@
 /** Turns a scenario into a drill, whose hints and worked solution are the steps of the runbook. */
+import { code } from "../base/text/markdown.ts";
 import { type ClusterProfile, drillNameOf, type Scenario, SCENARIO_TITLES } from "../contract/rehearsal.ts";
 import type { Drill, DrillNeeds, SolutionStep } from "../drills/format/drill.ts";
 import { type Step, WORKSTATION } from "./procedure/step.ts";
@@ -50,10 +51,6 @@ function fromFile(step: Step): Step {
     actions: step.actions.map(({ host }) => ({ host, commands: `source ${LAB_PREFLIGHT}` })),
   };
 }
-
-/** A backtick in a name would end the code span. */
-const code = (text: string): string =>
-  text.includes("`") ? JSON.stringify(text).replace(/[^\w ".-]/g, "\\$&") : `\`${text}\``;
 
 function hostsText(cluster: ClusterProfile, lab: ClusterProfile): string {
   const rows = lab.members.map(({ name, host, peerUrls }, at) => {

@@ -1,23 +1,6 @@
 /** Formats numbers, sizes and times for the UI. */
 
-const grouped = new Intl.NumberFormat("en-US", { maximumFractionDigits: 0 });
-
-export function count(n: number): string {
-  return grouped.format(n);
-}
-
-/** Uses decimal units, as `df -H` does. */
-export function size(bytes: number): string {
-  if (bytes < 1000) return `${bytes} B`;
-  const units = ["kB", "MB", "GB", "TB"];
-  let value = bytes / 1000;
-  let unit = 0;
-  while (value >= 1000 && unit < units.length - 1) {
-    value /= 1000;
-    unit += 1;
-  }
-  return `${value < 10 ? value.toFixed(1) : Math.round(value)} ${units[unit]}`;
-}
+export { formatBytes as size, formatCount as count } from "../../core/base/text/numbers.ts";
 
 export function milliseconds(ms: number): string {
   if (ms < 0.05) return "0 ms";

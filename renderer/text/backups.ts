@@ -1,7 +1,8 @@
 /** Strings of the Backups view. They load with the view. */
+import { plural } from "../../core/base/text/numbers.ts";
 import type { BackupFile, BackupProgress, DiffReport, FindingStatus, Usage } from "../../core/contract/backups.ts";
 import { count, size } from "../derive/format.ts";
-import { capitalized, list, plural } from "./wording.ts";
+import { capitalized, list } from "./wording.ts";
 
 const dateTime = new Intl.DateTimeFormat("en-US", { dateStyle: "medium", timeStyle: "short", hourCycle: "h23" });
 const FORMS = { snapshot: "snapshot", database: "database copy", "data-directory": "data directory" } as const;

@@ -1,5 +1,6 @@
 /** The text of the Class tab. */
-import { list, plural } from "./wording.ts";
+import { plural } from "../../core/base/text/numbers.ts";
+import { list } from "./wording.ts";
 
 export const classText = {
   classes: {

@@ -1,7 +1,7 @@
 /** Strings of the Drills view. Separate from `text`, so that they are not part of the initial load. */
+import { plural } from "../../core/base/text/numbers.ts";
 import type { DrillLine, DrillService, SetupStep } from "../../core/contract/drills.ts";
 import { count } from "../derive/format.ts";
-import { plural } from "./wording.ts";
 
 const SERVICES: Readonly<Record<DrillService, string>> = { etcd: "etcd", kubernetes: "Kubernetes API" };
 

@@ -1,5 +1,5 @@
 /** Strings of the exam: its dialog, its task list, its result and the bar above a task. */
-import { plural } from "./wording.ts";
+import { plural } from "../../core/base/text/numbers.ts";
 
 export const examText = {
   title: "Exam",

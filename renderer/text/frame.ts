@@ -1,4 +1,5 @@
 /** Strings of the frame around the views: status bar, time slider, actions, terminals and notices. */
+import { plural } from "../../core/base/text/numbers.ts";
 import type { FaultKind, MemberView, MessageMark, ProcessState, Role } from "../../core/contract/state.ts";
 import type { HostFaultKind } from "../../core/contract/host-faults/index.ts";
 import type { LinkFaultKind } from "../../core/contract/link-faults/index.ts";
@@ -7,7 +8,7 @@ import type { FaultRow } from "../derive/fault-rows.ts";
 import { count, milliseconds } from "../derive/format.ts";
 import { labsText } from "./labs.ts";
 import { type View, viewEntries, views } from "../views/index.ts";
-import { list, plural } from "./wording.ts";
+import { list } from "./wording.ts";
 
 const viewNames = Object.fromEntries(views.map((view) => [view, viewEntries[view].name])) as Readonly<
   Record<View, string>

@@ -1,5 +1,5 @@
 /** UI text for the glossary. The definitions are in core/contract/glossary.ts. */
-import { plural } from "./wording.ts";
+import { plural } from "../../core/base/text/numbers.ts";
 
 export const glossaryText = {
   title: "Glossary",

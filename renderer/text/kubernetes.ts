@@ -1,7 +1,7 @@
 /** Strings of the Kubernetes view. Separate from `text`, so that they load with the view. */
+import { plural } from "../../core/base/text/numbers.ts";
 import type { EtcdOperation, FollowedRequest, KubeRequest, StoredForm } from "../../core/contract/kubernetes.ts";
 import { count, milliseconds } from "../derive/format.ts";
-import { plural } from "./wording.ts";
 
 export const kubernetesText = {
   title: "Kubernetes",

@@ -1,5 +1,5 @@
 /** Strings of the Learn page. The tracks have theirs in `views/learn/tracks.ts`. */
-import { plural } from "./wording.ts";
+import { plural } from "../../core/base/text/numbers.ts";
 
 const duration = (minutes: number): string =>
   minutes < 90 ? `${minutes} min` : `${Math.round(minutes / 30) / 2} hours`;

@@ -1,4 +1,5 @@
 /** Strings of the Rehearse tab. */
+import { plural } from "../../core/base/text/numbers.ts";
 import {
   type ClusterProfile,
   DISTRIBUTION_NAMES,
@@ -6,7 +7,7 @@ import {
   type ScenarioResult,
   unsupportedLayoutNotice,
 } from "../../core/contract/rehearsal.ts";
-import { capitalized, plural } from "./wording.ts";
+import { capitalized } from "./wording.ts";
 
 const seconds = (value: number): string => `${value.toFixed(1)} s`;
 

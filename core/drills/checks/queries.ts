@@ -18,6 +18,7 @@ export async function statuses(
   return found.flatMap(({ host, status }) => (status === undefined ? [] : [{ host, ...status }]));
 }
 
+/** Not `formatBytes`, which would round 10.4 MB to "10 MB" in a message that says it must be below 10 MB. */
 export const size = (bytes: number): string =>
   bytes >= 1e6 ? `${(bytes / 1e6).toFixed(1)} MB` : `${Math.round(bytes / 1e3)} kB`;
 

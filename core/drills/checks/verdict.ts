@@ -26,7 +26,6 @@ export function each(verdicts: readonly Verdict[]): Verdict {
 
 export const list = (words: readonly string[]): string =>
   words.length <= 1 ? (words[0] ?? "none") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)!}`;
-export const plural = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 export const unreachable = (hosts: readonly string[]): Verdict =>
   bad(`etcd on ${list(hosts)} does not respond; check that it is running`);
 export const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;

@@ -1,5 +1,5 @@
 /** Computes the score of an attempt from its check results, hints and dangerous actions. Pure. */
-import { plural } from "../checks/verdict.ts";
+import { plural } from "../../base/text/numbers.ts";
 import type { DangerName } from "../format/drill.ts";
 import type { Danger } from "./dangers.ts";
 

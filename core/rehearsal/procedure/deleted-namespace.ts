@@ -1,6 +1,6 @@
 /** Brings a namespace back through the API server, without a rollback of etcd. */
+import { code } from "../../base/text/markdown.ts";
 import { backupName } from "./backup-file.ts";
-import { code } from "./markdown.ts";
 import { continued, localPath, on, quote, WORKSTATION_DIRECTORY } from "./shell.ts";
 import { NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
 

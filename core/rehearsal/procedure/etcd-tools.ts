@@ -1,6 +1,6 @@
 /** etcdctl and etcdutl, as a member's host runs them. */
+import { code } from "../../base/text/markdown.ts";
 import type { ClusterProfile, MemberProfile } from "../../contract/rehearsal.ts";
-import { code } from "./markdown.ts";
 import { quote } from "./shell.ts";
 import type { BackupFacts } from "./step.ts";
 

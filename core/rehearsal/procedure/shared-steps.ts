@@ -1,6 +1,6 @@
 /** Steps that several procedures have. */
+import { code } from "../../base/text/markdown.ts";
 import { logOf } from "./etcd-tools.ts";
-import { code } from "./markdown.ts";
 import { type Places, placesOf } from "./places.ts";
 import { preflightScript } from "./preflight/index.ts";
 import { BEFORE } from "./preflight/member-data.ts";

@@ -1,8 +1,8 @@
 /** Restores every member from the backup. The restore comes first, so a wrong file or tool is found while nothing has stopped. */
+import { code } from "../../base/text/markdown.ts";
 import { databasePath, unpack } from "./backup-file.ts";
 import { startControlPlane, stopControlPlane } from "./control-plane.ts";
 import { clusterToken, restoreTool } from "./etcd-tools.ts";
-import { code } from "./markdown.ts";
 import { placesOf } from "./places.ts";
 import { BEFORE } from "./preflight/member-data.ts";
 import { clearAlarms, finish, JOIN, orReadLog, preflightStep } from "./shared-steps.ts";

@@ -1,8 +1,8 @@
 /** Writes the runbook: one Markdown file for the team's wiki. Pure. */
+import { code, plain, table } from "../../base/text/markdown.ts";
 import { formatBytes } from "../../base/text/numbers.ts";
 import { RUNBOOK_HEADING, SCENARIO_TITLES } from "../../contract/rehearsal.ts";
 import { whyNotApplicable } from "../procedure/index.ts";
-import { code, plain, table } from "../procedure/markdown.ts";
 import { pauseFirst } from "./dependents.ts";
 import type { RunbookInput } from "./input.ts";
 import { preflightSection } from "./preflight.ts";

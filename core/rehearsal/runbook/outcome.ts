@@ -2,8 +2,8 @@
  * What the rehearsal showed. A step's `problem` and a check's `reason` are left out: they can quote a command's output,
  * and kubectl's errors can quote a Secret.
  */
+import { plain } from "../../base/text/markdown.ts";
 import type { ScenarioResult } from "../../contract/rehearsal.ts";
-import { plain } from "../procedure/markdown.ts";
 
 function duration(seconds: number): string {
   if (seconds < 1) return "under 1 s";

@@ -1,5 +1,5 @@
 /** The section with the preflight, to which the first step of every procedure links. */
-import { codeBlock } from "../procedure/markdown.ts";
+import { codeBlock } from "../../base/text/markdown.ts";
 import { preflightScript } from "../procedure/preflight/index.ts";
 import { allHosts } from "../procedure/shared-steps.ts";
 import { on } from "../procedure/shell.ts";

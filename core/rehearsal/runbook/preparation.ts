@@ -1,10 +1,10 @@
 /** The parts of the runbook to read before an incident: what to have ready, and what it takes the cluster to be. */
+import { code, plain, table } from "../../base/text/markdown.ts";
 import { formatBytes } from "../../base/text/numbers.ts";
 import type { Finding } from "../../contract/backups.ts";
 import { type ClusterProfile, DISTRIBUTION_NAMES } from "../../contract/rehearsal.ts";
 import { UNPACKERS } from "../procedure/backup-file.ts";
 import { firstWithBump, minorVersion, restoreTool } from "../procedure/etcd-tools.ts";
-import { code, plain, table } from "../procedure/markdown.ts";
 import type { RunbookInput } from "./input.ts";
 import { listOf } from "./steps.ts";
 

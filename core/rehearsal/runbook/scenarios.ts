@@ -1,8 +1,8 @@
 /** The section of each scenario: when it applies, how its rehearsal went, and its steps. */
+import { code } from "../../base/text/markdown.ts";
 import { type Scenario, SCENARIO_TITLES } from "../../contract/rehearsal.ts";
 import { backupName } from "../procedure/backup-file.ts";
 import { procedure } from "../procedure/index.ts";
-import { code } from "../procedure/markdown.ts";
 import { PREFLIGHT_STEP } from "../procedure/shared-steps.ts";
 import type { RunbookInput } from "./input.ts";
 import { outcome, shortOutcome, stepOutcome } from "./outcome.ts";

@@ -1,5 +1,5 @@
 /** A procedure's steps as Markdown. */
-import { code, codeBlock, plain } from "../procedure/markdown.ts";
+import { code, codeBlock, plain } from "../../base/text/markdown.ts";
 import { type Action, NOTHING_TO_UNDO, type Step, WORKSTATION } from "../procedure/step.ts";
 
 export function listOf(items: readonly string[]): string {

@@ -1,6 +1,6 @@
 /** The first screen: one read-only command, and a table from what it shows to the procedure to follow. */
+import { codeBlock } from "../../base/text/markdown.ts";
 import type { ClusterProfile, Scenario, TlsFiles } from "../../contract/rehearsal.ts";
-import { codeBlock } from "../procedure/markdown.ts";
 import { continued, quote } from "../procedure/shell.ts";
 
 /** In the order in which to read them: a row applies only if none above it does. */

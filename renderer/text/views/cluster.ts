@@ -1,6 +1,7 @@
 /** Strings of the Cluster view. */
+import { plural } from "../../../core/base/text/numbers.ts";
 import { count } from "../../derive/format.ts";
-import { list, plural } from "../wording.ts";
+import { list } from "../wording.ts";
 
 export const clusterText = {
   members: (n: number) => plural(n, "member"),

@@ -1,6 +1,6 @@
 /** Strings of the Keys view and its dialogs. */
+import { plural } from "../../../core/base/text/numbers.ts";
 import { count } from "../../derive/format.ts";
-import { plural } from "../wording.ts";
 
 export const keysViewText = {
   count: (n: number) => plural(n, "key"),

@@ -1,6 +1,6 @@
 /** Strings of the Log view and the entry panel. */
+import { plural } from "../../../core/base/text/numbers.ts";
 import { count } from "../../derive/format.ts";
-import { plural } from "../wording.ts";
 
 export const logText = {
   entries: (last: number) => plural(last, "entry", "entries"),

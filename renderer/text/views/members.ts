@@ -1,9 +1,9 @@
 /** Strings of the Members view. */
+import { plural } from "../../../core/base/text/numbers.ts";
 import type { DataFileKind, PageKind } from "../../../core/contract/data-dir.ts";
 import type { Setting } from "../../../core/contract/member-page.ts";
 import { count } from "../../derive/format.ts";
 import type { MemberTab } from "../../views/members/member-tab.ts";
-import { plural } from "../wording.ts";
 
 export const membersText = {
   tabs: { metrics: "Metrics", configuration: "Configuration", log: "Log", disk: "Disk" } satisfies Record<

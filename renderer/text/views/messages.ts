@@ -1,5 +1,5 @@
 /** Strings of the Raft message panel. */
-import { plural } from "../wording.ts";
+import { plural } from "../../../core/base/text/numbers.ts";
 
 export const messagesText = {
   way: (from: string, to: string) => `${from} to ${to}`,

@@ -1,7 +1,7 @@
 /** Strings of the Snapshots view. */
+import { plural } from "../../../core/base/text/numbers.ts";
 import type { DifferenceKind, SnapshotView } from "../../../core/contract/snapshots.ts";
 import { count, size as sizeOf } from "../../derive/format.ts";
-import { plural } from "../wording.ts";
 
 export const snapshotsText = {
   count: (n: number) => plural(n, "snapshot"),

@@ -1,5 +1,5 @@
 /** Strings of the message queue of step mode. */
-import { plural } from "../wording.ts";
+import { plural } from "../../../core/base/text/numbers.ts";
 
 export const stepModeText = {
   title: "Message queue",

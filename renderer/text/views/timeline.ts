@@ -1,7 +1,7 @@
 /** Strings of the Timeline view. */
+import { plural } from "../../../core/base/text/numbers.ts";
 import type { TimelineEvent } from "../../../core/contract/state.ts";
 import { count } from "../../derive/format.ts";
-import { plural } from "../wording.ts";
 
 export const timelineText = {
   because: "Causes",

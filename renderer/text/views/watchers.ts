@@ -1,6 +1,6 @@
 /** Strings of the Watchers view: watchers and leases. */
+import { plural } from "../../../core/base/text/numbers.ts";
 import { count } from "../../derive/format.ts";
-import { plural } from "../wording.ts";
 
 export const watchersText = {
   title: "Watchers and leases",

@@ -1,7 +1,8 @@
 /** The `backups` check: the number, age, validity and rotation of the snapshots in a directory. */
+import { plural } from "../../../base/text/numbers.ts";
 import type { Args } from "../args.ts";
 import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, list, plural, seconds } from "../verdict.ts";
+import { all, bad, type Evaluate, list, seconds } from "../verdict.ts";
 
 const PART_MS = 30_000;
 /**

@@ -1,9 +1,10 @@
 /** The `drained` check: a node was drained before its kubelet was upgraded. */
+import { plural } from "../../../base/text/numbers.ts";
 import { decodeStored, type KubeObject, MIRROR } from "../../../kubernetes/schema/index.ts";
 import { at, listAt, textAt } from "../../../kubernetes/server/objects/kube-object.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
-import { bad, type Evaluate, good, plural } from "../verdict.ts";
+import { bad, type Evaluate, good } from "../verdict.ts";
 
 /** The versions of a Node in etcd, newest first, as far back as the last compaction. */
 async function* historyOf(

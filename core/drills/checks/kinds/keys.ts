@@ -1,9 +1,10 @@
 /** The `keys` check: the number of keys under a prefix, and whether they match the keys recorded at a mark. */
 import type { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
+import { plural } from "../../../base/text/numbers.ts";
 import type { Args } from "../args.ts";
 import type { ClusterInspector } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, good, list, plural, type Verdict } from "../verdict.ts";
+import { all, bad, type Evaluate, good, list, type Verdict } from "../verdict.ts";
 
 const NAMED = 3;
 

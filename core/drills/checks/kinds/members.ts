@@ -1,7 +1,8 @@
 /** The `members` check: the voters, learners, names, hosts and peer ports in the member list. */
+import { plural } from "../../../base/text/numbers.ts";
 import type { ClusterInspector, MemberRow } from "../cluster-inspector.ts";
 import type { CheckKind } from "../kind.ts";
-import { all, bad, type Evaluate, list, plural, type Verdict } from "../verdict.ts";
+import { all, bad, type Evaluate, list, type Verdict } from "../verdict.ts";
 
 /** A member may have any name, so its host is taken from its peer URL. */
 function checkHosts(

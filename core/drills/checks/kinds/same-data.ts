@@ -1,7 +1,8 @@
 /** The `same-data` check: the members have reached the same revision and report the same HashKV. */
+import { plural } from "../../../base/text/numbers.ts";
 import type { CheckKind } from "../kind.ts";
 import { statuses } from "../queries.ts";
-import { bad, type Evaluate, good, list, plural, unreachable } from "../verdict.ts";
+import { bad, type Evaluate, good, list, unreachable } from "../verdict.ts";
 
 const evaluate: Evaluate = async (args, inspector) => {
   const hosts = args.words("hosts", inspector.hosts);

@@ -1,5 +1,5 @@
+import { code } from "../../../base/text/markdown.ts";
 import { backupName } from "../../procedure/backup-file.ts";
-import { code } from "../../procedure/markdown.ts";
 import { chain, HOST_DIRECTORY, localPath, moveAside, on, quote } from "../../procedure/shell.ts";
 import { WORKSTATION } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";

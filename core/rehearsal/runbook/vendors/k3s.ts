@@ -1,5 +1,5 @@
 /** K3s and RKE2, which share their code for etcd. */
-import { code } from "../../procedure/markdown.ts";
+import { code } from "../../../base/text/markdown.ts";
 import {
   chain,
   continued,

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { code } from "../../procedure/markdown.ts";
+import { code } from "../../../base/text/markdown.ts";
 import { on } from "../../procedure/shell.ts";
 import { NOTHING_TO_UNDO, WORKSTATION } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";

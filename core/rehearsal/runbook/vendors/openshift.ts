@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { plain } from "../../procedure/markdown.ts";
+import { plain } from "../../../base/text/markdown.ts";
 import { chain, continued, localPath, on, quote } from "../../procedure/shell.ts";
 import { NOTHING_TO_UNDO, type Step, WORKSTATION } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";

@@ -1,5 +1,5 @@
+import { code } from "../../../base/text/markdown.ts";
 import { databasePath, unpack } from "../../procedure/backup-file.ts";
-import { code } from "../../procedure/markdown.ts";
 import { chain, on, quote, WORKSTATION_DIRECTORY } from "../../procedure/shell.ts";
 import { NOTHING_TO_UNDO, WORKSTATION } from "../../procedure/step.ts";
 import type { RunbookInput } from "../input.ts";

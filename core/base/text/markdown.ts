@@ -1,7 +1,5 @@
-/** Puts text from a backup into Markdown so that it stays text. */
-
-/** Control and bidirectional formatting characters could break a line or disguise it. */
-const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu, "\ufffd");
+/** Puts untrusted text into Markdown so that it stays text. */
+import { markedLine } from "./plain-line.ts";
 
 function backticks(text: string, least: number): string {
   const longest = (text.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 0);
@@ -10,7 +8,7 @@ function backticks(text: string, least: number): string {
 
 /** Text without markup, links or mentions. */
 export function plain(text: string): string {
-  return oneLine(text)
+  return markedLine(text)
     .trim()
     .replace(/[\\`*_[\]<>&|~#$@{}]|:(?=\/\/)|(?<=www)\.|^[-+=]|(?<=^\d+)[.)](?= |$)/gi, "\\$&");
 }
@@ -18,7 +16,7 @@ export function plain(text: string): string {
 export function code(text: string): string {
   const fence = backticks(text, 1);
   const padding = /^$|^[` ]|[` ]$/.test(text) ? " " : "";
-  return `${fence}${padding}${oneLine(text)}${padding}${fence}`;
+  return `${fence}${padding}${markedLine(text)}${padding}${fence}`;
 }
 
 export function codeBlock(commands: string): string {
