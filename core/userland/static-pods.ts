@@ -7,7 +7,7 @@ const POLL_MS = 100;
 
 export type PodVerb = "start" | "stop" | "restart";
 
-/** @returns what is wrong, where it could not be done */
+/** @returns an error message on failure */
 export async function controlStaticPod(host: ShellHost, pod: string, verb: PodVerb): Promise<string | undefined> {
   const places = host.containers!.manifestOf(pod);
   const [manifest, parked] = [host.files.real(places.watched), host.files.real(places.parked)];
@@ -26,7 +26,7 @@ export async function controlStaticPod(host: ShellHost, pod: string, verb: PodVe
     : `${pod} is not ready yet: see crictl ps -a and journalctl -u kubelet`;
 }
 
-/** @returns false when it takes too long, or the host has gone meanwhile */
+/** @returns false on timeout, or if the host went down meanwhile */
 export function whenReady(host: ShellHost, pod: string): Promise<boolean> {
   return until(host, () =>
     host.containers!.pods().some(({ name, ready }) => ready && name === running(host, pod)?.podName),

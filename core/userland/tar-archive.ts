@@ -7,44 +7,43 @@ import { pipeline } from "node:stream/promises";
 import { extract, type Header, pack } from "tar-stream";
 
 export interface TarEntry {
-  /** a folder's without a slash at its end */
+  /** for a directory, without a trailing slash */
   readonly path: string;
-  /** a twin is another name of a file that stands before it */
+  /** a twin is a hard link to an earlier file */
   readonly kind: "folder" | "file" | "link" | "twin";
   readonly mode: number;
   readonly size: number;
-  /** of a link, or the twin's first name */
+  /** the target of a symlink or a hard link */
   readonly target: string;
   /** seconds */
   readonly at: number;
-  /** absent: nobody's in particular */
+  /** absent if there is no specific owner */
   readonly owner?: TarOwner;
 }
 
 export interface TarOwner {
-  /** "" where only the numbers are known */
+  /** "" if only the numeric IDs are known */
   readonly user: string;
   readonly group: string;
   readonly uid: number;
   readonly gid: number;
 }
 
-/** What is no archive, or was damaged, or leads out of where it is opened. */
+/** The input is not an archive, is corrupt, or has a path that escapes the destination. */
 export class ArchiveError extends Error {
   override readonly name = "ArchiveError";
   readonly code = "bad-archive";
 }
 
-/** It ends before its end. */
 export class TruncatedArchiveError extends ArchiveError {}
 
 const TYPES = { folder: "directory", file: "file", link: "symlink", twin: "link" } as const;
 const kinds = Object.keys(TYPES) as TarEntry["kind"][];
 
-/** @param data of a file, as long as the entry says */
+/** @param data a file's contents, with the size given in the entry */
 export type AddEntry = (entry: TarEntry, data?: Buffer | Readable) => Promise<void>;
 
-/** The bytes of an archive; `fill` goes on as they are taken. */
+/** Streams an archive. `fill` proceeds as the bytes are consumed. */
 export async function* writeTar(fill: (add: AddEntry) => Promise<void>): AsyncGenerator<Buffer> {
   const archive = pack();
   const add: AddEntry = ({ path, kind, mode, size, target, at, owner }, data = Buffer.alloc(0)) =>
@@ -61,7 +60,7 @@ export async function* writeTar(fill: (add: AddEntry) => Promise<void>): AsyncGe
         else resolve();
       };
       const entry = Buffer.isBuffer(data) ? archive.entry(header, data, added) : archive.entry(header, added);
-      // `added` is told as well
+      // the error also rejects `added`
       entry.on("error", () => undefined);
       if (Buffer.isBuffer(data)) return;
       data.on("error", (error) => entry.destroy(error));
@@ -72,13 +71,13 @@ export async function* writeTar(fill: (add: AddEntry) => Promise<void>): AsyncGe
   try {
     yield* archive as AsyncIterable<Buffer>;
   } catch (error) {
-    // who fills it knows better what went wrong
+    // the producer's error is more specific
     await filled;
     throw error;
   }
 }
 
-/** The entries of an archive with their data; what nobody reads of it is passed over. @throws ArchiveError */
+/** The entries of an archive with their data. Unread data is skipped. @throws ArchiveError */
 export async function* readTar(
   source: AsyncIterable<Buffer>,
 ): AsyncGenerator<readonly [TarEntry, AsyncIterable<Buffer>]> {
@@ -106,7 +105,7 @@ function entryOf({ name, type, mode, size, linkname, mtime, uname, gname, uid, g
   };
 }
 
-/** @param fed fails where the archive does, and says why */
+/** @param fed rejects with the cause if reading the archive fails */
 async function* dataOf(entry: AsyncIterable<Buffer>, fed: Promise<void>): AsyncGenerator<Buffer> {
   try {
     yield* entry;
@@ -120,7 +119,7 @@ async function* dataOf(entry: AsyncIterable<Buffer>, fed: Promise<void>): AsyncG
   }
 }
 
-/** What the source says has a code, what tar-stream says has none. */
+/** Errors from the source have a code; those from tar-stream do not. */
 function inOurWords(error: Error): Error {
   if ("code" in error) return error;
   if (error.message === "Unexpected end of data")

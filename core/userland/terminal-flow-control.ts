@@ -3,14 +3,14 @@
  * nothing.
  */
 
-/** What a window draws in a millisecond on a slow machine, in characters; a new line costs it as much as many. */
+/** The characters that the UI draws per millisecond on a slow computer. A newline costs as much as many characters. */
 const CHARACTERS_A_MS = 1500;
 const LINE_COST = 30;
-/** So far a program may be ahead: ordinary output never waits. */
+/** How far a program may run ahead of the UI, so that ordinary output never waits. */
 const AHEAD_MS = 200;
 
 export class TerminalFlowControl {
-  /** when the window will have drawn all */
+  /** when the UI will have drawn all output */
   private doneAt = 0;
 
   took(text: string): void {
@@ -19,7 +19,7 @@ export class TerminalFlowControl {
     this.doneAt = Math.max(this.doneAt, performance.now()) + (text.length + lines * LINE_COST) / CHARACTERS_A_MS;
   }
 
-  /** @returns undefined: more may come at once */
+  /** @returns undefined if more can be written immediately */
   drained(): Promise<void> | undefined {
     const wait = this.doneAt - performance.now() - AHEAD_MS;
     return wait <= 0 ? undefined : new Promise((resolve) => setTimeout(resolve, wait));

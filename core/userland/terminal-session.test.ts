@@ -48,19 +48,19 @@ describe("a terminal", () => {
     session.write("echo hi\r");
     await expect.poll(plain).toMatch(/echo hi\nhi\nroot@m1:\/etc# $/);
   });
-  it("takes several lines pasted at once, joined by backslashes", async () => {
+  it("accepts a paste of several lines joined by backslashes", async () => {
     const { session, plain, world } = open();
     session.write("\x1b[200~etcdctl get a \\\n  --prefix\n\x1b[201~");
     await expect.poll(plain).toContain("> ");
     session.write("\r");
     await expect.poll(() => world.calls).toEqual(["etcdctl get a --prefix"]);
   });
-  it("runs lines that are typed ahead one after the other", async () => {
+  it("runs typed-ahead lines in order", async () => {
     const { session, plain } = open();
     session.write("echo one\recho two\r");
     await expect.poll(plain).toMatch(/one\n[^]*two\n[^]*# $/);
   });
-  it("shows lines that were typed during a command once as typed and once at their prompt", async () => {
+  it("echoes lines typed during a command, and shows them again at their prompt", async () => {
     let finish: ((code: number) => void) | undefined;
     const { session, plain, ansi } = open({ etcdctl: () => new Promise((resolve) => (finish = resolve)) });
     session.write("etcdctl watch a\r");
@@ -90,7 +90,7 @@ describe("a terminal", () => {
     await expect.poll(plain).toMatch(/\n49\n.*# $/);
     expect(plain().match(/^(?!root@).+$/gm)).toEqual(numbers.map(String));
   });
-  it("gives a program all of a paste of several parts, and the Ctrl-D after it", async () => {
+  it("gives a program a whole multi-chunk paste, and the Ctrl-D after it", async () => {
     const { session, plain, world } = open();
     const text = `${"x".repeat(INPUT_CHARS_MAX - 1)}🙂\r${`${"y".repeat(99)}\r`.repeat(15_000)}`;
     session.write("cat > /tmp/big\r");
@@ -103,13 +103,13 @@ describe("a terminal", () => {
     await expect.poll(() => plain().slice(-PROMPT.length), { timeout: 60_000 }).toBe(PROMPT);
     expect((await runLines(world, "wc -c < /tmp/big")).out).toBe(`${Buffer.byteLength(text)}\n`);
   }, 70_000);
-  it("takes a bracketed paste of several parts at the prompt", async () => {
+  it("accepts a multi-chunk bracketed paste at the prompt", async () => {
     const { session, plain } = open();
     const text = `é${`\t${"z".repeat(98)}\r`.repeat(3000)}`;
     for (const part of inputParts(`\x1b[200~wc -c <<EOF\r${text}EOF\x1b[201~\r`)) session.write(part);
     await expect.poll(() => plain().slice(-40), { timeout: 60_000 }).toContain(`\n${Buffer.byteLength(text)}\n`);
   }, 70_000);
-  it("tells what comes nearest to a name that no command has, but not in scripts", async () => {
+  it("suggests the closest name for an unknown command, except in scripts", async () => {
     const { session, plain } = open();
     session.write("netcat m2 2379; etcdclt get a | cat; bash -c podman; zzzzzz; echo end\r");
     await expect.poll(plain).toMatch(/\nend\n/);
@@ -119,14 +119,14 @@ describe("a terminal", () => {
         "bash: line 1: podman: command not found\nbash: zzzzzz: command not found\nend\n",
     );
   });
-  it("opens a second shell with su, which ends as it began", async () => {
+  it("opens a second shell with su, and returns from it", async () => {
     const { session, plain } = open();
     session.write("cd /etc; su -\r");
     await expect.poll(plain).toMatch(/su -\nroot@m1:~# $/);
     session.write("exit\r");
     await expect.poll(plain).toMatch(/exit\nroot@m1:\/etc# $/);
   });
-  it("interrupts with Ctrl-C and says so", async () => {
+  it("interrupts a command with Ctrl-C, and shows ^C", async () => {
     const { session, plain } = open({
       etcdctl: (io) => new Promise((resolve) => io.signal.addEventListener("abort", () => resolve(1))),
     });
@@ -137,7 +137,7 @@ describe("a terminal", () => {
     session.write("echo $?\r");
     await expect.poll(plain).toContain("130\n");
   });
-  it("jq shows each event of a watch when it comes, in colours, until Ctrl-C", async () => {
+  it("jq prints each watch event as it arrives, in color, until Ctrl-C", async () => {
     let write: (text: string) => void = () => undefined;
     const { session, plain, ansi } = open({
       etcdctl: (io) => {
@@ -158,7 +158,7 @@ describe("a terminal", () => {
     session.write("\x03");
     await expect.poll(plain).toMatch(/'\n\^C\nroot@m1:~# $/);
   });
-  it("gives a program what is typed, echoed", async () => {
+  it("echoes typed input and passes it to the program", async () => {
     const talk: Program = async (io) => {
       for await (const chunk of io.stdin) io.stdout.write(`got ${chunk.toString()}`);
       return 0;
@@ -180,7 +180,7 @@ describe("a terminal", () => {
     session.write("cat note\r");
     await expect.poll(plain).toMatch(/cat note\na line\nroot/);
   });
-  it("goes to another host and back, and ends with Ctrl-D", async () => {
+  it("connects to another host, returns, and exits on Ctrl-D", async () => {
     const { session, plain, code } = open();
     session.write("ssh m2\r");
     await expect.poll(plain).toContain("root@m2:~# ");
@@ -189,7 +189,7 @@ describe("a terminal", () => {
     session.write("\x04");
     await expect.poll(code).toBe(0);
   });
-  it("marks the lab's own words", async () => {
+  it("marks the lab's remarks", async () => {
     const { session, ansi } = open();
     session.write("etcdctl get / --prefix -keys-only\r");
     await expect.poll(ansi).toContain("\x1b[2mlab: interpreted as --keys-only");
@@ -257,7 +257,7 @@ describe("a terminal", () => {
 describe("jobs at a terminal", () => {
   function sitting(programs: Readonly<Record<string, Program>> = {}) {
     const { session, plain, world } = open(programs);
-    /** Waits until what the keys bring is there, and the prompt behind it unless a program is to run on. */
+    /** Waits for the expected output of the keys, and then for the prompt unless a program keeps running. */
     const type = async (keys: string, shows: string, prompts = true): Promise<void> => {
       const before = plain().length;
       session.write(keys);
@@ -266,7 +266,7 @@ describe("jobs at a terminal", () => {
     return { type, plain, world };
   }
 
-  it("Ctrl-Z holds what a program says, bg lets it go on, and fg gives it Ctrl-C", async () => {
+  it("Ctrl-Z pauses a program's output, bg resumes it, and after fg it receives Ctrl-C", async () => {
     let say = (_text: string): void => undefined;
     const { type, plain, world } = sitting({
       etcdctl: (io) => {
@@ -287,7 +287,7 @@ describe("jobs at a terminal", () => {
     await type("jobs | wc -l\r", "\n0\n");
   });
 
-  it("a stopped reader leaves the keys to others, stops again in the background, and keeps its files", async () => {
+  it("a stopped reader releases the terminal, stops again in the background, and keeps its files", async () => {
     const { type } = sitting();
     await type("tee /tmp/copy 2> /dev/null\r", "\n", false);
     await type("one\r", "one\none\n", false);
@@ -299,7 +299,7 @@ describe("jobs at a terminal", () => {
     await type("cat /tmp/copy\r", "one\ntwo\n");
   });
 
-  it("Ctrl-Z leaves a loop, and kill means what the keys mean", async () => {
+  it("Ctrl-Z aborts a loop, and signals from kill act like their keys", async () => {
     const { type } = sitting();
     await type("while :; do sh -c 'echo round; sleep 100'; done\r", "\nround\n", false);
     await type("\x1a", "[1]+  Stopped                 sh -c 'echo round; sleep 100'\n");

@@ -18,9 +18,9 @@ export interface TerminalSessionOptions {
   readonly host: ShellHost;
   readonly columns: number;
   readonly rows: number;
-  /** text with ANSI sequences, as a terminal takes it */
+  /** terminal output, with ANSI sequences */
   readonly onOutput: (data: string) => void;
-  /** the shell has ended by itself, with the last exit code */
+  /** the shell has exited, with the last exit code */
   readonly onEnd: (code: number) => void;
   readonly history?: History;
 }
@@ -31,19 +31,19 @@ const PASTE_OFF = "\x1b[?2004l";
 export class TerminalSession {
   private columns: number;
   private rows: number;
-  /** an editor has the terminal */
+  /** set while an editor controls the terminal */
   private lent: FullScreen | undefined;
   private readonly keys = new KeyDecoder();
   private readonly input: TypedInput;
   private readonly editor: LineEditor;
   private readonly pace = new TerminalFlowControl();
-  /** a character may come in two pieces */
+  /** a character may be split across chunks */
   private readonly decoder = new StringDecoder();
   private readonly session: ShellSession;
   private readonly history: History;
   private running: AbortController | undefined;
   private closed = false;
-  /** whether the last character out was a line break */
+  /** whether the last character written was a newline */
   private atLineStart = true;
   /** keys that arrived at the prompt and wait for the line editor, which takes one at a time */
   private readonly queued: Key[] = [];
@@ -113,7 +113,7 @@ export class TerminalSession {
     if (this.running === undefined && !this.closed) this.editor.resized();
   }
 
-  /** Ends what runs and takes no more input. */
+  /** Kills running commands and accepts no more input. */
   async close(): Promise<void> {
     this.closed = true;
     this.running?.abort("SIGTERM");
@@ -221,12 +221,12 @@ export class TerminalSession {
   private prompt(): void {
     this.raw(PASTE_ON);
     const prompt = this.session.prompt();
-    // in colours, as on Ubuntu: what was typed is found again between long answers
+    // colored as on Ubuntu, so that commands are easy to find between long outputs
     this.editor.begin(prompt, prompt.replace(/^([^:]+):(.*)(?=[#$] $)/, "\x1b[32m$1\x1b[0m:\x1b[34m$2\x1b[0m"));
     this.atLineStart = false;
   }
 
-  /** Output of programs: line breaks as a terminal wants them; from a background job it goes above the prompt. */
+  /** Prints program output with terminal line endings. Output of a background job goes above the prompt. */
   private print(data: Buffer | string): void {
     const text = typeof data === "string" ? data : this.decoder.write(data);
     if (text === "" || this.closed) return;

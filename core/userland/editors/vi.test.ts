@@ -80,7 +80,7 @@ describe("vi", () => {
     [":2<CR>", [1, 0]],
     ["ee", [0, 6]],
   ])("%s produces %j", (keys, cursor) => expect(typed(keys).cursor).toEqual(cursor));
-  it("reports unsupported commands", () => {
+  it("reports a failed search and an unknown option", () => {
     expect(typed("/nosuch<CR>").vi.message).toBe("E486: Pattern not found: nosuch");
     expect(typed(":set nosuch<CR>").vi.message).toBe("E518: Unknown option: nosuch");
   });

@@ -166,12 +166,12 @@ describe("64-bit IDs", () => {
   });
 });
 
-describe("command corrections", () => {
+describe("command line semantics", () => {
   it.each([
     ['x=5; echo ${x}px "${x}_a"; f() { echo "${1}st${x}"; }', "5px 5_a\n", "f 1", "1st5\n"],
     ["cat <<< $'a\nb $x'; { echo c & }; wait", "a\nb $x\nc\n", "{ echo d; sleep 0 & }", "d\n"],
   ])("%s", async (line, out, next, nextOut) => expect((await runLines(world, line, next)).out).toBe(out + nextOut));
-  it("also apply to wrapper commands, with their streams and variables", async () => {
+  it("are preserved by wrapper commands, with their streams and variables", async () => {
     const ran = await runLines(
       world,
       'echo a | sudo tee /tmp/b | tr a c; sudo cat /tmp/b | tr a d; x=$(sudo cat /tmp/b); echo "<$x>"',

@@ -193,12 +193,12 @@ export class Process {
     return this.inBackground ? this : this.leader?.job;
   }
 
-  /** A trap has taken the signal: it goes on. */
+  /** Continues after a trap has handled the signal. */
   goOn(): void {
     this.controller = new AbortController();
   }
 
-  /** Somebody else's signal reaches it too. @returns the way to stop */
+  /** Forwards another abort signal to this process. @returns a function that stops forwarding */
   follow(signal: AbortSignal): () => void {
     const onAbort = (): void => this.kill(typeof signal.reason === "string" ? signal.reason : "SIGTERM");
     if (signal.aborted) onAbort();
@@ -206,7 +206,7 @@ export class Process {
     return () => signal.removeEventListener("abort", onAbort);
   }
 
-  /** While `child` runs, signals reach it by this one. @returns the way to end that */
+  /** Forwards this process's signals to `child` while it runs. @returns a function that stops forwarding */
   lead(child: Process): () => void {
     this.children.add(child);
     child.leader = this;
@@ -222,13 +222,13 @@ export interface ProcessRow {
   readonly startedAt: number;
 }
 
-/** One for all shells of a host. */
+/** One table per host, shared by all its shells. */
 const tables = new WeakMap<
   ShellHost,
   { nextPid: number; readonly rows: Map<number, ProcessRow>; readonly logins: Set<Processes> }
 >();
 
-/** What the shells of a host run, and the numbers of those shells themselves. */
+/** The processes that a host's shells are running, and the PIDs of the shells themselves. */
 export function shellProcesses(host: ShellHost): {
   readonly rows: readonly ProcessRow[];
   readonly logins: readonly number[];
@@ -237,11 +237,11 @@ export function shellProcesses(host: ShellHost): {
   return { rows: [...(rows?.values() ?? [])], logins: [...logins].flatMap(({ login }) => login?.pid ?? []) };
 }
 
-/** A host's processes as one login has them: it sees all, and what it has started itself ends with it. */
+/** One login's view of a host's processes. It sees all of them, and those that it started exit with it. */
 export class Processes {
-  /** its `$$` means the line that runs */
+  /** a signal to its `$$` goes to the running command line */
   login: { readonly pid: number; readonly process: Process } | undefined;
-  /** that have begun and not ended */
+  /** number of running shells */
   shells = 0;
   private readonly table;
   private readonly own = new Map<Process, Promise<unknown>>();
@@ -256,14 +256,14 @@ export class Processes {
     tables.set(host, this.table);
   }
 
-  /** Before another shell begins: a script that calls itself ends here. @throws ShellError */
+  /** Checks the limit before another shell starts, which stops a script that calls itself. @throws ShellError */
   mustHaveRoom(most = SHELLS_MAX): void {
     if (this.shells >= most) throw new ShellError("fork: Resource temporarily unavailable", 254, "shell");
   }
 
   /**
-   * A loop that starts thousands of jobs goes as fast as they end. @returns undefined where there is room; rejects as
-   * `mustHaveRoom` throws
+   * Throttles a loop that starts thousands of jobs to the rate at which they finish.
+   * @returns undefined if a slot is free; otherwise a promise that may reject with the error of `mustHaveRoom`
    */
   roomForJob(signal: AbortSignal): Promise<void> | undefined {
     if (this.shells < JOBS_MAX) return undefined;
@@ -278,7 +278,7 @@ export class Processes {
     return new Process(this.table.nextPid++);
   }
 
-  /** Until `done`, it is listed. */
+  /** Lists the process until `done` settles. */
   show(process: Process, line: string, done: Promise<unknown>): void {
     const { rows } = this.table;
     if (rows.has(process.pid)) return;
@@ -287,7 +287,7 @@ export class Processes {
     done.then(gone, gone);
   }
 
-  /** The same for what may outlast its line. */
+  /** The same, for a process that may outlive its command line. */
   add(process: Process, line: string, done: Promise<unknown>): void {
     this.show(process, line, done);
     this.own.set(process, done);
@@ -297,9 +297,9 @@ export class Processes {
     return [...this.table.rows.values()];
   }
 
-  /** kill(2), for a shell's process or one of the host's services. @returns what is wrong */
+  /** kill(2), for a shell's process or one of the host's services. @returns an error message, if any */
   signal(pid: number, signal: string): string | undefined {
-    // nobody could let a stopped login go on
+    // nothing could resume a stopped login shell
     if (pid === this.login?.pid && STOPPING.has(signal)) return undefined;
     const process = (pid === this.login?.pid ? this.login : this.table.rows.get(pid))?.process;
     const owner =
@@ -314,7 +314,7 @@ export class Processes {
     return found ? undefined : owner === undefined ? "No such process" : "Operation not supported";
   }
 
-  /** Until all has ended by itself, at most so long. */
+  /** Waits up to `limitMs` for all processes to exit. */
   async settled(limitMs: number): Promise<void> {
     let timer: NodeJS.Timeout | undefined;
     const late = new Promise((resolve) => (timer = setTimeout(resolve, limitMs)));
@@ -322,7 +322,7 @@ export class Processes {
     clearTimeout(timer);
   }
 
-  /** The host goes down: all jobs end, and the lines that its other shells are running. */
+  /** On host shutdown: kills all jobs, and the commands that the host's other shells are running. */
   endOthers(): void {
     for (const other of this.table.logins) {
       for (const process of other.own.keys()) process.kill("SIGTERM");

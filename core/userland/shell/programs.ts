@@ -13,31 +13,31 @@ import { fileError } from "../../base/platform/errno-text.ts";
 import { exitCodeOf } from "./signals.ts";
 
 export interface Start {
-  /** with the program's name as it was typed */
+  /** includes the program's name as typed */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
-  /** the caller's: they are neither changed nor closed */
+  /** owned by the caller, so neither changed nor closed here */
   readonly descriptors: Descriptors;
   readonly process: Process;
   readonly umask: number;
-  /** where programs are, if PATH does not say it */
+  /** a search path that overrides PATH */
   readonly search?: string;
 }
 
-/** `bash` and `sh` are no programs like others: they read commands. */
+/** `bash` and `sh` are special, because they interpret commands. */
 export const SHELLS: ReadonlySet<string> = new Set(["bash", "sh", "dash", "ash", "rbash"]);
 
-/** What a shell does by itself is a program, too, where another one starts it: `xargs echo`. */
+/** Builtins that are also programs when another program starts them, as in `xargs echo`. */
 export const BUILT_IN: ReadonlySet<string> = new Set(["echo", "printf", "test", "[", "true", "false", "pwd", "kill"]);
 
 const withoutFolder = (name: string): string => name.replace(/^\/(?:usr\/)?bin\//, "");
 
-/** By its name or its path: no lookup finds these. */
+/** Accepts a name or a path. The normal lookup does not find these. */
 export const isProvidedByShell = (name: string): boolean =>
   SHELLS.has(withoutFolder(name)) || BUILT_IN.has(withoutFolder(name));
 
-/** How those that start others say that there is no such program. */
+/** Each wrapper command's error message for a missing program. */
 const MISSING: Readonly<Record<string, (name: string, problem: string) => string>> = {
   xargs: (name, problem) => `xargs: ${name}: ${problem}`,
   env: (name, problem) => `env: ‘${name}’: ${problem}`,
@@ -57,7 +57,7 @@ const MISSING: Readonly<Record<string, (name: string, problem: string) => string
   ),
 };
 
-/** The exit code of those that cannot write, where it is not 1: from grep that would mean "not found". */
+/** Exit codes for a write error, if not 1. For grep, 1 would mean "not found". */
 const UNWRITTEN: Readonly<Record<string, number>> = { awk: 2, cmp: 2, diff: 2, grep: 2, jq: 2, ls: 2, sed: 4, sort: 2 };
 
 export class Programs {
@@ -68,7 +68,7 @@ export class Programs {
     private readonly startShell: (start: Start) => Promise<number>,
   ) {}
 
-  /** @returns the exit code; or what is the matter with the name */
+  /** @returns the exit code, or the error if the name cannot be run */
   async start(start: Start): Promise<number | { readonly message: string; readonly code: number }> {
     const [name = "", ...rest] = start.argv;
     if (SHELLS.has(withoutFolder(name))) return this.startShell(start);
@@ -92,7 +92,7 @@ export class Programs {
     const files = this.host.files;
     const input = descriptors.get(0);
     const standIns = new DeviceFiles(files, argv, descriptors);
-    // an error of the disk names the path on this machine
+    // file system errors contain paths of the local computer
     const shown = (text: string): string => (process.isCut ? "" : text.replaceAll(`${files.root}/`, "/"));
     const stderr = outputOf(descriptors.get(2), process, () => undefined, shown);
     let isFull = false;
@@ -121,7 +121,7 @@ export class Programs {
       stdout,
       stderr,
       path: (name) => {
-        // `find "$UNSET" -delete` is not to mean the folder that one is in
+        // `find "$UNSET" -delete` must not mean the current directory
         if (name === "") throw Object.assign(new Error("ENOENT: no such file or directory"), { code: "ENOENT" });
         return standIns.path(name, cwd);
       },
@@ -206,7 +206,7 @@ const FOLLOWING: Readonly<Record<string, RegExp>> = {
   tail: /^(?:-[a-zA-Z0-9]*[fF]|--follow)$/,
 };
 
-/** They do nothing but hand on what they read. */
+/** Programs that only filter their input. */
 const FILTERS: ReadonlySet<string> = new Set([
   "awk",
   "cat",
@@ -222,7 +222,9 @@ const FILTERS: ReadonlySet<string> = new Set([
   "uniq",
 ]);
 
-/** They wait for news, and would only learn by the next one that nobody reads it: `etcdctl watch foo | head -1`. */
+/**
+ * Programs that wait for events, and would notice a closed pipe only at the next one: `etcdctl watch foo | head -1`.
+ */
 function endless([name = "", ...rest]: readonly string[]): boolean {
   const program = name.split("/").at(-1)!;
   return FILTERS.has(program) || rest.some((word) => FOLLOWING[program]?.test(word) === true);
@@ -242,7 +244,7 @@ function inputOf(current: () => OpenFile | undefined, process: Process): Program
       if (chunk === undefined) return;
       yield chunk;
     }
-    // who has gathered it all would hold up the lab with work that nobody wants any more
+    // a program that has buffered its input would block the lab with work that is no longer needed
     if (process.hasReadMuch) await process.heed();
   };
   return {
@@ -274,7 +276,7 @@ function outputOf(
       return output?.columns ?? 80;
     },
     write: (data) => {
-      // a copy: programs use their buffers again
+      // copy, because programs reuse their buffers
       const bytes = typeof data === "string" ? Buffer.from(shown?.(data) ?? data) : Buffer.from(data);
       if (process.stoppedBy === undefined) write(bytes);
       else held.push(bytes);

@@ -13,7 +13,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   "\x1b": "\\E",
 };
 
-/** `$'a\nb'`, for text that does not print. */
+/** `$'a\nb'`, for unprintable text. */
 function ansiQuoted(text: string): string {
   const inner = text.replace(
     /[\\'\x00-\x1f\x7f]/g,
@@ -26,7 +26,7 @@ function ansiQuoted(text: string): string {
 
 const unprintable = (text: string): boolean => /[\x00-\x1f\x7f]/.test(text);
 
-/** As bash's `set -x` and `${x@Q}` write a word: only the first leaves plain words bare. */
+/** Quotes like bash's `set -x`. Unlike `${x@Q}`, it leaves plain words unquoted. */
 export function traceQuoted(text: string): string {
   if (text === "") return "''";
   if (unprintable(text)) return ansiQuoted(text);
@@ -35,7 +35,9 @@ export function traceQuoted(text: string): string {
     : text;
 }
 
-/** A name in one of bash's complaints: what does not print is shown, as the CR of a line from Windows. */
+/**
+ * A name in a bash error message. Unprintable characters, such as the CR of a Windows line ending, are made visible.
+ */
 export const printable = (name: string): string => (unprintable(name) ? ansiQuoted(name) : name);
 
 export function wholeQuoted(text: string): string {

@@ -22,7 +22,7 @@ const FLAGS: Readonly<Record<string, number>> = {
   ">>": O_WRONLY | O_CREAT | O_APPEND,
 };
 
-/** A process whose output is read, or whose input is written, by way of a redirection. */
+/** Starts a process substitution that is the source or target of a redirection. */
 export type Connect = (part: ProcessSubstitutionPart) => OpenFile;
 
 export class Redirections {
@@ -83,7 +83,7 @@ export class Redirections {
     else descriptors.set(number, this.open(name, operator));
   }
 
-  /** `/dev/tcp/HOST/PORT` is bash's own. */
+  /** `/dev/tcp/HOST/PORT` is implemented by bash itself. */
   private async connection(name: string): Promise<OpenFile> {
     const [host = "", port] = name.split("/").slice(3);
     try {
@@ -124,7 +124,7 @@ export class Redirections {
         operator === ">" && options.has("noclobber") ? statSync(path, { throwIfNoEntry: false }) : undefined;
       if (before?.isFile() === true) throw new ShellError(`${name}: cannot overwrite existing file`);
       const mode = 0o666 & ~umask;
-      // the lab's own process has a mask too, which keeps others from writing
+      // the lab's own process also has a umask, which removes write permission for others
       const isWider = (mode & 0o022) !== 0 && flags !== O_RDONLY && !existsSync(path);
       const file = openSync(path, flags, mode);
       if (isWider) chmodSync(path, mode);

@@ -6,7 +6,7 @@ export interface RegexSegment {
 }
 
 /**
- * What is quoted stands for itself. Between brackets a backslash would be one more member, so there the quotes just go.
+ * Quoted text is literal. In a bracket expression a backslash would be another member, so the quotes are just removed.
  */
 export function regexOperandOf(pieces: readonly RegexSegment[]): string {
   const text = pieces.map((piece) => piece.text).join("");

@@ -8,10 +8,10 @@ import { LineAbort, ShellError } from "./control-flow.ts";
 import { lineAt, readSource, type Source } from "./syntax.ts";
 import type { Evaluator } from "./evaluator.ts";
 
-/** A file that reads itself ends here. */
+/** Stops a file that sources itself. */
 const NESTED_MAX = 1000;
 
-/** Commands of a text, line by line: those in front of a mistake are carried out. */
+/** Runs commands line by line. Those before a syntax error are still executed. */
 export async function runText(run: Evaluator, source: Source): Promise<number> {
   const { shell } = run;
   if (shell.texts >= NESTED_MAX)
@@ -33,7 +33,7 @@ export async function runText(run: Evaluator, source: Source): Promise<number> {
       );
       await lines(run, script.commands);
     } else {
-      // a block that does not end has no end in the tree
+      // an unterminated block has no end position in the tree
       const broken = script.commands.find((statement) => statement.end <= statement.pos || statement.end >= reading.at);
       const end = text.lastIndexOf("\n", Math.min(broken?.pos ?? reading.at, reading.at) - 1) + 1;
       await lines(
@@ -61,7 +61,7 @@ async function lines(run: Evaluator, statements: readonly Statement[]): Promise<
   const { text, line, isAliased = false } = shell.source;
   let [shown, left] = [0, 0];
   for (const statement of statements) {
-    // an error has ended its line
+    // an error aborted the rest of this line
     if (statement.pos < left) continue;
     if (shell.options.has("noexec") && !shell.typed) return;
     const end = text.indexOf("\n", statement.end) + 1;

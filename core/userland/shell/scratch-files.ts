@@ -26,14 +26,14 @@ export class ScratchFiles {
     return this.made.length > 0;
   }
 
-  /** @param fill writes the file, before the command that reads it begins */
+  /** @param fill writes the file before the reading command starts */
   async filled(fill: (file: OpenFile) => Promise<unknown>): Promise<string> {
     const { name, file } = this.pipe();
     await fill(realFile(file, false, true));
     return name;
   }
 
-  /** @param read gets the file when the command has written it */
+  /** @param read receives the file after the command has written it */
   toRead(read: (file: OpenFile) => Promise<unknown>): Promise<string> {
     const { name, path, file } = this.pipe();
     closeSync(file);
@@ -41,7 +41,7 @@ export class ScratchFiles {
     return Promise.resolve(name);
   }
 
-  /** @returns the real path of one with nothing in it */
+  /** @returns the real path of an empty file */
   blank(): string {
     const { path, file } = this.make(0o666);
     closeSync(file);
@@ -54,7 +54,7 @@ export class ScratchFiles {
   }
 
   remove(): void {
-    // root may have made a file of /tmp
+    // root may have replaced /tmp with a file
     for (const path of this.made.splice(0)) if (existsSync(path)) rmSync(path, { force: true });
   }
 

@@ -21,14 +21,14 @@ There is NO WARRANTY, to the extent permitted by law.
 const FIRST_FILE = 'if [ -e "$BASH_ENV" ]; then . "$BASH_ENV"; fi';
 
 interface Asked {
-  /** of -c */
+  /** the argument of -c */
   readonly command: string | undefined;
   readonly input: boolean;
-  /** -n: the commands are only read */
+  /** -n: commands are parsed but not run */
   readonly words: readonly string[];
 }
 
-/** Sets what the flags say. @returns undefined where there is no such flag */
+/** Applies the flags. @returns undefined for an unknown flag */
 function read(argv: readonly string[], shell: Shell): Asked | string {
   const words = argv.slice(1);
   let [command, input] = [false, false];
@@ -146,7 +146,7 @@ async function file(evaluator: Evaluator, { host }: Pick<ShellContext, "host">):
   await commands(evaluator, text);
 }
 
-/** Command by command, as they come: each may read what follows it. */
+/** Reads one command at a time, because each may consume the input that follows it. */
 async function fromInput(evaluator: Evaluator): Promise<void> {
   const { shell } = evaluator;
   const input = shell.descriptors.get(0);

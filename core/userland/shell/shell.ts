@@ -13,18 +13,18 @@ export interface ShellFunction {
   readonly name: string;
   readonly body: CompoundCommand | Redirected | CompoundList;
   readonly source: Source;
-  /** as it was written */
+  /** the source text */
   readonly text: string;
-  /** `export -f`: shells that it starts have it, too */
+  /** `export -f`: child shells inherit it */
   exported?: boolean;
 }
 
-/** A function or a file that runs. */
+/** A running function or sourced file. */
 export interface Call {
   readonly name: string;
-  /** file that it is from */
+  /** the file that defines it */
   readonly file: string;
-  /** line that it was called from */
+  /** the line of the call */
   readonly line: number;
 }
 
@@ -46,21 +46,21 @@ export class Shell {
   aliases = new Map<string, string>();
   /** The options of `complete`, by the name of the command that they apply to. */
   completions = new Map<string, readonly string[]>();
-  /** of `set -o`: those that are on */
+  /** the enabled `set -o` options */
   options = new Set<string>(ON_FROM_THE_START);
-  /** of `shopt`: those that are on */
+  /** the enabled `shopt` options */
   shopts = new Set<string>([...SHOPTS_ON, "patsub_replacement", "progcomp", "promptvars", "sourcepath"]);
   /** $0 */
   name = "bash";
   positional: readonly string[] = [];
-  /** below the folder that one is in, the newest first */
+  /** the directory stack without the current directory, newest first */
   pushed: readonly string[] = [];
   pipeStatus: readonly number[] = [0];
-  /** by the signal's name without SIG, EXIT, ERR, DEBUG, RETURN; "" ignores it */
+  /** by signal name without SIG, or EXIT, ERR, DEBUG or RETURN; "" ignores the signal */
   traps = new Map<string, string>();
-  /** of a copy, until it sets one: those of the shell that it was made of, for `old=$(trap -p EXIT)` */
+  /** in a subshell, until it sets a trap: the parent's traps, for `old=$(trap -p EXIT)` */
   trapsShown: ReadonlyMap<string, string> | undefined;
-  /** the last `<( )` or `>( )`, which is no job and can be waited for */
+  /** the last `<( )` or `>( )`, which is not a job but can be waited for */
   substituted: { readonly pid: number; readonly done: Promise<number> } | undefined;
   umask = 0o022;
   /** $! */
@@ -69,32 +69,32 @@ export class Shell {
   pid = 0;
   depth = 0;
   calls: readonly Call[] = [];
-  /** what is being run, for $LINENO and errors */
+  /** the running source, for $LINENO and error messages */
   source: Source = { text: "", line: 1 };
   at = 0;
-  /** a condition is being looked at: set -e and ERR do not mind a failure */
+  /** nonzero while a condition is evaluated, where set -e and ERR ignore failures */
   unminded = 0;
   /** $BASH_COMMAND */
   command = "";
-  /** traps that run now */
+  /** number of running traps */
   trapped = 0;
-  /** what fails in the trap for ERR does not call it again */
+  /** a failure inside the ERR trap does not trigger it again */
   inErrorTrap = false;
-  /** that run within each other, by `eval`, `source` and traps */
+  /** nesting depth of `eval`, `source` and traps */
   texts = 0;
-  /** its commands are words of `bash -c` */
+  /** its commands come from `bash -c` */
   inline = false;
-  /** a job of one command */
+  /** a job that consists of a single command */
   single = false;
-  /** `local -`: the options that come back when the function ends */
+  /** `local -`: the options to restore when the function returns */
   kept: Set<string> | undefined;
-  /** loops that run around what runs */
+  /** number of enclosing loops */
   loops = 0;
-  /** how many `+` stand in front of what `set -x` shows: one more in each `$( )` */
+  /** number of `+` before each `set -x` line: one more in each `$( )` */
   traced = 0;
-  /** somebody sits at it: jobs are told of, and no error ends it */
+  /** job status is reported, and errors do not exit the shell */
   interactive = false;
-  /** it has run to its end */
+  /** the shell has exited */
   ended = false;
   startedAt = Date.now();
   private code = 0;
@@ -104,7 +104,7 @@ export class Shell {
     public descriptors: Descriptors,
     public process: Process,
     public jobs: Jobs,
-    /** its commands come one by one, and errors name no line */
+    /** commands arrive one at a time, and errors have no line number */
     readonly typed: boolean,
   ) {}
 
@@ -117,7 +117,7 @@ export class Shell {
     this.pipeStatus = [code];
   }
 
-  /** Notes a command for $BASH_COMMAND, unless it is one of a trap. */
+  /** Records a command for $BASH_COMMAND, unless it runs in a trap. */
   begin({ pos, end }: { readonly pos: number; readonly end: number }): void {
     if (this.trapped === 0) this.command = this.source.text.slice(pos, end);
   }
@@ -144,7 +144,7 @@ export class Shell {
     return [...this.aliases.keys()];
   }
 
-  /** A copy that goes its own way, with files of its own that it must close. */
+  /** Creates an independent copy, which must close its own file descriptors. */
   fork(process: Process, jobs: Jobs): Shell {
     const copy = new Shell(this.cwd, this.descriptors.copy(), process, jobs, false);
     copy.variables = this.variables.fork();
@@ -200,7 +200,7 @@ export class Shell {
     return copy;
   }
 
-  /** An error begins with its place, unless somebody has just typed it. @param label where the text comes from */
+  /** Prints an error, prefixed with its location unless the command was typed. @param label the source of the text */
   complain(message: string, label = ""): void {
     this.say(
       2,
@@ -208,7 +208,7 @@ export class Shell {
     );
   }
 
-  /** @returns false where nobody reads it */
+  /** @returns false if the output has no reader */
   say(descriptor: number, text: string | Buffer): boolean {
     const output = this.descriptors.get(descriptor)?.output;
     return output?.write(typeof text === "string" ? Buffer.from(text) : text) ?? false;

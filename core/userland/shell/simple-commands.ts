@@ -19,7 +19,7 @@ import { yieldAndHandleSignals, trap } from "./traps.ts";
 import { inForeground } from "./foreground.ts";
 
 const NESTED_MAX = 5000;
-/** A function of this name is called in the place of a command that is not there. */
+/** A function with this name is called if a command is not found. */
 const NOT_FOUND = "command_not_found_handle";
 
 export async function runSimpleCommand(run: Evaluator, node: Command): Promise<void> {
@@ -59,7 +59,7 @@ export async function runSimpleCommand(run: Evaluator, node: Command): Promise<v
     Object.entries(replaced?.env ?? {}).map(([name, text]) => [name, { text, exported: true }]),
   );
   for (const assignment of assignments) {
-    // each sees those in front of it
+    // each assignment sees the earlier ones
     shell.variables.push(scope);
     const one = await expandAssignment(assignment, run.words).finally(() => shell.variables.pop());
     if (typeof one.value !== "string") continue;
@@ -67,16 +67,16 @@ export async function runSimpleCommand(run: Evaluator, node: Command): Promise<v
     scope.set(one.name, { text: before + one.value, exported: true });
     if (shell.options.has("xtrace")) await run.trace([`${one.name}${one.append ? "+" : ""}=${traceQuoted(one.value)}`]);
   }
-  // before its redirections: `2>&1` catches what the command says, and not this
+  // trace before the redirections, so that `2>&1` captures only the command's output
   if (shell.options.has("xtrace")) await run.trace(argv.map(traceQuoted));
   const call = async (): Promise<void> => {
-    // `$( )` and what else the words asked for has its own places
+    // restore the position, which `$( )` and other expansions have changed
     shell.at = node.pos;
     await called(run, argv, { given: given.slice(1), scope });
   };
   try {
     if (redirects.length === 0) await call();
-    // `exec 3>file` is meant to stay
+    // the redirections of `exec 3>file` are permanent
     else if (argv.length === 1 && argv[0] === "exec") {
       await run.redirections.apply(redirects);
       shell.status = 0;
@@ -85,7 +85,7 @@ export async function runSimpleCommand(run: Evaluator, node: Command): Promise<v
     if (run.scratch.used) await run.scratch.empty();
   }
   if (argv.length > 0) shell.variables.set("_", argv.at(-1)!);
-  // the only command of a job has taken its shell's place: how it ended is how the job did
+  // a job's only command replaces its shell, so its exit status is the job's
   if (shell.process.signal.aborted && !shell.single) await yieldAndHandleSignals(run);
 }
 
@@ -165,7 +165,7 @@ async function callFunction(
   shell.positional = args;
   shell.source = source;
   shell.variables.push();
-  // they are not for functions, unless one sets its own
+  // functions do not inherit these, but may set their own
   const { kept } = shell;
   shell.kept = undefined;
   const outer = shell.options.has("functrace")
@@ -198,7 +198,7 @@ async function program(
   process: Process,
 ): Promise<number> {
   const { shell } = run;
-  // its own: a stopped program outlasts the redirections of its line
+  // a copy, because a stopped program outlives the redirections of its command line
   const descriptors = shell.descriptors.copy();
   try {
     const ended = await run.programs.start({
@@ -228,7 +228,7 @@ async function program(
   }
 }
 
-/** As bash hands functions to the shells that it starts. */
+/** Exports functions to child shells as bash does. */
 function functionsFor({ functions }: Shell): Record<string, string> {
   const env: Record<string, string> = {};
   for (const { name, text, exported } of functions.values())

@@ -10,11 +10,11 @@ import { closeSync, readSync } from "../../base/platform/confinement/fs.ts";
 
 export interface Input {
   readonly isTerminal: boolean;
-  /** a file: programs can give back what they read too far */
+  /** a regular file: programs can push back excess input */
   readonly seeks?: boolean;
-  /** /dev/null and its like */
+  /** /dev/null and similar devices */
   readonly isDevice?: boolean;
-  /** The next bytes; undefined at the end. Rejects when `signal` aborts first. */
+  /** The next bytes, or undefined at EOF. Rejects if `signal` aborts first. */
   read(signal: AbortSignal): Promise<Buffer | undefined> | Buffer | undefined;
   close?(): void;
   setEcho?(on: boolean): void;
@@ -23,18 +23,18 @@ export interface Input {
 export interface Output {
   readonly isTerminal: boolean;
   readonly columns?: number;
-  /** @returns false: nobody reads it any more */
+  /** @returns false if there is no reader left */
   write(data: Buffer): boolean;
-  /** until who reads it has caught up; undefined: at once */
+  /** resolves when the reader has caught up; undefined if there is no need to wait */
   drained?(): Promise<void> | undefined;
-  /** aborts when nobody reads it any more */
+  /** aborts when the last reader has closed */
   readonly deserted?: AbortSignal;
   close?(): void;
 }
 
 const CHUNK_BYTES = 64 * 1024;
 
-/** One open file. Whoever takes it holds it, and lets it go again. */
+/** A reference-counted open file. Every holder must release it. */
 export class OpenFile implements OpenDescriptor {
   private holders = 0;
   private ahead: Buffer | undefined;
@@ -67,13 +67,13 @@ export class OpenFile implements OpenDescriptor {
     return ahead ?? (await this.input?.read(signal));
   }
 
-  /** Gives back what was read too far: whoever reads next gets it. */
+  /** Pushes back excess input for the next reader. */
   unread(data: Buffer): void {
     if (data.length > 0) this.ahead = this.ahead === undefined ? data : Buffer.concat([data, this.ahead]);
   }
 }
 
-/** A file of the machine. */
+/** A file on the local computer. */
 export function realFile(file: number, reads: boolean, writes: boolean): OpenFile {
   let closed = false;
   const close = (): void => {
@@ -96,7 +96,7 @@ export function realFile(file: number, reads: boolean, writes: boolean): OpenFil
   );
 }
 
-/** A connection. What comes waits in a pipe until somebody reads. */
+/** A connection. Received data is buffered in a pipe until it is read. */
 export function socketFile(socket: Socket): OpenFile {
   const come = new Pipe();
   socket.on("close", () => come.end());
@@ -120,7 +120,7 @@ export function socketFile(socket: Socket): OpenFile {
   );
 }
 
-/** Text that is there already: a here-document. */
+/** Input from a buffer, such as a here-document. */
 export function givenInput(data: Buffer): OpenFile {
   let left: Buffer | undefined = data.length === 0 ? undefined : data;
   const read = (): Buffer | undefined => {
@@ -131,7 +131,7 @@ export function givenInput(data: Buffer): OpenFile {
   return new OpenFile({ isTerminal: false, read }, { isTerminal: false, write: () => true });
 }
 
-/** /dev/null; with what makes their bytes, /dev/zero and /dev/urandom. */
+/** /dev/null or, with a byte generator, /dev/zero and /dev/urandom. */
 export function device(make?: (bytes: number) => Buffer, write = (): boolean => true): OpenFile {
   return new OpenFile(
     { isTerminal: false, isDevice: true, read: () => make?.(CHUNK_BYTES) },
@@ -139,7 +139,7 @@ export function device(make?: (bytes: number) => Buffer, write = (): boolean => 
   );
 }
 
-/** /dev/full, with which scripts try how they take a full disk. */
+/** /dev/full, which scripts use to test their handling of a full disk. */
 export function fullDevice(): OpenFile {
   const write = (): never => {
     throw Object.assign(new Error("ENOSPC: no space left on device"), { code: "ENOSPC" });
@@ -158,7 +158,7 @@ export function terminalInput(input: ShellInput): OpenFile {
 
 const CAPTURE_BYTES = 512 * 1024 * 1024;
 
-/** Keeps what is written, for `$(...)`. */
+/** Collects output for `$(...)`. */
 export class Capture implements Output {
   readonly isTerminal = false;
   private readonly parts: Buffer[] = [];
@@ -169,14 +169,14 @@ export class Capture implements Output {
     if (this.size <= CAPTURE_BYTES) this.parts.push(data);
     return this.size <= CAPTURE_BYTES;
   }
-  /** @throws RangeError where more came than it keeps */
+  /** @throws RangeError if the output exceeded the limit */
   get bytes(): Buffer {
     if (this.size > CAPTURE_BYTES) throw new RangeError("too much");
     return this.parts.length === 1 ? this.parts[0]! : Buffer.concat(this.parts);
   }
 }
 
-/** As much as may wait in a pipe before those who can wait do so. */
+/** A pipe's capacity, above which writers that support backpressure wait. */
 const PIPE_BYTES = 64 * 1024;
 
 class Pipe {
@@ -248,7 +248,6 @@ class Pipe {
   }
 }
 
-/** What is written into the one comes out of the other. */
 export function pipe(): { readonly reader: OpenFile; readonly writer: OpenFile } {
   const made = new Pipe();
   const output: Output = {

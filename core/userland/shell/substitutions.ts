@@ -6,7 +6,7 @@ import type { Shell } from "./shell.ts";
 import { Capture, OpenFile, pipe } from "./streams.ts";
 import type { Source } from "./syntax.ts";
 
-/** A copy of the shell that runs something to its end. */
+/** A subshell that runs to completion. */
 interface Child {
   readonly shell: Shell;
   toEnd(body: () => Promise<unknown>): Promise<number>;
@@ -17,16 +17,16 @@ interface Child {
   call(argv: readonly string[]): Promise<number>;
 }
 
-/** How the evaluator makes copies of its shell. */
+/** The evaluator operations that create subshells. */
 interface Family {
   readonly shell: Shell;
   readonly processes: Processes;
   fork(process: Process): Child;
-  /** runs `body` in a copy, and waits for it */
+  /** runs `body` in a subshell, and waits for it */
   beside(prepare: (shell: Shell) => void, body: (child: Child) => Promise<unknown>): Promise<number>;
 }
 
-/** Exit codes above it tell of a signal. */
+/** Higher exit codes indicate a signal. */
 const SIGNALLED = 128;
 
 export class Substitutions {
@@ -38,7 +38,7 @@ export class Substitutions {
     private readonly scratch: ScratchFiles,
   ) {}
 
-  /** Its output and its input have numbers in this shell, which a list of its name tells. */
+  /** The coprocess's output and input descriptors are stored in an array with its name. */
   coprocess(node: Coproc): void {
     const { shell } = this.family;
     const [toIt, fromIt] = [pipe(), pipe()];
@@ -71,7 +71,7 @@ export class Substitutions {
     const kept = new Capture();
     const commands = script?.commands ?? [];
     const only = commands.length === 1 && commands[0]!.command.type === "Command" ? commands[0]!.command : undefined;
-    // `$(<file)` reads it
+    // `$(<file)` reads the file
     const reads = only?.name === undefined && only?.prefix.length === 1 && only.redirects[0]?.operator === "<";
     this.status = await this.family.beside(
       (shell) => {
@@ -92,13 +92,13 @@ export class Substitutions {
         else await child.statements(commands);
       },
     );
-    // `$?` of the same command is its exit code
+    // `$?` later in the same command is the substitution's exit code
     this.family.shell.status = this.status;
     if (this.family.shell.process.signal.aborted && this.status > SIGNALLED) return "";
     return kept.bytes.toString("utf8").replaceAll("\0", "").replace(/\n+$/, "");
   }
 
-  /** `< <(commands)` and `> >(commands)`: they run beside this shell. */
+  /** `< <(commands)` and `> >(commands)`, which run concurrently with this shell. */
   connect({ operator, script }: ProcessSubstitutionPart): OpenFile {
     const { reader, writer } = pipe();
     const process = this.family.processes.make();
@@ -113,8 +113,8 @@ export class Substitutions {
   }
 
   /**
-   * `diff <(a) <(b)`: programs here open names, so what is read is written into a file first, and what they wrote is
-   * read when they have ended.
+   * `diff <(a) <(b)`: programs here open real paths, so input is first written to a file, and output is read from a
+   * file after they exit.
    */
   async place({ operator, script }: ProcessSubstitutionPart): Promise<string> {
     const commands = script?.commands ?? [];

@@ -9,27 +9,27 @@ import {
   type Word,
 } from "unbash";
 
-/** A text of commands and where it comes from: places in the tree are places in `text`. */
+/** Source text and its origin. Positions in the syntax tree are offsets in `text`. */
 export interface Source {
   readonly text: string;
-  /** of its first line */
+  /** the number of its first line */
   readonly line: number;
-  /** that `source` has read; absent: the script itself */
+  /** the file that `source` read; absent for the script itself */
   readonly file?: string | undefined;
-  /** how errors of its syntax name it: "eval: ", "-c: " */
+  /** the prefix of its syntax errors: "eval: ", "-c: " */
   readonly label?: string;
-  /** aliases have been put in: `alias ls='ls -l'` counts once */
+  /** aliases are already expanded, so `alias ls='ls -l'` applies only once */
   readonly isAliased?: boolean;
 }
 
 export type ParseResult =
   | { readonly kind: "whole"; readonly script: ParsedScript }
   /**
-   * more lines are needed: an open quote, block, here-document or trailing backslash. `document`: only its end is
-   * missing
+   * more lines are needed: an open quote, block, here-document or trailing backslash. `document`: only a
+   * here-document's terminator is missing
    */
   | { readonly kind: "open"; readonly message: string; readonly at: number; readonly document?: HereDoc }
-  /** `at`: where in the text it goes wrong */
+  /** `at`: the offset of the error */
   | { readonly kind: "wrong"; readonly message: string; readonly at: number };
 
 const ENDS: Readonly<Record<string, string>> = {
@@ -60,7 +60,7 @@ export function readSource(source: string): ParseResult {
         message: `unexpected EOF while looking for matching \`${ENDS[open] ?? open}'`,
         at: /quote|backtick/.test(open) ? error.pos : text.length,
       };
-    // the parser stands right behind a word that closes what was never opened
+    // the parser stops just after a closing keyword that has no opening one
     const closing = /^expected '(?:then|do|in)'$/.test(error.message)
       ? /(?:^|[\s;])(fi|done|esac|then|do)$/.exec(text.slice(0, error.pos))?.[1]
       : undefined;
@@ -75,7 +75,7 @@ export function readSource(source: string): ParseResult {
       error.message.startsWith("expected command in ") && parse(`${text}:\n`).errors?.[0]?.pos !== error.pos;
     if (isEmptyYet || error.pos >= text.length)
       return { kind: "open", message: "syntax error: unexpected end of file", at: text.length };
-    // `echo (two)`: after the bracket only its other half could follow
+    // `echo (two)`: only a closing parenthesis may follow the opening one
     const inside =
       text[error.pos] === ")" ? /[^\s;&|()]\s*\(\s*([^\s()]+)[^()]*$/.exec(text.slice(0, error.pos))?.[1] : undefined;
     return {
@@ -99,7 +99,7 @@ function tokenAt(text: string, at: number): string {
   );
 }
 
-/** One that stands in a comment joins no lines. */
+/** A backslash in a comment does not continue the line. */
 function endsInBackslash(source: string): boolean {
   return (
     (/\\+$/.exec(source)?.[0].length ?? 0) % 2 === 1 &&
@@ -118,7 +118,7 @@ function openDocument(node: unknown): HereDoc | undefined {
   return undefined;
 }
 
-/** Which line of its source a place is on. */
+/** The line number of an offset in its source. */
 export function lineAt({ text, line }: Source, at: number): number {
   let count = line;
   for (let next = text.indexOf("\n"); next >= 0 && next < at; next = text.indexOf("\n", next + 1)) count++;
@@ -126,8 +126,8 @@ export function lineAt({ text, line }: Source, at: number): number {
 }
 
 /**
- * Cuts a script into whole commands, as a shell that reads line by line takes them. What is left open at the end comes
- * last, as it stands; running it tells what is missing.
+ * Splits a script into complete commands, as a shell that reads line by line would. An incomplete command at the end is
+ * returned as is, and running it reports what is missing.
  */
 export function* commandsOf(script: string): Generator<string> {
   let pending = "";
@@ -144,7 +144,7 @@ export function* commandsOf(script: string): Generator<string> {
   if (pending.trim() !== "") yield pending;
 }
 
-/** Text of a here-document, or whatever else in which quotes are characters. */
+/** Parses a here-document, or other text in which quotes are literal. */
 export function documentOf(text: string): HereDocBody {
   const [statement] = parse(`: <<\x01\n${text}\n\x01\n`).commands;
   const document = statement?.command.type === "Command" ? statement.command.redirects[0] : undefined;
@@ -153,7 +153,7 @@ export function documentOf(text: string): HereDocBody {
     : { type: "HereDocBody", text: `${text}\n`, parts: undefined, pos: 0, end: 0 };
 }
 
-/** `(a b)` as an assignment. @returns undefined where the text is no list */
+/** Parses `(a b)` as an array assignment. @returns undefined if the text is not an array */
 export function listIn(text: string): Assignment | undefined {
   if (!/^\(.*\)$/s.test(text)) return undefined;
   const [statement] = parse(`list=${text}`).commands;
@@ -162,10 +162,7 @@ export function listIn(text: string): Assignment | undefined {
     : undefined;
 }
 
-/**
- * What stands in the brackets of `name[...]`. @returns undefined where that is no word, as with a quote that does not
- * end
- */
+/** Parses the subscript of `name[...]`. @returns undefined if it is not a valid word, as with an unclosed quote */
 export function indexIn(text: string): Word | undefined {
   const { commands, errors } = parse(`name[${text}]=`);
   const first =
@@ -173,7 +170,7 @@ export function indexIn(text: string): Word | undefined {
   return first?.type === "Assignment" && first.index?.text === text ? first.index : undefined;
 }
 
-/** What stands between `[[` and `]]`. */
+/** Parses the expression between `[[` and `]]`. */
 export function conditionIn(text: string): TestExpression | undefined {
   const { commands, errors } = parse(`[[ ${text} ]]`);
   return errors === undefined && commands[0]?.command.type === "TestCommand"
@@ -184,7 +181,7 @@ export function conditionIn(text: string): TestExpression | undefined {
 const WORDS_MAX = 2000;
 const words = new Map<string, Word>();
 
-/** A word by its text, as the parser reads it behind a command. */
+/** Parses text as a command argument. */
 export function wordOf(text: string): Word {
   let word = words.get(text);
   if (word === undefined) {

@@ -9,7 +9,7 @@ import { conditionIn } from "./syntax.ts";
 
 const codeOf = (holds: boolean): number => (holds ? 0 : 1);
 
-/** @returns the exit code: 2 where a regular expression is none */
+/** @returns the exit code, which is 2 for an invalid regular expression */
 export async function test(node: TestExpression, run: Runner): Promise<number> {
   const { words, conditions, shell } = run;
   switch (node.type) {
@@ -26,7 +26,7 @@ export async function test(node: TestExpression, run: Runner): Promise<number> {
       return code;
     }
     case "TestUnary": {
-      // the parser takes `[[ !(a == b) ]]` for a pattern, as bash does only after `shopt -s extglob`
+      // the parser reads `[[ !(a == b) ]]` as a pattern, which bash does only after `shopt -s extglob`
       const negated =
         node.operand.pos === node.pos && !shell.shopts.has("extglob")
           ? /^!(\(.*\))$/s.exec(node.operand.text)?.[1]

@@ -5,17 +5,17 @@ import type { Evaluator } from "./evaluator.ts";
 
 let turns = 0;
 
-/** Others get their turn now and then, and signals are heeded. */
+/** Periodically yields to the event loop and handles pending signals. */
 export function yieldAndHandleSignals(run: Evaluator): Promise<void> | undefined {
   const { process } = run.shell;
   if (process.signal.aborted) return signalled(run);
   if (process.stoppedBy !== undefined) return process.continued()?.then(() => yieldAndHandleSignals(run));
-  // the clock costs as much as a small command
+  // reading the clock costs as much as a small command
   if ((++turns & 15) !== 0) return undefined;
   return process.turn()?.then(() => (process.signal.aborted ? signalled(run) : undefined));
 }
 
-/** `set -e` and ERR: of a block only what fails in it counts, and that has been looked at. */
+/** `set -e` and ERR. A compound command is skipped, because failures inside it have already been handled. */
 export async function handleFailure(run: Evaluator, node: PipelineNode): Promise<void> {
   const { shell } = run;
   if (shell.status === 0 || shell.unminded > 0) return;
@@ -30,7 +30,7 @@ export async function handleFailure(run: Evaluator, node: PipelineNode): Promise
     !shell.inErrorTrap &&
     (shell.calls.length === 0 || shell.options.has("errtrace"))
   ) {
-    // for $LINENO: what failed in a copy of the shell has not moved this one
+    // for $LINENO: a failure in a subshell has not updated this shell's position
     if (node.type === "Pipeline") shell.at = node.commands.at(-1)!.pos;
     else if (kind === "Subshell") shell.at = node.end - 1;
     shell.inErrorTrap = true;
@@ -40,7 +40,7 @@ export async function handleFailure(run: Evaluator, node: PipelineNode): Promise
   if (shell.options.has("errexit")) throw new ShellExit(status);
 }
 
-/** $BASH_COMMAND stays what it was. */
+/** Runs a trap without changing $BASH_COMMAND. */
 export async function trap(run: Evaluator, action: string): Promise<void> {
   const { shell } = run;
   const { command } = shell;

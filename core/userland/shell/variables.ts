@@ -8,34 +8,34 @@ export interface Attributes {
   integer?: boolean;
   lower?: boolean;
   upper?: boolean;
-  /** the first letter large, the others small */
+  /** capitalize the first letter and lowercase the rest */
   capital?: boolean;
   /** the value names another variable */
   reference?: boolean;
 }
 
 export interface Variable extends Attributes {
-  /** undefined: declared and not set */
+  /** undefined if declared but not set */
   text?: string | undefined;
   list?: string[];
-  /** its list may have some */
+  /** the array may be sparse */
   gaps?: boolean;
   map?: Map<string, string>;
-  /** so many copies of the shell hold it too: whoever changes it makes its own first */
+  /** number of subshells that share it; it is copied before a write */
   lent?: number;
 }
 
 export type Scope = Map<string, Variable>;
 
-/** Works out `1+x` for variables with -i. */
+/** Evaluates `1+x` for variables with -i. */
 export type Calculate = (expression: string) => string;
 
-/** `name=value` behind `declare` and its like, worked out. */
+/** An expanded `name=value` argument of `declare` or a similar builtin. */
 export interface ExpandedAssignment {
   readonly name: string;
   readonly index: string | undefined;
   readonly append: boolean;
-  /** a list: keys are absent where they count on */
+  /** for an array: an element without a key takes the next index */
   readonly value: string | readonly (readonly [key: string | undefined, text: string])[];
 }
 
@@ -53,17 +53,17 @@ const REFERENCES_MAX = 10;
 
 export class Variables {
   calculate: Calculate = (expression) => expression;
-  /** the last one is the function's that runs */
+  /** the last scope belongs to the running function */
   private scopes: Scope[] = [new Map()];
-  /** those that are worked out when they are read */
+  /** dynamic variables, computed on each read */
   private readonly computed = new Map<
     string,
     { readonly value: () => Variable; readonly set: ((text: string) => void) | undefined }
   >();
-  /** what it has in common with the shell of which it is a copy */
+  /** the variables shared with the parent shell */
   private borrowed: Variable[] = [];
 
-  /** A copy that goes its own way. */
+  /** Creates an independent copy. */
   fork(): Variables {
     const copy = new Variables();
     copy.borrowed = this.scopes.flatMap((scope) => [...scope.values()]);
@@ -72,13 +72,16 @@ export class Variables {
     return copy;
   }
 
-  /** This copy has ended. Else each `map[$key]=$(...)` of a loop would copy the whole map. */
+  /**
+   * Releases the shared variables when this copy exits. Otherwise each `map[$key]=$(...)` in a loop would copy the
+   * whole map.
+   */
   giveBack(): void {
     for (const variable of this.borrowed.splice(0)) variable.lent!--;
     this.scopes = this.scopes.map(() => new Map());
   }
 
-  /** @param set what an assignment does; absent: it makes a variable like others */
+  /** @param set handles an assignment; if absent, an assignment makes it an ordinary variable */
   compute(name: string, value: () => Variable, set?: (text: string) => void): void {
     this.computed.set(name, { value, set });
   }
@@ -91,23 +94,23 @@ export class Variables {
     return target === undefined ? undefined : this.get(target);
   }
 
-  /** Of a reference, it and not what it names. */
+  /** Looks up a variable without following a nameref. */
   itself(name: string): Variable | undefined {
     return this.find(name) ?? this.get(name);
   }
 
-  /** Lets a reference name another variable. */
+  /** Points a nameref at another variable. */
   refer(name: string, target: string): void {
     this.own(name, true).text = target;
   }
 
-  /** What `declare -n` has made of a name: the one that it stands for. */
+  /** The name that a `declare -n` reference points to. */
   target(name: string): string | undefined {
     const variable = this.find(name);
     return variable?.reference === true ? variable.text : undefined;
   }
 
-  /** A plain value; of a list, its first element. */
+  /** The scalar value, or an array's first element. */
   text(name: string): string | undefined {
     const variable = this.get(name);
     if (variable === undefined) return undefined;
@@ -125,7 +128,7 @@ export class Variables {
     else variable.text = this.made(variable, text, append ? variable.text : undefined);
   }
 
-  /** @param key of a map, or a number of a list (below 0: from its end) */
+  /** @param key an associative key or an array index; a negative index counts from the end */
   setElement(name: string, key: string | number, text: string, append = false): void {
     const variable = this.own(name);
     if (variable.map !== undefined) {
@@ -139,7 +142,7 @@ export class Variables {
     list[at] = this.made(variable, text, append ? list[at] : undefined);
   }
 
-  /** Takes a whole list or map; with `append` its elements come behind. */
+  /** Assigns a whole array or, with `append`, adds elements to it. */
   setElements(
     name: string,
     elements: readonly (readonly [key: string | number | undefined, text: string])[],
@@ -161,7 +164,7 @@ export class Variables {
     }
   }
 
-  /** Adds attributes, and makes it if need be: in the function's own scope where `local`. */
+  /** Adds attributes, creating the variable if necessary. With `local`, it is created in the function's scope. */
   declare(
     name: string,
     attributes: Attributes,
@@ -172,7 +175,7 @@ export class Variables {
       throw new ShellError(`${name}: readonly variable`);
     if (options.local === true && this.scopes.length > 1 && !scope.has(name))
       scope.set(name, this.find(name)?.exported === true ? { exported: true } : {});
-    // what is read-only can still be exported, or be called so again
+    // a read-only variable can still be exported, or declared read-only again
     const keepsValue = Object.entries(attributes).every(
       ([attribute, on]) => attribute === "exported" || (attribute === "readonly" && on),
     );
@@ -187,7 +190,7 @@ export class Variables {
     return variable;
   }
 
-  /** @param asIs of a reference, it and not what it names */
+  /** @param asIs unset a nameref itself, not its target */
   unset(name: string, asIs = false): void {
     const target = asIs ? undefined : this.resolved(name);
     if (target !== undefined && target !== name) return this.unset(target, true);
@@ -195,7 +198,7 @@ export class Variables {
       const variable = scope.get(name);
       if (variable === undefined) continue;
       if (variable.readonly === true) throw new ShellError(`unset: ${name}: cannot unset: readonly variable`);
-      // the one of a function that runs goes on hiding the others
+      // an unset local of the running function still shadows outer variables
       if (scope === this.scopes.at(-1) && scope !== this.scopes[0]) scope.set(name, {});
       else scope.delete(name);
       return;
@@ -209,12 +212,12 @@ export class Variables {
     else if (variable.list !== undefined) {
       delete variable.list[Number(key) < 0 ? variable.list.length + Number(key) : Number(key)];
       variable.gaps = true;
-      // the length is where the last one stands
+      // the length is determined by the last remaining element
       while (variable.list.length > 0 && !(variable.list.length - 1 in variable.list)) variable.list.length--;
     } else if (Number(key) === 0) this.unset(name);
   }
 
-  /** For a function, or for the assignments in front of a command. */
+  /** Opens a scope for a function, or for the assignments before a command. */
   push(scope: Scope = new Map()): void {
     this.scopes.push(scope);
   }
@@ -229,7 +232,7 @@ export class Variables {
     return [...new Set([...this.scopes.flatMap((scope) => [...scope.keys()]), ...this.computed.keys()])].sort();
   }
 
-  /** What programs inherit. */
+  /** The environment that programs inherit. */
   exported(): Record<string, string> {
     const env: Record<string, string> = {};
     for (const scope of this.scopes) {
@@ -242,7 +245,7 @@ export class Variables {
     return env;
   }
 
-  /** The name at the end of all references. @returns undefined where they go in a circle */
+  /** Follows a chain of namerefs. @returns undefined if it is circular */
   private resolved(name: string): string | undefined {
     for (let depth = 0; depth < REFERENCES_MAX; depth++) {
       const target = this.target(name);
@@ -260,7 +263,7 @@ export class Variables {
     return undefined;
   }
 
-  /** The variable itself, ready to be changed. @param asIs of a reference, it and not what it names */
+  /** Returns the variable, ready for modification. @param asIs use a nameref itself, not its target */
   private own(name: string, asIs = false, keepsValue = false): Variable {
     for (let at = this.scopes.length - 1; at >= 0; at--) {
       const scope = this.scopes[at]!;
@@ -301,23 +304,23 @@ function listOf(variable: Variable): string[] {
   return variable.list;
 }
 
-/** What `${x[@]}` gives. */
+/** The values of `${x[@]}`. */
 export function elementsOf(variable: Variable | undefined): string[] {
   if (variable === undefined) return [];
   if (variable.map !== undefined) return [...variable.map.values()];
-  // without its gaps
+  // skip the holes of a sparse array
   if (variable.list !== undefined) return variable.list.filter(() => true);
   return variable.text === undefined ? [] : [variable.text];
 }
 
-/** What `${#x[@]}` gives: loops ask for it in every round. */
+/** The value of `${#x[@]}`, which loops read on every iteration. */
 export function countOf(variable: Variable | undefined): number {
   return (
     variable?.map?.size ?? (variable?.gaps === true ? undefined : variable?.list?.length) ?? elementsOf(variable).length
   );
 }
 
-/** What `${!x[@]}` gives. */
+/** The values of `${!x[@]}`. */
 export function keysOf(variable: Variable | undefined): string[] {
   if (variable === undefined) return [];
   if (variable.map !== undefined) return [...variable.map.keys()];
@@ -340,7 +343,7 @@ export function declaration(name: string, variable: Variable): string {
   return withValue(`declare -${flagsOf(variable) || "-"} ${name}`, variable, declaredValue);
 }
 
-/** What `set` and `declare` print when they are told nothing. */
+/** The output of `set` and `declare` without arguments. */
 export function listing(variables: Variables): string {
   const lines = variables.names().map((name) => withValue(name, variables.itself(name) ?? {}, traceQuoted));
   return lines.flatMap((line) => (line.includes("=") ? [`${line}\n`] : [])).join("");

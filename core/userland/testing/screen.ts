@@ -9,7 +9,7 @@ export class Screen {
   constructor(private readonly columns: number) {}
 
   get cursor(): { row: number; column: number } {
-    // what stands behind the last cell is drawn at the start of the next row
+    // a position past the last column wraps to the next row
     return this.column >= this.columns ? { row: this.row + 1, column: 0 } : { row: this.row, column: this.column };
   }
 

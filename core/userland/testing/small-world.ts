@@ -26,14 +26,14 @@ import { confine } from "../../base/platform/confinement/roots.ts";
 
 export interface SmallWorld extends ShellWorld {
   readonly folder: string;
-  /** what the programs were called with: "etcdctl get a" */
+  /** the recorded program calls, such as "etcdctl get a" */
   readonly calls: string[];
   /** adds a line to a host's journal */
   log(host: string, unit: string, text: string): void;
   remove(): void;
 }
 
-/** @param programs in place of the talking ones */
+/** @param programs replacements for the default programs, which only print */
 export function smallWorld(programs: Readonly<Record<string, Program>> = {}): SmallWorld {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "quorum-shell-")));
   const calls: string[] = [];
@@ -221,11 +221,12 @@ export interface RunResult {
   readonly code: number;
 }
 
-/** Runs lines one after the other in one shell, as a script is run. */
+/** Runs lines in sequence in one shell, like a script. */
 export async function runLines(world: ShellWorld, ...lines: string[]): Promise<RunResult> {
   const terminal = new CapturingTerminal();
   const session = new ShellSession({ world, host: world.host("m1")!, terminal, interactive: false });
-  // As in a lab. Not for the life of the world, because a skipped test file never removes it.
+  // Confines file access as in a lab. It does not last for the world's lifetime, because a skipped test file never
+  // removes the world.
   const endConfinement = confine();
   try {
     for (const line of lines) if (!session.ended) await session.run(line, new AbortController().signal);

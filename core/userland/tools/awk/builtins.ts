@@ -44,7 +44,7 @@ export function builtinCode(call: Call, scope: Scope): Code {
   return codes.combine(parts, (ready) => codes.value(() => time(ready.map((part) => part.value()))));
 }
 
-/** How many values a function takes; one where it is not here. */
+/** The number of arguments of each function. Unlisted functions take one. */
 const COUNTS: Readonly<Record<string, readonly [least: number, most: number]>> = {
   and: [2, 2],
   asort: [1, 2],
@@ -95,10 +95,10 @@ const SPECIAL: Readonly<Record<string, Maker>> = {
       ([text, start, length]) =>
         scope.codes.text(() => {
           const whole = text!.text();
-          // a start before the first character costs none of the length: scripts have `substr($0, 0, 8)`
+          // a start before the first character does not reduce the length: scripts use `substr($0, 0, 8)`
           const from = Math.max(0, Math.trunc(start!.number()) - 1);
           const to = length === undefined ? Infinity : from + Math.trunc(length.number());
-          // no number at all is no place
+          // a NaN position gives an empty string
           return to > from ? characters(whole, from, to) : "";
         }),
     ),
@@ -207,7 +207,7 @@ const SPECIAL: Readonly<Record<string, Maker>> = {
   },
 };
 
-/** A function of one text that may have to wait for a command. */
+/** A function with one string argument that may have to wait for a command. */
 function named(
   values: readonly Expression[],
   scope: Scope,
@@ -230,7 +230,7 @@ function fill(table: Table, texts: readonly string[], first = 1): number {
   return texts.length;
 }
 
-/** Puts what `part` takes of each entry, in that order, into the second array or back into the first. */
+/** Stores the `part` of each entry, in sorted order, in the second array or back in the first. */
 function sorting(
   { values: [from, into], line }: Call,
   scope: Scope,
@@ -247,14 +247,14 @@ function sorting(
   });
 }
 
-/** `/ /` and `/|/` are expressions, and not the single characters that stand for themselves. */
+/** `/ /` and `/|/` are regular expressions, not literal single-character separators. */
 function asExpression(source: string): string {
   return source.length === 1 ? `(${source})` : source;
 }
 
 function substitution({ values: [sought, by, target] }: Call, scope: Scope, which: number): Code {
   const { codes } = scope;
-  // what is no place is looked at, and left as it is
+  // a target that is not an lvalue is searched but not changed
   const place =
     target === undefined
       ? RECORD
@@ -278,7 +278,7 @@ function substitution({ values: [sought, by, target] }: Call, scope: Scope, whic
   });
 }
 
-/** printf's and sprintf's work. */
+/** The implementation of printf and sprintf. */
 export function formattedBy({ variables }: Runtime, name: string, format: Code, values: readonly Code[]): string {
   const text = format.text();
   try {

@@ -7,7 +7,7 @@ import { isUtf8 } from "node:buffer";
 const STRAY = 0xdc00;
 const STRAYS = /[\uDC80-\uDCFF]/;
 
-/** How many bytes at the end begin a character that is not whole yet. */
+/** The number of trailing bytes that form an incomplete character. */
 export function unfinishedBytes(bytes: Buffer): number {
   for (let back = 1; back <= 3 && back <= bytes.length; back++) {
     const byte = bytes[bytes.length - back]!;
@@ -31,7 +31,7 @@ export function textOfBytes(bytes: Buffer): string {
   return text + bytes.toString("utf8", from);
 }
 
-/** 0: the byte is no character. */
+/** Returns 0 if the byte does not start a valid character. */
 function sizeOfCharacter(bytes: Buffer, at: number): number {
   const byte = bytes[at]!;
   if (byte < 0x80) return 1;
@@ -40,7 +40,7 @@ function sizeOfCharacter(bytes: Buffer, at: number): number {
 }
 
 export function bytesOfText(text: string): Buffer {
-  // a pair's second half is in the same range: only a half that stands alone is a stray byte
+  // low surrogates of valid pairs are in the same range, so only a lone one is an invalid byte
   if (!STRAYS.test(text)) return Buffer.from(text);
   const parts: Buffer[] = [];
   let from = 0;

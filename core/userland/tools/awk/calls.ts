@@ -46,7 +46,7 @@ export function callCode({ name, values, line }: Extract<Expression, { readonly 
         const running = begin();
         return running instanceof Promise ? running.then(end) : end();
       };
-      // of those that cannot wait it is known that they have ended
+      // a synchronous function is known to have finished
       return names.mayWait(name) ? codes.waiting(call) : codes.value(call as () => Value);
     },
   );

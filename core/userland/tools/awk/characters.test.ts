@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { characters, charactersBefore } from "./characters.ts";
 
-it("places are counted in characters, wherever one of two halves stands", () => {
+it("counts positions in characters, wherever a surrogate pair occurs", () => {
   for (const text of ["", "abc", "😀ab", "a😀bc😀d", "ab😀"]) {
     const each = [...text];
     for (let start = 0; start <= each.length + 1; start++) {
@@ -9,7 +9,7 @@ it("places are counted in characters, wherever one of two halves stands", () => 
         expect(characters(text, start, end)).toBe(each.slice(start, end).join(""));
       if (start <= each.length) expect(charactersBefore(text, each.slice(0, start).join("").length)).toBe(start);
     }
-    // what `index` gets of a part that is not there
+    // the position that `index` gets for a missing substring
     expect(charactersBefore(text, -1)).toBe(-1);
   }
 });

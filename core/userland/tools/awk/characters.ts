@@ -3,8 +3,8 @@
 const PAIR = /[\ud800-\udbff]/;
 
 /**
- * Of a text of one byte a character the engine knows it without looking: loops ask about the same long line again and
- * again.
+ * The engine answers this without scanning a one-byte string, which matters because loops test the same long line
+ * repeatedly.
  */
 const hasPairs = (text: string): boolean => PAIR.test(text);
 
@@ -12,20 +12,20 @@ export function lengthOf(text: string): number {
   return hasPairs(text) ? [...text].length : text.length;
 }
 
-/** From the character at `start` to that before `end`, both counted from 0. */
+/** The characters from `start` up to but excluding `end`, both zero-based. */
 export function characters(text: string, start: number, end: number): string {
-  // what lies behind the last place that is counted to does not matter
+  // text after the last relevant position does not matter
   return hasPairs(text.slice(0, end === Infinity ? start : end))
     ? [...text].slice(start, end).join("")
     : text.slice(start, end);
 }
 
-/** How many characters stand before the place `at` of JavaScript's count. */
+/** The number of characters before the UTF-16 offset `at`. */
 export function charactersBefore(text: string, at: number): number {
   return at <= 0 ? at : lengthOf(text.slice(0, at));
 }
 
-/** The place behind the character at `at`, in JavaScript's count. */
+/** The UTF-16 offset after the character at `at`. */
 export function afterCharacter(text: string, at: number): number {
   return at + (text.codePointAt(at)! > 0xffff ? 2 : 1);
 }

@@ -8,7 +8,7 @@ import { numberOf, truthOf, type Value } from "./values.ts";
 export type Later<T> = T | Promise<T>;
 
 export interface Code {
-  /** what it always gives, where that is known */
+  /** the result type, if statically known */
   readonly type?: "number" | "text";
   readonly value: () => Value;
   readonly number: () => number;
@@ -21,7 +21,7 @@ export function evaluate(code: Code): Later<Value> {
   return code.later === undefined ? code.value() : code.later();
 }
 
-/** Goes on with a value at once, or when it is there. */
+/** Continues with a value immediately, or once it has resolved. */
 export function after<T, R>(value: Later<T>, next: (value: T) => Later<R>): Later<R> {
   return value instanceof Promise ? value.then(next) : next(value);
 }
@@ -50,7 +50,7 @@ export class Codes {
     return { value: tooEarly, number: tooEarly, text: tooEarly, truth: tooEarly, later };
   }
 
-  /** @param finish makes the whole of its parts, none of which waits */
+  /** @param finish builds the result from parts that are all synchronous */
   combine<const T extends readonly Code[]>(parts: T, finish: (parts: T) => Code): Code {
     if (parts.every((part) => part.later === undefined)) return finish(parts);
     let ready: readonly Value[] = [];
@@ -61,7 +61,7 @@ export class Codes {
         if (value instanceof Promise) return value.then((later) => (values.push(later), goOn(values)));
         values.push(value);
       }
-      // not before: a part may call the function that all this stands in
+      // assign only now, because a part may recursively call the enclosing function
       ready = values;
       return evaluate(whole);
     };

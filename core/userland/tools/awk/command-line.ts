@@ -6,17 +6,17 @@ import { AwkError } from "./errors.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 
 export interface CommandLine {
-  /** undefined: none was given */
+  /** undefined if none was given */
   readonly program: string | undefined;
-  /** `name=value`, in their order; `-F` is one of FS */
+  /** `name=value`, in order; `-F` becomes an assignment to FS */
   readonly assignments: readonly string[];
-  /** files and assignments among them */
+  /** files, mixed with assignments */
   readonly operands: readonly string[];
-  /** `-W version` and its like */
+  /** `-W version` and similar options */
   readonly asked?: "version" | "help";
 }
 
-/** Long forms, as gawk has them. */
+/** gawk's long options. */
 const LONG: Readonly<Record<string, string>> = { "--field-separator": "-F", "--assign": "-v", "--file": "-f" };
 const ASKED: Readonly<Record<string, "version" | "help">> = {
   "--version": "version",
@@ -28,7 +28,7 @@ const ASKED: Readonly<Record<string, "version" | "help">> = {
   help: "help",
   usage: "help",
 };
-/** gawk's and mawk's options that ask for what is so already. */
+/** gawk and mawk options that request what is already the default. */
 const IDLE = /^--(posix|traditional|re-interval|non-decimal-data|sandbox|lint)$/;
 
 const NOTHING: CommandLine = { program: undefined, assignments: [], operands: [] };

@@ -1,12 +1,12 @@
 /** Exceptions that interrupt a running awk program. */
 
-/** Something that awk cannot go on from. The message has no program name in front. */
+/** A fatal runtime error. The message has no program name prefix. */
 export class AwkError extends Error {}
 
 /** `exit` */
 export class Exit extends Error {}
 
-/** `next` and `nextfile` within a function: the record's rules are left from deep inside. */
+/** `next` and `nextfile` inside a function, which must unwind to the record loop. */
 export class NextRecord extends Error {}
 
 /** Ctrl-C or SIGTERM */

@@ -13,10 +13,10 @@ const SINGLE: Readonly<Record<string, string>> = {
   v: "\v",
 };
 
-/** What is no escape keeps its backslash: a pattern in a string may need it. */
+/** An unknown escape keeps its backslash, because a pattern in a string may need it. */
 export function unescaped(text: string): string {
   if (!text.includes("\\")) return text;
-  // bytes in a row may be one character
+  // consecutive bytes may form one character
   return text.replace(
     /(?:\\[0-7]{1,3})+|\\x[\da-fA-F]{1,2}|\\\n|\\([^])/g,
     (whole: string, single: string | undefined) => {

@@ -4,12 +4,12 @@ import { type Comparison, type Expression, type Operator, type Lvalue, AwkSyntax
 
 const COMPARISONS = new Set(["<", "<=", "==", "!=", ">", ">="]);
 const ASSIGNMENTS = new Set(["=", "+=", "-=", "*=", "/=", "%=", "^="]);
-/** Signs with which a value can begin that is joined to the one before it. A minus there is a subtraction. */
+/** Tokens that can start the next operand of a concatenation. A minus there is a subtraction. */
 const JOINED = new Set(["$", "!", "(", "++", "--"]);
 
 export class ExpressionParser {
   protected position = 0;
-  /** within the list of a `print`, where `>` leads to a file */
+  /** inside the arguments of `print`, where `>` is a redirection */
   private printing = false;
 
   constructor(private readonly tokens: readonly Token[]) {}
@@ -60,7 +60,7 @@ export class ExpressionParser {
   expression(): Expression {
     return this.whole(false);
   }
-  /** A value of a `print`, or where it goes: a `>` there is no comparison. */
+  /** An argument or redirection target of `print`, in which `>` is not a comparison. */
   protected printed(): Expression {
     return this.whole(true);
   }
@@ -76,7 +76,7 @@ export class ExpressionParser {
   private assignment(): Expression {
     const left = this.choice();
     if (this.token.kind !== "sign" || !ASSIGNMENTS.has(this.token.text)) return left;
-    // `$1 == 2 && x = 3` and `!x = y` assign to what stands next to the sign
+    // `$1 == 2 && x = 3` and `!x = y` assign to the operand next to the `=`
     return this.assignedTo(left);
   }
 
@@ -148,7 +148,7 @@ export class ExpressionParser {
     return left;
   }
 
-  /** `"date" | getline` takes all that is joined before it. */
+  /** In `"date" | getline`, the command is the whole preceding concatenation. */
   private piped(): Expression {
     let left = this.concatenation();
     while (this.is("|") && this.ahead(2)[1]?.text === "getline" && this.ahead(2)[1]?.kind === "keyword") {
@@ -194,7 +194,7 @@ export class ExpressionParser {
   private power(): Expression {
     const left = this.stepped();
     if (!this.accept("^")) return left;
-    // 2 ^ -1; and the right one binds first
+    // allows 2 ^ -1; exponentiation is right-associative
     const right = this.is("-") || this.is("+") || this.is("!") ? this.unary() : this.power();
     return { kind: "arithmetic", operator: "^", left, right };
   }
@@ -229,7 +229,7 @@ export class ExpressionParser {
     }
     if (kind === "builtin") {
       this.advance();
-      // only `length` may go without its parentheses
+      // only `length` may omit its parentheses
       if (!this.is("(") && text !== "length") this.fail();
       return { kind: "builtin", name: text, values: this.is("(") ? this.values() : [], line };
     }
@@ -245,7 +245,7 @@ export class ExpressionParser {
     return this.fail();
   }
 
-  /** `$i++` steps the field, `$++i` the index. */
+  /** `$i++` increments the field, and `$++i` the index. */
   private fieldIndex(): Expression {
     return this.is("++") || this.is("--") ? this.stepped() : this.primary();
   }

@@ -70,7 +70,7 @@ class Reader {
     return parts.length === 1 ? parts[0]! : { kind: "sequence", parts };
   }
 
-  /** `*`, `+`, `?` and `{2,3}`; where these repeat nothing they stand for themselves. */
+  /** `*`, `+`, `?` and `{2,3}`. With nothing to repeat, they are literal. */
   private repetition(): { readonly min: number; readonly max: number } | undefined {
     const char = this.chars[this.at];
     if (char === "*" || char === "+" || char === "?") {
@@ -120,7 +120,7 @@ class Reader {
       if (this.chars[this.at] === "-" && this.chars[this.at + 1] !== "]" && this.chars[this.at + 1] !== undefined) {
         this.at++;
         const to = this.bracketChar();
-        // a range that runs backwards holds nothing
+        // a reversed range is empty
         if (from.codePointAt(0)! <= to.codePointAt(0)!) set += `${inBracket(from)}-${inBracket(to)}`;
       } else set += inBracket(from);
     }

@@ -102,7 +102,7 @@ function assignment({ place, operator, value }: Kind<"assign">, scope: Scope): C
     const apply = OPERATIONS[operator];
     return codes.number(() => {
       const key = to.key();
-      // first: it may change what stands on the left
+      // evaluate the right side first, because it may change the left
       const by = from.number();
       const result = apply(numberOf(to.get(key)), by);
       to.set(key, result);

@@ -6,10 +6,10 @@ import { type Code, evaluate, type Later, after } from "./code.ts";
 import type { Yielder } from "./yielder.ts";
 import { truthOf } from "./values.ts";
 
-/** Gives the place of the next step. */
+/** Returns the index of the next step. */
 type Step = () => Later<number>;
 
-/** A place that is known when all steps are there. */
+/** A jump target, resolved once all steps exist. */
 export interface Label {
   at: number;
 }
@@ -22,7 +22,7 @@ export class Flow {
   label(): Label {
     return { at: -1 };
   }
-  /** The next step will stand at `label`. */
+  /** Points `label` at the next step. */
   set(label: Label): void {
     label.at = this.steps.length;
   }
@@ -35,7 +35,7 @@ export class Flow {
   go(label: Label): void {
     this.steps.push(() => label.at);
   }
-  /** Goes on with the next step if `test` holds, and with `otherwise` if not. */
+  /** Continues with the next step if `test` is true, and jumps to `otherwise` if not. */
   branch(test: Code, otherwise: Label): void {
     const next = this.steps.length + 1;
     const { truth } = test;
@@ -46,7 +46,7 @@ export class Flow {
     );
   }
 
-  /** Runs to the end. What it gives is a promise only if something had to wait. */
+  /** Runs to completion. Returns a promise only if a step had to wait. */
   run(): Later<void> {
     const { steps, pace } = this;
     const { length } = steps;

@@ -37,7 +37,7 @@ function refuse({ stderr }: ProgramIo, why: string): number {
   return 2;
 }
 
-/** A program that waits for input is left where it is. */
+/** A program that is waiting for input is abandoned. */
 async function untilStopped({ signal }: ProgramIo, interpreter: Interpreter): Promise<number> {
   let stop = (): void => undefined;
   const stopped = new Promise<number>((resolve) => {

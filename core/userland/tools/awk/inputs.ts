@@ -20,7 +20,7 @@ export class Inputs {
   private typed: Input | undefined;
   private stdin: AsyncIterator<Buffer> | undefined;
 
-  /** @param beforeWait is called before a command runs, and when there is nothing to read yet */
+  /** @param beforeWait called before a command runs, and when no input is available yet */
   constructor(
     private readonly io: ProgramIo,
     private readonly patterns: PatternStore,
@@ -37,7 +37,7 @@ export class Inputs {
     return (this.typed = { reader: new RecordReader(source, this.patterns), close: () => 0 });
   }
 
-  /** Throws what the system says where there is no such file. */
+  /** Throws the system's error if the file does not exist. */
   open(name: string): Input {
     if (name === "-" || name === "/dev/stdin") return this.standard;
     if (name === "/dev/null") return { reader: new RecordReader(() => undefined, this.patterns), close: () => 0 };
@@ -62,7 +62,7 @@ export class Inputs {
     return input.reader;
   }
 
-  /** @returns undefined where no command can be run */
+  /** @returns undefined if commands cannot be run */
   command(line: string): RecordReader | undefined {
     const known = this.commands.get(line);
     if (known !== undefined || this.io.spawn === undefined) return known?.reader;
@@ -80,7 +80,7 @@ export class Inputs {
     return input.reader;
   }
 
-  /** @returns undefined where nothing of that name is open */
+  /** @returns undefined if nothing with that name is open */
   close(name: string): number | Promise<number> | undefined {
     const input = this.files.get(name) ?? this.commands.get(name);
     this.files.delete(name);
@@ -88,7 +88,7 @@ export class Inputs {
     return input?.close();
   }
 
-  /** Whoever still writes has lost its reader, and is not waited for. */
+  /** Commands that are still writing lose their reader, and are not waited for. */
   closeAll(): void {
     void this.stdin?.return?.();
     for (const input of [...this.files.values(), ...this.commands.values()]) void input.close();
@@ -103,5 +103,5 @@ function readInto(file: number, bytes: Buffer): number {
   }
 }
 
-/** Of a command that a SIGPIPE ends. */
+/** The exit code of a command killed by SIGPIPE. */
 const BROKEN_PIPE = 141;

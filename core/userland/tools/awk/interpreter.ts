@@ -54,7 +54,7 @@ export class Interpreter {
   async run(): Promise<number> {
     const { machine } = this;
     try {
-      // END runs after `exit`, but not after one of its own
+      // END runs after `exit`, but not again after an `exit` in END
       if ((await this.runs(() => this.begin.run())) && this.readsInput) await this.runs(() => this.records());
       machine.frame = newFrame();
       await this.runs(() => this.end.run());
@@ -87,7 +87,7 @@ export class Interpreter {
     for (let waiting = this.recordsAtHand(); waiting !== undefined; waiting = this.recordsAtHand()) await waiting;
   }
 
-  /** Works until something has to be waited for, which it gives; undefined when the input has ended. */
+  /** Processes records until it must wait, and returns the promise. Returns undefined at EOF. */
   private recordsAtHand(): Promise<void> | undefined {
     const { machine } = this;
     const { main, pace } = machine;
@@ -114,7 +114,7 @@ export class Interpreter {
     }
   }
 
-  /** `next` within a function has left its calls behind. */
+  /** Cleans up the calls that `next` inside a function has abandoned. */
   private leaveRecord(error: unknown): void {
     if (!(error instanceof NextRecord)) throw error;
     this.machine.frame = newFrame();

@@ -16,7 +16,7 @@ type TokenKind =
 
 export interface Token {
   readonly kind: TokenKind;
-  /** of a string or pattern: what it holds; of all others: as it is written */
+  /** the contents of a string or pattern; the source text of any other token */
   readonly text: string;
   readonly line: number;
 }
@@ -32,7 +32,7 @@ const BUILTINS = new Set(
     " ",
   ),
 );
-/** Functions that not every awk has: a program may give these names to its own variables and functions. */
+/** Functions that not every awk has. A program may use these names for its own variables and functions. */
 const EXTRAS = new Set(
   "and asort asorti compl gensub lshift mktime or rshift strftime strtonum systime xor".split(" "),
 );
@@ -40,10 +40,10 @@ const EXTRAS = new Set(
 const SIGN = /\*\*=|\*\*|&&|\|\||\+\+|--|[-+*/%^!=<>]=|>>|!~|[-+*/%^!<>|?:~$={}()[\],;]/y;
 const NUMBER = /0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y;
 const NAME = /[A-Za-z_]\w*/y;
-/** blanks, joined lines and comments */
+/** whitespace, line continuations and comments */
 const NOTHING = /(?:[ \t\r\f\v]|\\\r?\n|#[^\n]*)+/y;
 
-/** After these a `/` divides; after all others it begins a pattern. */
+/** After these tokens `/` is division; after any other it starts a pattern. */
 function endsOperand(token: Token | undefined): boolean {
   if (token === undefined) return false;
   if (token.kind === "sign")
@@ -118,14 +118,14 @@ function kindOf(name: string, next: string | undefined): TokenKind {
   return next === "(" ? "function name" : "name";
 }
 
-/** Where the string or pattern that begins at `start` ends. Within brackets a `/` is a character as any other. */
+/** The end of the string or pattern that begins at `start`. Inside brackets, `/` is an ordinary character. */
 function endOf(source: string, start: number, quote: string, line: number): number {
   let bracket = -1;
   for (let at = start + 1; at < source.length && source[at] !== "\n"; at++) {
     const char = source[at]!;
     if (char === "\\") at++;
     else if (bracket >= 0) {
-      // the first ] of a bracket, and that of [:alpha:], do not end it
+      // a leading ] and the ] of [:alpha:] do not close the bracket expression
       if (char === "[" && source[at + 1] === ":") at = Math.max(at, source.indexOf(":]", at + 2) + 1);
       else if (char === "]" && at > bracket) bracket = -1;
     } else if (char === quote) return at;

@@ -8,14 +8,14 @@ import type { Variable } from "./variables.ts";
 
 type Key = number | string;
 
-/** A place whose index or subscripts are worked out once for reading and setting it. */
+/** An lvalue whose index or subscripts are evaluated once for both reading and writing. */
 export interface Location {
   key(): Key;
   get(key: Key): Value;
   set(key: Key, value: Value): void;
 }
 
-/** The subscripts or the index of a place. */
+/** The subscripts or the field index of an lvalue. */
 export function partsOf(place: Lvalue, scope: Scope): readonly Code[] {
   if (place.kind === "name") return [];
   return place.kind === "field"
@@ -23,7 +23,7 @@ export function partsOf(place: Lvalue, scope: Scope): readonly Code[] {
     : place.subscripts.map((one) => scope.expression(one));
 }
 
-/** @param parts those of `partsOf`, none of which waits */
+/** @param parts the result of `partsOf`, all synchronous */
 export function locationOf(place: Lvalue, parts: readonly Code[], scope: Scope): Location {
   const { machine } = scope;
   const { record } = machine;
@@ -53,7 +53,7 @@ export function locationOf(place: Lvalue, parts: readonly Code[], scope: Scope):
   return { key, get: () => variable.value, set: (_, value) => (variable.value = value) };
 }
 
-/** The variable itself, where the place is a plain one: loops count with these. */
+/** The variable itself if the lvalue is a plain one. This is the fast path for loop counters. */
 export function variableOf(place: Lvalue, scope: Scope): Variable | undefined {
   return place.kind === "name" && place.name !== "NF" && scope.localOf(place.name) < 0
     ? scope.machine.variables.variable(place.name)
@@ -100,7 +100,7 @@ function fieldIndex(index: number): number {
   return whole;
 }
 
-/** `$1e9 = 1` would fill the memory. */
+/** `$1e9 = 1` would exhaust memory. */
 const FIELDS_MAX = 10_000_000;
 
 export function subscriptOf(parts: readonly Code[], scope: Scope): () => string {
@@ -110,7 +110,7 @@ export function subscriptOf(parts: readonly Code[], scope: Scope): () => string 
   return () => parts.map((part) => part.text()).join(textOf(SUBSEP.value));
 }
 
-/** An element is there as soon as it is asked for. */
+/** Referencing an element creates it. */
 function elementOf(table: Table, key: string): Value {
   const value = table.get(key);
   if (value === undefined && !table.has(key)) table.set(key, undefined);

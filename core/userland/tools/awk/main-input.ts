@@ -7,7 +7,7 @@ import type { RecordReader } from "./record-reader.ts";
 import type { Variables } from "./variables.ts";
 import { inputValue, numberOf, textOf, sixDigits } from "./values.ts";
 
-/** `name=value` among the files */
+/** A `name=value` operand among the files. */
 const ASSIGNMENT = /^([A-Za-z_]\w*)=([^]*)$/;
 
 export class MainInput {
@@ -21,7 +21,7 @@ export class MainInput {
     private readonly inputs: Inputs,
   ) {}
 
-  /** The next record, which counts in NR and FNR; undefined when there are no more. */
+  /** Reads the next record and increments NR and FNR. Returns undefined at the end of input. */
   read(separator: string): string | undefined | Promise<string | undefined> {
     for (;;) {
       if (this.reader === undefined && !this.openNext()) return undefined;
@@ -32,7 +32,7 @@ export class MainInput {
     }
   }
 
-  /** Leaves the rest of the file. */
+  /** Skips the rest of the current file. */
   skipFile(): void {
     this.close?.();
     this.reader = undefined;

@@ -3,7 +3,7 @@ import type { Expression, Statement, Syntax, UserFunction } from "./syntax.ts";
 
 type Node = Expression | Statement;
 
-/** Shows `see` all expressions and statements within `node`, itself included. */
+/** Calls `see` for every expression and statement in `node`, including `node` itself. */
 function walk(node: unknown, see: (node: Node) => void): void {
   if (Array.isArray(node)) for (const part of node) walk(part, see);
   else if (typeof node === "object" && node !== null) {
@@ -13,13 +13,13 @@ function walk(node: unknown, see: (node: Node) => void): void {
 }
 
 export interface Names {
-  /** @param place the function in which the name stands, if it is one of its parameters */
+  /** @param place the enclosing function, in case the name is one of its parameters */
   isTable(name: string, place: UserFunction | undefined): boolean;
-  /** Whether a call may have to wait for something, or may take long. All others are run in one go. */
+  /** Whether a call may block or run for long. All other calls run synchronously. */
   mayWait(functionName: string): boolean;
 }
 
-/** Which values of a call are arrays. */
+/** Which arguments of a call are arrays. */
 const TABLES: Readonly<Record<string, readonly number[]>> = { split: [1], match: [2], asort: [0, 1], asorti: [0, 1] };
 const WAITS = new Set(["system", "close"]);
 
@@ -58,7 +58,7 @@ export function namesOf(syntax: Syntax): Names {
   look([syntax.begin, syntax.rules, syntax.end], undefined);
   for (const one of syntax.functions.values()) look(one.body, one);
 
-  // an array stays one when it is handed on, in either direction
+  // array types propagate through calls in both directions
   for (let before = -1; before !== tables.size;) {
     before = tables.size;
     for (const [one, other] of same) {
@@ -66,7 +66,7 @@ export function namesOf(syntax: Syntax): Names {
       else if (tables.has(other)) tables.add(one);
     }
   }
-  // what calls itself never gets in here
+  // recursive functions are never added to this set
   const swift = new Set<string>();
   for (let before = -1; before !== swift.size;) {
     before = swift.size;

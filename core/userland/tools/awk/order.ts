@@ -6,7 +6,7 @@ type Text = (value: Value) => string;
 
 const byText = (one: string, other: string): number => (one < other ? -1 : one > other ? 1 : 0);
 
-/** Numbers come before texts. */
+/** Numbers sort before strings. */
 function byType(one: Value, other: Value, textOf: Text): number {
   const [text, otherText] = [typeof one === "string", typeof other === "string"];
   if (text !== otherText) return text ? 1 : -1;
@@ -21,7 +21,7 @@ const ORDERS: Readonly<Record<string, (one: Entry, other: Entry, textOf: Text) =
   "@val_type": ([, one], [, other], textOf) => byType(one, other, textOf),
 };
 
-/** @param how such as "@val_num_desc"; the order in which they were made, where it is none of these */
+/** @param how such as "@val_num_desc"; an unknown value means insertion order */
 export function entriesOf(table: Table, how: string, textOf: Text): readonly Entry[] {
   const entries = [...table];
   const order = ORDERS[how.replace(/_(asc|desc)$/, "")];

@@ -8,13 +8,13 @@ import { Pipe } from "./pipe.ts";
 import type { Direction } from "./syntax.ts";
 import { closeSync, openSync } from "../../../base/platform/permissions/fs.ts";
 
-/** So much is kept before it is written. */
+/** The size of the output buffer. */
 const KEPT = 4096;
 
 export class Output {
   private kept = "";
 
-  /** @param finish gives the exit code of a command */
+  /** @param finish returns a command's exit code */
   constructor(
     private readonly send: (bytes: Buffer) => void,
     private readonly finish: () => number | Promise<number> = () => 0,
@@ -52,14 +52,14 @@ export class Outputs {
   write(text: string, direction: Direction, name: string): void {
     if (direction !== "|" && (name === "/dev/stdout" || name === "-")) this.standard.write(text);
     else if (direction !== "|" && name === "/dev/stderr") {
-      // both may be one terminal
+      // both streams may go to the same terminal
       this.standard.flush();
       this.error.write(text);
       this.error.flush();
     } else this.open(direction, name).write(text);
   }
 
-  /** @returns false where nothing of that name is open */
+  /** @returns false if nothing with that name is open */
   flush(name: string): boolean {
     const output =
       name === "/dev/stdout"
@@ -83,7 +83,7 @@ export class Outputs {
   }
 
   /**
-   * What was kept back comes after what commands print, as in mawk, but where it is shown or nobody can wait for them.
+   * As in mawk, buffered output follows the output of commands, unless it goes to a terminal or they cannot be awaited.
    */
   async closeAll(): Promise<void> {
     if (this.io.stdout.isTerminal || this.io.signal.aborted) this.standard.flush();
@@ -105,7 +105,7 @@ export class Outputs {
     this.flushAll();
     const stdin = new Pipe();
     const done = spawn(["sh", "-c", line], {}, { stdin });
-    // one that ends early, as `head` does, reads no more
+    // a command that exits early, like `head`, stops reading
     const abandon = (): void => stdin.abandon();
     done.then(abandon, abandon);
     return new Output(

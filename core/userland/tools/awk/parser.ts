@@ -77,7 +77,7 @@ class Parser extends ExpressionParser {
     return { kind: "block", statements };
   }
 
-  /** What stands behind `if (...)`, `else` or `while (...)`. A lone `;` does nothing. */
+  /** The statement after `if (...)`, `else` or `while (...)`. A lone `;` does nothing. */
   private body(): Statement {
     this.skipNewlines();
     return this.accept(";") ? { kind: "block", statements: [] } : this.statement();
@@ -96,7 +96,7 @@ class Parser extends ExpressionParser {
     if (this.accept("while")) return { kind: "while", test: this.test(), body: this.loopBody() };
     if (this.accept("for")) return this.loop();
     const statement = this.accept("do") ? this.doWhile() : this.simple();
-    // the `}` of a block ends it as well
+    // a block's `}` also ends the statement
     if (!this.is("}")) {
       if (!this.atEnd()) this.fail();
       this.advance();

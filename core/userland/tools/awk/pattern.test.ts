@@ -18,7 +18,7 @@ describe("a pattern", () => {
     ["(foo|foobar)(bar)?$", "a foobar", "foobar"],
     ["(a{2}|a){1,2}", "aaaa", "aaaa"],
     ["(a*)*|b", "b", "b"],
-  ])("%s finds in %s the longest of the first matches", (source, text, match) => {
+  ])("%s finds the leftmost-longest match in %s", (source, text, match) => {
     expect(found(source, text)).toBe(match);
   });
 
@@ -33,16 +33,16 @@ describe("a pattern", () => {
     ["\\<the\\>", "other the", "the"],
     [".", "😀a", "😀"],
     ["a\\/b", "a/b", "a/b"],
-  ])("%s means in %s what it means to awk", (source, text, match) => {
+  ])("%s has awk's semantics in %s", (source, text, match) => {
     expect(found(source, text)).toBe(match);
   });
 
-  it("says what is wrong with it", () => {
+  it("reports syntax errors", () => {
     expect(() => new Pattern("a(b")).toThrow(PatternError);
     expect(() => new Pattern("[a")).toThrow("missing ']'");
   });
 
-  it("ends, in however many ways it can be read", () => {
+  it("terminates even if it is highly ambiguous", () => {
     const long = "a".repeat(60);
     for (const source of [
       "^(a+)+$",
@@ -59,7 +59,7 @@ describe("a pattern", () => {
     expect(new Pattern("(a|.b|.?b)+c|(.*)a").groups(pairs, 0, pairs.length)).toEqual([pairs, "", pairs.slice(0, -1)]);
   });
 
-  it("gives what its groups hold", () => {
+  it("returns its capture groups", () => {
     expect(new Pattern("(k+)=([0-9]+)?").groups("kk=12", 0, 5)).toEqual(["kk=12", "kk", "12"]);
     expect(new Pattern("(foo|foobar)(x?)").groups("foobar", 0, 6)).toEqual(["foobar", "foobar", ""]);
   });

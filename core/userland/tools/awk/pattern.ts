@@ -8,7 +8,7 @@ import type { Node } from "../../../base/expressions/tree.ts";
 import { readExpression } from "./expression-syntax.ts";
 
 export class Pattern {
-  /** where the last match that `find` found ends */
+  /** the end of the last match of `find` */
   end = 0;
   private readonly node: Node;
   private readonly tester: RegExp;
@@ -16,7 +16,7 @@ export class Pattern {
   private choices: readonly RegExp[] | undefined;
   private grouper: RegExp | undefined;
   private readonly exact: boolean;
-  /** the engine could take for ever */
+  /** the JavaScript engine could backtrack exponentially */
   private readonly ambiguous: boolean;
   private allWays: NfaMatcher | undefined;
 
@@ -36,7 +36,7 @@ export class Pattern {
     return this.ways.find(text, 0) !== undefined;
   }
 
-  /** Where the first match at or after `from` begins; -1: there is none. */
+  /** The start of the first match at or after `from`, or -1 if there is none. */
   find(text: string, from: number): number {
     if (this.ambiguous) return this.search(text, from);
     this.finder ??= new RegExp(this.tester.source, "gu");
@@ -49,7 +49,7 @@ export class Pattern {
 
   private longestFrom(start: number, text: string): number {
     const { node } = this;
-    // `foo|bar`, as most are: the engine can try each
+    // the common case, `foo|bar`: the engine can try each alternative
     this.choices ??=
       node.kind === "choice" && !node.parts.some(mayFallShort)
         ? node.parts.map((part) => new RegExp(sourceOf(part, false), "yu"))
@@ -68,7 +68,7 @@ export class Pattern {
     return start;
   }
 
-  /** What the groups of the match from `start` to `end` hold, with the whole match first. */
+  /** The capture groups of the match from `start` to `end`, with the whole match first. */
   groups(text: string, start: number, end: number): readonly string[] {
     if (this.ambiguous) return partsOf(text, this.ways.find(text, start, true) ?? []).map((group) => group ?? "");
     this.grouper ??= new RegExp(`^(?:${sourceOf(this.node, true)})$`, "u");
@@ -96,7 +96,7 @@ function sourceOf(node: Node, capturing: boolean): string {
   }
 }
 
-/** Alternatives, and groups that may come more or less often, can end a match early. */
+/** Alternatives and repeated groups can make the engine's match shorter than the longest. */
 function mayFallShort(node: Node): boolean {
   if (node.kind === "choice") return true;
   if (node.kind === "sequence") return node.parts.some(mayFallShort);
@@ -106,7 +106,7 @@ function mayFallShort(node: Node): boolean {
 
 const PATTERNS_MAX = 500;
 
-/** Patterns that come as text are made once. */
+/** Caches dynamic patterns, so that each is compiled once. */
 export class PatternStore {
   private readonly known = new Map<string, Pattern>();
 

@@ -8,7 +8,7 @@ export class Pipe implements ProgramOutput {
   private unread = false;
   private wake: (() => void) | undefined;
   private broke: (() => void) | undefined;
-  /** resolves when someone writes to what no one reads any more */
+  /** resolves on a write after the reader has closed */
   readonly broken = new Promise<void>((resolve) => (this.broke = resolve));
 
   write(data: Buffer | string): void {
@@ -17,13 +17,13 @@ export class Pipe implements ProgramOutput {
     this.wake?.();
   }
 
-  /** Nothing more will be written. */
+  /** Closes the writing end. */
   end(): void {
     this.ended = true;
     this.wake?.();
   }
 
-  /** Nothing more will be read. */
+  /** Closes the reading end. */
   abandon(): void {
     if (this.parts.length > 0) this.broke?.();
     this.unread = true;

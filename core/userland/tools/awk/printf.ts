@@ -4,7 +4,7 @@ import { exponential, fixed, general } from "../text/number-format.ts";
 import { textOfBytes } from "./bytes.ts";
 import { nameOf, numberOf, type Value } from "./values.ts";
 
-/** One `%...`, or what stands between two. */
+/** One `%...` conversion, or the literal text between two. */
 interface Part {
   readonly text: string;
   readonly kind: string;
@@ -15,7 +15,7 @@ interface Part {
 }
 
 const DIRECTIVE = /%([-+ #0']*)(\*|\d*)(?:\.(\*|\d*))?(?:hh|h|ll|l|L|q|j|z|t)?([a-zA-Z%])/g;
-/** Formats are written in programs, and so they are few. */
+/** A cache. It stays small, because formats are literals in programs. */
 const known = new Map<string, readonly Part[]>();
 const KNOWN_MAX = 200;
 
@@ -47,7 +47,7 @@ function partsOf(format: string): readonly Part[] {
 
 export class FormatError extends Error {}
 
-/** @param textOf how a value that is no text becomes one */
+/** @param textOf converts a non-string value to a string */
 export function formatted(format: string, values: readonly Value[], textOf: (value: Value) => string): string {
   let next = 0;
   const take = (): Value => {
@@ -118,14 +118,14 @@ function padded(text: string, width: number, flags: string): string {
   return flags.includes("-") ? text + " ".repeat(missing) : " ".repeat(missing) + text;
 }
 
-/** Padded with zeros, behind the sign, where the flags ask for it. */
+/** Pads with zeros after the sign if the flags request it. */
 function filled(text: string, width: number, flags: string): string {
   if (!flags.includes("0") || flags.includes("-") || text.length >= width) return padded(text, width, flags);
   const sign = /^[-+ ]?(?:0[xX])?/.exec(text)![0];
   return sign + text.slice(sign.length).padStart(width - sign.length, "0");
 }
 
-/** A number is a byte, as in mawk, and above that a character, as in gawk. */
+/** A number is a byte, as in mawk; a larger number is a code point, as in gawk. */
 function characterOf(value: Value): string {
   if (typeof value === "string") return String.fromCodePoint(...(value === "" ? [] : [value.codePointAt(0)!]));
   const code = Math.trunc(numberOf(value));
@@ -142,7 +142,7 @@ function integer(number: number, kind: string, precision: number | undefined, fl
   const signed = kind === "d" || kind === "i";
   const size = signed ? Math.abs(whole) : whole;
   const radix = kind === "o" ? 8 : kind === "x" || kind === "X" ? 16 : 10;
-  // as C does it in 64 bits
+  // 64-bit arithmetic, as in C
   const digits =
     Number.isSafeInteger(size) && size >= 0
       ? size.toString(radix)

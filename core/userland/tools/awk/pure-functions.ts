@@ -28,7 +28,7 @@ export const TEXTS: Readonly<Record<string, (text: string) => string>> = {
   toupper: cased((text) => text.toUpperCase()),
 };
 
-/** Character by character: an "ß" stays one. */
+/** Converts each character separately, so that "ß" stays one character. */
 function cased(change: (text: string) => string): (text: string) => string {
   return (text) => {
     const changed = change(text);
@@ -39,7 +39,7 @@ function cased(change: (text: string) => string): (text: string) => string {
 
 const now = (): number => Math.floor(Date.now() / 1000);
 
-/** Hosts keep UTC. */
+/** Hosts use UTC. */
 export const TIMES: Readonly<Record<string, (values: readonly Value[]) => Value>> = {
   systime: now,
   strftime: ([format, seconds]) =>
@@ -52,7 +52,7 @@ export const TIMES: Readonly<Record<string, (values: readonly Value[]) => Value>
     const at = Date.UTC(year!, month! - 1, day, hour, minute, second) / 1000;
     return Number.isNaN(at) ? -1 : at;
   },
-  // what begins with a 0 is octal
+  // a leading 0 means octal
   strtonum: ([value]) => {
     if (typeof value === "number") return value;
     const text = textOf(value, sixDigits).trim();

@@ -7,7 +7,7 @@ export class Random {
     this.sow(Date.now() / 1000);
   }
 
-  /** @returns the seed before */
+  /** @returns the previous seed */
   sow(seed: number): number {
     const before = this.seed;
     this.seed = seed;

@@ -18,7 +18,7 @@ export class RecordReader {
     private readonly patterns: PatternStore,
   ) {}
 
-  /** @param separator as RS is: one character, "" for paragraphs, or an expression */
+  /** @param separator the value of RS: one character, "" for paragraphs, or a regular expression */
   next(separator: string): Later<string | undefined> {
     for (;;) {
       const record =
@@ -60,7 +60,7 @@ export class RecordReader {
     let start = pattern.find(this.text, this.at);
     while (start >= 0 && pattern.end === start)
       start = start < this.text.length ? pattern.find(this.text, afterCharacter(this.text, start)) : -1;
-    // a match at the end of what is there may grow
+    // a match at the end of the buffer may grow with more input
     if (start >= 0 && (pattern.end < this.text.length || this.ended)) return this.take(start, pattern.end);
     return this.last();
   }
@@ -71,7 +71,7 @@ export class RecordReader {
     return record;
   }
 
-  /** What no separator ends. */
+  /** The final record, which has no separator. */
   private last(): string | undefined {
     return this.ended && this.at < this.text.length ? this.take(this.text.length, this.text.length) : undefined;
   }

@@ -5,13 +5,13 @@ import type { Variables } from "./variables.ts";
 
 export class CurrentRecord {
   private whole = "";
-  /** OFS as it was when a field changed: with it the fields make a new `whole` */
+  /** OFS at the time a field changed, which is used to rebuild the record */
   private joint: string | undefined;
   private fields: string[] = [];
   private cut = true;
-  /** fields that the program set: these keep what they are */
+  /** fields that the program assigned, which keep their type */
   private assigned: Map<number, Value> | undefined;
-  /** FS as it was when the record came */
+  /** FS at the time the record was read */
   private separator: Value;
 
   constructor(
@@ -58,7 +58,7 @@ export class CurrentRecord {
 
   value(index: number): Value {
     if (index === 0) return inputValue(this.text);
-    // text, and not a value that was never set: `$9 == 0` is false on a short line
+    // an empty string, not an uninitialized value: `$9 == 0` is false on a short line
     if (index > this.count) return "";
     return this.assigned?.has(index) === true ? this.assigned.get(index) : inputValue(this.field(index));
   }

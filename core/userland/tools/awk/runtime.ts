@@ -11,11 +11,11 @@ import { type Splitter, splitterOf } from "./splitter.ts";
 import { numberOf, type Table, type Value } from "./values.ts";
 import { Variables } from "./variables.ts";
 
-/** What one call of a function has to itself. A parameter is in one of the two lists, at its own place. */
+/** The local state of a function call. Each parameter is in one of the two lists, at its own index. */
 export interface Frame {
   readonly values: Value[];
   readonly tables: Table[];
-  /** of each `for (... in ...)` what is still to come, last first */
+  /** the remaining keys of each `for (... in ...)`, in reverse order */
   readonly loops: string[][];
 }
 
@@ -31,7 +31,7 @@ export class Runtime {
   readonly main: MainInput;
   readonly pace: Yielder;
   frame = newFrame();
-  /** what `return` gave */
+  /** the return value */
   result: Value;
   exitCode = 0;
   private splitter: Splitter | undefined;
@@ -46,7 +46,7 @@ export class Runtime {
     this.pace = new Yielder(io);
   }
 
-  /** @param fields a value of FS. The last splitter is kept, as nearly all records are cut alike */
+  /** @param fields a value of FS. The last splitter is cached, because nearly all records use the same one. */
   splitterFor(fields: Value): Splitter {
     const { RS, textOf } = this.variables;
     if (this.splitter === undefined || this.madeFor[0] !== fields || this.madeFor[1] !== RS.value) {

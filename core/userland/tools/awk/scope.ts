@@ -10,16 +10,16 @@ import type { Table } from "./values.ts";
 
 export class Scope {
   readonly codes: Codes;
-  /** so many `for (... in ...)` stand here */
+  /** number of `for (... in ...)` loops in this scope */
   loops = 0;
 
   constructor(
     readonly machine: Runtime,
     readonly syntax: Syntax,
     readonly names: Names,
-    /** the bodies of all functions, which are made after those who call them */
+    /** the bodies of all functions, which are compiled after their callers */
     readonly bodies: ReadonlyMap<string, Flow>,
-    /** the function that this is the inside of */
+    /** the enclosing function */
     readonly place?: UserFunction,
   ) {
     this.codes = new Codes(machine.variables.textOf);
@@ -29,7 +29,7 @@ export class Scope {
     return expressionCode(expression, this);
   }
 
-  /** The place of a parameter in its list; -1: the name is no parameter. */
+  /** A parameter's index, or -1 if the name is not a parameter. */
   localOf(name: string): number {
     return this.place?.parameters.indexOf(name) ?? -1;
   }
@@ -46,7 +46,7 @@ export class Scope {
     return () => table;
   }
 
-  /** What stands for a pattern: one between slashes is made now, and any other value when it is used. */
+  /** Compiles a pattern operand: a regex literal now, and any other value when it is used. */
   pattern(expression: Expression, code: Code): () => Pattern {
     const { patterns } = this.machine;
     if (expression.kind !== "pattern") return () => patterns.of(code.text());

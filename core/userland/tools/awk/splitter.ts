@@ -4,7 +4,7 @@ import type { Pattern, PatternStore } from "./pattern.ts";
 
 export type Splitter = (text: string) => string[];
 
-/** Runs of blanks and line breaks separate; those at the ends do not count. */
+/** Splits on runs of blanks and newlines, ignoring leading and trailing ones. */
 function words(text: string): string[] {
   const fields: string[] = [];
   const { length } = text;
@@ -27,7 +27,7 @@ function byPattern(pattern: Pattern): Splitter {
     let from = 0;
     for (let start = pattern.find(text, 0); start >= 0 && start < text.length;) {
       const { end } = pattern;
-      // a match of nothing separates nothing
+      // an empty match does not separate fields
       if (end > start) {
         fields.push(text.slice(from, start));
         from = end;
@@ -41,7 +41,7 @@ function byPattern(pattern: Pattern): Splitter {
 
 const lines: Splitter = (text) => (text === "" ? [] : text.split("\n"));
 
-/** @param paragraphs records are paragraphs: beside a single character, line breaks separate fields as well */
+/** @param paragraphs in paragraph mode, newlines separate fields in addition to a single-character separator */
 export function splitterOf(separator: string, patterns: PatternStore, paragraphs: boolean): Splitter {
   if (separator === " ") return words;
   if (separator === "") return (text) => [...text];

@@ -10,11 +10,11 @@ import type { Rule, Statement } from "./syntax.ts";
 
 type Kind<K extends Statement["kind"]> = Extract<Statement, { readonly kind: K }>;
 
-/** Thrown again and again: where it was made says nothing. */
+/** One reused instance, because its stack trace is irrelevant. */
 const EXIT = new Exit();
 const NEXT_RECORD = new NextRecord();
 
-/** Where `break`, `continue`, `return` and `next` lead. */
+/** The jump targets of `break`, `continue`, `return` and `next`. */
 interface Exits {
   readonly end: Label;
   readonly stop?: Label;
@@ -34,7 +34,7 @@ export class StatementCompiler {
     this.flow.set(end);
   }
 
-  /** What is done with each record. */
+  /** The rules that run for each record. */
   rules(rules: readonly Rule[]): void {
     const end = this.flow.label();
     for (const rule of rules) this.rule(rule, { end });
@@ -154,7 +154,7 @@ export class StatementCompiler {
     flow.set(stop);
   }
 
-  /** Goes through the subscripts that were there when it began. */
+  /** Iterates over the subscripts that existed when the loop started. */
   private each({ name, table, body }: Kind<"each">, exits: Exits): void {
     const { flow, scope } = this;
     const { codes, machine } = scope;

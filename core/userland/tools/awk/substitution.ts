@@ -2,10 +2,10 @@
 import { afterCharacter } from "./characters.ts";
 import type { Pattern } from "./pattern.ts";
 
-/** Gives what stands for a match; groups are asked for only where they are named. */
+/** Returns the replacement for a match. Groups are computed only if they are referenced. */
 type Replacement = (match: string, groups: () => readonly string[]) => string;
 
-/** @param grouped whether `\1` is what the first group holds, as in gensub */
+/** @param grouped whether `\1` refers to the first group, as in gensub */
 export function replacementOf(text: string, grouped: boolean): Replacement {
   if (!/[&\\]/.test(text)) return () => text;
   return (match, groups) =>
@@ -21,7 +21,7 @@ interface Substituted {
   readonly count: number;
 }
 
-/** @param which the match to replace, from 1; 0: all */
+/** @param which the one-based match to replace, or 0 for all */
 export function substitute(text: string, pattern: Pattern, replacement: Replacement, which: number): Substituted {
   let out = "";
   let count = 0;
@@ -33,7 +33,7 @@ export function substitute(text: string, pattern: Pattern, replacement: Replacem
     if (start < 0) break;
     const { end } = pattern;
     at = end > start ? end : afterCharacter(text, start);
-    // nothing matches right behind a match
+    // an empty match directly after a match is skipped
     if (end === start && start === lastEnd) continue;
     lastEnd = end;
     if (which !== 0 && ++seen !== which) continue;

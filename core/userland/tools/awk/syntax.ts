@@ -3,7 +3,7 @@
 export type Operator = "+" | "-" | "*" | "/" | "%" | "^";
 export type Comparison = "<" | "<=" | "==" | "!=" | ">" | ">=";
 
-/** What can be assigned to. */
+/** An assignable expression. */
 export type Lvalue =
   | { readonly kind: "name"; readonly name: string }
   | { readonly kind: "field"; readonly index: Expression }
@@ -21,7 +21,7 @@ export type Expression =
       readonly place: Lvalue;
       readonly value: Expression;
     }
-  /** `++` and `--`; `before` the place stands the new value, after it the old one */
+  /** `++` and `--`: the prefix form (`before`) yields the new value, and the postfix form the old one */
   | { readonly kind: "step"; readonly by: 1 | -1; readonly before: boolean; readonly place: Lvalue }
   | { readonly kind: "sign" | "minus" | "not"; readonly of: Expression }
   | { readonly kind: "arithmetic"; readonly operator: Operator; readonly left: Expression; readonly right: Expression }
@@ -39,7 +39,7 @@ export type Expression =
       readonly source?: Expression;
       readonly place?: Lvalue;
     }
-  /** `(a, b)`: only `print` and `in` take it */
+  /** `(a, b)`: valid only for `print` and `in` */
   | { readonly kind: "list"; readonly values: readonly Expression[] };
 
 export type Direction = ">" | ">>" | "|";
@@ -90,5 +90,5 @@ export interface Syntax {
   readonly functions: ReadonlyMap<string, UserFunction>;
 }
 
-/** A program that cannot be run. The message has no program name in front. */
+/** An invalid program. The message has no program name prefix. */
 export class AwkSyntaxError extends Error {}

@@ -1,7 +1,7 @@
 /** awk values, and their conversion to numbers, strings and booleans. */
 import { general } from "../text/number-format.ts";
 
-/** Text from outside that looks like a number: it compares as one, and prints as it came. */
+/** Input that looks like a number. It compares as a number, and prints unchanged. */
 class NumericText {
   constructor(
     readonly text: string,
@@ -9,7 +9,7 @@ class NumericText {
   ) {}
 }
 
-/** Undefined is what no one has set: 0 and "" at once. */
+/** Undefined is the uninitialized value, which is both 0 and "". */
 export type Value = number | string | NumericText | undefined;
 export type Table = Map<string, Value>;
 
@@ -17,7 +17,7 @@ const NUMERIC = /^[ \t\n\r\f\v]*[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?[ \t\n\
 
 /** A value that was read: from a record, an operand or the environment. */
 export function inputValue(text: string): Value {
-  // nearly all words begin with a letter
+  // fast path: nearly all words start with a letter
   return text.length === 0 || text.charCodeAt(0) > 0x39 || !NUMERIC.test(text)
     ? text
     : new NumericText(text, numberOfText(text));
@@ -38,7 +38,7 @@ export function numberOfText(text: string): number {
   }
   const number = Number.parseFloat(text);
   if (Number.isFinite(number)) return number;
-  // "Infinity" is a word, but 1e999 is a number
+  // "Infinity" is text, but 1e999 is a number
   return Number.isNaN(number) || text.includes("I") ? 0 : number;
 }
 
@@ -48,7 +48,7 @@ export function numberOf(value: Value): number {
   return value === undefined ? 0 : value.number;
 }
 
-/** @param format CONVFMT or OFMT, for numbers that are not whole */
+/** @param format CONVFMT or OFMT, for non-integers */
 export function textOf(value: Value, format: (number: number) => string): string {
   if (typeof value === "string") return value;
   if (typeof value === "number") return Number.isSafeInteger(value) ? String(value) : textOfFraction(value, format);
@@ -61,7 +61,7 @@ function textOfFraction(value: number, format: (number: number) => string): stri
   return Number.isFinite(value) ? format(value) : nameOf(value);
 }
 
-/** What is no finite number, as C prints it. */
+/** Formats infinity and NaN as C does. */
 export function nameOf(value: number): string {
   return Number.isNaN(value) ? "nan" : value < 0 ? "-inf" : "inf";
 }
@@ -74,7 +74,7 @@ export function truthOf(value: Value): boolean {
   return value !== undefined && value.number !== 0;
 }
 
-/** Below 0, 0 or above it. Texts compare as texts, and so does a text with a number. */
+/** Returns a negative number, zero or a positive number. If either value is a string, both compare as strings. */
 export function compare(left: Value, right: Value, format: (number: number) => string): number {
   if (typeof left !== "string" && typeof right !== "string") return compareNumbers(numberOf(left), numberOf(right));
   const one = textOf(left, format);
@@ -82,7 +82,7 @@ export function compare(left: Value, right: Value, format: (number: number) => s
   return one < other ? -1 : one > other ? 1 : 0;
 }
 
-/** NaN where one of them is no number: then nothing holds but `!=`. */
+/** Returns NaN if either is NaN, so that only `!=` is true. */
 export function compareNumbers(left: number, right: number): number {
   return left < right ? -1 : left > right ? 1 : left === right ? 0 : Number.NaN;
 }

@@ -25,7 +25,7 @@ export class Variables {
   readonly ARGV = this.table("ARGV");
   readonly ENVIRON = this.table("ENVIRON");
 
-  /** @param setCount sets NF, which is no variable but a property of the record */
+  /** @param setCount sets NF, which is a property of the record rather than a variable */
   constructor(private readonly setCount: (count: Value) => void) {}
 
   variable(name: string, value?: Value): Variable {
@@ -45,7 +45,7 @@ export class Variables {
     else this.variable(name).value = value;
   }
 
-  /** A value as text, as it joins others and names elements. */
+  /** Converts a value to a string for concatenation and subscripts. */
   readonly textOf = (value: Value): string => (typeof value === "string" ? value : textOf(value, this.converted));
   /** A value as `print` shows it. */
   readonly shown = (value: Value): string => (typeof value === "string" ? value : textOf(value, this.printed));

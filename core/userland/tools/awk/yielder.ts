@@ -2,11 +2,11 @@
 import type { ProgramIo } from "../../../programs/program.ts";
 import { Interrupted } from "./errors.ts";
 
-/** Longest time in one go. */
+/** The longest time to run without yielding. */
 const TURN_MS = 10;
-/** The clock is read once in so many questions. */
+/** The clock is read once per this many checks. */
 const QUESTIONS = 512;
-/** Calls within calls, after which the stack is left and a new one begun. */
+/** The call depth at which execution continues on a fresh stack. */
 const DEPTH_MAX = 150;
 
 export class Yielder {
@@ -24,7 +24,7 @@ export class Yielder {
     this.depth = 0;
     if (performance.now() > this.until) {
       await new Promise((resolve) => setImmediate(resolve));
-      // whether it is to end is asked below
+      // cancellation is checked below
       await this.io.job?.heed().catch(() => undefined);
       this.until = performance.now() + TURN_MS;
     } else await Promise.resolve();

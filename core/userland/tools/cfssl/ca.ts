@@ -45,7 +45,7 @@ function withKey(request: Request, key: KeyObject, call: Call): Required<Omit<Pe
   return { cert: issue(csr, { key }, policyOf(profile), call), csr };
 }
 
-/** These two say twice what went wrong. */
+/** These two steps report an error twice. */
 function logged(log: Log, what: string, step: () => PemOutput): PemOutput {
   log("INFO", `re-generate a CA certificate from ${what}`);
   try {
@@ -61,7 +61,7 @@ export function caWithKey(call: Call, request: Request): PemOutput {
   return logged(log, "CSR and CA key", () => withKey(request, keyOf(readCredential(io, flags.value("ca-key"))), call));
 }
 
-/** The same name and key, and as long a life from now on: all that it has signed stays good. */
+/** Renews a CA with the same name, key and lifetime, so that all certificates it has signed stay valid. */
 export function renewedCa(call: Call): PemOutput {
   const { io, flags, log } = call;
   return logged(log, "CA cert and key", () => {

@@ -7,7 +7,7 @@ import { CfsslError } from "./errors.ts";
 import type { Flags } from "./flags.ts";
 import type { Policy } from "./policy.ts";
 
-/** By their numbers in -loglevel. */
+/** Indexed by their -loglevel number. */
 const LEVELS = ["DEBUG", "INFO", "WARNING", "ERROR"] as const;
 
 export type Log = (level: (typeof LEVELS)[number], text: string) => void;
@@ -15,7 +15,7 @@ export type Log = (level: (typeof LEVELS)[number], text: string) => void;
 export interface Call {
   readonly io: ProgramIo;
   readonly flags: Flags;
-  /** that of -config */
+  /** the policy from -config */
   readonly policy: Policy | undefined;
   readonly log: Log;
 }
@@ -32,7 +32,7 @@ export function logTo(io: ProgramIo, least: number): Log {
   };
 }
 
-/** @throws CfsslError in Go's words */
+/** @throws CfsslError with Go's message */
 export function readFile(io: ProgramIo, name: string): string {
   if (name === "") throw new CfsslError("open : no such file or directory");
   try {
@@ -42,7 +42,7 @@ export function readFile(io: ProgramIo, name: string): string {
   }
 }
 
-/** @param name "-" is standard input. @throws CfsslError in Go's words */
+/** @param name "-" for stdin @throws CfsslError with Go's message */
 export async function readInput(io: ProgramIo, name: string | undefined): Promise<string> {
   if (name === undefined) throw tooFewArguments();
   if (name !== "-") return readFile(io, name);
@@ -56,19 +56,19 @@ export const tooFewArguments = (): CfsslError =>
 export const tooManyArguments = (): CfsslError =>
   new CfsslError("too many arguments are provided, please check with usage");
 
-/** Each is PEM. */
+/** All fields are PEM. */
 export interface PemOutput {
   readonly cert?: string;
   readonly csr?: string;
   readonly key?: string;
 }
 
-/** For cfssljson. */
+/** Prints the JSON that cfssljson reads. */
 export function print({ io }: Call, { cert, csr, key }: PemOutput): void {
   io.stdout.write(`${JSON.stringify({ cert, csr, key })}\n`);
 }
 
-/** Does the work of a program, and says why it was refused. @returns the exit code */
+/** Runs a command and reports its error, if any. @returns the exit code */
 export async function finish(io: ProgramIo, work: () => Promise<void>): Promise<number> {
   try {
     await work();

@@ -31,7 +31,7 @@ const USER_NOTICE = "1.3.6.1.5.5.7.2.2";
 
 export interface Constraints {
   readonly isAuthority: boolean;
-  /** how many authorities may stand below it; undefined: any number */
+  /** the maximum number of CAs below it; undefined for no limit */
   readonly pathLength: number | undefined;
 }
 
@@ -52,9 +52,9 @@ export interface Draft extends Constraints {
   readonly publicKey: KeyObject;
   readonly notBefore: Date;
   readonly notAfter: Date;
-  /** for its usages and URLs */
+  /** supplies the usages and URLs */
   readonly profile: Profile;
-  /** they come last, and in place of others of their kind */
+  /** added last, replacing other extensions of the same type */
   readonly more: readonly Extension[];
 }
 
@@ -62,7 +62,7 @@ const uri = (text: string): Buffer => der(HOST.uri, Buffer.from(text));
 const listed = (oid: string, values: readonly Buffer[]): Extension[] =>
   values.length === 0 ? [] : [{ oid, critical: false, value: der(TAG.sequence, ...values) }];
 
-/** Under which rules it is given out (RFC 5280, 4.2.1.4). @returns none where the profile names none */
+/** The certificate policies extension (RFC 5280, 4.2.1.4). @returns nothing if the profile has no policies */
 export function policiesExtension({ Policies }: Profile): Extension[] {
   const policies = Policies.map(({ ID, Qualifiers }) => {
     const qualifiers = Qualifiers.map(({ Type, Value }) =>
@@ -75,7 +75,7 @@ export function policiesExtension({ Policies }: Profile): Extension[] {
   return listed(POLICIES, policies);
 }
 
-/** @param issuerId that of the key that signs, where it is another's */
+/** @param issuerId the ID of the signing key, unless the certificate is self-signed */
 function extensionsOf({ profile, more, ...draft }: Draft, issuerId: Buffer | undefined): Extension[] {
   const [usages, purposes] = [keyUsagesOf(profile), purposesOf(profile)];
   const places = [
@@ -108,8 +108,7 @@ export function certificateFrom(draft: Draft, { key, certificate }: Signer): str
     throw numbered(1000, "x509: provided PrivateKey doesn't match parent's PublicKey");
   const { subject: issuer, extensions } =
     certificate === undefined ? { subject: draft.subject, extensions: [] } : partsOf(certificate);
-  // one that has its authority's name is taken to sign itself: that is why OpenSSL refuses such a certificate, and Go
-  // does not
+  // a certificate with its CA's subject is treated as self-signed, which is why OpenSSL rejects it and Go does not
   const issuerId = issuer.equals(draft.subject) ? undefined : subjectKeyIdOf(extensions);
   return pem(
     "CERTIFICATE",

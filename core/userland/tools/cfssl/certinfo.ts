@@ -16,7 +16,7 @@ import { connectTls } from "../../../base/platform/confinement/sockets.ts";
 
 const DIAL_MS = 10_000;
 
-/** What an attribute is called in a certificate's JSON, in that of a request, and for short. */
+/** Each attribute's name in certificate JSON and in CSR JSON, and its short name. */
 const FIELDS = [
   ["common_name", "CommonName", "CN"],
   ["serial_number", "SerialNumber", "serialNumber"],
@@ -29,7 +29,7 @@ const FIELDS = [
   ["postal_code", "PostalCode", "postalCode"],
 ] as const;
 
-/** Go's name and number of each. */
+/** Go's name and number for each algorithm. */
 const ALGORITHMS: Readonly<Record<string, readonly [string, number]>> = {
   "1.2.840.113549.1.1.5": ["SHA1WithRSA", 3],
   "1.2.840.113549.1.1.11": ["SHA256WithRSA", 4],
@@ -83,7 +83,7 @@ function describe(certificate: X509Certificate): object {
 const orNull = <T>(list: readonly T[]): readonly T[] | null => (list.length === 0 ? null : list);
 const arcs = (oid: string): number[] => oid.split(".").map(Number);
 
-/** The real one prints Go's own record of a request; this lacks what that has twice, and URIs. */
+/** The real cfssl prints Go's CSR struct. This omits its duplicate fields and URIs. */
 function describeRequest({ raw, subject, publicKey, signature, algorithm, extensions }: ReadRequest): object {
   const parts = readName(subject);
   const [single, several] = [FIELDS.slice(0, 2).reverse(), FIELDS.slice(2)];
@@ -115,7 +115,7 @@ function describeRequest({ raw, subject, publicKey, signature, algorithm, extens
   };
 }
 
-/** Trusted or not. @param domain with a port, or 443 is meant */
+/** Fetches a server's certificate without verifying it. @param domain the port defaults to 443 */
 async function shownBy(io: ProgramIo, domain: string): Promise<X509Certificate> {
   const [, host = domain, port = "443"] = /^\[?(.*?)\]?:(\d+)$/.exec(domain) ?? [];
   try {
@@ -147,6 +147,6 @@ async function target({ io, flags }: Call): Promise<object> {
 
 export async function certinfo(call: Call): Promise<void> {
   const json = JSON.stringify(await target(call), undefined, 2);
-  // as Go writes JSON, so that it is safe inside HTML
+  // escape like Go's JSON encoder, whose output is safe inside HTML
   call.io.stdout.write(`${json.replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`)}\n`);
 }

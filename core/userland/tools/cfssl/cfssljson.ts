@@ -19,21 +19,21 @@ import { readFlags } from "./flags.ts";
 
 const USAGE = "Usage of cfssljson: cfssl ... | cfssljson [-bare] [-stdout] [-f FILE] NAME";
 
-/** The answer of cfssl's server. */
+/** A response from the cfssl server. */
 const RESPONSE = struct("main.Response", {
   success: bool,
   result: mapOf(any),
   errors: sliceOf(struct("main.ResponseMessage", { message: string })),
 });
 
-/** Names of a part, the older one second; the end of its file's name, and the file's mode. */
+/** For each part: its field names (current, then legacy), its file name suffix, and its file mode. */
 const PARTS = [
   ["cert", "certificate", ".pem", 0o664],
   ["key", "private_key", "-key.pem", 0o600],
   ["csr", "certificate_request", ".csr", 0o644],
 ] as const;
 
-/** @param bare the parts are not wrapped in a server's answer */
+/** @param bare the parts are not wrapped in a server response */
 async function partsIn(io: ProgramIo, file: string, bare: boolean): Promise<ReadonlyMap<string, unknown>> {
   const text = await readInput(io, file).catch((error: Error) => {
     throw new CfsslError(`Failed to read input: ${error.message}`);

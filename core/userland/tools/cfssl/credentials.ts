@@ -7,14 +7,14 @@ import { CfsslError, numbered } from "./errors.ts";
 
 export interface Signer {
   readonly key: KeyObject;
-  /** undefined: the certificate signs itself */
+  /** undefined for a self-signed certificate */
   readonly certificate?: X509Certificate;
 }
 
 interface Block {
   readonly label: string;
   readonly bytes: Buffer;
-  /** with its first and last line */
+  /** including the BEGIN and END lines */
   readonly text: string;
 }
 
@@ -51,7 +51,7 @@ export function certificateOf(text: string): X509Certificate {
   return certificate;
 }
 
-/** Its label does not count. @throws CfsslError */
+/** The PEM label is ignored. @throws CfsslError */
 export function keyOf(text: string, passphrase = ""): KeyObject {
   const block = blocksOf(text).find(({ label }) => label !== "EC PARAMETERS");
   if (block === undefined) throw numbered(2002, "Failed to decode private key");
@@ -61,7 +61,7 @@ export function keyOf(text: string, passphrase = ""): KeyObject {
     try {
       return createPrivateKey(isLocked ? { key: block.text, passphrase } : { key: block.bytes, format: "der", type });
     } catch {
-      // the next form
+      // try the next format
     }
   }
   throw isLocked
@@ -69,7 +69,7 @@ export function keyOf(text: string, passphrase = ""): KeyObject {
     : numbered(2003, "Failed to parse private key");
 }
 
-/** Only the key of an authority that signs may be locked. */
+/** Only a signing CA's key may be encrypted. */
 export const caKeyOf = (io: ProgramIo, text: string): KeyObject => keyOf(text, io.env["CFSSL_CA_PK_PASSWORD"]);
 
 /** @throws CfsslError */

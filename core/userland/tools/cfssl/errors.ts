@@ -10,9 +10,9 @@ export class CfsslError extends Error {
   }
 }
 
-/** As cfssl prints what went wrong in a certificate, a key or a policy. */
+/** cfssl's format for certificate, key and policy errors. */
 export const numbered = (code: number, message: string): CfsslError =>
   new CfsslError(JSON.stringify({ code, message }));
 
-/** For what the real one has, and asks a server or a database for. */
+/** For features of the real cfssl that need a server or a database. */
 export const unsupported = (what: string): CfsslError => new CfsslError(`${what} is not supported in the lab`);

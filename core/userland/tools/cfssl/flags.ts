@@ -9,7 +9,7 @@ export type FlagKinds = Readonly<Record<string, "text" | "number" | "switch">>;
 
 export interface Flags {
   has(name: string): boolean;
-  /** "" where it is not given */
+  /** "" if the flag is not given */
   value(name: string): string;
   readonly args: readonly string[];
 }
@@ -17,7 +17,7 @@ export interface Flags {
 const YES = ["1", "t", "T", "true", "TRUE", "True"];
 const NO = ["0", "f", "F", "false", "FALSE", "False"];
 
-/** @param usage follows a complaint, and answers -h. @throws CfsslError in Go's words */
+/** @param usage printed after an error and for -h @throws CfsslError with Go's message */
 export function readFlags(argv: readonly string[], kinds: FlagKinds, usage: string): Flags {
   const misused = (why: string): CfsslError => new CfsslError(`${why}\n${usage}`, 2);
   const given = new Map<string, string>();

@@ -18,7 +18,7 @@ import { hostTime } from "../../../programs/host-time.ts";
 const WEEK_S = 604_800;
 const VERSION_2 = derInteger(Buffer.from([1]));
 
-/** The real one reads as many digits as there are, and so revokes another certificate than the one that is meant. */
+/** The real cfssl parses only the leading digits, and so would revoke the wrong certificate. */
 function serialOf(line: string): Buffer {
   if (!/^\d+$/.test(line))
     throw new CfsslError(`${goQuote(line)} is not a serial number: write it in decimal, as certinfo prints it`);

@@ -82,7 +82,7 @@ export async function gencsr(call: Call): Promise<void> {
 
 export async function selfsign(call: Call): Promise<void> {
   const { io, flags, policy, log } = call;
-  // it asks for a host's name, and takes the hosts of the request
+  // it requires a host name argument, but uses the hosts in the request
   const [file, ...more] = flags.args.slice(flags.value("hostname") === "" && !flags.has("initca") ? 1 : 0);
   if (more.length > 0) throw tooManyArguments();
   const { privateKey, key, csr } = await keyFor(requestOf(await readInput(io, file)), log);

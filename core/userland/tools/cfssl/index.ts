@@ -12,7 +12,7 @@ import { sign } from "./sign.ts";
 
 const BY_AUTHORITY = "-ca CERT -ca-key KEY [-config FILE] [-profile NAME] [-hostname A,B]";
 
-/** What each does, and how it is called. */
+/** Each command's implementation and usage. */
 const COMMANDS = new Map<string, readonly [(call: Call) => Promise<void> | void, ...string[]]>([
   ["certinfo", [certinfo, "-cert FILE", "-csr FILE", "-domain HOST:PORT"]],
   [
@@ -28,7 +28,7 @@ const COMMANDS = new Map<string, readonly [(call: Call) => Promise<void> | void,
   ["version", [({ io }) => io.stdout.write(VERSION), ""]],
 ]);
 
-/** They ask a server or a database. */
+/** Commands that need a server or a database. */
 const COMMANDS_ELSEWHERE = [
   "bundle",
   "crl",

@@ -22,14 +22,14 @@ export async function newKey(algo: string, size: number): Promise<KeyObject> {
   return generateKeyPairSync("ec", { namedCurve }).privateKey;
 }
 
-/** The larger the key, the longer the digest that it signs. */
+/** Larger keys sign with longer digests. */
 export function signerBySize(key: KeyObject): Signer {
   const { modulusLength = 0, namedCurve = "" } = key.asymmetricKeyDetails ?? {};
   if (modulusLength >= 4096 || namedCurve === "secp521r1") return signerOf(key, "sha512");
   return signerOf(key, modulusLength >= 3072 || namedCurve === "secp384r1" ? "sha384" : "sha256");
 }
 
-/** PEM, in the form that each kind of key has for itself. */
+/** PEM, in the traditional format of each key type. */
 export function keyText(key: KeyObject): string {
   if (key.asymmetricKeyType === "ed25519")
     return pem("Ed25519 PRIVATE KEY", key.export({ type: "pkcs8", format: "der" }));

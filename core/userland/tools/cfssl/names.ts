@@ -12,15 +12,15 @@ const KNOWN = ["C", "ST", "L", "street", "postalCode", "O", "OU", "CN", "serialN
 
 export const isKnown = ({ type }: NamePart): boolean => KNOWN.includes(attributeName(type));
 
-/** Of a name and a serial number there is one: the last. @param name short, as "O" */
+/** Only the last common name or serial number counts. @param name a short name, such as "O" */
 export function valuesOf(parts: readonly NamePart[], name: string): string[] {
   const values = parts.filter(({ type }) => attributeName(type) === name).map(({ value }) => value);
   return name === "CN" || name === "serialNumber" ? values.slice(-1) : values;
 }
 
 /**
- * @param parts all values of a known kind stand in one set. @param more each in a set of its own, and in place of the
- *   parts of its kind
+ * @param parts all values of a known attribute type go in one set
+ * @param more each goes in its own set, and replaces the parts of the same type
  */
 export function subjectOf(parts: readonly NamePart[], more: readonly NamePart[] = []): Buffer {
   const sets = KNOWN.flatMap((name) => {
@@ -31,12 +31,12 @@ export function subjectOf(parts: readonly NamePart[], more: readonly NamePart[] 
   return derName([...sets, ...more.map(({ type, value }) => ({ type, value }))], "printable");
 }
 
-/** The kinds of hosts by their tags, in the order in which Go writes them. */
+/** SAN types by ASN.1 tag, in the order in which Go writes them. */
 export const HOST = { name: 0x82, mail: 0x81, address: 0x87, uri: 0x86 } as const;
 
 const MAPPED_IPV4 = Buffer.from("00000000000000000000ffff", "hex");
 
-/** What is no address or mail address, and has a scheme, is a URI: so is `m1:2379`. @throws CfsslError */
+/** Anything with a scheme that is not an IP or email address is a URI, including `m1:2379`. @throws CfsslError */
 function hostOf(text: string): DerValue {
   if (isIP(text) !== 0 && !text.includes("%")) {
     const { content } = readDer(generalName(text))[0]!;
@@ -51,7 +51,7 @@ function hostOf(text: string): DerValue {
 
 export const hostsOf = (texts: readonly string[]): DerValue[] => texts.map(hostOf);
 
-/** Those of a certificate or a request. */
+/** The SANs of a certificate or a CSR. */
 export function hostsIn(extensions: readonly Extension[]): DerValue[] {
   const names = extensions.find(({ oid }) => oid === EXTENSION.alternativeName);
   return names === undefined ? [] : readDer(readDer(names.value)[0]!.content);
@@ -63,7 +63,7 @@ export function hostText({ tag, content }: DerValue): string {
   return new URL(`http://[${content.toString("hex").replace(/.{4}(?=.)/g, "$&:")}]`).hostname.slice(1, -1);
 }
 
-/** @returns none where there are no hosts */
+/** @returns nothing if there are no hosts */
 export function hostsExtension(hosts: readonly DerValue[], critical = false): Extension[] {
   const names = Object.values(HOST).flatMap((kind) =>
     hosts.filter(({ tag }) => tag === kind).map(({ tag, content }) => der(tag, content)),

@@ -17,12 +17,12 @@ import {
 } from "../../../programs/go/unmarshal.ts";
 import { CfsslError, unsupported, numbered } from "./errors.ts";
 
-/** Parts of a profile that ask for what is not here. */
+/** Profile fields for unsupported features. */
 const ELSEWHERE = { auth_key: any, remote: any, auth_remote: any, name_whitelist: any, ct_log_servers: any };
 
 const PROFILE = struct("config.SigningProfile", {
   usages: sliceOf(string),
-  /** both as Go writes durations: 8760h */
+  /** both are Go durations, such as 8760h */
   expiry: string,
   backdate: string,
   not_before: time,
@@ -60,7 +60,7 @@ export const DEFAULT_PROFILE: Profile = {
 };
 export const policyOf = (profile: Profile): Policy => ({ default: profile, profiles: new Map() });
 
-/** A name that is misspelt gives the default, without a word. */
+/** A misspelled name silently selects the default profile. */
 export const profileOf = (policy: Policy, name: string): Profile => policy.profiles.get(name) ?? policy.default;
 
 const KEY_USAGES = new Map<string, keyof typeof KEY_USAGE>([
@@ -94,11 +94,11 @@ const PURPOSES = new Map([
 
 export const keyUsagesOf = ({ usages }: Profile): (keyof typeof KEY_USAGE)[] =>
   usages.flatMap((usage) => KEY_USAGES.get(usage) ?? []);
-/** @returns dotted */
+/** @returns dotted OIDs */
 export const purposesOf = ({ usages }: Profile): string[] => usages.flatMap((usage) => PURPOSES.get(usage) ?? []);
 export const hasUsage = (profile: Profile): boolean => keyUsagesOf(profile).length + purposesOf(profile).length > 0;
 
-/** @param duration "" is none. @throws CfsslError */
+/** @param duration "" for no duration @throws CfsslError */
 export function millisecondsOf(duration: string): number {
   try {
     return duration === "" ? 0 : parseDurationNs(duration) / 1e6;
@@ -107,7 +107,7 @@ export function millisecondsOf(duration: string): number {
   }
 }
 
-/** @throws CfsslError, without a number */
+/** @throws CfsslError without an error code */
 function checked(profile: Profile | undefined): Profile {
   if (profile === undefined) throw new CfsslError("can't parse nil profile");
   const elsewhere = Object.keys(ELSEWHERE).find((name) => profile[name as keyof typeof ELSEWHERE] !== undefined);
@@ -121,7 +121,7 @@ function checked(profile: Profile | undefined): Profile {
   return profile;
 }
 
-/** @throws CfsslError in cfssl's words */
+/** @throws CfsslError with cfssl's message */
 export function readPolicy(text: string): Policy {
   try {
     const { signing } = unmarshal(text, CONFIG);

@@ -35,7 +35,7 @@ const NAME = struct("csr.Name", {
 });
 const WHO = { CN: string, names: sliceOf(NAME), serialnumber: string };
 
-/** Of `cfssl sign CSR SUBJECT`. */
+/** The subject file of `cfssl sign CSR SUBJECT`. */
 export const SUBJECT = struct("signer.Subject", WHO);
 
 const REQUEST = struct("csr.CertificateRequest", {
@@ -52,7 +52,7 @@ export type Request = ValueOf<typeof REQUEST>;
 /** @throws UnmarshalError */
 export const requestOf = (text: string): Request => unmarshal(text, REQUEST);
 
-/** Of a command whose one argument it is. */
+/** Reads the request that is a command's only argument. */
 export async function givenRequest({ io, flags }: Call): Promise<Request> {
   if (flags.args.length > 1) throw new CfsslError("only one argument is accepted, please check with usage");
   return requestOf(await readInput(io, flags.args[0]));
@@ -62,7 +62,7 @@ export function withHostname(request: Request, { flags }: Call): Request {
   return flags.value("hostname") === "" ? request : { ...request, hosts: flags.value("hostname").split(",") };
 }
 
-/** What would make such a certificate again. */
+/** A request that would reproduce this certificate. */
 export function requestFor(certificate: X509Certificate): Request {
   const { subject, extensions } = partsOf(certificate);
   const parts = readName(subject);
@@ -88,7 +88,7 @@ export function partsNamed({ CN, names, serialnumber }: ValueOf<typeof SUBJECT>)
     .map(([field, value]) => ({ type: attributeType(field!)!, value: value! }));
 }
 
-/** Attributes by their numbers, and mail addresses. */
+/** Attributes given by OID, and email addresses. */
 function furtherParts({ names }: Request): NamePart[] {
   const parts = names.flatMap(({ OID, E }) => [
     ...OID,
@@ -134,7 +134,7 @@ export interface NewKey {
   readonly csr: string;
 }
 
-/** @param problem why the request is refused. @throws CfsslError */
+/** @param problem the reason to reject the request @throws CfsslError */
 export async function keyFor(request: Request, log: Log, problem?: CfsslError): Promise<NewKey> {
   log("INFO", "generate received request");
   if (problem !== undefined) {

@@ -25,7 +25,7 @@ const FORGED: Readonly<Record<string, string>> = {
   ed25519: "x509: Ed25519 verification failure",
 };
 
-/** What is said beside the request, in place of what it asks for. */
+/** Values that override those in the request. */
 interface Wishes {
   readonly profile?: string;
   readonly hosts?: readonly string[];
@@ -33,7 +33,7 @@ interface Wishes {
   readonly crlUrl?: string;
 }
 
-/** With what it leaves to the default. */
+/** The profile, with missing fields filled in from the default. */
 function wholeProfile(policy: Policy, { profile: name = "", crlUrl = "" }: Wishes): Profile {
   const profile = profileOf(policy, name);
   const { expiry, crl_url, ocsp_url, issuer_urls } = policy.default;
@@ -46,7 +46,7 @@ function wholeProfile(policy: Policy, { profile: name = "", crlUrl = "" }: Wishe
   };
 }
 
-/** Why a request to be an authority is refused. */
+/** The reason to reject a request for a CA certificate. */
 function whyNoAuthority(request: ReadRequest, profile: Profile, { certificate }: Signer): string | undefined {
   const { isAuthority, pathLength: asked = -1 } = constraintsIn(request.extensions);
   if (!isAuthority) return undefined;
@@ -98,7 +98,7 @@ export function issue(
   const draft = {
     serial,
     subject: subjectFor(request, wishes.subject),
-    // an authority keeps addresses alone
+    // a CA certificate keeps only IP addresses
     hosts: hosts.filter(({ tag }) => !isAuthority || tag === HOST.address),
     publicKey: request.publicKey,
     notBefore,
@@ -117,7 +117,7 @@ export function issue(
   return cert;
 }
 
-/** By the authority, the policy and the wishes that the flags name. */
+/** Issues a certificate with the CA, policy and overrides from the flags. */
 export function issueAsCalled({ io, flags, policy, log }: Call, csr: string, wishes: Wishes): string {
   return issue(
     csr,
@@ -133,8 +133,8 @@ export function issueAsCalled({ io, flags, policy, log }: Call, csr: string, wis
 }
 
 /**
- * A policy may name a server that signs, so with one this is not asked. @returns what is missing, for a line of the
- * log; the exit code stays 0
+ * Not checked if there is a policy, which may name a remote signer.
+ * @returns a log message about what is missing; the exit code stays 0
  */
 export function missingCa({ flags, policy }: Call): string | undefined {
   if (policy !== undefined) return undefined;

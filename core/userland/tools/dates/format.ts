@@ -21,7 +21,7 @@ const CONVERSION = /%([-_0^#+]*)(\d*)[EO]?(:{0,3}z|[A-Za-z%])/g;
 
 interface Moment {
   readonly at: Date;
-  /** its fields in UTC are what clocks of the zone show */
+  /** its UTC fields hold the zone's local time */
   readonly local: Date;
   readonly nanos: number;
   readonly zone: Zone;
@@ -37,7 +37,7 @@ const digits = (value: number, width = 2, fill: Digits["fill"] = "0"): Digits =>
 const hour12 = (local: Date): number => ((local.getUTCHours() + 11) % 12) + 1;
 const dayOfYear = (local: Date): number =>
   Math.floor((local.getTime() - Date.UTC(local.getUTCFullYear(), 0, 1)) / DAY_MS);
-/** ISO 8601 counts a week to the year in which its Thursday lies. */
+/** In ISO 8601, a week belongs to the year that contains its Thursday. */
 const thursday = (local: Date): Date => new Date(local.getTime() + (3 - ((local.getUTCDay() + 6) % 7)) * DAY_MS);
 
 const NUMBERS: Readonly<Record<string, (local: Date, moment: Moment) => Digits>> = {
@@ -79,7 +79,7 @@ const TEXTS: Readonly<Record<string, (moment: Moment) => string>> = {
   Z: ({ at, zone }) => zone.name(at.getTime()),
 };
 
-/** Short for other conversions. */
+/** Abbreviations for other conversions. */
 const WHOLE: Readonly<Record<string, string>> = {
   c: "%a %b %e %H:%M:%S %Y",
   D: "%m/%d/%y",
@@ -100,9 +100,7 @@ function padded({ value, width, fill }: Digits, flags: string, wanted: string): 
   return with0 ? sign + text.padStart(size - sign.length, "0") : (sign + text).padStart(size);
 }
 
-/**
- * Its width says how many digits there are: %3N is milliseconds. %-N has as many as the clock tells, which are nine.
- */
+/** The width is the number of digits: %3N is milliseconds. %-N has the clock's full precision of nine digits. */
 function fraction(nanos: number, flags: string, width: string): string {
   const size = Number(width) || 9;
   const text = String(nanos).padStart(9, "0").slice(0, size);
@@ -140,7 +138,7 @@ function written(format: string, moment: Moment): string {
   });
 }
 
-/** @param nanos of the second, where they are known better than `at` has them */
+/** @param nanos the fraction of the second, if it is more precise than `at` */
 export function formatted(
   format: string,
   at: Date,

@@ -8,11 +8,11 @@ import { fromLocal, type Zone, zoneOf } from "./zones.ts";
 
 export interface Read {
   readonly at: Date;
-  /** of the second */
+  /** the fraction of the second */
   readonly nanos: number;
 }
 
-/** What has been said so far. Each of it may be said once; shifts add up. */
+/** The items parsed so far. Each may occur only once, except relative offsets, which add up. */
 class Said {
   date: { year?: Token | undefined; month: number; day: number } | undefined;
   time: { hour: number; minute: number; second: number; nanos: number } | undefined;
@@ -22,7 +22,7 @@ class Said {
   readonly shift: Record<Unit, number> = { year: 0, month: 0, day: 0, hour: 0, minute: 0, second: 0 };
   shiftNanos = 0;
   shifted = false;
-  /** something was said twice, or cannot be */
+  /** an item was repeated or invalid */
   wrong = false;
 
   setDate(month: number, day: number, year?: Token): void {
@@ -53,7 +53,7 @@ class Said {
     this.shiftNanos += nanos;
   }
 
-  /** A number by itself: 20260102, 1504, or the year behind `Jan 2 15:04`. */
+  /** A standalone number: 20260102, 1504, or the year after `Jan 2 15:04`. */
   number(token: Token): void {
     const { value, digits } = token;
     if (
@@ -82,7 +82,7 @@ function offsetOf({ value, digits }: Token, minutes?: Token): number {
 
 const negative = (token: Token): Token => ({ ...token, value: -token.value });
 
-/** By the kinds of what stands together; the first that fits is meant. */
+/** Patterns over token kinds. The first match wins. */
 const RULES: readonly (readonly [pattern: RegExp, say: (said: Said, tokens: readonly Token[]) => void])[] = [
   [/UNN(?:T(?=U))?/y, (said, [year, month, day]) => said.setDate(-month!.value - 1, -day!.value, year)],
   [/Um/y, (said, [hour, half]) => said.setTime(hour!, undefined, undefined, half)],
@@ -168,7 +168,7 @@ function momentOf(said: Said, now: Date, zone: Zone): Read | undefined {
   const local = new Date(0);
   local.setUTCFullYear(year, month, day);
   local.setUTCHours(hour, minute, second);
-  // what had to be put right was no date
+  // a date that had to be normalized is invalid
   if (
     local.getUTCMonth() !== month ||
     local.getUTCDate() !== day ||
@@ -187,7 +187,7 @@ function momentOf(said: Said, now: Date, zone: Zone): Read | undefined {
     local.getUTCDate() + shift.day,
   );
   const start = said.zone === undefined ? fromLocal(local.getTime(), zone) : local.getTime() - said.zone * 1000;
-  // an hour that clocks jump over in spring
+  // an hour skipped by daylight saving time
   if (said.zone === undefined && !said.shifted && start + zone.offset(start) * 1000 !== local.getTime())
     return undefined;
   return moment(start / 1000 + shift.hour * 3600 + shift.minute * 60 + shift.second, nanos + said.shiftNanos);
@@ -200,7 +200,7 @@ function moment(seconds: number, nanos: number): Read | undefined {
   return Number.isNaN(at.getTime()) ? undefined : { at, nanos: rest };
 }
 
-/** @returns undefined where it is no date */
+/** @returns undefined if the date is invalid */
 export function readDate(text: string, now: Date, zone: Zone = zoneOf(undefined)): Read | undefined {
   const epoch = /^\s*@\s*([-+]?)(\d+)(?:[.,](\d+))?\s*$/.exec(text);
   if (epoch !== null) {

@@ -3,8 +3,8 @@
 export type Unit = "year" | "month" | "day" | "hour" | "minute" | "second";
 
 /**
- * U number, N number with a sign, F and G the same with a fraction; D day of the week, M month, m am or pm, u unit, o
- * ordinal, a "ago", s "yesterday", z zone, d "DST", T the letter; other characters stand for themselves.
+ * U number, N signed number, F and G the same with a fraction; D day of the week, M month, m am or pm, u unit, o
+ * ordinal, a "ago", s "yesterday", z zone, d "DST", T the letter T. Other characters are their own kind.
  */
 export interface Token {
   readonly kind: string;
@@ -114,7 +114,7 @@ const ZONES: Readonly<Record<string, number>> = {
   },
   ...{ wat: 1, cat: 2, sast: 2, eat: 3, ist: 5.5, sgt: 8, kst: 9, jst: 9, nzst: 12, nzdt: 13, z: 0 },
 };
-/** The army's letters: A is one hour east, N one hour west. */
+/** Military zones: A is one hour east, N one hour west. */
 const EAST = "abcdefghiklm";
 const WEST = "nopqrstuvwxy";
 
@@ -147,7 +147,7 @@ function word(written: string): Token | undefined {
   return token("z", (EAST.indexOf(text) + 1 || -(WEST.indexOf(text) + 1)) * 3600);
 }
 
-/** @returns undefined where there is a word that no date has */
+/** @returns undefined if the text contains an unknown word */
 export function tokensOf(text: string): readonly Token[] | undefined {
   const tokens: Token[] = [];
   for (const [, sign, digits, fraction, letters, char] of text.toLowerCase().trim().matchAll(PIECE)) {

@@ -4,15 +4,15 @@ import { isZone, zoneOffset } from "../../../base/platform/time-zones.ts";
 export interface Zone {
   /** seconds to add to UTC */
   offset(ms: number): number;
-  /** CET, CEST, or +08 where nobody gave it a name */
+  /** CET, CEST, or +08 if the zone has no abbreviation */
   name(ms: number): string;
 }
 
 const SECOND_MS = 1000;
-/** Each writes out the names that are in use where it is spoken. */
+/** Each locale knows only the abbreviations used in its region. */
 const LOCALES = ["en-US", "en-GB", "en-AU"];
 
-/** Names that none of them writes out. */
+/** Abbreviations that none of those locales provides. */
 const ABBREVIATIONS: Readonly<Record<string, string>> = {
   "China Standard Time": "CST",
   "East Africa Time": "EAT",
@@ -34,7 +34,7 @@ const fixed = (name: string, seconds: number): Zone => ({ offset: () => seconds,
 const UTC = fixed("UTC", 0);
 const known = new Map<string, Zone>();
 
-/** @param sign of seconds east of Greenwich */
+/** @param seconds the offset east of Greenwich */
 export function offsetText(seconds: number, separator = ""): string {
   const minutes = Math.floor(Math.abs(seconds) / 60);
   const [hour, minute] = [Math.floor(minutes / 60), minutes % 60].map((value) => String(value).padStart(2, "0"));
@@ -55,20 +55,20 @@ function byRules(timeZone: string): Zone {
 }
 
 function make(written: string): Zone {
-  // POSIX counts to the west: CET-1 is an hour before UTC
+  // POSIX offsets are positive to the west: CET-1 is one hour ahead of UTC
   const posix = /^([A-Za-z]{3,}|<[-+\w]+>)([-+]?)(\d{1,2})(?::(\d\d))?$/.exec(written);
   if (posix !== null) {
     const [, name, sign, hours, minutes = "0"] = posix;
     return fixed(name!.replace(/[<>]/g, ""), (sign === "-" ? 1 : -1) * (Number(hours) * 3600 + Number(minutes) * 60));
   }
-  // CET-1CEST,M3.5.0,M10.5.0/3 and EST5EDT have a summer, whose rules go by the name
+  // CET-1CEST,M3.5.0,M10.5.0/3 and EST5EDT have daylight saving time, whose rules are looked up by name
   const [summer, winter] = /^([A-Z]{3,4})-?\d+[A-Z]{3,4}(?=,|$)/.exec(written) ?? [written];
   const name = ["CET", "EET", "MET", "WET"].find((one) => one === winter) ?? summer;
-  // the C library takes the first letters of what it does not know for the name of UTC
+  // the C library treats an unknown zone as UTC, named by its leading letters
   return isZone(name) ? byRules(name) : fixed(/^[A-Za-z]{3,}/.exec(written)?.[0] ?? "UTC", 0);
 }
 
-/** @param variable TZ; a host of a lab without it has UTC */
+/** @param variable the value of TZ; without it, a lab host uses UTC */
 export function zoneOf(variable: string | undefined): Zone {
   const written = (variable ?? "").replace(/^:/, "");
   if (/^(?:|UTC|UTC0|Etc\/UTC)$/.test(written)) return UTC;
@@ -77,7 +77,7 @@ export function zoneOf(variable: string | undefined): Zone {
   return zone;
 }
 
-/** The time at which clocks of the zone show these numbers, which stand in `local` as if they were UTC's. */
+/** Converts a local time in the zone, given in `local` as if it were UTC, to a timestamp. */
 export function fromLocal(local: number, zone: Zone): number {
   const guess = local - zone.offset(local) * SECOND_MS;
   return local - zone.offset(guess) * SECOND_MS;

@@ -3,8 +3,8 @@ import { namePattern } from "../text/patterns.ts";
 import type { Glob } from "./options.ts";
 
 /**
- * The last glob that fits decides. Where none does, it is left out if the first one was to include something.
- * @param isWhole the glob must fit all of the name, not only what follows a slash
+ * The last matching glob decides. If none matches, the file is skipped if the first glob is an --include.
+ * @param isWhole the glob must match the whole name, not only a part after a slash
  */
 export function isExcluded(name: string, globs: readonly Glob[], isWhole: boolean): boolean {
   const names = isWhole ? [name] : name.split("/").map((_, at, parts) => parts.slice(at).join("/"));

@@ -16,10 +16,10 @@ import { statSync } from "../../../base/platform/permissions/fs.ts";
 
 const TROUBLE = 2;
 
-/** A file cannot be read, and who was to read it says so in his own words. */
+/** A read error whose message was supplied by the reader. */
 export class ReadError extends Error {}
 
-/** How files are read: zgrep unpacks them. */
+/** The file reader, which zgrep replaces with one that decompresses. */
 export type Read = (io: ProgramIo, path: string) => AsyncIterable<Buffer>;
 
 async function wholeText(io: ProgramIo, file: string): Promise<string> {
@@ -42,7 +42,7 @@ async function patternsOf(sources: readonly PatternSource[], io: ProgramIo): Pro
   return [...new Set(patterns)];
 }
 
-/** Of the highest number that a line or a byte of the file could have. */
+/** The width of the largest possible line number or byte offset in the file. */
 function widthOf(path: string | undefined): number {
   return String(path === undefined ? 2n ** 63n - 1n : statSync(path).size).length;
 }
@@ -87,7 +87,7 @@ async function search(options: GrepOptions, matcher: Matcher, io: ProgramIo, rea
   return hasFailed ? TROUBLE : hasFound ? 0 : 1;
 }
 
-/** @param language that of egrep and fgrep */
+/** @param language the default syntax, for egrep and fgrep */
 export function grepAs(language?: Language, read: Read = piecesOf): Program {
   return async (io) => {
     const refuse = (text: string): number => {

@@ -6,7 +6,7 @@ import { PerlExpression } from "../text/perl-expressions.ts";
 import { translate } from "../text/regular-expressions.ts";
 import type { GrepOptions } from "./options.ts";
 
-/** Where something was found in a line. */
+/** The position of a match in a line. */
 export interface Span {
   readonly start: number;
   readonly end: number;
@@ -14,19 +14,15 @@ export interface Span {
 
 export interface Matcher {
   test(line: string): boolean;
-  /** from where on the next line of a text may match; those before it do not */
+  /** returns the offset from which a line may match; earlier lines do not */
   over(text: string): (from: number) => number;
-  /** the first one at or after `from` */
+  /** the first match at or after `from` */
   find(line: string, from: number): Span | undefined;
 }
 
 type Wanted = Pick<GrepOptions, "language" | "ignoresCase" | "wholeWords" | "wholeLines" | "end">;
 
-/**
- * @param patterns of which each is enough
- * @param warn gets what is odd about them
- * @throws ExpressionError
- */
+/** @param patterns a line matches if any of them does @param warn receives pattern warnings @throws ExpressionError */
 export function matcherOf(patterns: readonly string[], options: Wanted, warn: (text: string) => void): Matcher {
   const { language, ignoresCase, wholeWords, wholeLines, end } = options;
   const around = (source: string, word: string): string =>
@@ -35,7 +31,7 @@ export function matcherOf(patterns: readonly string[], options: Wanted, warn: (t
     if (patterns.length > 1) throw new ExpressionError("the -P option only supports a single pattern");
     return new PerlExpression(patterns[0] ?? "(?!)", ignoresCase, (source) => around(source, "\\w"));
   }
-  // what one list of keys has and another lacks: an expression of thousands of them would be tried one by one
+  // fast path for comparing key lists: a regex with thousands of alternatives would try each in turn
   if (language === "fixed" && wholeLines && !ignoresCase && patterns.length > 1) return oneOf(new Set(patterns));
   const expression = new Expression((wide) => {
     let groupsBefore = 0;

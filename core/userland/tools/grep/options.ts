@@ -14,31 +14,31 @@ export type PatternSource = { readonly text: string } | { readonly file: string 
 
 export interface GrepOptions {
   readonly language: Language;
-  /** undefined: the first word is the pattern */
+  /** if there are none, the first operand is the pattern */
   readonly patterns: readonly PatternSource[];
   readonly files: readonly string[];
   readonly ignoresCase: boolean;
   readonly wholeWords: boolean;
   readonly wholeLines: boolean;
   readonly inverts: boolean;
-  /** what is told of each file */
+  /** what to print for each file */
   readonly shows: "lines" | "count" | "matching names" | "other names" | "nothing";
   readonly most: number;
-  /** lines around; undefined: none, and no marks between groups either */
+  /** context lines; undefined for no context and no group separators */
   readonly before: number | undefined;
   readonly after: number | undefined;
-  /** between groups of lines; undefined: nothing */
+  /** printed between groups of lines; undefined for none */
   readonly separator: string | undefined;
   readonly onlyMatching: boolean;
   readonly numbers: boolean;
   readonly offsets: boolean;
   readonly tabs: boolean;
-  /** undefined: where there are several files */
+  /** undefined: print file names only if there are several files */
   readonly names: boolean | undefined;
   readonly nulAfterNames: boolean;
   readonly label: string;
   readonly quietAboutFiles: boolean;
-  /** ends a line */
+  /** the line terminator */
   readonly end: "\n" | "\0";
   readonly binary: "binary" | "text" | "without-match";
   readonly directories: "read" | "recurse" | "skip";
@@ -48,11 +48,10 @@ export interface GrepOptions {
   readonly folderGlobs: readonly string[];
   readonly color: "always" | "never" | "auto";
   readonly asks: "help" | "version" | undefined;
-  /** it has an option that does nothing any more */
+  /** an obsolete option was given */
   readonly isObsolete: boolean;
 }
 
-/** The command line makes no sense. */
 export class UsageError extends Error {}
 
 const SPEC =
@@ -65,7 +64,7 @@ const SPEC =
 const LANGUAGES: Readonly<Record<string, Language>> = { G: "basic", E: "extended", F: "fixed", P: "perl" };
 const DIRECTORIES = ["read", "recurse", "skip"] as const;
 
-/** @param language that of egrep and fgrep @throws UsageError */
+/** @param language the default syntax, for egrep and fgrep @throws UsageError */
 export function readCommandLine(argv: readonly string[], language: Language | undefined): GrepOptions {
   const { given: read, words, problem } = new Arguments(argv, SPEC);
   if (problem !== undefined) throw new UsageError(`grep: ${problem}\n${USAGE}`);

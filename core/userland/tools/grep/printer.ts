@@ -7,14 +7,14 @@ import type { GrepOptions } from "./options.ts";
 export interface Line {
   readonly text: string;
   readonly number: number;
-  /** of its first byte in the file */
+  /** file offset of its first byte */
   readonly offset: number;
 }
 
 const COLORS = { match: "01;31", name: "35", number: "32", separator: "36" } as const;
 
 export class Printer {
-  /** `-T`: numbers are as wide as the longest one of the file could be */
+  /** `-T`: numbers are padded to the largest possible width for the file */
   numberWidth = 0;
 
   constructor(
@@ -25,9 +25,9 @@ export class Printer {
   ) {}
 
   /**
-   * @param name of the file, where it is to be shown
-   * @param selected it is one of those that were asked for, and not one around them
-   * @returns false: it is no text, and was not shown
+   * @param name the file name, if it is to be printed
+   * @param selected whether it is a selected line rather than context
+   * @returns false if the line is binary and was not printed
    */
   line(line: Line, name: string | undefined, selected: boolean): boolean {
     const { onlyMatching, inverts, binary, end } = this.options;
@@ -76,13 +76,13 @@ export class Printer {
     return made + text.slice(from);
   }
 
-  /** All that was found and is not empty. */
+  /** All non-empty matches. */
   private *spans(text: string): Generator<Span> {
     for (let from = 0; from < text.length;) {
       const span = this.matcher.find(text, from);
       if (span === undefined) return;
       if (span.end > span.start) yield span;
-      // between the halves of a character the engine steps back, and would find the same nothing for ever
+      // inside a surrogate pair the engine steps back, and would find the same empty match forever
       from = span.end > span.start ? span.end : span.end + ((text.codePointAt(span.end) ?? 0) > 0xffff ? 2 : 1);
     }
   }

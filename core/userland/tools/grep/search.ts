@@ -8,12 +8,12 @@ import type { Line, Printer } from "./printer.ts";
 
 export interface Found {
   readonly count: number;
-  /** something was found where there is no text to show */
+  /** a match was found in binary data */
   readonly isBinary: boolean;
 }
 
 export class Search {
-  /** lines were shown already, of this file or of one before */
+  /** lines have been printed, from this file or an earlier one */
   private hasShown = false;
 
   constructor(
@@ -24,10 +24,7 @@ export class Search {
     private readonly signal: AbortSignal,
   ) {}
 
-  /**
-   * @param name where lines are to tell it
-   * @param unread takes what was read and not looked at, where somebody else may read on
-   */
+  /** @param name the file name to prefix lines with @param unread receives unprocessed input, for the next reader */
   async run(pieces: AsyncIterable<Buffer>, name?: string, unread?: (rest: Buffer) => void): Promise<Found> {
     const { options } = this;
     const file = new FileSearch(options, this.matcher);
@@ -50,8 +47,8 @@ export class Search {
 }
 
 /**
- * Lines of what is no text end at its zeros, too. Byte by byte: etcd's log has 64 million, and to replace them in a
- * text takes half a minute.
+ * In binary data, NUL also ends a line. This works on bytes, because etcd's WAL has 64 million NULs, and replacing them
+ * in a string takes half a minute.
  */
 function withZerosAsEnds(block: Buffer): Buffer {
   const copy = Buffer.from(block);
@@ -67,7 +64,7 @@ class FileSearch {
   hasStrays = false;
   private number = 0;
   private offset = 0;
-  /** lines that may be wanted because of what follows them */
+  /** candidate lines for leading context */
   private readonly before: Line[] = [];
   private after = 0;
   private lastShown = Number.NaN;
@@ -77,7 +74,7 @@ class FileSearch {
     private readonly matcher: Matcher,
   ) {}
 
-  /** Whether lines were left out before this one, where groups are told apart. */
+  /** Whether lines were skipped before this one, if groups are separated. */
   beginsGroup({ number }: Line): boolean {
     const begins =
       (this.options.before !== undefined || this.options.after !== undefined) && number !== this.lastShown + 1;
@@ -85,7 +82,7 @@ class FileSearch {
     return begins;
   }
 
-  /** @returns what was not looked at, when no more need be read */
+  /** @returns the unprocessed data if the search can stop */
   look(block: Buffer, show: Show): Buffer | undefined {
     const { options, matcher } = this;
     const { inverts, end, most } = options;
@@ -120,7 +117,7 @@ class FileSearch {
       } else if (hasContext) this.other(this.lineOf(line), show);
       if (options.offsets) this.offset += sizeOf(line) + 1;
       from = to + 1;
-      // the same place is none of the next line's
+      // this match position does not apply to the next line
       if (mayMatch <= to) mayMatch = -1;
       if (this.count >= most && this.after === 0) return block.subarray(sizeOf(text.slice(0, from)));
     }

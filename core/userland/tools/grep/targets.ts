@@ -8,14 +8,14 @@ import type { Glob, GrepOptions } from "./options.ts";
 import { readdirSync, statSync, type Stats } from "../../../base/platform/permissions/fs.ts";
 
 export interface Target {
-  /** to open it by */
+  /** the path to open */
   readonly path: string;
-  /** to tell it by */
+  /** the name to print */
   readonly name: string;
   readonly isInFolder: boolean;
 }
 
-/** @param complain gets what cannot be searched */
+/** @param complain receives errors for files that cannot be searched */
 export function* targetsOf(options: GrepOptions, io: ProgramIo, complain: (text: string) => void): Generator<Target> {
   const { files, directories, followsLinks, folderGlobs } = options;
   const folders = folderGlobs.map((pattern): Glob => ({ pattern, includes: false }));

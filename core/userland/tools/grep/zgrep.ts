@@ -12,7 +12,7 @@ async function* unpacked(io: ProgramIo, path: string): AsyncGenerator<Buffer> {
   try {
     for await (const piece of piecesOf(io, path)) parts.push(piece);
   } catch (error) {
-    // gzip reads them, and looks for a packed one at last
+    // gzip reads the files, and tries the .gz name last
     throw new ReadError(`gzip: ${path}${/\.gz$/.test(path) ? "" : ".gz"}: ${fileError(error)}`);
   }
   const all = Buffer.concat(parts);

@@ -22,7 +22,7 @@ export class Backend {
     private readonly log: (text: string) => void,
   ) {}
 
-  /** Those that are up, in the order in which they are tried for the next connection. */
+  /** The healthy servers, in the order to try for the next connection. */
   next(): readonly Server[] {
     const up = this.proxy.servers.filter((one) => !one.disabled && !this.down.has(one));
     const active = up.some(({ backup }) => !backup) ? up.filter(({ backup }) => !backup) : up.slice(0, 1);
@@ -30,10 +30,10 @@ export class Backend {
     return [...active.slice(first), ...active.slice(0, first)];
   }
 
-  /** Until the signal aborts. */
+  /** Runs health checks until the signal aborts. */
   async watch(server: Server, signal: AbortSignal): Promise<void> {
     const { check } = server;
-    // at the start one failure is enough
+    // at startup, one failure marks the server as down
     let streak = (check?.fall ?? 0) - 1;
     while (check !== undefined && !signal.aborted) {
       const [passed, reason] = await this.examine(

@@ -19,7 +19,7 @@ backend planes
 const alerts = (right: string, wrong: string): readonly string[] =>
   readConfiguration(TEXT.replace(right, wrong), "h.cfg").alerts;
 
-it("a backend has what defaults say, and a server what default-server says; also in a file from Windows", () => {
+it("backends inherit defaults and servers inherit default-server, also with CRLF line endings", () => {
   for (const text of [TEXT, TEXT.replaceAll("\n", "\r\n")])
     expect(readConfiguration(text, "h.cfg")).toMatchObject({
       alerts: [],
@@ -38,7 +38,7 @@ it("a backend has what defaults say, and a server what default-server says; also
     });
 });
 
-it("a slip is refused with its line", () => {
+it("rejects a mistake and reports its line", () => {
   expect(alerts("bind *", "bnd *")).toEqual(["parsing [h.cfg:6] : unknown keyword 'bnd' in 'frontend' section"]);
   expect(alerts("backup", "bakup")).toEqual(["parsing [h.cfg:14] : 'server planes/m2' : unknown keyword 'bakup'."]);
   expect(alerts("backend planes\nbackend", "backend plane\nbackend")).toEqual([

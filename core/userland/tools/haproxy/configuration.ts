@@ -16,12 +16,12 @@ import {
 export interface Server {
   readonly name: string;
   readonly host: string;
-  /** 0: the one at which the client has come in */
+  /** 0 means the port that the client connected to */
   readonly port: number;
   readonly backup: boolean;
-  /** it is given no connection */
+  /** receives no connections */
   readonly disabled: boolean;
-  /** undefined: it is taken to be up */
+  /** undefined: the server is assumed to be up */
   readonly check:
     | {
         readonly tls: boolean;
@@ -40,19 +40,19 @@ export interface Proxy {
   mode: string;
   balance: string;
   backend: string | undefined;
-  /** of `use_backend`, with the words behind each: no condition is judged here */
+  /** the `use_backend` rules with their arguments; conditions are not evaluated */
   readonly uses: (readonly string[])[];
-  /** of the health check; undefined: a connection is enough */
+  /** the health check's path; undefined for a TCP check */
   path: string | undefined;
   /** undefined: any 2xx or 3xx */
   status: number | undefined;
   checksByTls: boolean;
   stats: boolean;
-  /** after so long without a byte a connection is closed; 0: never */
+  /** idle timeout of a connection; 0 for none */
   idleMs: number;
-  /** how long a health check may take; 0: until the next one is due */
+  /** health check timeout; 0 means until the next check is due */
   checkMs: number;
-  /** words of default-server */
+  /** the arguments of default-server */
   usual: readonly string[];
   readonly binds: { readonly host: string; readonly port: number }[];
   readonly servers: Server[];
@@ -68,12 +68,12 @@ function timeOf(text: string): number {
   return Number(count) * UNITS_MS[unit]!;
 }
 
-/** @returns the port 0 where there is none */
+/** @returns port 0 if none is given */
 function placeOf(text: string): { readonly host: string; readonly port: number } {
   const [, host = "", port = "0"] = /^(?:ipv[46]@)?(.*?)(?::(\d+))?$/s.exec(text)!;
   if (Number(port) > 65_535) throw new LineError(`invalid port '${port}'`);
   if (/^[^:]+:[^:]*$/.test(host)) throw new LineError(`could not resolve address '${host}'.`);
-  // a host has no address of IPv6, and "all" of those are all of the others too
+  // hosts have no IPv6 address, and the IPv6 wildcard also covers IPv4
   return { host: host === "::" || host === "[::]" ? "*" : host, port: Number(port) };
 }
 
@@ -83,7 +83,7 @@ function bindOf(text: string): Proxy["binds"][number] {
   return place;
 }
 
-/** What stands behind a server's address, by its keywords. @param lead of a refusal */
+/** Parses the options after a server's address, by keyword. @param lead the prefix of error messages */
 function serverWords(words: readonly string[], lead: string): ReadonlyMap<string, string> {
   const said = new Map<string, string>();
   for (let at = 0; at < words.length; at++) {
@@ -143,7 +143,7 @@ function takeTimeout(proxy: Proxy, [name = "", value, more]: readonly string[]):
   if (name === "client" || name === "server") proxy.idleMs = ms;
 }
 
-/** @param verifies the certificates of servers are, unless a line says otherwise */
+/** @param verifies whether server certificates are verified by default */
 function take(proxy: Proxy, keyword: string, words: readonly string[], verifies: boolean): void {
   const [first = "", second = ""] = words;
   const path = words.find((word) => word.startsWith("/"));
@@ -174,12 +174,12 @@ function take(proxy: Proxy, keyword: string, words: readonly string[], verifies:
     throw new LineError(`unknown keyword '${keyword}' in '${proxy.kind}' section`);
 }
 
-/** Where a frontend's connections go: a rule without a condition, else the default, else the first rule. */
+/** A frontend's backend: the first unconditional rule, otherwise the default, otherwise the first rule. */
 export function backendOf({ uses, backend, name }: Proxy): string {
   return uses.find(({ length }) => length === 1)?.[0] ?? backend ?? uses[0]?.[0] ?? name;
 }
 
-/** @returns the proxies, and what is wrong in haproxy's words */
+/** @returns the proxies, and any errors in haproxy's wording */
 export function readConfiguration(
   text: string,
   file: string,
@@ -220,7 +220,7 @@ export function readConfiguration(
         if (keyword === "defaults") defaults = section;
         if (!/end$|listen/.test(keyword)) continue;
         const { name } = section;
-        // a frontend and a backend may share one
+        // a frontend and a backend may have the same name
         const twin = proxies.find(
           (one) => one.name === name && (one.kind === keyword || one.kind === "listen" || keyword === "listen"),
         );

@@ -11,7 +11,7 @@ const TLS_HANDSHAKE = 0x16;
 const answer = (status: string, text: string): string =>
   `HTTP/1.1 ${status}\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n${text}`;
 
-/** @param onListening told its ports when it serves */
+/** @param onListening called with the ports once it is serving */
 export async function haproxy(io: ProgramIo, onListening: (ports: readonly number[]) => void): Promise<number> {
   const tell = (level: string, text: string): void => io.stderr.write(`${`[${level}]`.padEnd(10)} : ${text}\n`);
   const fail = (...texts: readonly string[]): number => {
@@ -94,7 +94,7 @@ async function serve(
   open: (place: { host: string; port: number }) => Socket,
 ): Promise<unknown> {
   const backend = backends.find((one) => one.proxy.name === backendOf(proxy));
-  // Debian's defaults say http, and who forgets `mode tcp` has TLS read as that
+  // Debian's default mode is http, so without `mode tcp` TLS traffic is parsed as HTTP
   if (proxy.mode === "http" || backend?.proxy.mode === "http") {
     const [first] = (await once(client, "data")) as [Buffer];
     if (first[0] === TLS_HANDSHAKE)

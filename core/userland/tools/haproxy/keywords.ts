@@ -15,7 +15,7 @@ export const IN_GLOBAL = among(`
   log-send-hostname log-tag master-worker mworker-max-reloads nbthread node pidfile presetenv quiet resetenv server-state-base server-state-file
   spread-checks stats strict-limits thread-groups? uid ulimit-n unix-bind unsetenv user zero-warning`);
 
-/** Of a frontend, a backend or the defaults. */
+/** Ignored keywords of a frontend, backend or defaults section. */
 export const IGNORED_KEYWORDS = among(`
   (?:cli|srv)tcpka-.+ acl backlog bind-process capture compression cookie declare description email-alert enabled errorfiles? errorloc\\d* error-log-format
   external-check filter force-persist fullconn hash-balance-factor hash-type http-after-response http-error http-request http-response http-reuse

@@ -4,20 +4,20 @@ import { type ThreadResponse, type ThreadRequest, runInThread } from "./threads.
 
 const INTERRUPTED = 130;
 
-/** An open file: its next piece, which has been asked for already, and the rest. */
+/** An open file: its next chunk, already requested, and the rest. */
 interface Reading {
   first?: IteratorResult<Buffer> | undefined;
   readonly pieces: AsyncIterator<Buffer>;
 }
 
-/** @param piecesOf a file by its name; it throws an error of the file system */
+/** @param piecesOf reads a file by name, and may throw a file system error */
 export async function jq(io: ProgramIo, piecesOf: (name: string) => AsyncIterable<Buffer>): Promise<number> {
   const files = new Map<number, Reading>();
   let last = 2;
 
   async function open(name: string): Promise<ThreadResponse> {
     const pieces = piecesOf(name)[Symbol.asyncIterator]();
-    // what is wrong with a file shows with its first piece
+    // an error on opening the file surfaces with its first chunk
     const first = await pieces.next();
     files.set(++last, { first, pieces });
     return { descriptor: last };
@@ -29,12 +29,12 @@ export async function jq(io: ProgramIo, piecesOf: (name: string) => AsyncIterabl
     let piece = file.first ?? (await file.pieces.next());
     file.first = undefined;
     while (piece.done !== true && piece.value.length === 0) piece = await file.pieces.next();
-    // a copy: all that a view is part of would be sent along
+    // copy, or the view's whole underlying buffer would be sent
     return { bytes: new Uint8Array(piece.done === true ? [] : piece.value) };
   }
 
   function close(descriptor: number): void {
-    // not awaited: one that waits for its next piece ends only then
+    // not awaited, because a pending read would delay it until the next chunk
     if (descriptor > 2) void files.get(descriptor)?.pieces.return?.();
     files.delete(descriptor);
   }

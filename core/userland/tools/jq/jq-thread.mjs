@@ -9,7 +9,7 @@ import { createRequire } from "node:module";
 import { parentPort, receiveMessageOnPort, workerData } from "node:worker_threads";
 import { loadJq } from "jq-wasm";
 
-/** The build names all that it imports and exports by a letter: another version of the package has others. */
+/** This build's imports and exports have single-letter names, which differ between versions of the package. */
 const IMPORTS = {
   abort: "E",
   close: "c",
@@ -29,12 +29,12 @@ const IMPORTS = {
   write: "d",
 };
 const EXPORTS = { memory: "F", main: "H" };
-/** Errors as WASI numbers them. */
+/** WASI error numbers. */
 const ERRORS = { EACCES: 2, EIO: 29, EISDIR: 31, ELOOP: 32, ENAMETOOLONG: 37, ENOENT: 44, ENOTDIR: 54 };
 const [TERMINAL, FILE] = [2, 4];
 const FILE_MODE = 0o100_644;
 const STAT_BYTES = 96;
-/** Output is gathered up to so much, or until jq waits for something: a change of threads costs more than a line. */
+/** Output is buffered up to this size or until jq blocks, because a thread switch costs more than a line. */
 const GATHERED_BYTES = 64 * 1024;
 const ABORTED = 134;
 
@@ -47,21 +47,21 @@ const code = new WebAssembly.Module(
 function ask(question) {
   const { answered, answers } = workerData;
   parentPort.postMessage(question);
-  // the call to wake up for the answer before may come only now
+  // the wake-up for the previous response may arrive only now
   while (Atomics.load(answered, 0) === 0) Atomics.wait(answered, 0, 0);
   Atomics.store(answered, 0, 0);
   return receiveMessageOnPort(answers).message;
 }
 
-/** The system as one run of jq sees it. Addresses and results are those of Emscripten's C library. */
+/** The system interface for one run of jq. Addresses and results follow Emscripten's C library. */
 class System {
   exports;
-  /** where the addresses of its arguments lie */
+  /** the address of the argv array */
   wordsAt;
   #gathered = [];
   #gatheredBytes = 0;
   #writingTo = 1;
-  /** by descriptor, what came and was not read yet */
+  /** unread data, by descriptor */
   #unread = new Map();
 
   /** @param {import("./threads.ts").Run} run */
@@ -76,7 +76,7 @@ class System {
     return Buffer.from(this.exports[EXPORTS.memory].buffer);
   }
 
-  /** Lays texts at `textsAt` and their addresses at `listAt`. */
+  /** Writes the strings at `textsAt` and their addresses at `listAt`. */
   #putList(texts, listAt, textsAt) {
     const { bytes } = this;
     for (const [index, text] of texts.entries()) {
@@ -100,7 +100,8 @@ class System {
   }
 
   /**
-   * The room that it then takes from its heap holds the arguments as well: long ones would overrun its stack unseen.
+   * The heap space that jq then allocates also holds the arguments, because long ones would silently overflow its
+   * stack.
    */
   environmentSizes(countAt, sizeAt) {
     this.bytes.writeUInt32LE(this.variables.length, countAt);
@@ -129,7 +130,7 @@ class System {
     return 0;
   }
 
-  /** jq asks only whether a module is there. */
+  /** jq only checks whether a module exists. */
   stat(nameAt, statAt) {
     const descriptor = this.open(0, nameAt);
     return descriptor < 0 ? descriptor : this.fstat(descriptor, statAt) + this.close(descriptor);
@@ -179,7 +180,7 @@ class System {
     return 0;
   }
 
-  /** The time of a host is UTC, whatever the laptop's is. */
+  /** Hosts use UTC, whatever the local computer's time zone is. */
   tzset(offsetAt, summerAt, ...namesAt) {
     for (const at of [offsetAt, summerAt]) this.bytes.writeUInt32LE(0, at);
     for (const at of namesAt) this.bytes.write("UTC\0", at);
@@ -212,7 +213,7 @@ async function jq(run) {
   try {
     return system.exports[EXPORTS.main](system.words.length, system.wordsAt);
   } catch (error) {
-    // exit() is thrown; all else is the end of its memory or its stack
+    // exit() is thrown; any other exception means that memory or the stack is exhausted
     return error.status ?? ABORTED;
   } finally {
     system.flush();

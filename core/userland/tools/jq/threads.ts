@@ -12,13 +12,13 @@ export interface Run {
   readonly terminals: readonly boolean[];
 }
 
-/** What jq waits for. */
+/** A blocking request from jq. */
 export type ThreadRequest =
   | { readonly kind: "open"; readonly name: string }
   | { readonly kind: "read" | "close"; readonly descriptor: number }
   | { readonly kind: "write"; readonly descriptor: number; readonly bytes: Uint8Array };
 
-/** No bytes are the end of a file; an error is a code such as ENOENT. */
+/** No bytes means EOF. An error is a code such as ENOENT. */
 export interface ThreadResponse {
   readonly descriptor?: number;
   readonly bytes?: Uint8Array;
@@ -27,7 +27,7 @@ export interface ThreadResponse {
 
 /** enough for `jq | jq` */
 const IDLE_MAX = 2;
-/** Each takes memory, and a new one starts in a tenth of a second. */
+/** Idle threads use memory, and a new one starts in about 100 ms. */
 const IDLE_MS = 60_000;
 
 const idle = new Set<JqThread>();
@@ -97,7 +97,7 @@ class JqThread {
   }
 }
 
-/** @returns the exit code; undefined where `signal` has ended it */
+/** @returns the exit code, or undefined if `signal` aborted the run */
 export function runInThread(
   run: Run,
   answer: (question: ThreadRequest) => Promise<ThreadResponse>,

@@ -22,15 +22,12 @@ const ALGORITHMS: Readonly<Record<string, string>> = {
 };
 const PER_ROW = 18;
 
-/**
- * Lines by the names with which -certopt and -reqopt leave them out (no_pubkey); in the order in which they are
- * printed.
- */
+/** Output lines in print order, with the names that -certopt and -reqopt use to omit them (no_pubkey). */
 type Lines = readonly (readonly [name: string, lines: readonly string[]])[];
 
 const NAMES = "header version serial signame issuer validity subject pubkey extensions attributes sigdump".split(" ");
 
-/** @throws OpensslError where an option is none */
+/** @throws OpensslError for an unknown option */
 function printed(lines: Lines, without: string): string {
   const names = without === "" ? [] : without.split(",").map((name) => name.trim());
   const unknown = names.find((name) => !name.startsWith("no_") || !NAMES.includes(name.slice(3)));
@@ -50,7 +47,7 @@ const signatureLines = (algorithm: string, signature: Buffer): string[] => [
   ...hexRows(signature, PER_ROW, 8),
 ];
 
-/** @param names as -ext takes them, split at commas */
+/** @param names the argument of -ext, split at commas */
 export function extensionsText(certificate: X509Certificate, names: string): string {
   const wanted = names.split(",").map((name) => EXTENSIONS.get(name.trim()));
   const found = partsOf(certificate).extensions.filter(({ oid }) => wanted.includes(oid));
@@ -58,7 +55,7 @@ export function extensionsText(certificate: X509Certificate, names: string): str
   return `${found.flatMap((one) => extensionLines(one, 0)).join("\n")}\n`;
 }
 
-/** Up to eight bytes as a number, more as they are. */
+/** Up to eight bytes are printed as a number, and longer serials as bytes. */
 function serialLines(serial: Buffer): string[] {
   const bytes = serial[0] === 0 && serial.length > 1 ? serial.subarray(1) : serial;
   const value = BigInt(`0x${bytes.toString("hex")}`);
@@ -67,7 +64,7 @@ function serialLines(serial: Buffer): string[] {
     : ["        Serial Number:", `            ${colons(bytes)}`];
 }
 
-/** @param without as -certopt takes it */
+/** @param without the argument of -certopt */
 export function certificateText(certificate: X509Certificate, without = ""): string {
   const { version, serial, issuer, subject, algorithm, signature, extensions } = partsOf(certificate);
   const lines: Lines = [
@@ -97,7 +94,7 @@ export function certificateText(certificate: X509Certificate, without = ""): str
   return printed(lines, without);
 }
 
-/** @param without as -reqopt takes it */
+/** @param without the argument of -reqopt */
 export function requestText(request: ReadRequest, without = ""): string {
   const told = request.attributes.map(({ name, value }) => `            ${name.padEnd(25)}:${value}`);
   const lines: Lines = [

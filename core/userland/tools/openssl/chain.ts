@@ -9,29 +9,29 @@ import { EXTENSION, type Extension, KEY_USAGE, PURPOSE } from "../../../base/tls
 
 export interface Trust {
   readonly trusted: readonly X509Certificate[];
-  /** may lead on to a trusted one */
+  /** intermediates that may lead to a trusted certificate */
   readonly untrusted: readonly X509Certificate[];
   readonly purpose: "sslclient" | "sslserver" | undefined;
-  /** any trusted certificate will do as the end, not only one that signed itself */
+  /** any trusted certificate may end the chain, not only a self-signed one */
   readonly partial: boolean;
   readonly host: string | undefined;
   readonly address: string | undefined;
 }
 
 export interface Problem {
-  /** OpenSSL's number */
+  /** OpenSSL's error code */
   readonly code: number;
   readonly text: string;
   /** 0 is the certificate itself */
   readonly depth: number;
-  /** nothing more is looked at after it */
+  /** verification stops after this error */
   readonly last: boolean;
 }
 
 export interface Chain {
-  /** the certificate itself first */
+  /** leaf first */
   readonly certificates: readonly X509Certificate[];
-  /** how many of them, from the first on, were not trusted by themselves */
+  /** the number of leading certificates that are not in the trust store */
   readonly untrusted: number;
   readonly problems: readonly Problem[];
 }
@@ -39,7 +39,7 @@ export interface Chain {
 const same = (one: X509Certificate) => (other: X509Certificate) => one.raw.equals(other.raw);
 const signsItself = (one: X509Certificate): boolean => one.checkIssued(one) && one.verify(one.publicKey);
 
-/** Trusted ones are looked for first; once the way is among them, it stays there. */
+/** Builds the chain. Trusted certificates are preferred, and after the first only trusted ones are used. */
 function wayUp(
   from: X509Certificate,
   { trusted, untrusted, partial }: Trust,
@@ -69,7 +69,7 @@ const valueOf = (extensions: readonly Extension[], wanted: string): Buffer | und
 const allows = (usage: Buffer | undefined, ...names: readonly (keyof typeof KEY_USAGE)[]): boolean =>
   usage === undefined || names.some((name) => ((usage[1] ?? 0) & (0x80 >> KEY_USAGE[name])) !== 0);
 
-/** How many authorities may follow below, where a certificate limits that. */
+/** The number of CAs allowed below a certificate, if it sets a limit. */
 function pathLength(extensions: readonly Extension[]): number {
   const length = readDer(valueOf(extensions, EXTENSION.basicConstraints) ?? Buffer.alloc(0)).find(
     ({ tag }) => tag === TAG.integer,
@@ -109,7 +109,7 @@ function servesPurpose(
   );
 }
 
-/** Problems with what certificates say they are for, from the first one up. */
+/** Problems with the certificates' usage extensions, from the leaf up. */
 function extensionProblems(certificates: readonly X509Certificate[], purpose: Trust["purpose"]): Problem[] {
   return certificates.flatMap((certificate, depth) => {
     const { extensions } = partsOf(certificate);
@@ -124,7 +124,7 @@ function extensionProblems(certificates: readonly X509Certificate[], purpose: Tr
   });
 }
 
-/** Signatures and times, from the authority down. */
+/** Checks signatures and validity periods, from the CA down. */
 function signatureProblems(certificates: readonly X509Certificate[], now: number): Problem[] {
   return certificates
     .flatMap((certificate, depth) => {

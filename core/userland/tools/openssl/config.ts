@@ -5,15 +5,15 @@ export type Section = ReadonlyMap<string, string>;
 
 export interface Config {
   section(name: string): Section | undefined;
-  /** of a section, or else of what stands before the first one, as openssl looks for it */
+  /** looks in the section and then in the default section, as openssl does */
   value(section: string, name: string): string | undefined;
 }
 
-/** What stands before the first section. */
+/** The section for values before the first section header. */
 const TOP = "default";
 
 export interface ConfigReader {
-  /** who reads, and which file, in messages */
+  /** the command and the file, for error messages */
   readonly command: string;
   readonly file: string;
   /** for $ENV::NAME */
@@ -51,7 +51,7 @@ export function readConfig(text: string, { command, file, env }: ConfigReader): 
       });
       const target = sections.get(section) ?? new Map<string, string>();
       sections.set(section, target);
-      // a name that stands twice counts where it stands last
+      // a repeated name takes the position of its last occurrence
       target.delete(name);
       target.set(name, value);
     }
@@ -59,7 +59,7 @@ export function readConfig(text: string, { command, file, env }: ConfigReader): 
   return { section: (name) => sections.get(name), value: lookUp };
 }
 
-/** A sign of a comment inside quotes or after a backslash is none. */
+/** A `#` inside quotes or after a backslash does not start a comment. */
 function withoutComment(line: string): string {
   return /^(?:[^#"'\\]|\\.|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|["'\\])*/.exec(line)![0];
 }
@@ -80,10 +80,10 @@ function unquoted(text: string, variable: (section: string | undefined, name: st
   );
 }
 
-/** Where openssl looks if no file is named. */
+/** The default configuration file. */
 export const CONFIG_PATH = "/etc/ssl/openssl.cnf";
 
-/** What stands there: the part of Debian's file that is about requests. */
+/** The default configuration: the part of Debian's file that concerns CSRs. */
 export const DEFAULT_CONFIG = `[ req ]
 default_bits = 2048
 default_keyfile = privkey.pem

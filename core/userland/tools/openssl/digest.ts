@@ -7,7 +7,7 @@ import { DIGESTS, OpensslError, readOpenssl } from "./options.ts";
 import { loadKey, loadPrivateKey } from "./private-keys.ts";
 import { fileError } from "../../../base/platform/errno-text.ts";
 
-/** As openssl prints the digests that it was asked for by name. */
+/** The names that openssl prints for explicitly selected digests. */
 const TITLES: Readonly<Record<string, string>> = {
   sha1: "SHA1",
   sha256: "SHA2-256",
@@ -60,7 +60,7 @@ export async function dgst(io: ProgramIo, argv: readonly string[]): Promise<numb
   return code;
 }
 
-/** Whole lines of base64. */
+/** A multiple of the bytes in one base64 line. */
 const RANDOM_BYTES = 48 * 4096;
 
 export async function rand(io: ProgramIo, argv: readonly string[]): Promise<number> {

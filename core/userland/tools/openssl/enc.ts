@@ -20,7 +20,7 @@ const SALT_BYTES = 8;
 const ROUNDS = 10_000;
 const WEAK = "*** WARNING : deprecated key derivation used.\nUsing -iter or -pbkdf2 would be better.\n";
 
-/** Key and first vector, one behind the other. */
+/** The key followed by the IV. */
 function derived(io: ProgramIo, options: OpensslOptions, password: string, salt: Buffer, length: number): Buffer {
   const digest = options.value("md") ?? "sha256";
   if (!DIGESTS.split(" ").includes(digest))

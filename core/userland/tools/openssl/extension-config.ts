@@ -17,10 +17,10 @@ import type { Config, Section } from "./config.ts";
 import { EXTENSIONS, NETSCAPE_TYPES, PURPOSES } from "./extension-names.ts";
 import { OpensslError } from "./options.ts";
 
-/** What an authority key identifier tells of the certificate that signs. */
+/** The details of the issuing certificate that an authority key identifier contains. */
 export interface IssuerIds {
   readonly keyId: Buffer | undefined;
-  /** of who signed that certificate, as DER */
+  /** that certificate's own issuer, as DER */
   readonly issuer: Buffer;
   readonly serial: Buffer;
 }
@@ -28,7 +28,7 @@ export interface IssuerIds {
 export interface ExtensionSource {
   readonly config: Config;
   readonly subjectKeyId: Buffer;
-  /** undefined in a request, which nobody has signed yet */
+  /** undefined for a CSR, which has no issuer yet */
   readonly issuer: IssuerIds | undefined;
 }
 
@@ -37,12 +37,12 @@ const ANYBODY = {
   issuer: { keyId: Buffer.alloc(20), issuer: der(TAG.sequence), serial: Buffer.from([1]) },
 };
 
-/** Why a line makes no extension, in openssl's words. */
+/** An invalid extension line, with openssl's message. */
 class ExtensionError extends Error {}
 
 type Part = readonly [name: string, value: string];
 
-/** "a:b, c" or "@section"; names in a section may have a number after a dot, so that each is there once */
+/** Parses "a:b, c" or "@section". Names in a section may have a numeric suffix after a dot to make them unique. */
 function partsOf(text: string, config: Config): Part[] {
   if (text.startsWith("@")) {
     const section = config.section(text.slice(1));
@@ -148,8 +148,9 @@ function extensionOf(name: string, text: string, source: ExtensionSource): Exten
 }
 
 /**
- * @param place how openssl names the section. @param trouble what it says first where a line is wrong. @throws
- *   OpensslError
+ * @param place the section's name in openssl's messages
+ * @param trouble the first line of the error for an invalid extension
+ * @throws OpensslError
  */
 export function extensionsOf(section: Section, place: string, source: ExtensionSource, trouble: string): Extension[] {
   return [...section].map(([name, value]) => {
@@ -163,7 +164,7 @@ export function extensionsOf(section: Section, place: string, source: ExtensionS
   });
 }
 
-/** Whether a section makes extensions at all, before anything else is done. @throws OpensslError */
+/** Validates a section's extensions before any other work. @throws OpensslError */
 export function checkExtensions(section: Section | undefined, place: string, config: Config, trouble: string): void {
   if (section === undefined) throw new OpensslError(trouble);
   extensionsOf(section, place, { config, ...ANYBODY }, trouble);
@@ -175,9 +176,9 @@ export function withExtensions(all: readonly Extension[], more: readonly Extensi
 }
 
 /**
- * What openssl 3 adds by itself to a certificate that has extensions: the identifiers of both keys. "none" in the
- * configuration keeps one out.
- * @param selfSigned needs no identifier of its authority
+ * Adds the subject and authority key identifiers, as openssl 3 does for a certificate with extensions. "none" in the
+ * configuration omits one.
+ * @param selfSigned a self-signed certificate needs no authority key identifier
  */
 export function withKeyIds(
   extensions: readonly Extension[],

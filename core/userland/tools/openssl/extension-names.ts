@@ -4,7 +4,7 @@ import { EXTENSION, PURPOSE } from "../../../base/tls/extensions.ts";
 const NETSCAPE_TYPE = "2.16.840.1.113730.1.1";
 export const NETSCAPE_COMMENT = "2.16.840.1.113730.1.13";
 
-/** Short name, name in texts, number. */
+/** Short name, display name and OID. */
 const EXTENSION_NAMES = [
   ["subjectKeyIdentifier", "X509v3 Subject Key Identifier", EXTENSION.subjectKeyId],
   ["keyUsage", "X509v3 Key Usage", EXTENSION.keyUsage],
@@ -31,13 +31,13 @@ const numbers = (names: readonly (readonly [string, string, string])[]): Readonl
 const titles = (names: readonly (readonly [string, string, string])[]): ReadonlyMap<string, string> =>
   new Map(names.map(([, title, oid]) => [oid, title]));
 
-/** Numbers by short name, and titles by number. */
+/** OIDs by short name, and display names by OID. */
 export const EXTENSIONS = numbers(EXTENSION_NAMES);
 export const EXTENSION_TITLES = titles(EXTENSION_NAMES);
 export const PURPOSES = numbers(PURPOSE_NAMES);
 export const PURPOSE_TITLES = titles(PURPOSE_NAMES);
 
-/** In the order of their flags. */
+/** In bit order. */
 export const USAGE_TITLES = [
   "Digital Signature",
   "Non Repudiation",

@@ -12,7 +12,7 @@ import {
 } from "./extension-names.ts";
 import { colons } from "./hex.ts";
 
-/** The titles of the flags that are set. */
+/** The display names of the flags that are set. */
 function flags(content: Buffer, titles: readonly string[]): string {
   const bits = [...content.subarray(1)].map((byte) => byte.toString(2).padStart(8, "0")).join("");
   return titles.filter((_, at) => bits[at] === "1").join(", ");
@@ -45,7 +45,7 @@ function generalNameText({ tag, content }: DerValue): string {
   }
 }
 
-/** The identifier alone, or lines with a name each where there is more. */
+/** The key ID alone or, if there are more fields, one labeled line for each. */
 function authorityIdLines(content: Buffer): string[] {
   const parts = new Map(readDer(content).map((part) => [part.tag, part.content]));
   const keyId = colons(parts.get(0x80) ?? Buffer.alloc(0), true);

@@ -13,7 +13,7 @@ async function stdinOf(io: ProgramIo): Promise<Buffer> {
   return Buffer.concat(parts);
 }
 
-/** A file as it is, or standard input. @param then what openssl adds where it cannot be opened */
+/** Reads a file or stdin as bytes. @param then what openssl adds to the error if the file cannot be opened */
 export async function openInput(io: ProgramIo, file: string | undefined, then = ""): Promise<Buffer> {
   if (isStdin(file)) return stdinOf(io);
   try {
@@ -25,7 +25,7 @@ export async function openInput(io: ProgramIo, file: string | undefined, then = 
   }
 }
 
-/** The text of a key or a certificate. @param what as openssl calls it: "private key" */
+/** Reads a key or a certificate as text. @param what openssl's name for it, such as "private key" */
 export async function loadText(io: ProgramIo, file: string | undefined, what: string, then = ""): Promise<string> {
   if (isStdin(file)) return (await stdinOf(io)).toString("latin1");
   try {
@@ -50,17 +50,17 @@ function write(io: ProgramIo, file: string | undefined, data: string | Buffer, m
   }
 }
 
-/** To a file, or to standard output. */
+/** Writes to a file or to stdout. */
 export function writeOutput(io: ProgramIo, file: string | undefined, data: string | Buffer): void {
   write(io, file, data, 0o644, "");
 }
 
-/** The same for a private key: a new file is its owner's alone. One that is there keeps its mode. */
+/** Writes a private key. A new file is accessible only to its owner; an existing file keeps its mode. */
 export function writePrivate(io: ProgramIo, command: string, file: string | undefined, data: string | Buffer): void {
   write(io, file, data, 0o600, `${command}: `);
 }
 
-/** The DER values of a PEM text's blocks with such a label. */
+/** The DER contents of the PEM blocks with this label. */
 export function pemBlocks(text: string, label: string): Buffer[] {
   const block = new RegExp(`-----BEGIN (?:${label})-----\\s+([A-Za-z0-9+/=\\s]+)-----END`, "g");
   return [...text.matchAll(block)].map((match) => Buffer.from(match[1]!, "base64"));

@@ -49,7 +49,7 @@ export async function genpkey(io: ProgramIo, argv: readonly string[]): Promise<n
   return 0;
 }
 
-/** The curve's name as it stands in a key, in a block of its own. */
+/** A separate PEM block with the key's curve identifier. */
 function curveBlock(key: KeyObject): string {
   const [algorithm] = readDer(readDer(createPublicKey(key).export({ type: "spki", format: "der" }))[0]!.content);
   const { tag, content } = readDer(algorithm!.content)[1]!;

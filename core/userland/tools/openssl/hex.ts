@@ -5,7 +5,7 @@ export function colons(bytes: Buffer, upper = false): string {
   return upper ? hex.toUpperCase() : hex;
 }
 
-/** In lines of so many bytes, each but the last with a colon at its end. */
+/** Rows of `perRow` bytes. All but the last end with a colon. */
 export function hexRows(bytes: Buffer, perRow: number, indent: number): string[] {
   const lines: string[] = [];
   for (let at = 0; at < bytes.length; at += perRow) {

@@ -25,12 +25,12 @@ export interface CertificateTemplate {
   readonly notBefore: Date;
   readonly days: number;
   readonly digest: Digest;
-  /** what $names in it mean */
+  /** resolves the $names in it */
   readonly config: Config;
   extensions(source: ExtensionSource): readonly Extension[];
 }
 
-/** @param by an authority, or the key that signs for itself */
+/** @param by a CA, or the key for a self-signed certificate */
 export function issue(wanted: CertificateTemplate, by: CertificateAuthority | KeyObject): X509Certificate {
   const { subject, publicKey, serial, config, notBefore } = wanted;
   const authority = "certificate" in by ? by : undefined;
@@ -54,7 +54,7 @@ export function issue(wanted: CertificateTemplate, by: CertificateAuthority | Ke
   return new X509Certificate(signCertificate(body, signerOf(key, wanted.digest)));
 }
 
-/** As long as openssl makes them: 159 bits. */
+/** 159 bits, as in openssl. */
 export function randomSerial(): Buffer {
   const serial = randomBytes(20);
   serial[0]! &= 0x7f;
@@ -68,7 +68,7 @@ export function serialOf(command: string, text: string): Buffer {
   return Buffer.from(hex.padStart(hex.length + (hex.length % 2), "0"), "hex");
 }
 
-/** The first of the options that names a digest. @param configured as `default_md` says it */
+/** The first digest option. @param configured the value of `default_md` */
 export function digestOf(options: OpensslOptions, configured = "default"): Digest {
   const otherwise = configured === "default" ? "sha256" : configured.toLowerCase();
   const name = DIGESTS.split(" ").find((one) => options.has(one)) ?? otherwise;
@@ -77,7 +77,7 @@ export function digestOf(options: OpensslOptions, configured = "default"): Diges
   return name as Digest;
 }
 
-/** The first certificate of a text in PEM, or one in DER. */
+/** The first certificate in PEM data, or a DER certificate. */
 export function certificateIn(data: Buffer): X509Certificate | undefined {
   const [block] = pemBlocks(data.toString("latin1"), "CERTIFICATE|X509 CERTIFICATE|TRUSTED CERTIFICATE");
   try {

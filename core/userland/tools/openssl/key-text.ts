@@ -8,7 +8,9 @@ const CURVES: Readonly<Record<string, string>> = { "P-256": "prime256v1", "P-384
 
 const bytesOf = (text: string | undefined): Buffer => Buffer.from(text ?? "", "base64url");
 
-/** A whole number: short ones in decimal, others in rows, with a zero before what would else be negative. */
+/**
+ * Prints a small integer in decimal and a large one in hex rows, with a leading zero if it would otherwise be negative.
+ */
 function numberLines(label: string, text: string | undefined, indent: number): string[] {
   const bytes = bytesOf(text);
   const value = BigInt(`0x${bytes.toString("hex") || "0"}`);
@@ -74,7 +76,7 @@ export function privateKeyLines(key: KeyObject): string[] {
 
 const ALGORITHMS: Readonly<Record<string, string>> = { rsa: "rsaEncryption", ec: "id-ecPublicKey", ed25519: "ED25519" };
 
-/** The key in a certificate or a request, under the line that names its place. */
+/** The public key of a certificate or CSR, as printed under its heading. */
 export function subjectKeyLines(key: KeyObject): string[] {
   const kind = key.asymmetricKeyType ?? "";
   return [
@@ -84,7 +86,7 @@ export function subjectKeyLines(key: KeyObject): string[] {
   ];
 }
 
-/** `Modulus=`, by which people see whether a key belongs to a certificate. */
+/** The `Modulus=` line, which users compare to check that a key matches a certificate. */
 export function modulusLine(key: KeyObject, otherwise = "Wrong Algorithm type"): string {
   if (key.asymmetricKeyType !== "rsa") return `Modulus=${otherwise}\n`;
   const half = key.type === "private" ? createPublicKey(key) : key;

@@ -22,7 +22,7 @@ const input = (io: ProgramIo, options: OpensslOptions, what: string): Promise<Ke
     options.value("passin"),
   );
 
-/** The key in the form that it is asked for, where it is. */
+/** Encodes the key in the requested format, if output is requested. */
 async function encoded(
   io: ProgramIo,
   options: OpensslOptions,
@@ -35,7 +35,7 @@ async function encoded(
   return privateKeyText(io, key, form, cipherOf(options), options.value("passout"));
 }
 
-/** What has a private key in it is its owner's alone; so is what `rsa` makes of a public one, as with openssl. */
+/** Output with a private key is accessible only to its owner. As with openssl, so is a public key that `rsa` writes. */
 function write(io: ProgramIo, command: string, options: OpensslOptions, key: KeyObject, pem: string): void {
   const isDer = /^der$/i.test(options.value("outform") ?? "");
   const text = isDer ? (pemBlocks(pem, "[A-Z ]+")[0] ?? "") : pem;

@@ -5,7 +5,7 @@ import { readDer } from "../../../base/tls/der.ts";
 import { type NamePart, attributeName, derName, readName } from "../../../base/tls/distinguished-name.ts";
 import { OpensslError } from "./options.ts";
 
-/** Bytes that are no letters of ASCII, by number. */
+/** Escapes non-ASCII bytes numerically. */
 const visible = (value: string): string =>
   [...Buffer.from(value)]
     .map((byte) =>
@@ -29,7 +29,7 @@ function joined(
   return parts.map((part, at) => `${at === 0 ? "" : part.joined === true ? together : between}${text(part)}`).join("");
 }
 
-/** By the name that -nameopt has for it. */
+/** The styles of -nameopt. */
 const STYLES: Readonly<Record<string, (parts: readonly NamePart[]) => string>> = {
   oneline: (parts) => joined(parts, ", ", " + ", ({ type, value }) => `${attributeName(type)} = ${quoted(value)}`),
   rfc2253: (parts) =>
@@ -38,7 +38,7 @@ const STYLES: Readonly<Record<string, (parts: readonly NamePart[]) => string>> =
     joined(parts, "/", "/", ({ type, value }) => `${attributeName(type)}=${value}`).replace(/^(?=.)/, "/"),
 };
 
-/** @param name as DER. @param style as -nameopt takes it. @throws OpensslError */
+/** @param name DER @param style the argument of -nameopt @throws OpensslError */
 export function nameText(name: Buffer, style = "oneline"): string {
   const print = STYLES[style.toLowerCase()];
   if (print === undefined)
@@ -51,9 +51,7 @@ export const subjectText = (certificate: X509Certificate, style?: string): strin
 export const issuerText = (certificate: X509Certificate, style?: string): string =>
   nameText(partsOf(certificate).issuer, style);
 
-/**
- * The number by which OpenSSL finds an authority's file in a folder: of the name in small letters, with single blanks.
- */
+/** The hash by which OpenSSL finds a CA's file in a directory. It covers the lowercased name with spaces collapsed. */
 export function nameHash(name: Buffer): string {
   const plain = readName(name).map((part) => ({
     ...part,

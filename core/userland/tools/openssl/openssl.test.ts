@@ -46,7 +46,7 @@ async function ours(argv: readonly string[]): Promise<string> {
   return out;
 }
 
-describe.skipIf(!hasOpenssl)(`openssl says what the real one says (${needsOpenssl})`, () => {
+describe.skipIf(!hasOpenssl)(`openssl matches the real openssl (${needsOpenssl})`, () => {
   it.each([
     "x509 -noout -text -in m1.crt",
     "x509 -noout -text -in ca.crt",

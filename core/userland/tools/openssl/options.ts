@@ -2,10 +2,10 @@
 
 export class OpensslError extends Error {}
 
-/** What `-help` asks for. */
+/** Thrown for `-help`. */
 export class OpensslHelp extends Error {}
 
-/** For tables of commands that sign or sum, and of those that write keys. */
+/** For the option tables of commands that sign or hash, and of those that write keys. */
 export const DIGESTS = "sha1 sha256 sha384 sha512 md5";
 export const CIPHERS = "aes128 aes192 aes256 aes-128-cbc aes-192-cbc aes-256-cbc des3";
 
@@ -13,9 +13,9 @@ export interface OpensslOptions {
   has(name: string): boolean;
   /** the last one that was given */
   value(name: string): string | undefined;
-  /** all of an option that may stand several times */
+  /** all values of a repeatable option */
   values(name: string): readonly string[];
-  /** @throws OpensslError where it is none */
+  /** @throws OpensslError if the value is not a number */
   number(name: string, otherwise: number): number;
   readonly words: readonly string[];
 }
@@ -30,7 +30,7 @@ const usage = (command: string, valued: readonly string[], plain: readonly strin
     "",
   ].join("\n");
 
-/** @throws OpensslError in openssl's words */
+/** @throws OpensslError with openssl's message */
 export function readOpenssl(command: string, argv: readonly string[], valued: string, plain: string): OpensslOptions {
   const takes = new Set(valued.split(" "));
   const flags = new Set(plain.split(" "));

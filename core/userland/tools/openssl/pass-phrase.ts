@@ -5,7 +5,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { OpensslError } from "./options.ts";
 import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 
-/** @param source as openssl's options name it: pass:WORDS, env:NAME or file:PATH */
+/** @param source in openssl's syntax: pass:WORDS, env:NAME or file:PATH */
 function passPhraseFrom(io: ProgramIo, source: string): string {
   const [, kind = "", rest = ""] = /^(pass|env|file):(.*)$/s.exec(source) ?? [];
   const words =
@@ -23,25 +23,25 @@ function firstLineOf(io: ProgramIo, file: string): string {
   }
 }
 
-/** Prompts go beside what may be written to a pipe. */
+/** Prompts are kept out of stdout, which may be a pipe. */
 const ask = async (io: ProgramIo, prompt: string): Promise<string> => {
   try {
     return await askPassword({ ...io, stdout: io.stderr }, prompt);
   } catch (error) {
     if (error instanceof ExitError) throw error;
-    // stdin has no more
+    // stdin is at EOF
     return "";
   }
 };
 
-/** For a key that is locked. */
+/** For decrypting a key. */
 export function inputPassphrase(io: ProgramIo, source: string | undefined, file: string): Promise<string> {
   return source === undefined ? ask(io, `Enter pass phrase for ${file}:`) : Promise.resolve(passPhraseFrom(io, source));
 }
 
 const LEAST = 4;
 
-/** For a key that is to be locked: asked for twice. */
+/** For encrypting a key. The passphrase is prompted for twice. */
 export async function outputPassphrase(io: ProgramIo, source: string | undefined): Promise<string> {
   if (source !== undefined) return passPhraseFrom(io, source);
   const first = await ask(io, "Enter PEM pass phrase:");

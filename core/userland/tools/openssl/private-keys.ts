@@ -10,13 +10,12 @@ import { outputPassphrase, inputPassphrase } from "./pass-phrase.ts";
 const generate = promisify(generateKeyPair);
 
 const makeEd25519 = async (): Promise<KeyObject> => (await generate("ed25519")).privateKey;
-/** @throws where there is no such curve */
+/** @throws if the curve is unknown */
 export const makeEc = async (curve: string): Promise<KeyObject> =>
   (await generate("ec", { namedCurve: curve })).privateKey;
 
 /**
- * A key of the kind that `-newkey` and `-algorithm` name, with what -pkeyopt says of it; undefined where that cannot be
- * made.
+ * Generates the key that `-newkey` or `-algorithm` and -pkeyopt describe. Returns undefined if it cannot be generated.
  */
 export async function makeKey(kind: string, options: readonly string[]): Promise<KeyObject | undefined> {
   const given = new Map(options.map((option) => [option.split(":")[0]!, option.slice(option.indexOf(":") + 1)]));
@@ -32,7 +31,7 @@ export async function makeKey(kind: string, options: readonly string[]): Promise
   }
 }
 
-/** @param what as openssl calls it: "private key", "CA private key". @throws OpensslError */
+/** @param what openssl's name for it: "private key" or "CA private key" @throws OpensslError */
 export async function loadPrivateKey(
   io: ProgramIo,
   file: string | undefined,
@@ -44,19 +43,19 @@ export async function loadPrivateKey(
   return key;
 }
 
-/** @throws where it is no key in any form */
+/** @throws if the data is not a key in any supported format */
 function keyOfDer(key: Buffer): KeyObject {
   for (const type of ["pkcs8", "pkcs1", "sec1"] as const) {
     try {
       return createPrivateKey({ key, format: "der", type });
     } catch {
-      // perhaps the next form
+      // try the next format
     }
   }
   return createPublicKey({ key, format: "der", type: "spki" });
 }
 
-/** A private key, or a public one where the file has no other. @throws OpensslError */
+/** Loads a private key, or a public key if the file has no private one. @throws OpensslError */
 export async function loadKey(
   io: ProgramIo,
   file: string | undefined,
@@ -89,7 +88,7 @@ export function cipherOf(options: OpensslOptions): string | undefined {
   return name === undefined ? undefined : (NODE_CIPHERS[name] ?? name);
 }
 
-/** @param form that of PKCS#8, or the older one that each kind of key has for itself */
+/** @param form PKCS#8, or the traditional format of the key type */
 export async function privateKeyText(
   io: ProgramIo,
   key: KeyObject,

@@ -24,12 +24,12 @@ const VALUED =
 const PLAIN = `new x509 verify text noout subject pubkey modulus batch nodes noenc utf8 ${DIGESTS}`;
 const DEFAULT_DAYS = 30;
 
-/** The options together with the part of the configuration that is about requests. */
+/** The options, and the configuration's section for CSRs. */
 interface Order {
   readonly io: ProgramIo;
   readonly options: OpensslOptions;
   readonly config: Config;
-  /** name of that part */
+  /** the name of that section */
   readonly place: string;
 }
 
@@ -57,8 +57,8 @@ export async function req(io: ProgramIo, argv: readonly string[]): Promise<numbe
 type MadeExtensions = (source: ExtensionSource) => Extension[];
 
 /**
- * The extensions of the configuration, and those of the command line after them; looked at before anything else is
- * done.
+ * The extensions from the configuration, followed by those from the command line. They are validated before any other
+ * work.
  */
 function checkedExtensions({ options, config, place }: Order): MadeExtensions {
   const [kind, option, setting] = options.has("x509")
@@ -84,7 +84,7 @@ function checkedExtensions({ options, config, place }: Order): MadeExtensions {
     );
 }
 
-/** The key that was named, or a new one, which is written at once. */
+/** The given key, or a new key, which is written immediately. */
 async function signingKey(order: Order, isNew: boolean): Promise<KeyObject | undefined> {
   const { io, options, config, place } = order;
   if (options.has("key")) return loadPrivateKey(io, options.value("key"), "private key", options.value("passin"));

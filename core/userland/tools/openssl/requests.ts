@@ -4,13 +4,13 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import { openInput, pemBlocks } from "./files.ts";
 import { OpensslError } from "./options.ts";
 
-/** @param failed what openssl says where there is none. @throws OpensslError */
+/** @param failed openssl's error message if there is no CSR @throws OpensslError */
 export async function loadRequest(io: ProgramIo, file: string | undefined, failed: string): Promise<ReadRequest> {
   const [block] = pemBlocks((await openInput(io, file, failed)).toString("latin1"), "(?:NEW )?CERTIFICATE REQUEST");
   try {
     if (block !== undefined) return readRequest(block);
   } catch {
-    // damaged, in whichever way
+    // the CSR is malformed
   }
   throw new OpensslError(failed);
 }

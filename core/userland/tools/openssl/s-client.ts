@@ -94,7 +94,7 @@ function report(socket: TLSSocket, code: string, all: boolean): string {
 }
 
 /**
- * What is typed goes to the server, what it says is shown, until either ends. TLS 1.3 refuses a client only after the
+ * Sends stdin to the server and prints its response until either side closes. TLS 1.3 rejects a client only after the
  * handshake.
  */
 async function exchange(socket: TLSSocket, io: ProgramIo): Promise<number> {

@@ -6,7 +6,7 @@ import type { ProgramIo } from "../../../programs/program.ts";
 import type { Config, Section } from "./config.ts";
 import { OpensslError } from "./options.ts";
 
-/** The most bytes that an attribute takes (RFC 5280, appendix A.1). */
+/** The maximum length of each attribute in bytes (RFC 5280, appendix A.1). */
 const MOST: Readonly<Record<string, number>> = {
   "2.5.4.3": 64,
   "2.5.4.6": 2,
