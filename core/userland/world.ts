@@ -38,7 +38,7 @@ export interface CorrectionState {
 }
 
 export interface StagedRestore {
-  /** where it was typed */
+  /** the host on which the command was typed */
   readonly by: string;
   /** the snapshot's name as it was typed */
   readonly file: string;
@@ -87,7 +87,7 @@ export interface ShellHost {
   readonly runRealTool?: ((tool: "etcdctl" | "etcdutl", io: ProgramIo) => Promise<number | string>) | undefined;
   /** like `runEtcd`, for `kube-apiserver` */
   runApiserver(io: ProgramIo): Promise<number>;
-  /** the same for the other programs of Kubernetes that can be downloaded */
+  /** the same for the other downloadable Kubernetes programs */
   runPart?(program: string, io: ProgramIo): Promise<number>;
   /** sd_notify(3): the unit in which this program runs is ready. @param ports on which it listens */
   notifyReady?(io: ProgramIo, ports?: readonly number[]): void;

@@ -25,7 +25,7 @@ export class TypedInput implements ShellInput {
 
   constructor(private readonly show: (text: string) => void) {}
 
-  /** With echo off, as for a password, only Enter is shown. */
+  /** Echo is turned off while a password is typed. */
   setEcho(on: boolean): void {
     this.visible = on;
   }

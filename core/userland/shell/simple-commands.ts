@@ -165,7 +165,7 @@ async function callFunction(
   shell.positional = args;
   shell.source = source;
   shell.variables.push();
-  // functions do not inherit these, but may set their own
+  // saved options and, without functrace, the DEBUG and RETURN traps are not inherited; a function may set its own
   const { kept } = shell;
   shell.kept = undefined;
   const outer = shell.options.has("functrace")

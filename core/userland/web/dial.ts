@@ -14,10 +14,10 @@ const WORDS: Readonly<Record<string, string>> = {
   ABORT_ERR: "Connection timed out",
 };
 
-/** A lab's hosts are loopback addresses; a name that its book does not know would lead out of it. */
+/** Lab hosts have loopback addresses. A name that is not in the address book would lead outside the lab. */
 export const isInLab = ({ host }: Address): boolean => host === "::1" || (isIPv4(host) && host.startsWith("127."));
 
-/** Later errors end the socket, and nothing else. @throws what {@link dialError} has words for */
+/** Later errors only close the socket. @throws the errors that {@link dialError} describes */
 export async function dial(book: AddressBook, address: Address, signal: AbortSignal): Promise<Socket> {
   const place = book.resolve(address);
   if (!isInLab(place) || !(address.port >= 1 && address.port <= PORT_MAX))

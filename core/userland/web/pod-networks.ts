@@ -9,7 +9,7 @@ const KNOWN: readonly (readonly [address: RegExp, namespace: string, name: strin
   [/weave.*\/(net\b|weave-daemonset-k8s)/, "kube-system", "weave-net", "docker.io/weaveworks/weave-kube:2.8.1"],
 ];
 
-/** @returns undefined where the address is none of theirs */
+/** @returns undefined if the URL is not one of theirs */
 export function podNetworkAt(url: string): string | undefined {
   const [, namespace, name, image] = KNOWN.find(([address]) => url.startsWith("https://") && address.test(url)) ?? [];
   if (name === undefined) return undefined;

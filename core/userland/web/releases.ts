@@ -23,14 +23,14 @@ const BUNDLES: Readonly<Record<string, readonly string[]>> = { client: ["kubectl
 const KUBERNETES_PLACE = String.raw`^https://(?:(?:cdn\.)?dl\.k8s\.io|storage\.googleapis\.com/kubernetes-release)/(?:release/)?`;
 const STABLE = new RegExp(String.raw`${KUBERNETES_PLACE}stable\.txt$`);
 const BUNDLE = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/kubernetes-(client|node|server)-linux-\w+\.tar\.gz$`);
-/** Kubernetes' programs also come as they are. */
+/** Kubernetes programs are also published as plain binaries. */
 const KUBERNETES = new RegExp(String.raw`${KUBERNETES_PLACE}v[\d.]+/bin/linux/\w+/(${SERVER.join("|")})(\.sha256)?$`);
 
-/** So do cfssl's, under two addresses that guides name. */
+/** So are cfssl's, at the two URLs that guides use. */
 const CFSSL =
   /^https:\/\/(?:github\.com\/cloudflare\/cfssl\/releases\/download\/v[\d.]+|pkg\.cfssl\.org\/R[\d.]+)\/(cfssl|cfssljson|cfssl-certinfo)_[\w.-]+$/;
 
-/** Nothing is signed by it: a lab's packages come from nowhere. */
+/** A placeholder key that signs nothing, because a lab downloads no packages. */
 const PACKAGE_KEY =
   /^https:\/\/(pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/;
 const NO_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n${btoa("Made by this lab: nothing was downloaded.\n")}\n-----END PGP PUBLIC KEY BLOCK-----\n`;
@@ -39,8 +39,8 @@ const NO_KEY = `-----BEGIN PGP PUBLIC KEY BLOCK-----\n\n${btoa("Made by this lab
 export type EtcdSubstitute = (unavailable: string) => string;
 
 /**
- * The archive or the program behind an address; undefined where it is no release that the lab has.
- * @param substitute asked for a release of etcd whose minor version the lab does not have
+ * The archive or program at a URL, or undefined if the lab has no such release.
+ * @param substitute called for an etcd release whose minor version the lab lacks
  */
 export async function releaseAt(url: string, substitute: EtcdSubstitute): Promise<Buffer | undefined> {
   if (PACKAGE_KEY.test(url)) return Buffer.from(NO_KEY);
@@ -83,10 +83,7 @@ async function archiveOf(
   return gzipSync(await buffer(archive));
 }
 
-/**
- * A program of the lab as a file of a host: it calls the one that every host has. @param version of etcd that it is;
- * absent: the lab's
- */
+/** A file that runs the lab's built-in program of that name. @param version the etcd version; defaults to the lab's */
 export function programFile(program: string, version?: string): string {
   const named = version === undefined ? "" : `${VERSION_VARIABLE}=${version} `;
   return `#!/bin/sh\n# ${program} of this lab: the same program as dist/bin/${program}\n${named}/usr/bin/${program} "$@"\n`;

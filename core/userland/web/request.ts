@@ -15,7 +15,7 @@ export const CURL_VERSION = "8.14.1";
 
 export interface WebRequest {
   readonly url: URL;
-  /** to connect to: the URL's, unless the user knows better */
+  /** the host to connect to: the URL's, unless the user overrides it */
   readonly host: string;
   readonly method: string;
   readonly headers: readonly (readonly [string, string])[];
@@ -24,19 +24,19 @@ export interface WebRequest {
   readonly ca: string;
   readonly cert: string;
   readonly key: string;
-  /** takes any certificate */
+  /** accept any certificate */
   readonly insecure: boolean;
-  /** the host's time of day, by which certificates are validated */
+  /** the host's wall clock, used to validate certificates */
   readonly now: () => number;
-  /** 0: as long as it takes */
+  /** 0 for no timeout */
   readonly timeoutMs: number;
-  /** the same for the connection alone */
+  /** timeout for connecting only */
   readonly connectMs: number;
   readonly onReached: (moment: "connect" | "appconnect") => void;
   readonly signal: AbortSignal;
 }
 
-/** A request that had no answer. The message and the code are curl's. */
+/** A request that got no response. The message and the code are curl's. */
 export class WebError extends Error {
   override readonly name = "WebError";
   constructor(
@@ -56,7 +56,7 @@ class OpensslAgent extends HttpsAgent {
   }
 }
 
-/** @throws WebError. The answer's body is for the caller to read. */
+/** The caller must read the response body. @throws WebError */
 export async function send(request: WebRequest, book: AddressBook): Promise<IncomingMessage> {
   const { url } = request;
   const secure = url.protocol === "https:";
@@ -94,7 +94,7 @@ export async function send(request: WebRequest, book: AddressBook): Promise<Inco
           agent: new OpensslAgent(ca, {}, request.now),
           rejectUnauthorized: !request.insecure,
           ...(isIP(name) === 0 ? { servername: name } : { servername: "" }),
-          // of the host that was asked for, wherever the book has led
+          // verify the requested host name, whichever address it resolved to
           checkServerIdentity: (_, certificate) => checkServerIdentity(name, certificate),
           ...(ca !== undefined && { ca }),
           ...(request.cert !== "" && {
@@ -133,7 +133,7 @@ function fileOf(path: string, code: number, words: string): Buffer {
   }
 }
 
-/** What OpenSSL names, in curl's words. */
+/** OpenSSL's verification errors in curl's wording. */
 const VERIFY: Readonly<Record<string, string>> = {
   UNABLE_TO_VERIFY_LEAF_SIGNATURE: "unable to get local issuer certificate",
   UNABLE_TO_GET_ISSUER_CERT_LOCALLY: "unable to get local issuer certificate",

@@ -23,8 +23,9 @@ const tooLong = ({ type }: NamePart): string =>
   `error:asn1 encoding routines:string too long:maxsize=${MOST[type] ?? 0}`;
 
 /**
- * @param text "/O=etcd/CN=m1"; a plus sign joins two of one set, a backslash makes the next letter plain. @throws
- *   OpensslError
+ * @param text such as "/O=etcd/CN=m1". A plus sign joins attributes into one set, and a backslash escapes the next
+ * character.
+ * @throws OpensslError
  */
 export function subjectOf(io: ProgramIo, text: string): NamePart[] {
   if (!text.startsWith("/")) {
@@ -57,10 +58,10 @@ export function subjectOf(io: ProgramIo, text: string): NamePart[] {
 const FAILED = "Error making certificate request";
 const NOTHING = `Error: No objects specified in config file\n${FAILED}`;
 
-/** "0.organizationName" is there so that a second one may be */
+/** A prefix as in "0.organizationName" allows an attribute to be repeated. */
 const bareName = (name: string): string => name.replace(/^[^.:,]*[.:,](?=.)/, "").replace(/^\+/, "");
 
-/** What a configuration file says with "prompt = no". */
+/** The subject from a configuration file with "prompt = no". */
 function toldName(section: Section): NamePart[] {
   return [...section].map(([name, value]) => {
     const type = attributeType(bareName(name));
@@ -73,8 +74,8 @@ function toldName(section: Section): NamePart[] {
 }
 
 /**
- * Asks until the answer is neither too short nor too long; a full stop stands for nothing. @param quiet takes what is
- * the default
+ * Prompts until the answer has a valid length. A period means an empty value. @param quiet use the default without
+ * prompting
  */
 async function ask(io: ProgramIo, section: Section, name: string, quiet: boolean): Promise<string> {
   const preset = section.get(`${name}_value`);
@@ -112,7 +113,9 @@ If you enter '.', the field will be left blank.
 const questionsOf = (section: Section): string[] =>
   [...section.keys()].filter((name) => !/_(default|min|max|value)$/.test(name));
 
-/** The name that the configuration tells, or asks for. @param place its section about requests. @throws OpensslError */
+/**
+ * The subject that the configuration specifies or prompts for. @param place its section for CSRs @throws OpensslError
+ */
 export async function configuredName(
   io: ProgramIo,
   config: Config,
@@ -137,7 +140,7 @@ export async function configuredName(
   return parts;
 }
 
-/** What else a request may tell its authority, where the configuration asks for that. */
+/** Additional CSR attributes, if the configuration requests them. */
 export async function configuredAttributes(
   io: ProgramIo,
   config: Config,

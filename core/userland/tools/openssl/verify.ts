@@ -19,7 +19,7 @@ async function certificatesIn(io: ProgramIo, files: readonly string[]): Promise<
       if (blocks.length === 0 && file !== SYSTEM_CA_BUNDLE) throw new OpensslError("no certificate found");
       found.push(...blocks.map((block) => new X509Certificate(block)));
     } catch {
-      // not there, or damaged: openssl says the same of both
+      // openssl reports a missing file and a corrupt one in the same way
       throw new OpensslError(`Error loading file ${file}`);
     }
   }

@@ -22,10 +22,7 @@ async function checkedRequest(io: ProgramIo, file: string | undefined): Promise<
   return request;
 }
 
-/**
- * One more than the last certificate of this authority had: openssl keeps that number beside the authority's
- * certificate.
- */
+/** The CA's last serial number plus one. openssl stores that number next to the CA certificate. */
 function nextSerial(io: ProgramIo, options: OpensslOptions): Buffer {
   if (!options.has("CA")) return randomSerial();
   const file = options.value("CAserial") ?? `${options.value("CA")!.replace(/\.[^./]*$/, "")}.srl`;

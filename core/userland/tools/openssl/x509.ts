@@ -30,7 +30,7 @@ function fingerprint(certificate: X509Certificate, options: OpensslOptions): str
   return `${options.has("sha1") ? "sha1" : "SHA1"} Fingerprint=${certificate.fingerprint}\n`;
 }
 
-/** Written in the order in which the options stand, as openssl does. */
+/** Like openssl, prints the fields in the order of the options. */
 export async function x509(io: ProgramIo, argv: readonly string[]): Promise<number> {
   const options = readOpenssl("x509", argv, `${PRINTING} ${SIGNING}`, PLAIN);
   const signs = ["CA", "signkey", "key", "extfile"].find((name) => options.has(name));

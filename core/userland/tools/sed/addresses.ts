@@ -1,17 +1,17 @@
 /** The addresses that select lines for a command: `3`, `$`, `/a/,/b/`, `0~2`, `/a/,+3`, and negation with `!`. */
 import type { Pattern } from "./pattern.ts";
 
-/** `pattern` undefined: the one that was used last */
+/** An undefined `pattern` means the last regular expression used. */
 export type Address =
   | { readonly kind: "line"; readonly line: number }
   | { readonly kind: "step"; readonly first: number; readonly step: number }
   | { readonly kind: "last" }
   | { readonly kind: "pattern"; readonly pattern: Pattern | undefined };
 
-/** `more`: so many lines more; `multiple`: up to a line whose number is one of it */
+/** `more`: this many further lines; `multiple`: up to a line whose number is a multiple of it */
 export type EndAddress = Address | { readonly kind: "more" | "multiple"; readonly count: number };
 
-/** What is known of the line that is worked on. */
+/** The state of the current line. */
 export interface Current {
   readonly number: number;
   readonly isLast: boolean;
@@ -19,11 +19,11 @@ export interface Current {
 }
 
 export class AddressRange {
-  /** a range has begun, and goes on after this line */
+  /** the range has started, and continues after this line */
   isOpen = false;
-  /** the line that ends it, where that is known */
+  /** the last line of the range, if known */
   private end = 0;
-  /** a range from a numbered line begins only once */
+  /** a range that starts at a line number starts only once */
   private hasBegun = false;
 
   constructor(
@@ -34,9 +34,9 @@ export class AddressRange {
     this.reset();
   }
 
-  /** Another file begins, whose lines count from one. */
+  /** Resets for a new file, whose line numbers start at one. */
   reset(): void {
-    // `0,/a/`: the first line may end it already
+    // `0,/a/`: the range may end on the first line
     this.isOpen = this.from.kind === "line" && this.from.line === 0;
     this.hasBegun = this.isOpen;
   }
@@ -63,7 +63,7 @@ export class AddressRange {
     return true;
   }
 
-  /** Its first line may have been passed: by `N`, or because nobody asked. */
+  /** The range's first line may have been skipped, by `N` or because this address was not evaluated for it. */
   private beginsAt(first: number, to: EndAddress, number: number): boolean {
     if (this.hasBegun || number < first || (number > first && to.kind === "line" && number > to.line)) return false;
     this.hasBegun = true;
@@ -76,7 +76,7 @@ export class AddressRange {
       return true;
     }
     this.isOpen = current.number < this.end;
-    // lines that a command has read in between may have been the end
+    // a command may have read past the range's last line
     return to.kind !== "line" || current.number <= this.end;
   }
 }

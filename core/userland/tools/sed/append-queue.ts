@@ -7,10 +7,10 @@ import { readFileSync } from "../../../base/platform/permissions/fs.ts";
 
 export class AppendQueue {
   private readonly waiting: (() => string)[] = [];
-  /** what is left of files that are read line by line */
+  /** the unread remainder of files that are read line by line */
   private readonly rests = new Map<string, string>();
 
-  /** @param standardInput what `r /dev/stdin` gives */
+  /** @param standardInput the data for `r /dev/stdin` */
   constructor(
     private readonly io: ProgramIo,
     private readonly standardInput: string,
@@ -39,7 +39,7 @@ export class AppendQueue {
     }
   }
 
-  /** A file that is not there adds nothing. */
+  /** A missing file adds nothing. */
   private contents(name: string): string {
     if (isStandardInput(name)) return this.standardInput;
     try {

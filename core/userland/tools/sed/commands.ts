@@ -9,23 +9,23 @@ export type Action =
   | { readonly letter: "l" | "q" | "Q"; readonly number: number | undefined }
   | { readonly letter: "s"; readonly substitution: Substitution }
   | { readonly letter: "y"; readonly from: RegExp; readonly to: ReadonlyMap<string, string> }
-  /** to the command with that number */
+  /** jumps to the command with that index */
   | { readonly letter: "b" | "t" | "T"; readonly target: number }
-  /** a block; where it is not for this line, it goes on at `target` */
+  /** a block; if its address does not match, execution continues at `target` */
   | { readonly letter: "{"; readonly target: number };
 
 export interface Command {
-  /** undefined: it is for every line */
+  /** undefined: applies to every line */
   readonly place: AddressRange | undefined;
-  /** it must know whether another line follows */
+  /** the script needs to know whether another line follows */
   readonly looksAhead: boolean;
   readonly action: Action;
 }
 
 export interface Script {
   readonly commands: readonly Command[];
-  /** it begins with `#n` */
+  /** the script starts with `#n` */
   readonly quiet: boolean;
-  /** files that are written, which are made at once */
+  /** output files, which are created immediately */
   readonly written: readonly string[];
 }

@@ -9,7 +9,7 @@ import { statSync } from "../../../base/platform/permissions/fs.ts";
 
 export interface InputLine {
   readonly text: string;
-  /** it ended as lines do; the last one of a file may not */
+  /** the line has a terminator; a file's last line may not */
   readonly isWhole: boolean;
   readonly file: OpenedFile;
 }
@@ -21,12 +21,12 @@ export interface OpenedFile {
 const MISSING = 2;
 
 export class Input {
-  /** 0: all files were there */
+  /** 0 if all files could be read */
   code = 0;
   private readonly files: string[];
   private blocks: AsyncGenerator<Buffer> | undefined;
   private opened: OpenedFile = { name: "-" };
-  /** lines that were read and not asked for yet, and the file they are of */
+  /** buffered lines that have not been consumed, and their file */
   private text = "";
   private at = 0;
   private file = this.opened;
@@ -39,12 +39,12 @@ export class Input {
     this.files = options.files.length === 0 ? ["-"] : [...options.files];
   }
 
-  /** Whether it is known what comes next. */
+  /** Whether the next line, or the end of input, is known. */
   get isReady(): boolean {
     return this.at < this.text.length || this.hasEnded;
   }
 
-  /** To be asked when it is ready, as `next`. */
+  /** Like `next`, this may be called only when the input is ready. */
   isLast(file: OpenedFile): boolean {
     return this.at >= this.text.length || (this.options.separate && this.file !== file);
   }
@@ -57,7 +57,7 @@ export class Input {
     return { text, isWhole: end >= 0, file: this.file };
   }
 
-  /** Reads until it is ready. */
+  /** Reads until the input is ready. */
   async fill(): Promise<void> {
     while (!this.isReady) {
       this.blocks ??= this.open();
@@ -75,7 +75,7 @@ export class Input {
     }
   }
 
-  /** Nobody reads on: what writes into the pipe is to know, and with `-u` who reads next gets the rest. */
+  /** Stops reading. The pipe's writer is notified and, with `-u`, the next reader gets the remaining input. */
   async close(): Promise<void> {
     await this.blocks?.return(undefined);
     if (this.options.unbuffered && isStandardInput(this.file.name))

@@ -15,14 +15,14 @@ import { dirname, posix } from "node:path";
 import { storedPath } from "../../../base/platform/node/file-names.ts";
 import { noFollowPath } from "../../../programs/no-follow-path.ts";
 
-/** After so many jumps others get their turn: a script may go round for ever. */
+/** Yield to the event loop after this many jumps, because a script may loop forever. */
 const JUMPS_AT_ONCE = 10_000;
 const INTERRUPTED = 130;
 
-/** Text that is worked on or kept. */
+/** The pattern space or the hold space. */
 interface Space {
   text: string;
-  /** its line ended as lines do */
+  /** its line had a terminator */
   isWhole: boolean;
 }
 
@@ -37,7 +37,7 @@ export class Interpreter implements Current {
   private at = 0;
   private jumps = 0;
   private isPrinted = false;
-  /** `D`: the next cycle begins with what is left */
+  /** `D`: the next cycle starts with the remaining pattern space */
   private goesOn = false;
   private code: number | undefined;
   private edited: EditedFile | undefined;
@@ -45,7 +45,7 @@ export class Interpreter implements Current {
   private readonly written: WrittenFiles;
   private readonly added: AppendQueue;
 
-  /** @param standardInput what `r /dev/stdin` gives */
+  /** @param standardInput the data for `r /dev/stdin` */
   constructor(
     private readonly script: Script,
     private readonly options: SedOptions,
@@ -66,7 +66,7 @@ export class Interpreter implements Current {
     return this.use(pattern).expression.test(this.pattern.text);
   }
 
-  /** @returns the exit code that the script gives */
+  /** @returns the script's exit code */
   async run(): Promise<number> {
     try {
       while (this.code === undefined) {
@@ -95,7 +95,7 @@ export class Interpreter implements Current {
     return this.edited?.output ?? this.standard;
   }
 
-  /** For more input; what is there is shown before. */
+  /** Flushes the output and waits for more input. */
   private async wait(): Promise<void> {
     this.standard.flush();
     this.written.flush();
@@ -117,7 +117,7 @@ export class Interpreter implements Current {
     this.isPrinted = false;
   }
 
-  /** The next line, in place of the pattern space or behind it. */
+  /** Reads the next line into the pattern space, replacing it or appending to it. */
   private read(isAppended = false): boolean {
     const line = this.input.next();
     if (line === undefined) return false;
@@ -154,9 +154,7 @@ export class Interpreter implements Current {
     this.output.line(this.pattern.text, this.pattern.isWhole);
   }
 
-  /**
-   * Does commands until the cycle is over. @returns false: it must wait for input first, or let others have their turn
-   */
+  /** Runs commands until the cycle ends. @returns false if it must first wait for input or yield */
   private advance(): boolean {
     const { commands } = this.script;
     while (this.at < commands.length) {
@@ -229,7 +227,7 @@ export class Interpreter implements Current {
         return output.line(pattern.text.split(end, 1)[0]!, pattern.isWhole || pattern.text.includes(end));
       case "q":
         this.code = action.number ?? 0;
-        // a last line that lacks its end gets one here
+        // this terminates a last line that had no terminator
         output.raw("");
         pattern.isWhole = true;
         this.at = this.script.commands.length;
@@ -256,7 +254,7 @@ export class Interpreter implements Current {
     }
   }
 
-  /** Of `i` and `c`, whose last line ends as all others do. */
+  /** Writes the text of `i` and `c`, with the normal line terminator. */
   private insert(text: string): void {
     if (text !== "") this.output.line(text.slice(0, -1));
   }
@@ -266,13 +264,13 @@ export class Interpreter implements Current {
     this.at = target;
   }
 
-  /** Without printing what is there. */
+  /** Ends the cycle without printing the pattern space. */
   private endCycle(): void {
     this.isPrinted = false;
     this.at = this.script.commands.length;
   }
 
-  /** Where no line follows, the script ends as if it were through. */
+  /** If there is no next line, sed exits as if the script had finished. */
   private more(isAppended: boolean): void {
     if (this.isLast) {
       if (isAppended && this.options.posix) this.isPrinted = false;

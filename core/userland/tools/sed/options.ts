@@ -2,7 +2,7 @@
 import { Arguments } from "../text/getopt.ts";
 import { USAGE } from "./help.ts";
 
-/** A piece of the script, and where it stands. */
+/** A part of the script, given inline or as a file. */
 export type ScriptPart = { readonly text: string } | { readonly file: string };
 
 export interface SedOptions {
@@ -10,23 +10,22 @@ export interface SedOptions {
   readonly files: readonly string[];
   readonly quiet: boolean;
   readonly extended: boolean;
-  /** each file by itself: with lines that count from one, and a last line */
+  /** treat files separately, each with its own line numbers and last line */
   readonly separate: boolean;
-  /** undefined: files are left alone. What is added to the names of copies; "": there are none */
+  /** the backup suffix for in-place editing; "" for no backups, undefined if files are not edited */
   readonly inPlace: string | undefined;
   readonly followsLinks: boolean;
   readonly unbuffered: boolean;
   readonly posix: boolean;
-  /** commands that touch other files are refused */
+  /** reject commands that access other files */
   readonly sandbox: boolean;
-  /** ends a line */
+  /** the line terminator */
   readonly end: "\n" | "\0";
-  /** for the command `l` */
+  /** the line width of the `l` command */
   readonly width: number;
   readonly asks: "help" | "version" | undefined;
 }
 
-/** The command line makes no sense. */
 export class UsageError extends Error {}
 
 const SPEC =

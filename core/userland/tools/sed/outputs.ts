@@ -17,7 +17,7 @@ import {
   writeFileSync,
 } from "../../../base/platform/permissions/fs.ts";
 
-/** An output that knows whether its last line still lacks its end. */
+/** An output that tracks whether its last line is still unterminated. */
 export class LineOutput {
   private readonly text: TextOutput;
   private lacksEnd = false;
@@ -34,7 +34,7 @@ export class LineOutput {
     this.lacksEnd = !isWhole;
   }
 
-  /** As it is, behind a whole line. */
+  /** Writes text unchanged, after terminating the previous line. */
   raw(text: string): void {
     this.text.write(this.lacksEnd ? this.end + text : text);
     this.lacksEnd = false;
@@ -55,7 +55,7 @@ function intoFile(path: string, name: string): ProgramOutput & { close(): void }
   }
 }
 
-/** Files of `w`, which are there before the first line is read. */
+/** The files of `w`, which are created before the first line is read. */
 export class WrittenFiles {
   private readonly outputs = new Map<string, LineOutput>();
   private readonly opened: { close(): void }[] = [];
@@ -88,14 +88,15 @@ export class WrittenFiles {
   }
 }
 
-/** A file that is changed. It is written when all of it is known: nobody sees half of one. */
+/** A file edited in place. It is written only when complete, so that readers never see a partial file. */
 export class EditedFile {
   readonly output: LineOutput;
   private readonly parts: Buffer[] = [];
 
   /**
-   * @param source what is read @param path where the new file goes: a link there is replaced @param beside the real
-   *   path of a name seen from there
+   * @param source the file that is read
+   * @param path where the new file is written; a symlink there is replaced
+   * @param beside resolves a name relative to that location to a real path
    */
   constructor(
     private readonly source: string,
@@ -109,7 +110,7 @@ export class EditedFile {
     );
   }
 
-  /** @param suffix of the copy; a star in it stands for the file's name; "": there is none */
+  /** @param suffix the backup suffix, in which `*` is replaced with the file name; "" for no backup */
   finish(suffix: string): void {
     this.output.flush();
     const { source, path } = this;
@@ -120,7 +121,7 @@ export class EditedFile {
     keepOwner(made, statSync(source));
     chmodSync(made, statSync(source).mode);
     try {
-      // the old file itself, with its times; a link that has the copy's name is replaced, not written through
+      // rename the old file to keep its times; a symlink with the backup's name is replaced, not written through
       if (suffix !== "") renameSync(path, this.beside(copy));
       renameSync(made, path);
     } catch (error) {

@@ -7,7 +7,7 @@ type Piece = { readonly text: string } | { readonly group: number } | { readonly
 
 export class Replacement {
   private readonly pieces: Piece[] = [];
-  /** the highest group that it names */
+  /** the highest group number that it references */
   readonly groups: number;
   private readonly turnsCase: boolean;
 

@@ -4,7 +4,7 @@ import { SedError } from "./errors.ts";
 
 export interface Part {
   readonly text: string;
-  /** the file it comes from; undefined: it stood on the command line */
+  /** the source file; undefined for the command line */
   readonly file: string | undefined;
 }
 
@@ -41,20 +41,20 @@ export class ScriptText {
     return found;
   }
 
-  /** A number, where one stands. */
+  /** Reads a number, if there is one. */
   number(): number | undefined {
     const digits = this.skip(/\d+/y);
     return digits === "" ? undefined : Number(digits);
   }
 
-  /** Nothing but the next command may follow. */
+  /** Requires the current command to end here. */
   endCommand(): void {
     const char = this.nextVisible();
     if (char === "}" || char === "#") this.back(char);
     else if (char !== "" && char !== "\n" && char !== ";") this.fail("extra characters after command");
   }
 
-  /** Up to the end of the line. */
+  /** A file name extends to the end of the line. */
   fileName(): string {
     this.skip(/[ \t]*/y);
     const name = this.skip(/[^\n]*/y);
@@ -64,8 +64,8 @@ export class ScriptText {
   }
 
   /**
-   * Up to the next `end` that does not stand behind a backslash, nor in the brackets of an expression.
-   * @returns undefined: there is none
+   * Reads up to the next `end` that is neither escaped nor inside a bracket expression. @returns undefined if there is
+   * none
    */
   delimited(end: string, isExpression: boolean): string | undefined {
     let text = "";
@@ -83,7 +83,7 @@ export class ScriptText {
     }
   }
 
-  /** @param at of the mistake; 0: of all that is wrong with this part */
+  /** @param at the position of the error; 0 if it concerns the whole part */
   fail(problem: string, at = this.at): never {
     let start = 0;
     let expressions = 0;

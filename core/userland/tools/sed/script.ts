@@ -11,12 +11,12 @@ import { Replacement } from "./replacement.ts";
 import { type Part, ScriptText } from "./script-text.ts";
 import type { Substitution } from "./substitution.ts";
 
-/** The newest sed whose scripts are understood, for the command `v`. */
+/** The newest supported sed version, for the `v` command. */
 const VERSION = [4, 9];
 const NOT_RUN = "running external commands (e) is not supported in the lab";
 const UNTERMINATED = "unterminated `s' command";
 
-/** A command whose target is not known before all of the script is read. */
+/** A command whose jump target is resolved after the whole script is parsed. */
 interface Draft {
   readonly place: AddressRange | undefined;
   readonly action: Action | { readonly letter: "b" | "t" | "T"; readonly label: string } | { readonly letter: "{" };
@@ -237,7 +237,7 @@ class ScriptReader {
     return file;
   }
 
-  /** Of `a`, `c` and `i`: on the same line, or behind a backslash on the next ones. */
+  /** The text of `a`, `c` and `i`: on the same line, or on the following lines after a backslash. */
   private addedText(): string {
     const { text, options } = this;
     const isMissing = text.skip(/[ \t]*/y) !== "" && text.at === text.text.length;
@@ -321,7 +321,7 @@ class ScriptReader {
     text.endCommand();
     return {
       from: new RegExp(left.length === 0 ? "(?!)" : `[${left.map((char) => member(char, true)).join("")}]`, "gu"),
-      // the first of two that are the same counts
+      // if a character is repeated, its first mapping wins
       to: new Map(left.map((char, at) => [char, right[at]!] as const).reverse()),
     };
   }

@@ -4,25 +4,25 @@ import type { Pattern } from "./pattern.ts";
 import type { Replacement } from "./replacement.ts";
 
 export interface Substitution {
-  /** undefined: the one that was used last */
+  /** undefined: the last regular expression used */
   readonly pattern: Pattern | undefined;
   readonly replacement: Replacement;
-  /** the first one that is replaced, from 1 */
+  /** the first match to replace, one-based */
   readonly nth: number;
   readonly all: boolean;
   readonly prints: boolean;
-  /** what was changed goes there, too */
+  /** changed lines are also written to this file */
   readonly file: string | undefined;
 }
 
-/** @returns undefined: nothing was replaced */
+/** @returns undefined if nothing was replaced */
 export function substituted(
   text: string,
   expression: Expression,
   { replacement, nth, all }: Substitution,
 ): string | undefined {
   let made = "";
-  /** text before it has been taken over */
+  /** the text before this offset has been copied */
   let taken = 0;
   let count = 0;
   let lastEnd = -1;
@@ -32,7 +32,7 @@ export function substituted(
     const start = found.index;
     const end = start + found[0].length;
     from = end > start ? end : end + (text.codePointAt(end)! > 0xffff ? 2 : 1);
-    // nothing, right behind what was found before, is no match of its own
+    // skip an empty match directly after the previous match
     if (end === start && start === lastEnd) continue;
     lastEnd = end;
     if (++count < nth) continue;

@@ -12,7 +12,7 @@ const NAMES: Readonly<Record<string, string>> = {
   "\v": "\\v",
 };
 
-/** @param width after which it goes on below; 0: never */
+/** @param width the column at which to wrap; 0 for no wrapping */
 export function visible(text: string, width: number): string {
   let made = "";
   let column = 0;

@@ -7,13 +7,13 @@ const UNMATCHED = "Unmatched [, [^, [:, [., or [=";
 
 interface Bracket {
   readonly source: string;
-  /** where the text goes on behind it */
+  /** the offset after the bracket expression */
   readonly end: number;
 }
 
 /**
- * @param start behind the opening bracket
- * @param escapes `\n` and its like count, as in sed; otherwise a backslash is one
+ * @param start the offset after the opening bracket
+ * @param escapes interpret escapes such as `\n`, as sed does; otherwise a backslash is literal
  */
 export function readBracket(text: string, start: number, alphabet: Alphabet, escapes: boolean): Bracket {
   const { wide } = alphabet;
@@ -24,7 +24,7 @@ export function readBracket(text: string, start: number, alphabet: Alphabet, esc
   if (first === text.length) throw new ExpressionError("Invalid regular expression");
   let members = "";
 
-  /** A single character, or the class that stands there. */
+  /** Reads a single character or a character class. */
   const one = (): { readonly char: string } | { readonly members: string } => {
     const named = text[at] === "[" ? text[at + 1] : undefined;
     if (named === ":" || named === "." || named === "=") {
@@ -51,7 +51,7 @@ export function readBracket(text: string, start: number, alphabet: Alphabet, esc
     const isRange = text[at] === "-" && at + 1 < text.length && text[at + 1] !== "]";
     if (isRange) at++;
     const to = isRange ? one() : from;
-    // `[a-z-_]`: no range begins where one has ended
+    // `[a-z-_]`: a range cannot start at the end of another
     if (isRange && text[at] === "-" && at + 1 < text.length && text[at + 1] !== "]")
       throw new ExpressionError("Invalid range end");
     if ("members" in from || "members" in to) {

@@ -8,7 +8,7 @@ const CHARACTER =
   /[\xc2-\xdf][\x80-\xbf]|\xe0[\xa0-\xbf][\x80-\xbf]|\xed[\x80-\x9f][\x80-\xbf]|[\xe1-\xef][\x80-\xbf]{2}|\xf0[\x90-\xbf][\x80-\xbf]{2}|[\xf1-\xf3][\x80-\xbf]{3}|\xf4[\x80-\x8f][\x80-\xbf]{2}|[\x80-\xff]/g;
 const STRAY = 0xdc00;
 const STRAYS = /([\uDC80-\uDCFF]+)/u;
-/** Quick where there is none; the second half of a character looks the same. */
+/** A fast pre-check, which also matches the low surrogate of a valid pair. */
 const HALVES = /[\uDC80-\uDCFF]/;
 
 export function textOf(bytes: Buffer): string {
@@ -32,12 +32,12 @@ export function bytesOf(text: string): Buffer {
   );
 }
 
-/** Whether there are bytes that are no text. */
+/** Whether the text contains invalid UTF-8 bytes. */
 export function hasInvalidBytes(text: string): boolean {
   return HALVES.test(text) && STRAYS.test(text);
 }
 
-/** How many bytes the text has. */
+/** The text's length in bytes. */
 export function sizeOf(text: string): number {
   return hasInvalidBytes(text) ? bytesOf(text).length : Buffer.byteLength(text);
 }

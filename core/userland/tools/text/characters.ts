@@ -5,7 +5,7 @@
 
 interface Names {
   readonly narrow: string;
-  /** what Unicode has besides */
+  /** additional Unicode members */
   readonly more: string;
 }
 
@@ -24,26 +24,26 @@ const CLASSES: Readonly<Record<string, Names>> = {
   xdigit: { narrow: "0-9A-Fa-f", more: "" },
 };
 
-/** Which characters there are. */
+/** The characters that the text may contain. */
 export interface Alphabet {
-  /** text goes beyond ASCII */
+  /** the text contains non-ASCII characters */
   readonly wide: boolean;
-  /** text is one line, which holds no line break */
+  /** the text is a single line without a newline */
   readonly oneLine: boolean;
 }
 
-/** What no "all but these" holds: bytes that are no text, and what ends the line. */
+/** Characters that a negated class never matches: invalid bytes and the line terminator. */
 function outside({ wide, oneLine }: Alphabet): string {
   return (oneLine ? "\\n" : "") + (wide ? "\\uDC80-\\uDCFF" : "");
 }
 
-/** @returns undefined: there is no such class */
+/** @returns undefined if the class is unknown */
 export function classNamed(name: string, wide: boolean): string | undefined {
   const names = Object.hasOwn(CLASSES, name) ? CLASSES[name]! : undefined;
   return names === undefined ? undefined : names.narrow + (wide ? names.more : "");
 }
 
-/** @param members as they stand in brackets */
+/** @param members the contents of a bracket expression */
 export function noneOf(members: string, alphabet: Alphabet): string {
   return `[^${members}${outside(alphabet)}]`;
 }
@@ -56,7 +56,7 @@ export function wordCharacter(wide: boolean): string {
   return `[${wordMembers(wide)}]`;
 }
 
-/** What `\w`, `\b` and their like stand for. @returns undefined for other letters */
+/** The translation of `\w`, `\b` and similar escapes. @returns undefined for other letters */
 export function namedByLetter(
   letter: string,
   alphabet: Alphabet,
@@ -91,13 +91,13 @@ export function namedByLetter(
   }
 }
 
-/** A character that stands for itself; in narrow text there is none beyond ASCII. */
+/** A literal character. Narrow text cannot contain a non-ASCII one. */
 export function literal(char: string, wide: boolean): string {
   if (!wide && char > "\x7f") return "\\uffff";
   return /^[\\^$.*+?()[\]{}|/]$/.test(char) ? `\\${char}` : char;
 }
 
-/** The same between brackets. */
+/** The same, inside a bracket expression. */
 export function member(char: string, wide: boolean): string {
   if (!wide && char > "\x7f") return "\\uffff";
   return /^[\\\]^-]$/.test(char) ? `\\${char}` : char;

@@ -7,7 +7,7 @@ const ENDLESS: Readonly<Record<string, (size: number) => Buffer>> = {
   "/dev/random": randomBytes,
 };
 
-/** @returns what makes its bytes; undefined for a file that has an end */
+/** @returns the device's byte generator, or undefined for a finite file */
 export function infiniteDevice(name: string): ((size: number) => Buffer) | undefined {
   return Object.hasOwn(ENDLESS, name) ? ENDLESS[name] : undefined;
 }

@@ -10,17 +10,17 @@ const NUMBERS: readonly (readonly [number: RegExp, base: number])[] = [
 
 export interface Escaped {
   readonly text: string;
-  /** so many characters stand for it, without the backslash */
+  /** the length of the escape, without the backslash */
   readonly length: number;
 }
 
-/** @param rest what stands behind the backslash @returns undefined where that means nothing here */
+/** @param rest the text after the backslash @returns undefined if it is not a known escape */
 export function readEscape(rest: string): Escaped | undefined {
   const control = CONTROLS[rest[0] ?? ""];
   if (control !== undefined) return { text: control, length: 1 };
   if (rest.startsWith("c") && rest.length > 1)
     return { text: String.fromCharCode(rest[1]!.toUpperCase().charCodeAt(0) ^ 0x40), length: 2 };
-  // the bytes of one character stand one behind the other: `\xc2\xa0`
+  // consecutive bytes may form one character: `\xc2\xa0`
   const bytes: number[] = [];
   let length = -1;
   for (;;) {
@@ -44,8 +44,8 @@ function numberAt(text: string): readonly [whole: string, digits: string, base: 
 }
 
 /**
- * Numbers as the characters that they stand for, and everything else as it was: in an expression `\\x2a` is a star that
- * repeats.
+ * Replaces only numeric escapes with their characters. In a regular expression, `\\x2a` becomes the repetition
+ * operator.
  */
 export function withoutNumbers(text: string): string {
   return text.replace(/\\(?:([xdo][0-9a-fA-F]+(?:\\[xdo][0-9a-fA-F]+)*)|[^])/g, (whole, numbers?: string) => {

@@ -13,7 +13,7 @@ export interface Source {
   readonly mayFallShort: boolean;
 }
 
-/** More lengths than this are not kept. */
+/** The maximum number of cached lengths. */
 const LENGTHS_MAX = 1000;
 
 class Side {
@@ -21,9 +21,9 @@ class Side {
   private finder: RegExp | undefined;
   private scanner: RegExp | undefined;
   private readonly longer = new Map<string, RegExp>();
-  /** for an expression on which the engine could work for ever, such as `(a+)+b` */
+  /** used for expressions that could backtrack exponentially, such as `(a+)+b` */
   private readonly ways: NfaMatcher | undefined;
-  /** it may be such a one, and has a back reference, which those cannot follow */
+  /** it could backtrack exponentially, but has a back-reference, which the NFA matcher does not support */
   private readonly isBounded: boolean;
 
   constructor(
@@ -42,7 +42,7 @@ class Side {
     return this.ways === undefined ? this.tester.test(text) : this.ways.find(text, 0) !== undefined;
   }
 
-  /** Where, in a text of many lines, the next match may begin. */
+  /** The offset in a multi-line text at which the next match may start. */
   scan(text: string, from: number): number {
     if (this.ways !== undefined) return from;
     this.scanner ??= this.made(this.from.source, "gm");
@@ -71,12 +71,12 @@ class Side {
   }
 
   /**
-   * A match from `start` that goes past `end`. The engine has to count characters to know where it is: those that are
-   * left, or those that it has matched, whichever are fewer. A line of JSON has megabytes.
+   * Finds a match from `start` that extends past `end`. The engine must count characters to know its position: those
+   * remaining or those matched, whichever are fewer, because a line of JSON can have megabytes.
    */
   private reaching(text: string, start: number, end: number): RegExpExecArray | null {
     const byRest = text.length - end <= end - start;
-    // one character stays before it, for the edges of words and lines
+    // keep one preceding character, for word and line boundaries
     const cut = byRest ? 0 : Math.max(0, start - 2);
     const pattern = this.followedBy(
       byRest ? `(?![^]{${this.lengthOf(text.slice(end))}})` : `(?<=[^]{${this.lengthOf(text.slice(cut, end)) + 1}})`,
@@ -116,13 +116,13 @@ export class Expression {
   private readonly narrow: Side;
   private readonly wideSource: Source;
   private wide: Side | undefined;
-  /** what it looks for is the same in all texts */
+  /** the pattern is the same for all texts */
   private readonly isPlain: boolean;
-  /** a line is asked about once for each match in it */
+  /** cached, because a line is examined once for each match in it */
   private lastText = "";
   private lastIsWide = false;
 
-  /** @param make told whether the text goes beyond ASCII @throws ExpressionError */
+  /** @param make receives whether the text has non-ASCII characters @throws ExpressionError */
   constructor(make: (wide: boolean) => Source) {
     const source = make(false);
     this.wideSource = make(true);
@@ -140,8 +140,8 @@ export class Expression {
   }
 
   /**
-   * For an expression of one line, and a text of many: tells from where on the next line may match. Lines before it do
-   * not, and whether that one does is to be tested.
+   * For a single-line expression and a multi-line text: returns the offset of the next line that may match. Earlier
+   * lines do not match, and that line still has to be tested.
    */
   over(text: string): (from: number) => number {
     const side = this.sideFor(text);
@@ -161,11 +161,11 @@ export class Expression {
 export interface ExpressionOptions {
   readonly extended: boolean;
   readonly ignoresCase?: boolean;
-  /** where it has to match; default: anywhere */
+  /** where the match is anchored; by default it may be anywhere */
   readonly at?: "start" | "all";
 }
 
-/** As the programs read it that leave this to the C library. @throws ExpressionError */
+/** Compiles an expression as programs that use the C library do. @throws ExpressionError */
 export function posixExpression(text: string, { extended, ignoresCase = false, at }: ExpressionOptions): Expression {
   return new Expression((wide) => {
     const { source, mayFallShort } = translate(text, { extended, ofSed: false, ofLibrary: true }, wide);

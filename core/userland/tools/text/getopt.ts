@@ -4,9 +4,9 @@
  */
 import { addAll } from "../../../base/platform/long-lists.ts";
 
-/** The program was called wrongly, or cannot go on. */
+/** A usage error or a fatal error. */
 export class ToolError extends Error {
-  /** @param hint whether the program points to its --help */
+  /** @param hint whether to suggest --help */
   constructor(
     message: string,
     readonly hint = false,
@@ -17,7 +17,7 @@ export class ToolError extends Error {
 }
 
 interface Known {
-  /** by the first of its names it is asked for */
+  /** the option is looked up by its first name */
   readonly names: readonly string[];
   readonly value: "none" | "needed" | "possible";
 }
@@ -43,15 +43,15 @@ export class Arguments {
   readonly words: string[] = [];
   /** in the order in which they were given */
   readonly given: ParsedOption[] = [];
-  /** the first thing that is wrong, in the words of the C library */
+  /** the first error, in the C library's wording */
   problem: string | undefined;
-  /** for programs with words of their own: the first option that there is not, and one whose value is missing */
+  /** for programs with their own messages: the first unknown option, and an option that lacks its value */
   unknown: string | undefined;
   incomplete: string | undefined;
 
   /**
-   * @param spec names of the options: `r,reverse` has two, `k,key:` takes a value, `backup::` may have one
-   * @param ownWords what follows so many words is another program's; one, where `spec` begins with `+`
+   * @param spec option names: `r,reverse` has two names, `k,key:` requires a value, and `backup::` has an optional one
+   * @param ownWords arguments after this many operands belong to another program; one if `spec` starts with `+`
    */
   constructor(argv: readonly string[], spec: string, ownWords = spec.startsWith("+") ? 1 : Infinity) {
     const table = tableOf(spec);
@@ -66,7 +66,7 @@ export class Arguments {
     addAll(this.words, rest);
   }
 
-  /** The problem as GNU's programs tell it. */
+  /** The usage error as GNU programs print it. */
   misuse(program: string): string | undefined {
     return this.problem && `${program}: ${this.problem}\nTry '${program} --help' for more information.\n`;
   }
@@ -117,7 +117,7 @@ export class Arguments {
       const found = table.find(({ names }) => names.includes(word[at]!));
       if (found === undefined) return this.wrong("unknown", word, `invalid option -- '${word[at]!}'`);
       const behind = word.slice(at + 1);
-      // of options with a long name, only that one may have a value
+      // if an option has a long name, only that form takes an optional value
       const takes = found.value === "needed" || (found.value === "possible" && found.names.length === 1);
       const taken = !takes ? undefined : behind !== "" ? behind : found.value === "needed" ? rest.shift() : undefined;
       if (taken === undefined && found.value === "needed")

@@ -11,9 +11,9 @@ export function isStandardInput(name: string): boolean {
 }
 
 /**
- * A signal is no end of the input: nobody is to sort, sum up or write back the part that came before it.
- * @param from so many bytes of a file are left out
- * @throws the file system's error, and what `job.heed` does
+ * A signal is not EOF: callers must not sort, sum or write back partial input.
+ * @param from the number of bytes to skip
+ * @throws file system errors, and those of `job.heed`
  */
 export async function* piecesOf(io: ProgramIo, name: string, from = 0): AsyncGenerator<Buffer> {
   if (name === "/dev/null") return;
@@ -34,7 +34,7 @@ function piecesOfDevice(name: string): Iterable<Buffer> | undefined {
 function* piecesOfFile(path: string, from: number): Generator<Buffer> {
   const file = openSync(path, "r");
   try {
-    // no further than it is long now: it may be where the output goes
+    // read only up to the current size, because the file may also be the output
     const end = fstatSync(file).size || Number.POSITIVE_INFINITY;
     for (let at = from; at < end;) {
       const piece = Buffer.allocUnsafe(Math.min(PIECE_BYTES, end - at));
@@ -48,12 +48,12 @@ function* piecesOfFile(path: string, from: number): Generator<Buffer> {
   }
 }
 
-/** @param size of what is to be one text @throws ENOMEM where no text is so long */
+/** @param size the length of the intended string @throws ENOMEM if it exceeds the maximum string length */
 export function mustFit(size: number): void {
   if (size > constants.MAX_STRING_LENGTH) throw Object.assign(new Error("memory exhausted"), { code: "ENOMEM" });
 }
 
-/** All pieces as one. @throws as {@link mustFit} */
+/** Concatenates all chunks. @throws as {@link mustFit} */
 export async function wholeOf(pieces: AsyncIterable<Buffer>): Promise<Buffer> {
   const parts: Buffer[] = [];
   let size = 0;
@@ -65,9 +65,9 @@ export async function wholeOf(pieces: AsyncIterable<Buffer>): Promise<Buffer> {
 }
 
 /**
- * Pieces that end where a line ends, but for the last one.
- * @param end the byte behind each line
- * @param unread takes the begun line that is left when nobody reads on
+ * Chunks that end at a line boundary, except the last.
+ * @param end the line terminator
+ * @param unread receives the partial line that remains if the consumer stops early
  */
 export async function* linesOf(
   pieces: AsyncIterable<Buffer>,

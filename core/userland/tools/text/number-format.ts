@@ -1,6 +1,6 @@
 /** Formats numbers as C's printf does. JavaScript rounds halves up, while C rounds them to even. */
 
-/** More digits than any double near such a tie would leave zero by chance. */
+/** Enough digits that no double near a tie has only zeros there by coincidence. */
 const EXACT = 100;
 
 /** `%f` of a number that is finite and not negative. */
@@ -32,12 +32,12 @@ export function exponential(number: number, places: number): string {
   return `${digits}e${exponent[0]}${exponent.slice(1).padStart(2, "0")}`;
 }
 
-/** `%g` of a finite number. @param whole keeps zeros at the end, as `%#g` does */
+/** `%g` of a finite number. @param whole keeps trailing zeros, as `%#g` does */
 export function general(number: number, precision: number, whole: boolean): string {
   if (number < 0 || Object.is(number, -0)) return `-${general(-number, precision, whole)}`;
   const digits = Math.max(1, precision);
   if (number >= 1e-4 && !whole && digits <= EXACT && !Number.isInteger(number * 2 ** (digits + 5))) {
-    // nearly all numbers: no middle between two, and no exponent
+    // fast path for nearly all numbers: no tie and no exponent
     const text = number.toPrecision(digits);
     if (!text.includes("e")) return withoutZeros(text);
   }

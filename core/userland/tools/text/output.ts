@@ -19,7 +19,7 @@ export class TextOutput {
     this.kept = "";
   }
 
-  /** Until who reads it has caught up. */
+  /** Resolves when the reader has caught up. */
   async drained(): Promise<void> {
     this.flush();
     await this.output.drained?.();

@@ -21,12 +21,12 @@ const CLASSES: Readonly<Record<string, string>> = {
 
 const escaped = (char: string): string => char.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&");
 
-/** Text that matches only itself. */
+/** Escapes text so that it matches only itself. */
 export function patternQuoted(text: string): string {
   return text.replace(/[\\*?[\]()|@!+&-]/g, "\\$&");
 }
 
-/** Whether a pattern has anything in it but text. */
+/** Whether a pattern contains glob characters. */
 export function isPattern(pattern: string): boolean {
   return /(?:^|[^\\])(?:\\\\)*(?:[*?[]|[@!+]\()/.test(pattern);
 }
@@ -35,7 +35,7 @@ export function unquoted(pattern: string): string {
   return pattern.replace(/\\([\s\S])/g, "$1");
 }
 
-/** `[...]` from `at`. @returns undefined where it has no end: it is text then */
+/** Parses `[...]` at `at`. @returns undefined if it is unclosed, and therefore literal */
 function bracket(pattern: string, at: number): { readonly source: string; readonly end: number } | undefined {
   let next = at + 1;
   const negated = pattern[next] === "!" || pattern[next] === "^";
@@ -84,7 +84,7 @@ function group(pattern: string, at: number): { readonly alternatives: string[]; 
 
 const REPEATS: Readonly<Record<string, string>> = { "?": "?", "*": "*", "+": "+", "@": "" };
 
-/** @param extended `+(a|b)` and its like count */
+/** @param extended enables extglob patterns such as `+(a|b)` */
 function compile(pattern: string, star: string, extended = true): string {
   let source = "";
   for (let at = 0; at < pattern.length;) {
@@ -92,7 +92,7 @@ function compile(pattern: string, star: string, extended = true): string {
     const set = extended && pattern[at + 1] === "(" && /[?*+@!]/.test(char) ? group(pattern, at + 1) : undefined;
     if (set !== undefined) {
       const inner = set.alternatives.map((one) => compile(one, star)).join("|");
-      // what `!(a)` may be depends on what follows it
+      // what `!(a)` matches depends on the rest of the pattern
       if (char === "!") {
         const rest = compile(pattern.slice(set.end), star);
         return `${source}(?!(?:${inner})${rest}$)${star}${rest}`;
@@ -124,7 +124,7 @@ function expression(source: string, flags: string): RegExp {
     try {
       made = new RegExp(source, `${flags}u`);
     } catch {
-      // `[z-a]` is nothing that a text could be
+      // `[z-a]` matches nothing
       made = /(?!)/;
     }
     if (kept.size >= KEPT_MAX) kept.clear();
@@ -141,15 +141,15 @@ export function matches(text: string, pattern: string, ignoreCase = false): bool
   return expression(`^(?:${compile(pattern, LONG)})$`, ignoreCase ? "i" : "").test(text);
 }
 
-/** As fnmatch(3) reads it for find, grep and others: a star goes across slashes, and round brackets are text. */
+/** Like fnmatch(3) in find, grep and others: `*` also matches slashes, and parentheses are literal. */
 export function namePattern(pattern: string, ignoreCase = false): RegExp {
   return expression(`^(?:${compile(pattern, LONG, false)})$`, ignoreCase ? "i" : "");
 }
 
-/** With `@(a|ab)` and its like, the first way that fits need be neither the longest nor the shortest. */
+/** With groups such as `@(a|ab)`, the first match may be neither the longest nor the shortest. */
 const GROUP = /[?*+@!]\(/;
 
-/** Tries each length, as bash does. @returns the length of what fits at that end of the text */
+/** Tries each length, as bash does. @returns the length of the match at that end of the text */
 function fitting(text: string, pattern: string, end: "start" | "end", longest: boolean): number | undefined {
   const whole = expression(`^(?:${compile(pattern, LONG)})$`, "");
   for (let tried = 0; tried <= text.length; tried++) {
@@ -164,7 +164,7 @@ function fitting(text: string, pattern: string, end: "start" | "end", longest: b
   return undefined;
 }
 
-/** `${x#pattern}` and its like. */
+/** `${x#pattern}` and the related prefix and suffix removals. */
 export function withoutEnd(text: string, pattern: string, end: "start" | "end", longest: boolean): string {
   if (GROUP.test(pattern)) {
     const length = fitting(text, pattern, end, longest) ?? 0;
@@ -174,7 +174,7 @@ export function withoutEnd(text: string, pattern: string, end: "start" | "end", 
   return expression(`^(${longest ? SHORT : LONG})(?:${compile(pattern, LONG)})$`, "").exec(text)?.[1] ?? text;
 }
 
-/** `${x/pattern/replacement}` and its like. @param at "" for anywhere, "#" and "%" for the start and the end */
+/** `${x/pattern/replacement}` and its variants. @param at "" for anywhere, "#" for the start, "%" for the end */
 export function replaced(
   text: string,
   pattern: string,

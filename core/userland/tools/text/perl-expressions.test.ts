@@ -25,7 +25,7 @@ it.each([
   ["[[:digit:]]{2}", "a12", "12"],
   ["\\x{e9}|\\xe8", "aé", "é"],
   ["{", "a{", "{"],
-])("%s finds its part of %s", (text, line, part) => expect(found(text, line)).toBe(part));
+])("%s matches the expected part of %s", (text, line, part) => expect(found(text, line)).toBe(part));
 
 it.each([
   ["(a", "missing closing parenthesis"],
@@ -33,4 +33,4 @@ it.each([
   ["*a", "quantifier does not follow a repeatable item"],
   ["[a", "missing terminating ] for character class"],
   ["(?R)", "Perl matching of (?R) is not supported in this build"],
-])("%s is refused", (text, message) => expect(() => found(text, "")).toThrow(message));
+])("rejects %s", (text, message) => expect(() => found(text, "")).toThrow(message));

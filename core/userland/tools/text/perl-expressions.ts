@@ -5,7 +5,7 @@ import { classNamed } from "./characters.ts";
 import { boundedExpression } from "../../../base/expressions/bounded.ts";
 import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 
-/** Letters behind a backslash that JavaScript knows in another way, or means otherwise. */
+/** Escapes that JavaScript spells or interprets differently. */
 const LETTERS: Readonly<Record<string, string>> = {
   A: "^",
   Z: "$",
@@ -23,7 +23,7 @@ const LETTERS: Readonly<Record<string, string>> = {
 const SAME = "bBdDfnrsStwW";
 const SPECIAL = /^[\\^$.*+?()[\]{}|/]$/;
 
-/** What JavaScript says is the matter, and how PCRE tells it. */
+/** JavaScript's error messages and their PCRE equivalents. */
 const PROBLEMS: readonly (readonly [RegExp, string])[] = [
   [/Unterminated group/, "missing closing parenthesis"],
   [/Unmatched '\)'/, "unmatched closing parenthesis"],
@@ -34,7 +34,7 @@ const PROBLEMS: readonly (readonly [RegExp, string])[] = [
   [/named reference|Invalid named capture/, "reference to non-existent subpattern"],
 ];
 
-/** What `(?i)` and its like have switched on, until the group ends in which they stand. */
+/** Flags set by `(?i)` and similar, which last until the end of the enclosing group. */
 interface Modes {
   readonly i: boolean;
   readonly s: boolean;
@@ -89,7 +89,7 @@ class PerlTranslator {
     else this.add(/^[\]{}/]$/.test(char) ? `\\${char}` : this.inCase(char));
   }
 
-  /** A letter in both cases, where they are the same. */
+  /** Matches both cases of a letter in case-insensitive mode. */
   private inCase(char: string): string {
     const other = otherCase(char);
     return this.modes.i && other !== char ? `[${char}${other}]` : char;
@@ -100,7 +100,7 @@ class PerlTranslator {
       this.out.push(times + mode);
       return;
     }
-    // it gives nothing back once it has matched, as what stands in a look ahead
+    // a possessive quantifier never backtracks, like the contents of a lookahead
     const atom = this.out.splice(this.atom).join("");
     const name = this.helper("all");
     this.add(`(?=(?<${name}>${atom}${times}))\\k<${name}>`);
@@ -110,7 +110,7 @@ class PerlTranslator {
     return `${kind}${++this.helpers}`;
   }
 
-  /** Groups have names, so that helpers between them do not change their numbers. */
+  /** Groups are named, so that inserted helper groups do not change their numbering. */
   private nextGroup(name?: string): string {
     const own = `group${++this.groups}`;
     if (name !== undefined) this.names.set(name, own);
@@ -144,7 +144,7 @@ class PerlTranslator {
     this.out.push(this.nextGroup());
   }
 
-  /** `(?>...)` keeps the first way that it found. */
+  /** `(?>...)` keeps its first match and never backtracks. */
   private atomic(): void {
     const depth = this.open.length;
     const name = this.helper("all");
@@ -152,7 +152,7 @@ class PerlTranslator {
     while (this.at < this.text.length && this.open.length >= depth) this.one();
     this.out.push(`)\\k<${name}>`);
     this.atom = start;
-    // as one atom: what follows may repeat it
+    // make it one atom, because a quantifier may follow
     this.add(`(?:${this.out.splice(start).join("")})`);
   }
 
@@ -168,7 +168,7 @@ class PerlTranslator {
       return;
     }
     if (this.take(/\\E/) !== undefined) return;
-    // what stands before it must be there and is not shown
+    // the text before it must match, but is not part of the reported match
     if (this.take(/\\K/) !== undefined) return void this.out.push(`(?<${this.helper("kept")}>)`);
     const back = this.take(/\\(?:([1-9]\d?)|g\{?(-?\w+)\}?|k(?:<(\w+)>|\{(\w+)\}|'(\w+)'))/);
     if (back !== undefined) {
@@ -178,7 +178,7 @@ class PerlTranslator {
     this.add(this.character());
   }
 
-  /** A character behind a backslash, in brackets or outside. */
+  /** An escaped character, inside or outside brackets. */
   private character(): string {
     const code = this.take(/\\x(?:\{([0-9a-fA-F]+)\}|([0-9a-fA-F]{0,2}))/);
     if (code !== undefined) return `\\u{${code[1] ?? (code[2]! || "0")}}`;
@@ -212,7 +212,7 @@ class PerlTranslator {
       else {
         const char = String.fromCodePoint(this.text.codePointAt(this.at)!);
         this.at += char.length;
-        // a dash beside a class is one, and at the end
+        // a dash is literal next to a class or at the end
         const isPlain =
           char === "-" && (/\\[dDsSwW]$|^\[\^?$/.test(source) || /^(?:\]|\\[dDsSwW])/.test(this.text.slice(this.at)));
         source += isPlain || char === "[" ? `\\${char}` : char;
@@ -240,13 +240,13 @@ export class PerlExpression {
   private readonly finder: RegExp;
   private readonly scanner: RegExp;
 
-  /** @param around puts whole words or lines around it @throws ExpressionError */
+  /** @param around wraps the pattern to match whole words or lines @throws ExpressionError */
   constructor(text: string, ignoresCase: boolean, around: (source: string) => string) {
     const source = around(new PerlTranslator(text).translate());
     const flags = ignoresCase ? "ui" : "u";
     try {
       this.tester = boundedExpression(source, flags);
-      // where `\K` stood is asked for by its place
+      // the position of `\K` is read from the match indices
       this.finder = boundedExpression(source, `g${flags}${source.includes("(?<kept") ? "d" : ""}`);
       this.scanner = boundedExpression(source, `gm${flags}`);
     } catch (error) {
@@ -260,7 +260,7 @@ export class PerlExpression {
     return this.tester.test(line);
   }
 
-  /** As an `Expression` does. */
+  /** Same as in `Expression`. */
   over(text: string): (from: number) => number {
     return (from) => {
       this.scanner.lastIndex = from;

@@ -31,7 +31,7 @@ describe("a basic expression", () => {
     ["[[:digit:]_]", "[0-9_]"],
     ["[\\.]", "[\\\\.]"],
     ["a/b{1}", "a\\/b\\{1\\}"],
-  ])("%s is %s", (text, source) => expect(translate(text, basic, false).source).toBe(source));
+  ])("translates %s to %s", (text, source) => expect(translate(text, basic, false).source).toBe(source));
 });
 
 describe("an extended expression", () => {
@@ -42,27 +42,27 @@ describe("an extended expression", () => {
     ["a+?", "(?:a+)?"],
     ["a)", "a\\)"],
     ["a^b", "a^b"],
-  ])("%s is %s", (text, source) => expect(translate(text, extended, false).source).toBe(source));
+  ])("translates %s to %s", (text, source) => expect(translate(text, extended, false).source).toBe(source));
 
-  it("leaves out what repeats nothing, and says so", () => {
+  it("ignores a repetition with no operand, and warns about it", () => {
     expect(translate("x|*a", extended, false)).toMatchObject({ source: "x|a", warnings: ["* at start of expression"] });
   });
 });
 
-describe("what is found", () => {
+describe("matching", () => {
   it.each([
-    ["the longest", "foo|foobar", extended, "a foobar", ["foobar"]],
-    ["the longest by way of groups", "(a|ab)(c|bcd)?", extended, "abcd", ["abcd", "a", "bcd"]],
-    ["a group again", "(.)(.)\\2\\1", extended, "xabba", ["abba", "a", "b"]],
+    ["the longest match", "foo|foobar", extended, "a foobar", ["foobar"]],
+    ["the longest match through groups", "(a|ab)(c|bcd)?", extended, "abcd", ["abcd", "a", "bcd"]],
+    ["a back-reference", "(.)(.)\\2\\1", extended, "xabba", ["abba", "a", "b"]],
     ["words", "\\<\\w\\+\\>", basic, "-ñandú-", ["ñandú"]],
     ["a character beyond the basic plane", "a.b", basic, "a🚀b", ["a🚀b"]],
-    ["no byte that is no text", "a.b", basic, "a\uDCFFb", undefined],
+    ["no invalid UTF-8 byte", "a.b", basic, "a\uDCFFb", undefined],
     ["a tab in sed", "a\\tb", ofSed, "a\tb", ["a\tb"]],
     ["a t in grep", "a\\tb", basic, "atb", ["atb"]],
-    ["a sign by its number, which counts", "a\\x2a", ofSed, "aaa", ["aaa"]],
-    ["bytes that are one character", "\\xc2\\xa0", ofSed, "a\u00a0", ["\u00a0"]],
+    ["a numeric escape as an operator", "a\\x2a", ofSed, "aaa", ["aaa"]],
+    ["byte escapes that form one character", "\\xc2\\xa0", ofSed, "a\u00a0", ["\u00a0"]],
     ["the start of a line", "^b", { ...ofSed, lineEnd: "\n" }, "a\nb", ["b"]],
-  ] as const)("is %s", (_, text, syntax, line, parts) => expect(found(text, syntax, line)).toEqual(parts));
+  ] as const)("finds %s", (_, text, syntax, line, parts) => expect(found(text, syntax, line)).toEqual(parts));
 });
 
 it.each([
@@ -77,7 +77,7 @@ it.each([
   ["[[:x:]]", basic, "Invalid character class name"],
   ["a{40000}", extended, "Regular expression too big"],
   ["*a", { ...extended, ofSed: true }, "Invalid preceding regular expression"],
-])("%s is refused in GNU's words", (text, syntax, message) => {
+])("rejects %s with GNU's message", (text, syntax, message) => {
   expect(() => translate(text, syntax, false)).toThrow(new ExpressionError(message));
 });
 
@@ -86,6 +86,4 @@ it.each([
   ["^(([a-z0-9]+)-?)+$", undefined],
   ["(a|aa)+", ["a".repeat(60), "a"]],
   ["(a+)+(!)", ["a".repeat(60) + "!", "a".repeat(60), "!"]],
-])("%s is looked for in a time that ends", (text, parts) =>
-  expect(found(text, extended, `${"a".repeat(60)}!`)).toEqual(parts),
-);
+])("matches %s in bounded time", (text, parts) => expect(found(text, extended, `${"a".repeat(60)}!`)).toEqual(parts));

@@ -6,28 +6,28 @@ import { ExpressionError } from "../../../base/expressions/expression-error.ts";
 
 export interface Syntax {
   readonly extended: boolean;
-  /** sed: `\n` and its like count, and a repetition of nothing is an error; grep only warns of it */
+  /** sed: escapes such as `\n` apply, and a repetition with no operand is an error; grep only warns about it */
   readonly ofSed: boolean;
-  /** as the C library reads it for bash, `expr` and others, without what grep and sed forgive or add */
+  /** the C library's syntax, as in bash and `expr`, without the leniency and extensions of grep and sed */
   readonly ofLibrary?: boolean;
-  /** the text is one line, which holds no line break */
+  /** the text is a single line without a newline */
   readonly oneLine?: boolean;
-  /** what ends a line, where `^` and `$` stand at every line and not only at the ends of the text */
+  /** the line terminator, if `^` and `$` match at every line and not only at the ends of the text */
   readonly lineEnd?: "\n" | "\0";
-  /** groups of other expressions that stand before this one */
+  /** the number of groups in the expressions that precede this one */
   readonly groupsBefore?: number;
 }
 
 export interface Translated {
   readonly source: string;
   readonly groups: number;
-  /** JavaScript takes the first way that leads to a match, which may be a shorter one than POSIX wants */
+  /** JavaScript takes the first alternative that matches, which may be shorter than the POSIX match */
   readonly mayFallShort: boolean;
   readonly warnings: readonly string[];
 }
 
 const REPEATS_MAX = 32767;
-/** Operators that basic expressions write behind a backslash, and extended ones without. */
+/** Operators that are escaped in basic expressions and unescaped in extended ones. */
 const TURNED = "(){|+?";
 
 interface Token {
@@ -49,7 +49,7 @@ class Translator {
 
   private readonly text: string;
   private readonly alphabet: Alphabet;
-  /** an odd repetition is an error */
+  /** an invalid repetition is an error */
   private readonly strict: boolean;
 
   constructor(
@@ -90,7 +90,7 @@ class Translator {
     this.isRepeated = false;
   }
 
-  /** What has no width cannot be repeated. */
+  /** A zero-width assertion cannot be repeated. */
   private place(source: string): void {
     this.out.push(source);
     this.atom = undefined;
@@ -129,7 +129,7 @@ class Translator {
     }
   }
 
-  /** In basic expressions they are anchors only where something begins or ends. */
+  /** In basic expressions, they are anchors only at the start or end of a subexpression. */
   private isAnchor(char: "^" | "$"): boolean {
     if (this.syntax.extended) return true;
     const before = this.text.slice(0, this.at - 1);
@@ -173,7 +173,7 @@ class Translator {
     const [whole, least = "", comma = "", most = ""] =
       (extended ? /^(\d*)(,?)(\d*)\}/ : /^(\d*)(,?)(\d*)\\\}/).exec(rest) ?? [];
     if (this.atom === undefined && !extended && !this.strict) return this.add("\\{");
-    // grep wants a brace there, and does not count it as found
+    // grep expects a brace there, but does not consume it
     if (extended && !this.strict && this.atom === undefined && whole === undefined) return this.place("(?<=\\{)");
     if (whole === undefined || least + comma === "") {
       if (extended && !this.strict && whole === undefined) return this.add("\\{");
@@ -200,7 +200,7 @@ class Translator {
   }
 }
 
-/** @param wide for text beyond ASCII; the expression then needs the flag `u` @throws ExpressionError */
+/** @param wide for non-ASCII text; the expression then needs the `u` flag @throws ExpressionError */
 export function translate(text: string, syntax: Syntax, wide: boolean): Translated {
   return new Translator(text, syntax, wide).translate();
 }

@@ -1,13 +1,13 @@
 /** Writes a whole buffer to a host's file. File size is capped, because the file is stored on your computer's disk. */
 import { fstatSync, writeSync } from "../../../base/platform/confinement/fs.ts";
 
-/** As large as etcd suggests that a database gets. `yes > file` ends here, and not where the user's disk does. */
+/** etcd's suggested maximum database size. It stops `yes > file` before the user's disk is full. */
 const FILE_BYTES_MAX = 8 * 1024 ** 3;
-/** Sizes are looked at once in so many bytes. */
+/** Sizes are checked once per this many bytes. */
 const LOOK_BYTES = 4 * 1024 ** 2;
 let unseen = 0;
 
-/** @param position in the file, where that is not its own @throws an error of the file system */
+/** @param position the file offset, if not the current one @throws a file system error */
 export function writeAll(file: number, bytes: Buffer, position?: number): void {
   unseen += bytes.length;
   if (unseen >= LOOK_BYTES) {

@@ -21,8 +21,7 @@ export const YAML_OPTIONS = {
 } as const;
 
 /**
- * For the same reason a new text such as `yes` is quoted. One that a file has without quotes stays so: there it means
- * true.
+ * For the same reason, a new string such as `yes` is quoted. An existing unquoted one stays so, because it means true.
  */
 export const yamlOf = (value: unknown, indent = 2): string =>
   stringify(value, { ...YAML_OPTIONS, compat: "yaml-1.1", indent });
@@ -43,7 +42,7 @@ export const fromJson = (json: string): unknown => parse(json, YAML_OPTIONS);
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-/** The node of `after`. What is as it was `before` stays as it was written, with its comments. */
+/** Builds the node for `after`. Parts that are unchanged from `before` keep their formatting and comments. */
 export function changed(node: unknown, before: unknown, after: unknown): unknown {
   if (isDeepStrictEqual(before, after)) return node;
   if (isMap(node) && isRecord(before) && isRecord(after)) {

@@ -16,14 +16,14 @@ import { changed, fromJson, jsonOf, YAML_OPTIONS, yamlOf } from "./documents.ts"
 const SPEC =
   "i,inplace o,output-format: p,input-format: I,indent: r,raw-output,unwrapScalar c,compact e,exit-status n,null-input N,no-doc P,prettyPrint M,no-colors";
 const OTHER_FORMAT = /\.(?:xml|csv|tsv|ini|toml)$/;
-/** What yq has under other names than jq. */
+/** Defines the functions that yq names differently from jq. */
 const PRELUDE = 'def __strenv($name): $ENV[$name] // ""; def __env($name): $ENV[$name] | fromjson? // .;';
-/** jq's exit code for a filter that it cannot read */
+/** jq's exit code for a filter that does not compile. */
 const NOT_JQ = 3;
 
 class YqError extends Error {}
 
-/** @returns undefined for other formats and options, and for a filter that is none of jq's */
+/** @returns undefined for other formats and options, and for a filter that jq rejects */
 export async function yq(io: ProgramIo, read: (name: string) => Promise<Buffer>): Promise<number | undefined> {
   const options = new Arguments(
     io.argv.map((word) => word.replace(/^(-[opI])=/, "$1")),
@@ -98,7 +98,7 @@ async function evaluate(
   return 0;
 }
 
-/** @returns for each value what the filter makes of it */
+/** @returns the filter's results for each value */
 async function filtered(io: ProgramIo, filter: string, values: readonly unknown[]): Promise<unknown[][] | undefined> {
   const [out, said]: [Buffer[], Buffer[]] = [[], []];
   const into = (parts: Buffer[]): ProgramOutput => ({
