@@ -173,7 +173,7 @@ class Translator {
     const [whole, least = "", comma = "", most = ""] =
       (extended ? /^(\d*)(,?)(\d*)\}/ : /^(\d*)(,?)(\d*)\\\}/).exec(rest) ?? [];
     if (this.atom === undefined && !extended && !this.strict) return this.add("\\{");
-    // grep expects a brace there, but does not consume it
+    // grep requires a brace there, but does not include it in the match
     if (extended && !this.strict && this.atom === undefined && whole === undefined) return this.place("(?<=\\{)");
     if (whole === undefined || least + comma === "") {
       if (extended && !this.strict && whole === undefined) return this.add("\\{");
