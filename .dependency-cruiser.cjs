@@ -232,6 +232,7 @@ const may = {
   ],
   // It applies a member's WAL to a copy of its database, with the member's own code.
   "lab/export": [
+    "findings",
     "lab",
     "backup",
     "hosts",

@@ -4,7 +4,7 @@ import type { BackupSummary } from "../contract/backups.ts";
 import { BackupError } from "./backup-error.ts";
 import { type BackupDatabase, openDatabase } from "./database/index.ts";
 import { type BackupInput, type InputOptions, openInput } from "./input/index.ts";
-import { KeyLayout } from "./objects/key-layout.ts";
+import { ClusterKeys } from "./objects/cluster-keys.ts";
 import { Keyring } from "./objects/keyring.ts";
 import { ObjectStore } from "./objects/object-store.ts";
 
@@ -22,7 +22,7 @@ export class Backup {
   private constructor(
     readonly input: BackupInput,
     readonly database: BackupDatabase,
-    layout: KeyLayout,
+    layout: ClusterKeys,
     keyring: Keyring,
   ) {
     this.store = new ObjectStore(database, layout, keyring);
@@ -47,7 +47,7 @@ export class Backup {
     let database: BackupDatabase | undefined;
     try {
       database = await openDatabase(input.databasePath, options);
-      return new Backup(input, database, new KeyLayout(database.records, options.prefix), keyring);
+      return new Backup(input, database, new ClusterKeys(database.records, options.prefix), keyring);
     } catch (error) {
       database?.close();
       input.close();

@@ -11,7 +11,7 @@ import type { LabInspector } from "../drills/run/lab-inspector.ts";
 import type { Lab } from "../lab/index.ts";
 import { LAB_BACKUP, LAB_ENCRYPTION_CONFIG, LAB_PREFLIGHT } from "./scenarios/scenario.ts";
 import { perform, type UnattendedOptions } from "./unattended.ts";
-import { clusterToken } from "./procedure/etcd-tools.ts";
+import { initialCluster, restoreCommand } from "./procedure/etcd-tools.ts";
 
 const REQUEST_MS = 5000;
 const RETRY_MS = 200;
@@ -53,19 +53,19 @@ function restoreCommands(
   { digest, revision }: Pick<BackupSummary, "digest" | "revision">,
 ): string {
   const directories = [member.dataDir, member.walDir].filter(Boolean).map(quote).join(" ");
-  const flags = [
-    `--name=${member.name}`,
-    `--data-dir=${member.dataDir}`,
-    ...(member.walDir === "" ? [] : [`--wal-dir=${member.walDir}`]),
-    `--initial-cluster=${members.flatMap(({ name, peerUrls }) => peerUrls.map((url) => `${name}=${url}`)).join(",")}`,
-    `--initial-advertise-peer-urls=${member.peerUrls.join(",")}`,
-    // As in the runbook, which recognizes a restored cluster by the member IDs that this token gives.
-    `--initial-cluster-token=${clusterToken({ revision })}`,
-    `--skip-hash-check=${digest !== "valid"}`,
-  ];
   return [
     `rm -rf ${directories}`,
-    `etcdutl snapshot restore ${LAB_BACKUP} ${flags.map(quote).join(" ")}`,
+    restoreCommand({
+      tool: "etcdutl",
+      snapshot: LAB_BACKUP,
+      dataDir: quote(member.dataDir),
+      walDir: member.walDir === "" ? undefined : quote(member.walDir),
+      name: quote(member.name),
+      peerUrls: quote(member.peerUrls.join(",")),
+      initialCluster: quote(initialCluster(members)),
+      backup: { revision, hasDigest: digest === "valid" },
+      bump: false,
+    }),
     ...(service.form !== "manifest" && service.user !== "" ? [`chown -R ${quote(service.user)}: ${directories}`] : []),
   ].join(" &&\n");
 }

@@ -15,8 +15,8 @@ import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import type { ElectronApplication, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { DIGEST_BYTES } from "../../core/backup/database/digest.ts";
 import { fixtureBytes, FIXTURES } from "../../core/backup/testing/backups.ts";
+import { DIGEST_BYTES } from "../../core/base/platform/snapshot-digest.ts";
 import { freePort } from "../peers/harness/ports.ts";
 import {
   asUser,

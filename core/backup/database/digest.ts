@@ -2,10 +2,9 @@
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";
+import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts";
 import type { PageFile } from "./page-file.ts";
 
-export const DIGEST_BYTES = 32;
-const SECTOR_BYTES = 512;
 /** Below this size, starting a thread takes longer than hashing. */
 const THREAD_BYTES_MIN = 8 * 1024 * 1024;
 
@@ -22,11 +21,6 @@ export interface DigestCheck {
   progress(): number;
   /** Must have finished before the file is closed. */
   stop(): Promise<unknown>;
-}
-
-/** etcd has no other marker than the size. */
-export function hasDigest(fileBytes: number): boolean {
-  return fileBytes % SECTOR_BYTES === DIGEST_BYTES;
 }
 
 /** A large file is hashed in a thread, while the caller reads its pages. */

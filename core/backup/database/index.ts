@@ -1,7 +1,8 @@
 /** An etcd database that is read in place, as far as it is readable. */
+import { DIGEST_BYTES } from "../../base/platform/snapshot-digest.ts";
 import { BackupError } from "../backup-error.ts";
 import type { Task } from "../task.ts";
-import { type Digest, DIGEST_BYTES, type DigestCheck, startDigestCheck } from "./digest.ts";
+import { type Digest, type DigestCheck, startDigestCheck } from "./digest.ts";
 import { PageFile } from "./page-file.ts";
 import type { StoredRecord } from "./record-index.ts";
 import { type Scan, scanDatabase } from "./scan.ts";

@@ -1,10 +1,10 @@
 /** Reads a whole database once: validates every page and record, and indexes the records. */
+import { isDatabaseSize } from "../../base/platform/snapshot-digest.ts";
 import { formatCount } from "../../base/text/numbers.ts";
 import { BUCKET_FLAG } from "../../etcd/bbolt/page.ts";
 import { isRevision, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
 import { BackupError } from "../backup-error.ts";
 import { checkpoint, type Task } from "../task.ts";
-import { hasDigest } from "./digest.ts";
 import { freelistProblem } from "./freelist.ts";
 import { type BucketEntries, type EtcdMetadata, readMetadata } from "./metadata.ts";
 import type { PageFile } from "./page-file.ts";
@@ -99,7 +99,7 @@ function fileDamage({ bytes, meta, pageSize, invalidMetaPages }: PageFile): Data
   const length = `the database is ${formatCount(bytes)} bytes long`;
   if (bytes < needed)
     damage.push({ kind: "truncated", offset: bytes, text: `${length}, but should have ${formatCount(needed)}` });
-  else if (bytes % 512 !== 0 && !hasDigest(bytes))
+  else if (!isDatabaseSize(bytes))
     damage.push({ kind: "length", offset: needed, text: `${length}: its digest is cut off, or data was appended` });
   return damage;
 }

@@ -3,6 +3,7 @@ import type { Stats } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { goError } from "../../base/platform/errno-text.ts";
+import { hasDigest } from "../../base/platform/snapshot-digest.ts";
 import type { BackupFile } from "../../contract/backups.ts";
 import { BackupError } from "../backup-error.ts";
 import { type Contents, NAMES_MAX } from "./contents.ts";
@@ -107,7 +108,7 @@ async function find(
       bytes,
       modifiedAt: stats?.isFile() === true ? stats.mtime.toISOString() : "",
       // etcd's own rule: nothing but the size marks the digest.
-      kind: isDataDirectory ? "data-directory" : file.bytes % 512 === 32 ? "snapshot" : "database",
+      kind: isDataDirectory ? "data-directory" : hasDigest(file.bytes) ? "snapshot" : "database",
       containers,
       entry,
     },

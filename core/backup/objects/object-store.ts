@@ -14,7 +14,7 @@ import { BackupError } from "../backup-error.ts";
 import type { BackupDatabase } from "../database/index.ts";
 import { isEncrypted } from "../database/read-record.ts";
 import type { StoredRecord } from "../database/record-index.ts";
-import type { KeyLayout } from "./key-layout.ts";
+import type { ClusterKeys } from "./cluster-keys.ts";
 import type { Keyring } from "./keyring.ts";
 import {
   type BackupResource,
@@ -58,7 +58,7 @@ export class ObjectStore {
 
   constructor(
     private readonly database: BackupDatabase,
-    readonly layout: KeyLayout,
+    readonly layout: ClusterKeys,
     readonly keyring: Keyring,
   ) {}
 

@@ -2,6 +2,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts";
 import { type SnapshotStatus, snapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import type { Lab } from "../../lab/index.ts";
@@ -40,7 +41,6 @@ const TIMED_OUT = 124;
 const PAGE = 5000;
 /** A larger file is not something that the learner wrote, and is read as empty. */
 const FILE_MAX = 4 * 1024 * 1024;
-const DIGEST_BYTES = 32;
 const ALARMS: Readonly<Record<number, string>> = { 1: "NOSPACE", 2: "CORRUPT" };
 
 export const hexId = (id: bigint | undefined): string => BigInt.asUintN(64, id ?? 0n).toString(16);
@@ -222,7 +222,7 @@ export class LabInspector implements ClusterInspector {
     const real = this.options.lab.machine(host).files.real(path);
     if (!existsSync(real)) throw new Error(`${host} has no ${path}`);
     const bytes = readFileSync(real);
-    if (bytes.length % 512 !== DIGEST_BYTES)
+    if (!hasDigest(bytes.length))
       throw new Error(`${path} on ${host} is not a complete snapshot: it has no SHA-256 digest at its end`);
     const digest = createHash("sha256").update(bytes.subarray(0, -DIGEST_BYTES)).digest();
     if (!digest.equals(bytes.subarray(-DIGEST_BYTES)))

@@ -1,5 +1,6 @@
 /** The README.md of an export: the parts that do not depend on the target. */
 import { plural } from "../../base/text/numbers.ts";
+import { BUMP_FLAGS } from "../../findings/restore.ts";
 import type { ExportPlan } from "./plan.ts";
 
 /** Markdown for each section. */
@@ -12,7 +13,6 @@ export interface ReadmeParts {
 }
 
 /** Kubernetes' watch caches need a revision that never goes back. */
-const BUMP_FLAGS = "--bump-revision=1000000000 --mark-compacted";
 export const VERIFY_BACKUP = `verify ${BUMP_FLAGS} < backup.db`;
 /** With a new token, a member that has kept its data from an earlier restore of the same backup cannot join. */
 export const RESTORE_BACKUP = `restore ${BUMP_FLAGS} --initial-cluster-token="$token" < backup.db`;

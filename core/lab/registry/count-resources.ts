@@ -5,8 +5,8 @@
 import { prefixEnd } from "../../base/proto/prefix-end.ts";
 import type { KubernetesCommands, RegistryLocation, ResourceCount } from "../../contract/kubernetes.ts";
 import type { Client } from "../../etcd/client/index.ts";
+import type { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";
 import { justAfter, KEY_ROWS_MAX, rangeAt } from "../keys/range-pages.ts";
-import type { KeyLayout } from "./key-layout.ts";
 
 /** The first key after all keys that are counted together with this one. */
 function endOfGroup(key: Buffer, place: RegistryLocation | undefined, layout: KeyLayout): Buffer {

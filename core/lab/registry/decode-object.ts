@@ -13,7 +13,7 @@ import {
   type StoredForm,
   VALUE_BYTES_MAX,
 } from "../../contract/kubernetes.ts";
-import { KeyLayout } from "./key-layout.ts";
+import { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";
 import { objectText } from "./object-text.ts";
 
 const ENCRYPTED = "k8s:enc:";

@@ -5,8 +5,8 @@
 import { createHash } from "node:crypto";
 import type { FileHandle } from "node:fs/promises";
 import { writeSync, writevSync } from "../../base/platform/permissions/fs.ts";
+import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts";
 
-const TRAILER_BYTES = 32;
 /** Holds a message with etcd's blob of 32 KiB. */
 const MESSAGE_BYTES = 33 * 1024;
 /** So many blobs go into one write. */
@@ -54,10 +54,10 @@ export class SnapshotDownload {
 
   /** What is wrong with all that was added, in etcd's words. */
   flaw(): string | undefined {
-    if (this.bytes % 512 !== TRAILER_BYTES) return `sha256 checksum not found [bytes: ${this.bytes}]`;
+    if (!hasDigest(this.bytes)) return `sha256 checksum not found [bytes: ${this.bytes}]`;
     const rest = Buffer.concat(this.held);
-    const computed = this.digest.update(rest.subarray(0, -TRAILER_BYTES)).digest();
-    const trailer = rest.subarray(-TRAILER_BYTES);
+    const computed = this.digest.update(rest.subarray(0, -DIGEST_BYTES)).digest();
+    const trailer = rest.subarray(-DIGEST_BYTES);
     return computed.equals(trailer)
       ? undefined
       : `expected sha256 [${[...trailer].join(" ")}], got [${[...computed].join(" ")}]`;
@@ -65,7 +65,7 @@ export class SnapshotDownload {
 
   private writeAllButTrailer(): void {
     let count = this.held.length;
-    for (let kept = 0; kept < TRAILER_BYTES && count > 0;) kept += this.held[--count]!.length;
+    for (let kept = 0; kept < DIGEST_BYTES && count > 0;) kept += this.held[--count]!.length;
     const blobs = this.held.splice(0, count);
     this.write(blobs);
     for (const blob of blobs) {

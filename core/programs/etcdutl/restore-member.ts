@@ -3,6 +3,7 @@
  * etcdutl/snapshot/v3_snapshot.go). The database is copied without its digest and given the new membership. The WAL and
  * the .snap file describe a cluster whose members were all added at bootstrap.
  */
+import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts";
 import { idHex } from "../../base/proto/id-hex.ts";
 import { createHash } from "node:crypto";
 import { join } from "node:path";
@@ -22,7 +23,6 @@ import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
 import { Snapshot as WalSnapshot } from "../../base/proto/gen/walpb.ts";
 import { Wal } from "../../etcd/wal/wal.ts";
 
-export const DIGEST_BYTES = 32;
 /** So little is written on the spot, into a file that has the room. */
 const COPY_BYTES = 64 * 1024;
 /**
@@ -93,11 +93,12 @@ async function copyDatabase(disk: Disk, plan: RestorePlan, target: string): Prom
   const copy = await disk.open(target, "create");
   try {
     const size = source.size();
-    const hasDigest = size % 512 === DIGEST_BYTES;
-    if (!hasDigest && !plan.skipHashCheck) throw new SnapshotError("snapshot missing hash but --skip-hash-check=false");
-    const length = hasDigest ? size - DIGEST_BYTES : size;
+    const withDigest = hasDigest(size);
+    if (!withDigest && !plan.skipHashCheck)
+      throw new SnapshotError("snapshot missing hash but --skip-hash-check=false");
+    const length = withDigest ? size - DIGEST_BYTES : size;
     const got = await copyHashing(source, copy, length);
-    if (hasDigest && !plan.skipHashCheck) {
+    if (withDigest && !plan.skipHashCheck) {
       const expected = Buffer.alloc(DIGEST_BYTES);
       await source.read(expected, length);
       if (!got.equals(expected))

@@ -1,4 +1,5 @@
 /** snapshot restore: creates the data directory of one member of a new cluster from a snapshot file. */
+import { DIGEST_BYTES } from "../../base/platform/snapshot-digest.ts";
 import { computeMemberId } from "../../etcd/membership/ids.ts";
 import {
   bootstrapMembers,
@@ -17,8 +18,8 @@ import { interruptibleDisk } from "../long-work.ts";
 import type { ProgramIo } from "../program.ts";
 import { withExitErrors } from "./failure.ts";
 import { snapOf, walOf } from "./paths.ts";
-import { DIGEST_BYTES, restoreMember, type RestorePlan } from "./restore-member.ts";
 import { consoleLog } from "./globals.ts";
+import { restoreMember, type RestorePlan } from "./restore-member.ts";
 
 /** etcd maps so much of a database at first; told in the log, nothing is mapped here. */
 const MAP_BYTES = 10 * 1024 ** 3;

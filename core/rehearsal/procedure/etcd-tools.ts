@@ -1,23 +1,35 @@
 /** etcdctl and etcdutl, as a member's host runs them. */
 import { code } from "../../base/text/markdown.ts";
 import type { ClusterProfile, MemberProfile } from "../../contract/rehearsal.ts";
-import { quote } from "./shell.ts";
+import { BUMP_FLAGS } from "../../findings/restore.ts";
+import { continued, quote } from "./shell.ts";
 import type { BackupFacts } from "./step.ts";
 
 /** "3.5" */
 export const minorVersion = ({ etcdVersion }: ClusterProfile): string => etcdVersion.split(".").slice(0, 2).join(".");
 
-/** The program that restores a snapshot. */
-export function restoreTool(profile: ClusterProfile): "etcdctl" | "etcdutl" {
-  return /^3\.[0-4]$/.test(minorVersion(profile)) ? "etcdctl" : "etcdutl";
+/** Each string is a shell word. */
+interface RestoreOptions {
+  readonly tool: string;
+  readonly snapshot: string;
+  readonly dataDir: string;
+  readonly walDir?: string | undefined;
+  readonly name: string;
+  readonly peerUrls: string;
+  readonly initialCluster: string;
+  readonly backup: Pick<BackupFacts, "revision" | "hasDigest">;
+  readonly bump: boolean;
 }
 
-/** The first release of the cluster's minor version with --bump-revision; undefined if all have it. */
-export function firstWithBump(profile: ClusterProfile): string | undefined {
-  return new Map([
-    ["3.4", "3.4.27"],
-    ["3.5", "3.5.10"],
-  ]).get(minorVersion(profile));
+/** Restores one member. The runbook recognizes a restored cluster by the member IDs that the token gives. */
+export function restoreCommand(options: RestoreOptions): string {
+  const { tool, snapshot, dataDir, walDir, name, peerUrls, backup, bump } = options;
+  return continued(
+    `${tool} snapshot restore ${snapshot} --data-dir=${dataDir}${walDir === undefined ? "" : ` --wal-dir=${walDir}`}`,
+    `--name=${name} --initial-advertise-peer-urls=${peerUrls}`,
+    `--initial-cluster=${options.initialCluster} --initial-cluster-token=${clusterToken(backup)}`,
+    [...(bump ? [BUMP_FLAGS] : []), ...(backup.hasDigest ? [] : ["--skip-hash-check"])].join(" "),
+  );
 }
 
 /** The value of --initial-cluster. */

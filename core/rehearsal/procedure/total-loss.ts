@@ -1,12 +1,13 @@
 /** Restores every member from the backup. The restore comes first, so a wrong file or tool is found while nothing has stopped. */
 import { code } from "../../base/text/markdown.ts";
+import { restoreTool, REVISION_BUMP } from "../../findings/restore.ts";
 import { databasePath, unpack } from "./backup-file.ts";
 import { startControlPlane, stopControlPlane } from "./control-plane.ts";
-import { clusterToken, restoreTool } from "./etcd-tools.ts";
+import { minorVersion, restoreCommand } from "./etcd-tools.ts";
 import { placesOf } from "./places.ts";
 import { BEFORE } from "./preflight/member-data.ts";
 import { clearAlarms, finish, JOIN, orReadLog, preflightStep } from "./shared-steps.ts";
-import { continued, HOST_DIRECTORY, on, quote, remotePath } from "./shell.ts";
+import { HOST_DIRECTORY, on, quote, remotePath } from "./shell.ts";
 import { CHECKS_ITSELF, NOTHING_TO_UNDO, type ProcedureInput, type Step, WORKSTATION } from "./step.ts";
 
 const SNAPSHOT = `${HOST_DIRECTORY}/snapshot.db`;
@@ -15,8 +16,6 @@ const CHECKSUM = `${HOST_DIRECTORY}/snapshot.sha256`;
 const RESTORED = '"$DATA_DIR/restored"';
 const EXPECTED = '"$WORK/expected-revision"';
 const IS_RESTORED = `{ [ -e ${EXPECTED} -a -d ${RESTORED} ] || refuse "The backup is not restored here yet."; }`;
-/** A week of 1,500 writes a second, as in etcd's guide to disaster recovery. */
-const REVISION_BUMP = 1_000_000_000;
 
 function copyBackup({ profile, backup }: ProcedureInput): Step {
   const hosts = [...new Set(profile.members.map(({ host }) => host))];
@@ -55,12 +54,16 @@ function restore(input: ProcedureInput): Step {
       `{ [ "$(sha256sum < "$snapshot" | cut -c-64)" = "$(cut -c-64 "$WORK/snapshot.sha256")" ] ||\n  refuse "The backup here is not the file that was copied."; }`,
       'is_of_this_cluster "$snapshot" "The backup"',
       '{ revision=$(revision_of "$snapshot") || refuse "The backup is damaged."; }',
-      continued(
-        `${restoreTool(profile)} snapshot restore "$snapshot" --data-dir=${RESTORED}`,
-        '--name="$NAME" --initial-advertise-peer-urls="$PEER_URLS"',
-        `--initial-cluster="$INITIAL_CLUSTER" --initial-cluster-token=${clusterToken(backup)}`,
-        `--bump-revision=${REVISION_BUMP} --mark-compacted${backup.hasDigest ? "" : " --skip-hash-check"}`,
-      ),
+      restoreCommand({
+        tool: restoreTool(minorVersion(profile)),
+        snapshot: '"$snapshot"',
+        dataDir: RESTORED,
+        name: '"$NAME"',
+        peerUrls: '"$PEER_URLS"',
+        initialCluster: '"$INITIAL_CLUSTER"',
+        backup,
+        bump: true,
+      }),
       `echo $((revision + ${REVISION_BUMP})) > ${EXPECTED}`,
     ),
     verify: CHECKS_ITSELF,

@@ -3,8 +3,9 @@ import { code, plain, table } from "../../base/text/markdown.ts";
 import { formatBytes } from "../../base/text/numbers.ts";
 import type { Finding } from "../../contract/backups.ts";
 import { type ClusterProfile, DISTRIBUTION_NAMES } from "../../contract/rehearsal.ts";
+import { firstWithBump, restoreTool } from "../../findings/restore.ts";
 import { UNPACKERS } from "../procedure/backup-file.ts";
-import { firstWithBump, minorVersion, restoreTool } from "../procedure/etcd-tools.ts";
+import { minorVersion } from "../procedure/etcd-tools.ts";
 import type { RunbookInput } from "./input.ts";
 import { listOf } from "./steps.ts";
 
@@ -13,9 +14,9 @@ const section = (title: string, items: readonly string[]): string[] =>
   items.length === 0 ? [] : [`### ${title}`, bullets(items)];
 
 function genericNeeds({ profile, backup }: RunbookInput): string[] {
-  const tool = restoreTool(profile);
+  const tool = restoreTool(minorVersion(profile));
   const minor = plain(minorVersion(profile));
-  const since = firstWithBump(profile);
+  const since = firstWithBump(minorVersion(profile));
   const isPod = profile.service.form === "manifest";
   return [
     "Root access with SSH to every host below, in a way that does not depend on this cluster.",

@@ -1,10 +1,10 @@
 /** Rules on the bytes of a backup: its container, digest, pages and records, and a data directory's WAL. */
 import { createHash } from "node:crypto";
 import { createReadStream, statSync } from "node:fs";
+import { DIGEST_BYTES } from "../../../base/platform/snapshot-digest.ts";
 import { formatBytes, formatCount, plural } from "../../../base/text/numbers.ts";
 import { argument } from "../../../findings/format.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
-import { DIGEST_BYTES } from "../../database/digest.ts";
 import { checkpoint } from "../../task.ts";
 import type { CheckContext } from "../context.ts";
 import { etcdCanOpen } from "../verdict.ts";

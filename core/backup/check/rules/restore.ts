@@ -2,16 +2,13 @@
 import { join } from "node:path";
 import { plural } from "../../../base/text/numbers.ts";
 import { argument } from "../../../findings/format.ts";
+import { firstWithBump, restoreTool, REVISION_BUMP } from "../../../findings/restore.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
 import type { CheckContext } from "../context.ts";
 import { obstacleOf } from "../verdict.ts";
 
 /** The CAs' keys in the archives of k0s and RKE1. */
 const PKI_ENTRY = /(^|\/)pki\/ca\.key$|\.rkestate$/;
-const BUMP_SINCE = new Map([
-  ["3.4", "3.4.27"],
-  ["3.5", "3.5.10"],
-]);
 
 export function contents(context: CheckContext): Result {
   const { summary, objects } = context.backup;
@@ -62,12 +59,13 @@ export function restore({ backup, bootstrap }: CheckContext): Result | undefined
   // Without a higher revision, Kubernetes' watch caches keep serving what the restore has lost.
   const bump = prefixes.length > 0;
   const steps = `${packed ? "unpack it, " : ""}stop all ${bump ? "API servers and " : ""}members`;
+  // Not a rehearsal's `restoreCommand`: this is a one-line outline without a member's flags, which the check does not know.
   const command = [
-    `${/^3\.[0-4]$/.test(etcdVersion) ? "etcdctl" : "etcdutl"} snapshot restore ${path} --data-dir NEW_DIRECTORY`,
+    `${restoreTool(etcdVersion)} snapshot restore ${path} --data-dir NEW_DIRECTORY`,
     ...(digest === "none" ? ["--skip-hash-check"] : []),
-    ...(bump ? ["--bump-revision 1000000000 --mark-compacted"] : []),
+    ...(bump ? [`--bump-revision ${REVISION_BUMP} --mark-compacted`] : []),
   ];
-  const since = BUMP_SINCE.get(etcdVersion);
+  const since = firstWithBump(etcdVersion);
   return {
     ...how(
       `To restore, ${steps}, then run this on each member with its --name and --initial-* flags.`,

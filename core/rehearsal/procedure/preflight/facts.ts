@@ -1,8 +1,9 @@
 /** What the runbook believes about the cluster, as shell variables. */
 import { computeMemberId } from "../../../etcd/membership/ids.ts";
 import type { ClusterProfile, MemberProfile } from "../../../contract/rehearsal.ts";
+import { firstWithBump, restoreTool } from "../../../findings/restore.ts";
 import { backupName } from "../backup-file.ts";
-import { clusterToken, firstWithBump, initialCluster, minorVersion, restoreTool } from "../etcd-tools.ts";
+import { clusterToken, initialCluster, minorVersion } from "../etcd-tools.ts";
 import { HOST_DIRECTORY, localPath, quote } from "../shell.ts";
 import type { ProcedureInput } from "../step.ts";
 
@@ -83,8 +84,8 @@ export function facts(input: ProcedureInput): string {
     { SETTINGS_KEY: SETTINGS_KEYS[service.form], SETTINGS_FILE: service.path },
     {
       VERSION: minorVersion(profile),
-      RESTORE_TOOL: restoreTool(profile),
-      OLDEST_TOOL: firstWithBump(profile) ?? `${minorVersion(profile)}.0`,
+      RESTORE_TOOL: restoreTool(minorVersion(profile)),
+      OLDEST_TOOL: firstWithBump(minorVersion(profile)) ?? `${minorVersion(profile)}.0`,
     },
     { BACKUP_REVISION: String(backup.revision), BACKUP_BYTES: String(backup.bytes), WORK: HOST_DIRECTORY },
     { MARKS: marks(input) },

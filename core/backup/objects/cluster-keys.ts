@@ -1,7 +1,8 @@
-/** Finds the prefixes under which Kubernetes stores objects, and splits their keys into resource, namespace and name. */
+/** Finds the prefixes under which Kubernetes stores objects, and names the object of each key as kubectl does. */
 import type { BackupObjectName } from "../../contract/backups.ts";
 import { upstreamResources } from "../../kubernetes/upstream/index.ts";
 import { typeName } from "../../kubernetes/server/served-type.ts";
+import { KeyLayout } from "../../kubernetes/upstream/key-layout.ts";
 import { BackupError } from "../backup-error.ts";
 import type { RecordIndex } from "../database/record-index.ts";
 
@@ -39,12 +40,14 @@ function findClusters(records: RecordIndex): string[][] {
   return [...new Set([...usual, ...(openshift.length > 0 ? [openshift] : []), ...others])];
 }
 
-export class KeyLayout {
+export class ClusterKeys {
   /** of the cluster that is read; empty without Kubernetes */
   readonly prefixes: readonly string[];
   /** of the other clusters in the database, whose keys are treated as plain keys */
   readonly otherPrefixes: readonly string[];
-  private readonly builtIn = new Map<string, { readonly name: string; readonly namespaced: boolean }>();
+  private readonly layouts: readonly KeyLayout[];
+  /** the built-in resources by their path in a key */
+  private readonly typeNames = new Map<string, string>();
 
   /** @param chosen the cluster to read; by default the one under /registry, or else the first @throws BackupError */
   constructor(records: RecordIndex, chosen?: string) {
@@ -55,8 +58,9 @@ export class KeyLayout {
       throw new BackupError("not-found", `no key begins with ${wanted}/`);
     this.prefixes = own ?? (wanted === undefined ? [] : [wanted]);
     this.otherPrefixes = clusters.filter((prefixes) => prefixes !== own).flat();
-    for (const resource of upstreamResources().toReversed())
-      this.builtIn.set(resource.storagePrefix, { name: typeName(resource), namespaced: resource.namespaced });
+    const resources = upstreamResources();
+    this.layouts = this.prefixes.map((prefix) => new KeyLayout(prefix, resources));
+    for (const resource of resources.toReversed()) this.typeNames.set(resource.storagePrefix, typeName(resource));
   }
 
   /** A key that is not an object has the resource "", and the whole key as its name. */
@@ -66,28 +70,13 @@ export class KeyLayout {
 
   private objectAt(key: string): BackupObjectName | undefined {
     const under = (prefix: string): boolean => key.startsWith(prefix) && key[prefix.length] === "/";
-    const prefix = this.prefixes.find(under);
-    if (prefix === undefined || this.otherPrefixes.some((other) => other.length > prefix.length && under(other)))
+    const layout = this.layouts.find(({ root }) => under(root));
+    if (layout === undefined || this.otherPrefixes.some((other) => other.length > layout.root.length && under(other)))
       return undefined;
-    const start = prefix.length + 1;
-    const one = key.indexOf("/", start);
-    if (one < 0) return undefined;
-    const first = key.slice(start, one);
-    let end = one;
-    let known = this.builtIn.get(first);
-    let resource = known?.name ?? first;
-    if (known === undefined) {
-      if (INTERNAL.has(first)) return undefined;
-      const two = key.indexOf("/", one + 1);
-      known = two < 0 ? undefined : this.builtIn.get(key.slice(start, two));
-      // The group of a custom resource has a dot. OpenShift stores its OAuth kinds under oauth/.
-      if (two >= 0 && (known !== undefined || first.includes(".") || first === "oauth")) {
-        end = two;
-        resource = known?.name ?? `${key.slice(one + 1, two)}.${first}`;
-      }
-    }
-    const slash = known?.namespaced === false ? -1 : key.indexOf("/", end + 1);
-    const name = key.slice((slash < 0 ? end : slash) + 1);
-    return name === "" ? undefined : { key, resource, namespace: slash < 0 ? "" : key.slice(end + 1, slash), name };
+    const location = layout.of(key);
+    if (location === undefined || INTERNAL.has(location.resource)) return undefined;
+    const { resource: path, namespace, name } = location;
+    // A custom resource is stored under GROUP/PLURAL, and named PLURAL.GROUP.
+    return { key, resource: this.typeNames.get(path) ?? path.split("/").reverse().join("."), namespace, name };
   }
 }
