@@ -13,8 +13,8 @@ function event(
   return { id: ++id, at, host, kind: "note", term: 1, text: what, tone: "plain", what, peer: "", ...more };
 }
 
-describe("why", () => {
-  test("an election follows from the leader's death, and who follows from the election", () => {
+describe("causes of events", () => {
+  test("the leader's crash causes an election, and the election causes the new follower", () => {
     const killed = event(100, "m1", "down");
     const campaign = event(1400, "m3", "campaign", { peer: "a1", term: 2 });
     const elected = event(1420, "m3", "leader-elected", { term: 2 });
@@ -28,7 +28,7 @@ describe("why", () => {
     expect(effectsOf(state, elected)).toEqual([followed]);
   });
 
-  test("goes back to the beginning: votes were asked for after a leader was missed, which was killed", () => {
+  test("traces the whole chain: an election, a lost leader, a killed member", () => {
     const began = event(10, "m3", "started");
     const killed = event(100, "m1", "down");
     const asks = event(1400, "m3", "campaign", { peer: "a1" });
@@ -42,7 +42,7 @@ describe("why", () => {
     ).toEqual(["started"]);
   });
 
-  test("a cut link explains the election of its far end only, and the loss of the lead", () => {
+  test("a cut link explains only the election at its far end, and the loss of leadership", () => {
     const cut = event(50, "m1", "link-fault", { peer: "m2" });
     const here = event(1500, "m2", "campaign", { peer: "a1" });
     const there = event(1500, "m3", "campaign", { peer: "a1" });
@@ -55,7 +55,7 @@ describe("why", () => {
     expect(causeOf(state, down)).toBe(cut);
   });
 
-  test("what nothing told explains has no cause: neither a first election nor one long after", () => {
+  test("an unexplained event has no cause: neither a first election nor a much later one", () => {
     const killed = event(0, "m1", "down");
     const first = event(5, "m2", "campaign");
     const late = event(700_000, "m2", "campaign", { peer: "a1" });
@@ -65,7 +65,7 @@ describe("why", () => {
     expect(causeOf(state, killed)).toBeUndefined();
   });
 
-  test("a fault that was removed explains nothing any more, and neither does the death of a member that is back", () => {
+  test("a removed fault is no longer a cause, nor is the crash of a member that has restarted", () => {
     const [cut, slow] = [event(0, "m1", "link-fault", { peer: "m2" }), event(10, "m1", "disk-fault")];
     const [killed, back] = [event(20, "m1", "down"), event(30, "m1", "up")];
     const lost = event(9000, "m2", "leader-lost", { peer: "a1" });
@@ -77,14 +77,14 @@ describe("why", () => {
     expect(cause(cut, event(8500, "", "mended"))).toBe(cut);
   });
 
-  test("a leader steps down because its followers died, or because it has heard of a later one", () => {
+  test("a leader steps down because its followers crashed, or because it saw a newer leader", () => {
     const [died, elected] = [event(10, "m2", "down"), event(1200, "m3", "leader-elected", { term: 2 })];
     const state = { members, timeline: [died, elected] };
     expect(causeOf(state, event(2000, "m1", "stepped-down"))).toBe(died);
     expect(causeOf(state, event(2000, "m1", "stepped-down", { term: 2 }))).toBe(elected);
   });
 
-  test("a snapshot is taken over because it was sent, and an fsync is slow because the disk was made so", () => {
+  test("a snapshot is installed because it was sent, and an fsync is slow because of a disk fault", () => {
     const sent = event(10, "m1", "snapshot-sent", { peer: "a3" });
     const received = event(20, "m3", "snapshot-received");
     const disk = event(30, "m2", "disk-fault");
@@ -96,7 +96,7 @@ describe("why", () => {
   });
 });
 
-describe("why, in a control plane", () => {
+describe("causes of events in a control plane", () => {
   const part = (
     at: number,
     host: string,
@@ -105,7 +105,7 @@ describe("why, in a control plane", () => {
     tone: TimelineEvent["tone"] = "bad",
   ): TimelineEvent => event(at, host, what, { kind: "service", peer, tone });
 
-  test("a scheduler loses its lease, and a node its kubelet's, where their member has no leader", () => {
+  test("a scheduler and a kubelet lose their leases when their etcd member has no leader", () => {
     const cut = event(100, "m1", "link-fault", { peer: ALL_PEERS });
     const alone = event(1500, "m1", "leader-lost", { peer: "a3" });
     const [lost, node] = [part(12_000, "m1", "part-down", "kube-scheduler"), part(40_000, "m1", "node-lost", "")];
@@ -116,7 +116,7 @@ describe("why, in a control plane", () => {
     ).toBeUndefined();
   });
 
-  test("a lease is taken because its holder is gone, not one who only stood by", () => {
+  test("a lease is acquired because its holder stopped, not because a standby did", () => {
     const held = part(0, "m1", "part-leads", "kube-scheduler", "good");
     const [gone, other] = [
       part(1000, "m1", "part-down", "kube-scheduler"),
@@ -127,13 +127,13 @@ describe("why, in a control plane", () => {
     expect(causeOf({ members, timeline: [held, other, taken] }, taken)).toBeUndefined();
   });
 
-  test("all ends on a host that is switched off", () => {
+  test("powering off a host explains every exit on that host", () => {
     const off = event(100, "m2", "part-fault", { peer: ALL_PEERS });
     const ends = [part(110, "m2", "part-down", "kubelet", "warn"), event(120, "m2", "down")];
     expect(effectsOf({ members, timeline: [off, ...ends, event(130, "m1", "down")] }, off)).toEqual(ends);
   });
 
-  test("a node that is back explains no eviction", () => {
+  test("a recovered node does not explain an eviction", () => {
     const [lost, evicted] = [part(0, "m2", "node-lost", ""), part(300_000, "", "evicted", "", "warn")];
     expect(causeOf({ members, timeline: [lost, evicted] }, evicted)).toBe(lost);
     expect(

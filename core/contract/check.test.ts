@@ -38,7 +38,7 @@ describe("arguments of commands", () => {
     });
   });
 
-  test("a prototype's own names are no commands", () => {
+  test("rejects prototype property names as commands", () => {
     for (const name of ["constructor", "toString", "__proto__", "", 7, null]) {
       expect(checkFrame({ type: "command", id: 1, name, args: {} })).toMatchObject({
         ok: false,
@@ -47,7 +47,7 @@ describe("arguments of commands", () => {
     }
   });
 
-  test("whatever a window sends, the answer is a value and never an exception", () => {
+  test("returns a result and never throws, for any input from a window", () => {
     fc.assert(fc.property(fc.anything(), (value) => void checkFrame(value)));
     fc.assert(
       fc.property(

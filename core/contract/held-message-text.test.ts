@@ -17,7 +17,7 @@ const letter: HeldMessageView = {
   reject: false,
 };
 
-test("a waiting message says what decides about it", () => {
+test("a held message shows the fields that decide how it is handled", () => {
   const put = { term: 4, operation: "put", key: "a" };
   expect(heldMessageText(letter)).toBe("empty append after 7 (term 2), commit 6");
   expect(heldMessageText({ ...letter, entries: [put], entryCount: 3 })).toBe(

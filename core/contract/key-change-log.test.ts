@@ -16,14 +16,14 @@ const gone = (at: number, revision: number): KeyVersion => step(at, revision, ""
 const names = (book: KeyChangeLog, at: number, prefix = ""): string[] =>
   book.list({ prefix: b64(prefix), after: "", limit: 1000, at }).keys.map(({ key }) => atob(key));
 
-describe("the book of keys", () => {
+describe("the key change log", () => {
   test("lists the keys of a large store", () => {
     const book = new KeyChangeLog(900_000);
     for (let at = 0; at < 150_000; at++) book.write(`k${at}`, step(1000, 2, ""));
     expect(book.list({ prefix: "", after: "", limit: 1, at: 1000 })).toMatchObject({ count: 150_000, more: true });
   });
 
-  test("tells any moment that it covers: what was there, with which value, and its life until then", () => {
+  test("returns the keys, values and history at any time that it covers", () => {
     const book = new KeyChangeLog(900_000);
     book.settle(
       new Map([
@@ -65,7 +65,7 @@ describe("the book of keys", () => {
     expect(seen).toHaveLength(25);
   });
 
-  test("a restore ends what is no more and begins another life; the past before it stays", () => {
+  test("a restore deletes missing keys and starts a new generation, and keeps earlier history", () => {
     const book = new KeyChangeLog(900_000);
     book.settle(new Map([["kept", step(1000, 5, "1")]]), 1000);
     book.follow(1000);
@@ -81,7 +81,7 @@ describe("the book of keys", () => {
     ]);
   });
 
-  test("what was written while the store was being read is not undone by what was read", () => {
+  test("a write during the initial read is not overwritten by the result of that read", () => {
     const book = new KeyChangeLog(900_000);
     book.write("a", step(1005, 9, "after", { createRevision: 2, version: 3 }));
     book.write("d", gone(1006, 10));
@@ -96,13 +96,13 @@ describe("the book of keys", () => {
     expect(atob(book.get(b64("a"), 1005)!.value)).toBe("after");
   });
 
-  test("long values are known by their size alone", () => {
+  test("stores only the size of large values", () => {
     const book = new KeyChangeLog(900_000);
     book.write("a", step(1000, 5, "x".repeat(20_000)));
     expect(book.get(b64("a"), 1000)).toMatchObject({ valueBytes: 20_000, value: "", unkept: true });
   });
 
-  test("a file's lines make the same book again, cut to their time, without values if wanted", () => {
+  test("round-trips through a file's lines, trimmed to a time range and optionally without values", () => {
     const book = new KeyChangeLog(900_000);
     book.follow(0);
     for (let at = 0; at < 50; at++)
@@ -131,12 +131,12 @@ describe("the book of keys", () => {
     expect(read(false).get(b64("b"), 4000)).toMatchObject({ value: "", unkept: true, valueBytes: 3 });
   });
 
-  test("memory is bounded: the same keys again and again, ever new ones, and more names than there is room for", () => {
+  test("memory is bounded for repeated keys, short-lived keys, and more keys than the limit", () => {
     const bytesMax = 1_000_000;
     const book = new KeyChangeLog(900_000, bytesMax);
     book.follow(0);
     let revision = 1;
-    // half an hour of fifty writes a second to 200 keys: the last quarter stays, more coarsely
+    // half an hour of 50 writes per second to 200 keys: the last 15 minutes are kept, at a lower resolution
     for (let at = 0; at < 1800_000; at += 20) {
       book.write(`k${revision % 200}`, step(at, ++revision, "x".repeat(50)));
       if (revision % 1000 === 0) expect(book.size).toBeLessThanOrEqual(bytesMax);
@@ -144,7 +144,7 @@ describe("the book of keys", () => {
     expect(names(book, 1_799_000)).toHaveLength(200);
     expect(book.spans[0]!.from).toBeLessThan(1800_000 - 800_000);
     expect(book.list({ prefix: "", after: "", limit: 1, at: 1_300_000 }).late).toBeGreaterThan(0);
-    // each key there for a second only
+    // each key exists for only a second
     for (let at = 1800_000; at < 3600_000; at += 50) {
       book.write(`n${at}`, step(at, ++revision, "x".repeat(50)));
       book.write(`n${at - 1000}`, gone(at, ++revision));

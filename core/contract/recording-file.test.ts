@@ -38,7 +38,7 @@ const event = (id: number, at: number, kind: TimelineEvent["kind"], text: string
   peer: "",
 });
 
-/** Ten frames, one a second, from `from` on: an entry and a line of a terminal each. */
+/** Ten frames, one per second, starting at `from`. Each has a log entry and a line of terminal output. */
 function segment(from: number): Segment {
   return {
     key: { at: from, state: empty, terminals: { t1: "$ " } },
@@ -92,8 +92,8 @@ async function refusal(bytes: Uint8Array<ArrayBuffer>): Promise<RecordingError> 
   throw new Error("it was opened");
 }
 
-describe("a recording's file", () => {
-  test("opens with what was put into it, and gunzip reads it as lines", async () => {
+describe("a recording file", () => {
+  test("round-trips, and gunzip reads it as lines", async () => {
     const bytes = await file();
     const opened = await openRecording(bytes, "a.qrec");
     expect(opened.facts).toEqual(facts);
@@ -117,7 +117,7 @@ describe("a recording's file", () => {
     });
   });
 
-  test("cut off anywhere, it is refused with the place and how much is there", async () => {
+  test("is rejected if truncated anywhere, with the position and the remaining size", async () => {
     const bytes = await file();
     for (const length of [1, 19, 27, 200, bytes.length - 1]) {
       const error = await refusal(bytes.slice(0, length));
@@ -133,7 +133,7 @@ describe("a recording's file", () => {
     expect(await refusal(new Uint8Array())).toMatchObject({ offset: 0, found: "an empty file" });
   });
 
-  test("with any one byte changed it is refused, or says the same as before", async () => {
+  test("with any one byte changed is rejected or has the same content", async () => {
     const bytes = await file();
     const before = await openRecording(bytes, "a.qrec");
     for (let at = 0; at < bytes.length; at += 7) {
@@ -146,12 +146,12 @@ describe("a recording's file", () => {
         expect(error).toBeInstanceOf(RecordingError);
         continue;
       }
-      // the time and system fields of gzip's head say nothing here
+      // the time and OS fields of the gzip header are not used here
       expect([at, opened.facts, opened.keys]).toEqual([at, before.facts, before.keys]);
     }
   });
 
-  test("a changed byte of what is packed is told by its checksum", async () => {
+  test("the checksum detects a changed byte in the compressed data", async () => {
     const bytes = await file();
     const { end } = readMember(bytes, 0, "");
     const member = readMember(bytes, end, "");
@@ -161,7 +161,7 @@ describe("a recording's file", () => {
     expect(error.message).toMatch(/^a\.qrec: at offset \d+: expected CRC-32 [0-9a-f]+, found [0-9a-f]+$/);
   });
 
-  test("other files, later versions and more behind the end are refused by name", async () => {
+  test("rejects other file types, later versions and trailing data, and names the file", async () => {
     expect(await refusal(new TextEncoder().encode("PK\u0003\u0004 some archive"))).toMatchObject({
       offset: 0,
       found: expect.stringMatching(/^50 4b 03 04/) as string,
@@ -177,12 +177,12 @@ describe("a recording's file", () => {
     expect(await refusal(more)).toMatchObject({ offset: bytes.length, found: "3 more bytes" });
   });
 
-  test("a deeply nested line is refused by the file's name", () => {
+  test("rejects a deeply nested line, and names the file", () => {
     const lines = segmentText(segment(0)).replace("{", `{"extra":${"[".repeat(50_000)}${"]".repeat(50_000)},`);
     expect(() => readSegment(lines, "a.qrec", 7)).toThrow(/^a\.qrec: .* nested more than 128 levels deep/);
   });
 
-  test("what no window could show is refused by field", async () => {
+  test("rejects data that the UI cannot display, and names the field", async () => {
     const broken = {
       ...segment(0),
       key: { at: 0, state: { ...empty, members: [{ host: "m1" }] }, terminals: {} },
@@ -206,15 +206,15 @@ describe("a recording's file", () => {
     );
   });
 
-  test("a part that unpacks to more than it says is refused before it fills the memory", async () => {
+  test("rejects a part that decompresses beyond its declared size before it exhausts memory", async () => {
     const large = await pack("x".repeat(1_000_000));
     new DataView(large.buffer).setUint32(large.length - 4, 1000, true);
     await expect(unpack(readMember(large, 0, "a"), "a")).rejects.toThrow("more than 1000 bytes");
   });
 });
 
-describe("going through a segment", () => {
-  test("any moment is the same whether it was reached forwards or backwards", () => {
+describe("replaying a segment", () => {
+  test("gives the same state when seeking forwards or backwards", () => {
     const replay = new Replay(segment(0));
     const at = (moment: number): readonly [number, string | undefined] => {
       replay.moveTo(moment);
@@ -226,7 +226,7 @@ describe("going through a segment", () => {
     expect([10_000, 3500, 1000, 0].map(at)).toEqual(forwards.toReversed());
   });
 
-  test("what was passed on the way is told once, and nothing of it on the way back", () => {
+  test("emits skipped changes once when seeking forwards, and none when seeking backwards", () => {
     const replay = new Replay(segment(0));
     expect(replay.moveTo(2000)).toHaveLength(6);
     expect(replay.moveTo(2500)).toHaveLength(0);
@@ -248,13 +248,13 @@ describe("a part of a recording", () => {
     expect(cut.state).toEqual(whole.state);
   });
 
-  test("without terminals nothing that was typed or printed is left", () => {
+  test("without terminals contains no terminal input or output", () => {
     const text = segmentText(new Redactor(["terminals"]).segment(cutSegment(segment(0), 1500, 9000)));
     expect(text).not.toMatch(/line \d|etcdctl/);
     expect(text).toContain("secret/a");
   });
 
-  test("without keys each key has a number, the same one everywhere", () => {
+  test("without keys replaces each key with a consistent number", () => {
     const censor = new Redactor(["terminals", "keys"]);
     const texts = [
       segmentText(censor.segment(cutSegment(segment(0), 1500, 9000))),

@@ -50,7 +50,7 @@ function appended(
 }
 
 describe("members", () => {
-  test("stand in the order of their numbers and are replaced in place", () => {
+  test("are sorted by number and replaced in place", () => {
     let state = empty;
     for (const host of ["m10", "m2", "m1"]) state = reduce(state, { type: "member", member: member(host) });
     expect(state.members.map((one) => one.host)).toEqual(["m1", "m2", "m10"]);
@@ -61,14 +61,14 @@ describe("members", () => {
     expect(compareHosts("m2", "m10")).toBeLessThan(0);
   });
 
-  test("a removed member takes its log along", () => {
+  test("removing a member removes its log", () => {
     const state = appended(reduce(empty, { type: "member", member: member("m1") }), [entry(1)]);
     expect(reduce(state, { type: "member-removed", host: "m1" })).toMatchObject({ members: [], logs: [] });
   });
 });
 
 describe("a log", () => {
-  test("told once more because somebody looks again, remembers when an entry was first seen", () => {
+  test("keeps the time when an entry was first seen if the entry is reported again", () => {
     const seen = { ...entry(2), at: 77 };
     const state = appended(appended(empty, [seen]), [entry(1), entry(2), entry(3)]);
     expect(state.logs[0]?.entries.map((one) => [one.index, one.at])).toEqual([
@@ -79,7 +79,7 @@ describe("a log", () => {
     expect(appended(state, [entry(2, 5)]).logs[0]?.entries[1]).toMatchObject({ term: 5, at: 0 });
   });
 
-  test("keeps what was overwritten, marked, and takes back what was durable", () => {
+  test("keeps and marks overwritten entries, and lowers the durable index", () => {
     let state = appended(empty, [entry(1), entry(2), entry(3)], { durableIndex: 3 });
     state = appended(state, [entry(2, 2)], { truncatedFrom: 2 });
     expect(state.logs[0]).toMatchObject({
@@ -95,7 +95,7 @@ describe("a log", () => {
     });
   });
 
-  test("is bounded, loses what was compacted, and takes late entries in their place", () => {
+  test("is bounded, drops compacted entries, and inserts late entries in order", () => {
     let state = appended(
       empty,
       Array.from({ length: LOG_WINDOW + 10 }, (_, at) => entry(at + 1)),
@@ -111,8 +111,8 @@ describe("a log", () => {
   });
 });
 
-describe("the rest", () => {
-  test("the timeline is bounded and events that are no state change nothing", () => {
+describe("other state", () => {
+  test("the timeline is bounded, and transient events do not change the state", () => {
     const events = Array.from({ length: TIMELINE_WINDOW + 5 }, (_, id) => ({
       id,
       at: 0,
@@ -129,7 +129,7 @@ describe("the rest", () => {
     expect(reduce(empty, { type: "messages", marks: [], unsampled: 0 })).toBe(empty);
   });
 
-  test("a terminal that closed is gone", () => {
+  test("a closed terminal is removed", () => {
     const state = reduce(empty, { type: "terminals", terminals: [{ id: "t1", host: "m1" }] });
     expect(reduce(state, { type: "terminal.closed", id: "t1", code: 0 }).terminals).toEqual([]);
   });

@@ -46,14 +46,14 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-it("a record begins with the first attempt, and takes those that follow", () => {
+it("a record is created with the first attempt, and later attempts are appended", () => {
   saveAttempt(file, "ada", report("one"));
   saveAttempt(file, "ada", report("two"));
   expect(readProgress(file, "").attempts).toEqual([attemptOf(report("one")), attemptOf(report("two"))]);
   expect(readdirSync(folder)).toEqual(["drills.json"]);
 });
 
-it("a record of a later release is refused by name, and stays as it is", () => {
+it("a record from a later release is rejected by name and left unchanged", () => {
   const theirs = JSON.stringify({ version: 3, learner: "ada", attempts: "elsewhere" });
   writeFileSync(file, theirs);
   expect(() => readProgress(file, "")).toThrow(
@@ -66,7 +66,7 @@ it("a record of a later release is refused by name, and stays as it is", () => {
 const hasFlock = process.platform === "linux" && spawnSync("flock", ["--version"]).error === undefined;
 
 it.skipIf(!hasFlock)(
-  `an attempt waits for that of another window, which has the record just then, and comes behind it${hasFlock ? "" : " (needs Linux and flock(1))"}`,
+  `an attempt waits for another window's lock on the record${hasFlock ? "" : " (needs Linux and flock(1))"}`,
   async () => {
     saveAttempt(file, "ada", report("one"));
     const theirs = join(folder, "theirs");

@@ -15,7 +15,7 @@ const own = (block: number) =>
   }));
 
 describe("a host's address book", () => {
-  it("knows itself as localhost, the others by their names, and the old client port", () => {
+  it("resolves localhost, the names of other hosts, and the legacy client port", () => {
     const book = hostAddressBook(hostAddresses("m1", own(1), own(1)));
     expect(book.resolve({ host: "localhost", port: 2379 })).toEqual({ host: "127.0.1.1", port: 2379 });
     expect(book.resolve({ host: "127.0.0.1", port: 4001 })).toEqual({ host: "127.0.1.1", port: 2379 });
@@ -23,7 +23,7 @@ describe("a host's address book", () => {
     expect(book.resolve({ host: "etcd-m2", port: 2379 })).toEqual({ host: "127.0.1.2", port: 2379 });
     expect(book.resolve({ host: "example.org", port: 80 })).toEqual({ host: "example.org", port: 80 });
   });
-  it("takes all addresses of a host for the one that it has, and refuses to listen on anybody else's", () => {
+  it("maps wildcard and local addresses to the host's own, and refuses to listen on any other", () => {
     const book = hostAddressBook(hostAddresses("m1", own(1), own(1)));
     for (const host of [
       "0.0.0.0",
@@ -40,7 +40,7 @@ describe("a host's address book", () => {
     ])
       expect(book.listenAt({ host, port: 2381 }), host).toEqual({ host: "127.0.1.1", port: 2381 });
     expect(book.resolve({ host: "0.0.0.0", port: 2379 })).toEqual({ host: "127.0.1.1", port: 2379 });
-    // the machine that the lab is a guest on, a name of the world outside, another host of the lab
+    // the local computer, an external name, and another lab host
     for (const host of [
       "192.168.1.2",
       "10.0.0.1",
@@ -55,12 +55,12 @@ describe("a host's address book", () => {
         expect.objectContaining({ code: "EADDRNOTAVAIL" }),
       );
   });
-  it("leads from the addresses that members wrote down to those of today", () => {
+  it("maps the addresses that members stored to the current ones", () => {
     const book = hostAddressBook(hostAddresses("m2", own(4), own(1)));
     expect(book.resolve({ host: "127.0.1.1", port: 2380 })).toEqual({ host: "127.0.4.1", port: 2380 });
     expect(book.resolve({ host: "127.0.0.1", port: 2379 })).toEqual({ host: "127.0.4.2", port: 2379 });
   });
-  it("folds the addresses of all hosts of all labs onto different ports of 127.0.0.1", () => {
+  it("maps the addresses of all hosts of all labs to distinct ports of 127.0.0.1", () => {
     const book = hostAddressBook({ ...hostAddresses("m2", own(4), own(1)), folded: true });
     const listening = book.listenAt({ host: "0.0.0.0", port: 2379 });
     expect(listening).toEqual({ host: "127.0.0.1", port: 24_840 });
@@ -90,11 +90,11 @@ describe("a host's address book", () => {
   });
 });
 
-describe("the plan of addresses", () => {
-  // tests that run beside these take the lowest block that is free, also one that was released a moment ago
+describe("address allocation", () => {
+  // concurrent tests take the lowest free block, even one that was just released
   const LOW = new Set(Array.from({ length: 35 }, (_, at) => at + 1));
 
-  it("gives two labs that run at once different ones, and the first its own again", async () => {
+  it("gives two concurrent labs different addresses, and the first its previous ones again", async () => {
     const first = await planAddresses(["m1", "m2"], [], LOW);
     const second = await planAddresses(["m1", "m2"], [], LOW);
     const seen = [...first.hosts, ...second.hosts].map((one) => `${one.address}:${one.clientPort}`);
@@ -106,7 +106,7 @@ describe("the plan of addresses", () => {
     second.release();
     again.release();
   });
-  it("goes round a port that somebody else has", async () => {
+  it("avoids a port that is in use", async () => {
     const plan = await planAddresses(["m1"], [], LOW);
     plan.release();
     const taken = createServer();

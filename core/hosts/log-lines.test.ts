@@ -11,7 +11,7 @@ const fatal = JSON.stringify({
   stacktrace: "at a\nat b",
 });
 
-it("why a member ended is said in its words, without what only whoever reads the source needs", () => {
+it("a member's exit reason comes from its log, without details that only developers need", () => {
   expect(exitReasonIn(fatal)).toBe("the member had to stop: wal: write 0.wal: no space left on device");
   expect(exitReasonIn('{"level":"info","msg":"bye"}')).toBe("bye");
   expect(exitReasonIn("bind: address already in use")).toBe("bind: address already in use");

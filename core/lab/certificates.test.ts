@@ -25,9 +25,9 @@ const shape: LabShape = {
 const DAY_MS = 86_400_000;
 const YEAR_MS = 365 * DAY_MS;
 const begin = Date.now();
-/** Labs of other tests begin at 127.0.1.1: here none is to move, by which its certificates would change. */
+/** Other tests' labs start at 127.0.1.1. Avoid their blocks, because moving a lab would change its certificates. */
 const OTHERS = new Set(Array.from({ length: 30 }, (_, at) => at + 1));
-/** From one change at which the program is killed to the next one. */
+/** The number of file operations between two kill points. */
 const STEP = process.env["KILLED_AT"] === "every" ? 1 : 7;
 
 let base: string;
@@ -36,7 +36,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(base, { recursive: true, force: true }));
 
-/** Of a program that is about to be killed: what it meant to do later never comes to pass. */
+/** The clock of a program that is about to be killed: its timers never fire. */
 const dying: Clock = { ...nodeClock, after: () => ({ cancel: () => undefined }) };
 
 function open(
@@ -63,7 +63,7 @@ async function openAndClose(...how: Parameters<typeof open>): Promise<void> {
   await (await open(...how)).close();
 }
 
-/** Every certificate of a lab, by its file: the lab's own, those of its hosts, and those in kubeconfigs. */
+/** Every certificate of a lab, by file: the lab's own, those of its hosts, and those in kubeconfigs. */
 function certificates(name: string): Record<string, X509Certificate> {
   const found: Record<string, X509Certificate> = {};
   for (const entry of readdirSync(join(base, name), { withFileTypes: true, recursive: true })) {
@@ -80,8 +80,8 @@ function certificates(name: string): Record<string, X509Certificate> {
 }
 
 /**
- * What is not right about a lab's certificates at that time; each is to be good for a month, to fit its key, and to be
- * of an authority that is there.
+ * The problems with a lab's certificates at that time. Each must be valid for another month, match its key, and be
+ * signed by a CA that exists.
  */
 function problems(name: string, later: number): string[] {
   const all = Object.entries(certificates(name));
@@ -107,9 +107,9 @@ const same = ({ subject, issuer, subjectAltName, keyUsage, publicKey }: X509Cert
   key: publicKey.export({ type: "spki", format: "pem" }),
 });
 
-describe("certificates of a lab that is opened", () => {
+describe("certificates when a lab is opened", () => {
   it.each(["systemd", "kubeadm"] as const)(
-    "after a year and after ten are renewed, with the same names, keys and authorities (%s)",
+    "are renewed after one year and after ten, with the same names, keys and CAs (%s)",
     async (flavour) => {
       await openAndClose("lab", 0, flavour);
       const first = certificates("lab");
@@ -141,7 +141,7 @@ describe("certificates of a lab that is opened", () => {
     ]);
   });
 
-  it("stay as they are where they are to have ended", async () => {
+  it("are not renewed if a fault expired them", async () => {
     const lab = await open("lab", 0);
     lab.start();
     await expect.poll(() => lab.machine("m1").member.runs).toBe(true);
@@ -158,7 +158,7 @@ describe("certificates of a lab that is opened", () => {
   });
 
   it.each(["systemd", "kubeadm"] as const)(
-    "are counted for a window when they have expired, by a fault or with time (%s)",
+    "are counted for the UI when they have expired, through a fault or over time (%s)",
     async (flavour) => {
       let later = 0;
       const lab = await open("lab", () => later, flavour);
@@ -177,7 +177,7 @@ describe("certificates of a lab that is opened", () => {
       later += 20 * YEAR_MS;
       const all = glanced()!;
       expect(all).toBeGreaterThan(3);
-      // what is no certificate has no end
+      // a file that is not a certificate has no expiry date
       const file = lab
         .machine("m1")
         .files.real(flavour === "kubeadm" ? "/etc/kubernetes/pki/etcd/peer.crt" : "/etc/etcd/pki/peer.crt");
@@ -189,7 +189,7 @@ describe("certificates of a lab that is opened", () => {
   );
 
   it(
-    "fit their keys wherever the program was killed, and the next opening does the rest",
+    "match their keys wherever the program was killed, and the next open finishes the renewal",
     { timeout: 120_000 },
     async () => {
       await openAndClose("lab", 0);

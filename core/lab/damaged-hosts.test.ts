@@ -23,9 +23,9 @@ const shape: LabShape = {
   flavour: "systemd",
   kubernetes: true,
 };
-/** SPOIL=each takes minutes: every path by itself, where otherwise all of one depth are spoilt at once. */
+/** SPOIL=each takes minutes: it damages one path at a time, instead of all paths of one depth at once. */
 const EACH = process.env["SPOIL"] === "each";
-/** Not on every host, and looked for all the same. */
+/** Paths that the lab reads although not every host has them. */
 const ALSO = ["root/.kube", "var/lib/kubelet/pki", "var/spool/cron/crontabs", "run/systemd/transient"];
 
 const WAYS: Readonly<Record<string, (path: string) => void>> = {
@@ -70,7 +70,7 @@ async function answerOf(lab: Lab): Promise<string> {
   }
 }
 
-describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line", (flavour) => {
+describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a command", (flavour) => {
   const whole = join(base, flavour);
   const rootOf = (folder: string): string => join(folder, "hosts", "m1");
   let made: Promise<string[][]> | undefined;
@@ -93,7 +93,7 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line",
   const cases = Object.keys(WAYS).flatMap((way) => [false, true].map((moves) => ({ way, moves })));
 
   it.each(cases)(
-    "with $way in the place of anything, which stays there; at other addresses: $moves",
+    "with $way in place of any path, and leaves it there; at new addresses: $moves",
     { timeout: 900_000 },
     async ({ way, moves }) => {
       const problems: string[] = [];
@@ -105,7 +105,7 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line",
           WAYS[way]!(path);
         }
         const file = readLabFile(folder)!;
-        // as one of an earlier release, too, which is given what it lacks
+        // also simulates a lab from an earlier release, whose missing parts are added
         const { parts: _, ...earlier } = file;
         if (moves) writeLabFile(folder, { ...earlier, copied: true });
         const slip = paths.includes(join("root", ".kube")) ? join(rootOf(folder), "root", ".kube") : undefined;
@@ -123,7 +123,7 @@ describe.each(["systemd", "kubeadm"] as const)("a %s lab opens and runs a line",
   );
 });
 
-it("snapshots are looked for while the unit of a running member is half edited", async () => {
+it("snapshots can be searched for while a running member's unit is partly edited", async () => {
   const lab = await open(join(base, "edited"), "systemd");
   try {
     lab.start();

@@ -12,7 +12,7 @@ import { ManualClock } from "./testing/manual-clock.ts";
 
 const HOUR = 3600_000;
 const STEP = 4000;
-/** Ten thousand a second; of each step members tell a sample. */
+/** 10,000 puts per second; members report a sample of each step. */
 const PUTS = 10_000 * (STEP / 1000);
 const TOLD = 8;
 
@@ -36,7 +36,7 @@ const message = (at: number, index: number, direction: MessageRecord["direction"
   reject: false,
 });
 
-/** What one member tells of a step; m1 leads. */
+/** One member's telemetry for a step; m1 is the leader. */
 function told(at: number, member: number, last: number, step: number): ProbeRecord[] {
   const own = ids[member]!;
   const raft: StateRecord = {
@@ -101,15 +101,15 @@ function told(at: number, member: number, last: number, step: number): ProbeReco
       residentBytes: 1e8,
     },
     { kind: "happening", at, what: step % 2 === 0 ? "slow-fsync" : "compacted", term: 2, text: `step ${step}` },
-    // messages that nobody receives
+    // messages that are never received
     ...Array.from({ length: TOLD }, (_, n) => message(at, last - n, "sent", "a9")),
     raft,
   ];
 }
 
 /**
- * What waits to be packed on zlib's threads is not kept, and here hours of it wait. What is packed is the same bytes
- * each time it is read.
+ * Waits for compression on zlib's threads: hours of data are queued here, and must not count as retained. A compressed
+ * segment returns the same bytes on every read.
  */
 async function allPacked({ seen: { recorder } }: Lab): Promise<void> {
   for (const { id } of recorder.span().segments.slice(0, -1)) {
@@ -118,7 +118,7 @@ async function allPacked({ seen: { recorder } }: Lab): Promise<void> {
   }
 }
 
-/** MB in use once nothing more goes. */
+/** MB in use once garbage collection frees nothing more. */
 async function settled(): Promise<number> {
   for (let least = Infinity; ;) {
     await new Promise((resolve) => setTimeout(resolve, 400));
@@ -130,9 +130,9 @@ async function settled(): Promise<number> {
   }
 }
 
-// 45 s of one core, and four times that were seen beside the other lane
+// takes 45 s on one core; four times that was measured while the other CI lane was running
 it(
-  "a lab with ten thousand events a second keeps no more after eight hours than after two",
+  "a lab with 10,000 events per second uses no more memory after eight hours than after two",
   { timeout: 600_000 },
   async () => {
     const folder = mkdtempSync(join(tmpdir(), "quorum-lab-test-"));
@@ -162,7 +162,7 @@ it(
           step += 1;
           for (const [at, member] of members.entries()) member.tell(...told(clock.now(), at, step * PUTS, step));
           if (step % 20 === 0) members[0]!.print(`{"level":"info","msg":"line ${step}"}\n`);
-          // what is packed beside the loop gets its turn
+          // lets background compression run
           if (step % 50 === 0) await new Promise((resolve) => setImmediate(resolve));
         }
         await allPacked(lab);
@@ -170,7 +170,7 @@ it(
       };
       const two = await heapAfter(2);
       const eight = await heapAfter(8);
-      // MB; a single one of the eight that come each time would be more if it were kept
+      // MB; retaining even one of the eight sampled records per step would exceed this
       expect(eight - two).toBeLessThan(5);
       expect(lab.snapshot().state.timeline.at(-1)?.text).toBe(`step ${step}`);
     } finally {

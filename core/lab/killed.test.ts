@@ -27,7 +27,7 @@ const shape: LabShape = {
   kubernetes: true,
 };
 
-/** From one change at which it is killed to the next one. KILLED_AT=every takes all. */
+/** The number of file operations between two kill points. KILLED_AT=every tests all of them. */
 const EVERY = process.env["KILLED_AT"] === "every";
 const [FIRST_STEP, MOVE_STEP] = EVERY ? [1, 1] : [23, 6];
 
@@ -44,7 +44,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(base, { recursive: true, force: true }));
 
-/** @param taken blocks of addresses that somebody else has meanwhile */
+/** @param taken address blocks that are now in use by others */
 function open(id: string, taken: ReadonlySet<number> = new Set()): Promise<Lab> {
   return createLab({
     folder: catalogue.folderOf(id),
@@ -60,7 +60,7 @@ function open(id: string, taken: ReadonlySet<number> = new Set()): Promise<Lab> 
   });
 }
 
-/** Every file of the lab's hosts, without what is another one in each lab: its addresses, keys and certificates. */
+/** Every file of the lab's hosts, without the parts that differ between labs: addresses, keys and certificates. */
 function contents(id: string): Record<string, string> {
   const folder = catalogue.folderOf(id);
   const { addresses } = readLabFile(folder)!;
@@ -79,28 +79,24 @@ function contents(id: string): Record<string, string> {
   return found;
 }
 
-// elsewhere labs have no blocks of addresses, by which files are compared
+// on other platforms labs have no address blocks, which the file comparison needs
 describe.skipIf(process.platform !== "linux")("a lab whose program was killed", () => {
-  it(
-    "while it was opened for the first time is as new, whatever addresses are left for it",
-    { timeout: 120_000 },
-    async () => {
-      const whole = catalogue.create("whole", shape);
-      await (await open(whole)).close();
-      const expected = contents(whole);
-      const first = blockOf(readLabFile(catalogue.folderOf(whole))!.addresses)!;
-      for (let at = 1, n = 0; ; at += FIRST_STEP, n++) {
-        const id = catalogue.create(`cut ${n}`, shape);
-        const cut = await killedAt(at, base, async () => (await open(id)).close());
-        if (!cut) break;
-        await (await open(id, new Set([first]))).close();
-        expect(contents(id), `killed at change ${at}`).toEqual(expected);
-      }
-    },
-  );
+  it("during the first open is like a new lab, whichever addresses are available", { timeout: 120_000 }, async () => {
+    const whole = catalogue.create("whole", shape);
+    await (await open(whole)).close();
+    const expected = contents(whole);
+    const first = blockOf(readLabFile(catalogue.folderOf(whole))!.addresses)!;
+    for (let at = 1, n = 0; ; at += FIRST_STEP, n++) {
+      const id = catalogue.create(`cut ${n}`, shape);
+      const cut = await killedAt(at, base, async () => (await open(id)).close());
+      if (!cut) break;
+      await (await open(id, new Set([first]))).close();
+      expect(contents(id), `killed at change ${at}`).toEqual(expected);
+    }
+  });
 
   it(
-    "while a copy went over to addresses of its own is at the next ones, with files that name no others",
+    "while a clone was moving to its own addresses uses the next ones, in all of its files",
     { timeout: 120_000 },
     async () => {
       const original = catalogue.create("original", shape);
@@ -121,8 +117,8 @@ describe.skipIf(process.platform !== "linux")("a lab whose program was killed", 
   );
 
   /**
-   * Files and folders in the library and beside it, but for folders that were to be labs and have nothing in them:
-   * those go a day later.
+   * Files and directories in and next to the library, except for the empty directories of unfinished labs, which are
+   * removed a day later.
    */
   const everything = (): string[] =>
     (readdirSync(base, { recursive: true }) as string[])
@@ -137,7 +133,7 @@ describe.skipIf(process.platform !== "linux")("a lab whose program was killed", 
     ["restored from a file", 9, () => catalogue.import(saved(), "new")],
     ["renamed", 1, (id) => catalogue.rename(id, "new")],
     ["deleted", 1, (id) => catalogue.delete(id, "one")],
-  ])("while one was %s has left nothing half done behind when the next one has begun", async (_what, step, act) => {
+  ])("while one was %s leaves no partial state once the next run has started", async (_what, step, act) => {
     const id = catalogue.create("one", shape);
     await (await open(id)).close();
     await catalogue.save(id, saved());
@@ -149,9 +145,9 @@ describe.skipIf(process.platform !== "linux")("a lab whose program was killed", 
       await catalogue.sweep();
       const labs = await catalogue.list(() => false);
       expect(labs.map(({ problem, state }) => problem + state)).toEqual(labs.map(() => "stopped"));
-      // what was cut off had come to its end, but for what nobody sees
+      // the interrupted operation had completed, except for steps with no visible effect
       if (labs.length !== 1 || existsSync(join(base, "saved", "new.quorum-lab.tar.gz"))) break;
-      catalogue.rename(id, "one"); // its next use
+      catalogue.rename(id, "one"); // the rename counts as the lab's next use
       expect(everything(), `killed at change ${at}`).toEqual(before);
       expect(contents(id)).toEqual(one);
     }

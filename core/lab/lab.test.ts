@@ -29,10 +29,7 @@ function newFolder(): string {
   return folder;
 }
 
-/**
- * Tests that run beside these take the lowest block of addresses that is free, also one that was released a moment ago:
- * these have the last.
- */
+/** Concurrent tests take the lowest free address block, even one that was just released, so these use the last. */
 const OTHER_BLOCKS = new Set(Array.from({ length: 39 }, (_, at) => at + 1));
 
 async function make(folder = newFolder(), autoReady = true, clock: Clock = nodeClock) {
@@ -82,7 +79,7 @@ describe("a lab", () => {
       detail: "running",
     });
   });
-  it("asks members for watchers and leases now and then while a window is there, so that the past has them", async () => {
+  it("polls members for watchers and leases while a window is open, so that they are recorded", async () => {
     const hurried: Clock = {
       ...nodeClock,
       after: (ms, run) => nodeClock.after(ms === WATCHING_EVERY_MS ? 10 : ms, run),
@@ -100,7 +97,7 @@ describe("a lab", () => {
     await new Promise((resolve) => setTimeout(resolve, 40));
     expect(asked()).toBe(before);
   });
-  it("tells by changes what the snapshot would say", async () => {
+  it("emits changes that add up to its snapshot", async () => {
     const { lab, members } = await make();
     const { state: first } = lab.snapshot();
     let followed: LabState = first;
@@ -165,7 +162,7 @@ describe("a lab", () => {
     expect(await said("fault heal; fault list")).toBe("all faults are healed\nno active faults\n");
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "stopped"]);
   });
-  it("switches a whole host off, where nobody answers then, and on again", async () => {
+  it("powers a host off, so that nothing on it responds, and on again", async () => {
     const { lab } = await make();
     lab.start();
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
@@ -184,7 +181,7 @@ describe("a lab", () => {
     await expect.poll(() => processes(lab)).toEqual(["running", "running", "running"]);
     expect(await said("ssh m3 hostname")).toBe("m3\n");
   });
-  it("lets a host that had no power remember nothing but its files", async () => {
+  it("keeps only a host's files across a power loss", async () => {
     const { lab } = await make();
     lab.start();
     const said = shellOf(lab);
@@ -209,7 +206,7 @@ describe("a lab", () => {
     );
   });
   it(
-    "reboots a host in good order: a connection to it ends, its console waits, and what is not enabled stays down",
+    "reboots a host cleanly: connections close, its console waits, and disabled units stay down",
     { timeout: 60_000 },
     async () => {
       const { lab, members } = await make();
@@ -242,7 +239,7 @@ describe("a lab", () => {
     expect(lab.hosts.map((host) => host.member.runs)).toEqual([false, false, false]);
     expect(members.length).toBeLessThanOrEqual(4);
   });
-  it("lets a member's log name program and file as its unit does", async () => {
+  it("shows the program and file paths in a member's log as its unit has them", async () => {
     const { lab, members } = await make();
     lab.start();
     members[0]!.print(`{"args":["/nowhere/etcd","--config-file=${join(lab.folder, "run", "m1.etcd.conf.yml")}"]}\n`);
@@ -250,7 +247,7 @@ describe("a lab", () => {
       .poll(async () => (await lab.machine("m1").journal.read("etcd.service")).map((line) => line.text))
       .toContain('{"args":["/usr/local/bin/etcd","--config-file=/etc/etcd/etcd.conf.yml"]}');
   });
-  it("shows the last words of a member that failed", async () => {
+  it("shows the last log lines of a failed member", async () => {
     const { lab, members } = await make(newFolder(), false);
     lab.start();
     members[0]!.print("bind: address already in use\n");
@@ -259,7 +256,7 @@ describe("a lab", () => {
       .poll(() => lab.snapshot().state.members[0])
       .toMatchObject({ process: "failed", failure: "bind: address already in use" });
   });
-  it("tells every member all faults in force for it, and again when it comes back", async () => {
+  it("sends every member its active faults, and again after a restart", async () => {
     const { lab, members } = await make();
     lab.start();
     await expect.poll(() => lab.snapshot().state.members.map((member) => member.id)).not.toContain("");
@@ -277,7 +274,7 @@ describe("a lab", () => {
       faults: { outgoing: {}, incoming: {} },
     });
   });
-  it("asks members for everything only while a window looks", async () => {
+  it("requests full telemetry only while a window is watching", async () => {
     const { lab, members } = await make();
     lab.start();
     const levels = (): string[] => members[0]!.heard.flatMap((word) => (word.type === "watch" ? [word.level] : []));
@@ -286,7 +283,7 @@ describe("a lab", () => {
     stop();
     expect(levels().at(-1)).toBe("off");
   });
-  it("opens again as it was, on the same addresses, and not twice at once", async () => {
+  it("reopens with the same state and addresses, and cannot be opened twice", async () => {
     const { lab, folder } = await make();
     const addresses = lab.hosts.map((host) => host.address);
     await expect(make(folder)).rejects.toMatchObject({ code: "lab-locked" });
@@ -298,7 +295,7 @@ describe("a lab", () => {
     again.lab.start();
     expect(again.members).toHaveLength(2);
   });
-  it("moves to other addresses when its own are taken, and still knows the old ones", async () => {
+  it("moves to other addresses if its own are in use, and still resolves the old ones", async () => {
     const first = await make();
     await first.lab.close();
     const before = first.lab.hosts.map((host) => host.address);
@@ -320,7 +317,7 @@ describe("a lab", () => {
       `127.0.0.1\tlocalhost\n${now[0]}\tm1\n${now[1]}\tm2\n${now[2]}\tm3\n${now[2]} balancer\n10.0.0.1 far\n`,
     );
   });
-  it("stays on 127.0.0.1 when its members know each other by ports of that address", async () => {
+  it("stays on 127.0.0.1 if its peer URLs use ports of that address", async () => {
     const { lab, folder } = await make();
     await lab.close();
     const { hosts } = await planPorts(lab.world.hostNames(), []);
@@ -332,7 +329,7 @@ describe("a lab", () => {
     const ports = ["m1", "m2"].flatMap((host) => [2379, 2381].map((port) => book.resolve({ host, port }).port));
     expect(new Set(ports).size).toBe(4);
   });
-  it("ends every member when it is closed", async () => {
+  it("stops every member when it is closed", async () => {
     const { lab, members } = await make();
     lab.start();
     await lab.close();
@@ -341,13 +338,13 @@ describe("a lab", () => {
       true,
       true,
     ]);
-    // none waits for its clients, nor for its peers
+    // no member waits for its clients or its peers
     for (const { heard } of members) expect(heard).toContainEqual({ type: "hurry", allEnd: true });
   });
 });
 
 describe("terminals", () => {
-  it("open, run, are left and come back with what they showed", async () => {
+  it("open, run commands, and keep their output when detached and reattached", async () => {
     const { lab } = await make();
     const output: string[] = [];
     lab.subscribe((frame) => {
@@ -383,7 +380,7 @@ describe("a user's etcd", () => {
     await expect.poll(() => processes(lab)[0]).toBe("stopped");
   });
 
-  it("on other ports is shown where no other runs, and makes way for one on the host's own", async () => {
+  it("on other ports is shown if no other runs, until one starts on the host's standard ports", async () => {
     const { lab, members } = await make();
     const typed = shellOf(lab);
     const host = lab.machine("m1");

@@ -2,7 +2,7 @@ import { connect, createServer, type Server, type Socket } from "node:net";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { PublishedPorts, readPublishedPort } from "./published-ports.ts";
 
-describe("what is published", () => {
+describe("the port specification", () => {
   test.each([
     ["12379:m1:2379", { address: undefined, port: 12379, host: "m1", hostPort: 2379 }],
     ["127.0.0.1:0:m1:2379", { address: "127.0.0.1", port: 0, host: "m1", hostPort: 2379 }],
@@ -20,7 +20,7 @@ describe("what is published", () => {
     "70000:m1:2379",
     "::1:6443:m1:6443",
     "12379:m1:2379:more",
-  ])("%j is no form of it", (written) => {
+  ])("rejects %j", (written) => {
     expect(readPublishedPort(written)).toBeUndefined();
   });
 });
@@ -31,7 +31,7 @@ describe("a published port", () => {
   let memberPort: number;
 
   beforeEach(async () => {
-    // answers when all has been said, as programs do that read to the end
+    // responds only after the client has finished sending, like a program that reads to EOF
     member = createServer({ allowHalfOpen: true }, (socket) => {
       let said = "";
       socket.on("data", (part) => (said += part.toString())).once("end", () => socket.end(`heard ${said}`));
@@ -49,7 +49,7 @@ describe("a published port", () => {
   const open = (port: number): Promise<string> =>
     ports.open({ address: "127.0.0.1", port: 0, host: "m1", hostPort: port }, { host: "127.0.0.1", port });
 
-  test("leads to the host in both directions, to the end of what each says", async () => {
+  test("forwards data in both directions until each side has finished", async () => {
     const visitor = dial(await open(memberPort));
     let heard = "";
     visitor.on("data", (part) => (heard += part.toString()));
@@ -58,7 +58,7 @@ describe("a published port", () => {
     expect(heard).toBe("heard hello");
   });
 
-  test("hangs up where nobody listens, and is there for the next", async () => {
+  test("closes the connection if nothing is listening, and accepts the next one", async () => {
     const at = await open(memberPort);
     await new Promise((resolve) => member.close(resolve));
     for (let visit = 0; visit < 2; visit++)
@@ -70,7 +70,7 @@ describe("a published port", () => {
       );
   });
 
-  test("is closed with those who are there", async () => {
+  test("closes its open connections when it is closed", async () => {
     const at = await open(memberPort);
     const visitor = dial(at)
       .on("error", () => undefined)

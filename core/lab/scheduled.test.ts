@@ -49,7 +49,7 @@ afterEach(async () => {
 });
 
 describe("a script as a service", () => {
-  it("runs in the host's shell with the unit's environment, and its lines stand in the journal", async () => {
+  it("runs in the host's shell with the unit's environment, and its output appears in the journal", async () => {
     file(
       "/usr/local/bin/backup.sh",
       '#!/bin/bash\necho "to $TARGET as $1 on $(hostname)"\netcdctl snapshot save $TARGET > /dev/null\necho "$TARGET" > /root/done\n',
@@ -77,7 +77,7 @@ describe("a script as a service", () => {
     ]);
     expect(scripts.processes()).toEqual([]);
   });
-  it("that fails, is missing or may not be run fails its unit", async () => {
+  it("that fails, is missing or is not executable fails its unit", async () => {
     file("/root/plain.sh", "echo x\n");
     unit("fails.service", "[Service]\nType=oneshot\nExecStart=/bin/sh -c 'echo no; exit 3'\n");
     unit("missing.service", "[Service]\nType=oneshot\nExecStart=/root/none.sh\n");
@@ -90,7 +90,7 @@ describe("a script as a service", () => {
     await expect(manager.start("plain")).rejects.toThrow("failed");
     expect(manager.status("plain").result).toContain("203/EXEC: Permission denied");
   });
-  it("has commands before and after, of which a marked one may fail", async () => {
+  it("runs ExecStartPre and ExecStartPost, and ignores a failure with the - prefix", async () => {
     unit(
       "a.service",
       "[Service]\nType=oneshot\nExecStartPre=-/bin/false\nExecStartPre=/bin/sh -c 'echo 1 >> /root/log'\nExecStart=/bin/sh -c 'echo 2 >> /root/log'\nExecStart=/bin/sh -c 'echo 3 >> /root/log'\nExecStartPost=/bin/sh -c 'echo 4 >> /root/log'\nRemainAfterExit=yes\n",
@@ -102,7 +102,7 @@ describe("a script as a service", () => {
     await expect(manager.start("b")).rejects.toThrow("failed");
     expect(read("/root/log")).toBe("1\n2\n3\n4\n");
   });
-  it("runs on until it is stopped, and is a process meanwhile", async () => {
+  it("runs until it is stopped, and is listed as a process meanwhile", async () => {
     file("/etc/passwd", "etcd:x:998:998::/:/bin/sh\n");
     unit(
       "loop.service",
@@ -143,13 +143,13 @@ describe("a timer", () => {
   const backup = "[Service]\nType=oneshot\nExecStart=/bin/sh -c 'echo run >> /root/log'\n";
   const runs = (): number => read("/root/log").split("\n").length - 1;
 
-  it("starts its unit at calendar times, and says when the next one is", async () => {
+  it("starts its unit at calendar times, and reports the next one", async () => {
     unit("backup.service", backup);
     unit("backup.timer", "[Timer]\nOnCalendar=*:0/10\n[Install]\nWantedBy=timers.target\n");
     manager.reload();
     expect(manager.setEnabled("backup.timer", true)).toEqual(["/etc/systemd/system/timers.target.wants/backup.timer"]);
     await manager.start("backup.timer");
-    // the clock of tests begins 1000 s after 1970 did
+    // the test clock starts 1000 s after the Unix epoch
     expect(manager.status("backup.timer")).toMatchObject({
       activity: "active",
       substate: "waiting",
@@ -182,7 +182,7 @@ describe("a timer", () => {
       await until(() => runs() === count && manager.status("backup").activity === "inactive");
     }
   });
-  it("ends with its host, also while its unit runs, and begins again with it", async () => {
+  it("stops with its host, even while its unit runs, and starts again with it", async () => {
     unit("backup.service", "[Service]\nType=oneshot\nExecStart=/bin/sh -c 'echo run >> /root/log; sleep 1000'\n");
     unit("backup.timer", "[Timer]\nOnActiveSec=5s\nOnUnitActiveSec=1min\n[Install]\nWantedBy=timers.target\n");
     manager.reload();
@@ -200,7 +200,7 @@ describe("a timer", () => {
     clock.advance(60_000);
     await until(() => runs() === 2);
   });
-  it("makes up for what it missed only where it is to", async () => {
+  it("catches up on missed runs only if configured to", async () => {
     unit("backup.service", backup);
     unit("backup.timer", "[Timer]\nOnCalendar=hourly\nPersistent=true\n");
     manager.reload();
@@ -228,7 +228,7 @@ describe("systemd-run", () => {
     const host = { ...world.host("m1")!, services: manager };
     return runLines({ ...world, host: () => host }, ...lines);
   };
-  it("makes a unit that is gone when it has ended, and stays when it has failed", async () => {
+  it("creates a unit that is removed when it exits, and kept when it fails", async () => {
     const ran = await run(
       "systemd-run --wait -u hello -E WHO=you -d sh -c 'echo \"$WHO $1 in $PWD\"' x '$HOME 5%'; echo $?; systemctl is-active hello",
       "systemd-run -q --wait --unit=fails sh -c 'exit 3'; echo $?; systemctl is-failed fails; systemctl reset-failed fails; systemctl status fails",
@@ -238,7 +238,7 @@ describe("systemd-run", () => {
     expect(await said("hello.service")).toContain("you $HOME 5% in /root");
     expect(manager.list()).toEqual([]);
   });
-  it("starts it by a timer, once or again and again", async () => {
+  it("starts the unit from a timer, once or repeatedly", async () => {
     const { err } = await run(
       "systemd-run --on-active=5s touch /root/once",
       "systemd-run --unit=often --on-calendar='*:0/1' sh -c 'echo x >> /root/often'",
@@ -253,7 +253,7 @@ describe("systemd-run", () => {
     await run("systemctl stop often.timer");
     await until(() => manager.list().length === 0);
   });
-  it("refuses what is no unit of the lab's", async () => {
+  it("rejects unsupported options and invalid commands", async () => {
     const ran = await run(
       "systemd-run --scope ls; echo $?",
       "systemd-run nosuch",
@@ -270,7 +270,7 @@ describe("systemd-run", () => {
 });
 
 describe("cron", () => {
-  it("runs what is due, tells it, and mails what is written", async () => {
+  it("runs due jobs, logs them, and mails their output", async () => {
     file("/usr/lib/systemd/system/cron.service", "[Service]\nExecStart=/usr/sbin/cron -f\n");
     file("/var/spool/cron/crontabs/root", "WORD=hello\n*/2 * * * * echo $WORD >> /root/log; echo mailed\n");
     file("/etc/cron.d/bad", "* * * * root echo x\n");

@@ -34,7 +34,7 @@ beforeEach(async () => {
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 describe.each(["journal/m1.jsonl", "owners/m1.jsonl", "file-faults.json"])("%s", (name) => {
-  it("of a later release is refused by name, and the lab stays as it is", async () => {
+  it("from a later release is rejected by name, and the lab is left unchanged", async () => {
     writeFileSync(join(folder, name), read(name).replace(/(?<="version": ?)1/, "2"));
     const before = [read(name), read("lab.json")];
     await expect(open()).rejects.toThrow(

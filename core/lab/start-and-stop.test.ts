@@ -11,7 +11,7 @@ import { createLab } from "./lab.ts";
 import { fakeMembers } from "./testing/fake-members.ts";
 
 const MANIFEST = "/etc/kubernetes/manifests/etcd.yaml";
-/** Tests that run beside these take the lowest block of addresses that is free. */
+/** Concurrent tests take the lowest free address block. */
 const OTHER_BLOCKS = new Set(Array.from({ length: 35 }, (_, at) => at + 1));
 const PATIENT = { timeout: 20_000 };
 
@@ -58,7 +58,7 @@ async function open(flavour: LabShape["flavour"]) {
   return { lab, host, etcd, type, failures, skipMinute: () => (skipped += 60_000) };
 }
 
-it("a unit that fails after the window's answer is told in the timeline", async () => {
+it("a unit that fails after the command has returned is reported in the timeline", async () => {
   const { lab, type, failures } = await open("systemd");
   await type(`mkdir -p /etc/systemd/system/etcd.service.d; cd /etc/systemd/system/etcd.service.d
     printf '[Service]\\nRestart=no\\nExecStartPre=/bin/sh -c "until test -e /tmp/now; do sleep 0.05; done; false"\\n' > late.conf; systemctl daemon-reload`);
@@ -69,7 +69,7 @@ it("a unit that fails after the window's answer is told in the timeline", async 
     .toContainEqual(expect.stringMatching(/^failed to restart etcd: Job for etcd.service failed/));
 });
 
-it("so is a pod that the kubelet never starts", async () => {
+it("a pod that the kubelet never starts is reported in the timeline", async () => {
   const { lab, type, failures, skipMinute } = await open("kubeadm");
   await lab.execute("member.stop", { host: "m1" });
   await type("sed -i 's/^kind: Pod/kind: Podd/' /etc/kubernetes/etcd.yaml");
@@ -80,7 +80,7 @@ it("so is a pod that the kubelet never starts", async () => {
     .toContain("failed to start etcd: after 45 s the kubelet has not started etcd: see journalctl -u kubelet");
 });
 
-it("a pod that outlasts its restart is told of, and has its manifest back", async () => {
+it("a pod that does not stop for a restart is reported, and its manifest is put back", async () => {
   const { lab, host, etcd, failures, skipMinute } = await open("kubeadm");
   etcd.kill = () => true;
   await lab.execute("member.restart", { host: "m1" });
@@ -95,7 +95,7 @@ it("a pod that outlasts its restart is told of, and has its manifest back", asyn
     .toMatchObject({ process: "running", pid: expect.toSatisfy((pid) => pid !== etcd.pid) as unknown });
 });
 
-it("a restored folder does not take the place of one whose member cannot be stopped, but at the next start", async () => {
+it("a restored data directory is moved into place at the next start if the member cannot be stopped", async () => {
   const { lab, host, type } = await open("kubeadm");
   const mark = (folder: string): string => host.files.real(`${folder}/mark`);
   for (const folder of ["/var/lib/etcd", "/root/m1.etcd"]) {

@@ -6,7 +6,7 @@ it.each([
   String.raw`(?<!\w)v\d+(?<part>\.\d+?)+(?!\w)`,
   String.raw`"(?:[^"\\]|\\.)*"`,
   String.raw`(a)\1.*`,
-])("%s runs as it is", (source) => expect(mayBacktrackExponentially(source, false)).toBe(false));
+])("%s runs without a time limit", (source) => expect(mayBacktrackExponentially(source, false)).toBe(false));
 
 it.each([
   "(a+)+b",
@@ -17,15 +17,15 @@ it.each([
   String.raw`(\p{L}+)+b`,
   String.raw`(a*)*\1b`,
   String.raw`(?<x>a)(\k<x>|a)+b`,
-])("%s runs against the clock", (source) => expect(mayBacktrackExponentially(source, false)).toBe(true));
+])("%s runs with a time limit", (source) => expect(mayBacktrackExponentially(source, false)).toBe(true));
 
-it("finds and replaces as any other", () => {
+it("matches and replaces like an ordinary RegExp", () => {
   expect("aab-ab".replace(boundedExpression("(a+)+b", "g"), "<$1>")).toBe("<aa>-<a>");
   expect([..."aab-ab".matchAll(boundedExpression("(a+)+b", "g"))].map(({ index }) => index)).toEqual([0, 4]);
 });
 
 it.each([String.raw`^([a-z0-9]+[-.]?)+$`, String.raw`^(?:\p{L}+?\x2d?)+$`])(
-  "%s, as a custom resource may have it, is answered for a long name",
+  "evaluates the custom resource pattern %s on a long name",
   (source) => {
     expect(["-b", "!"].map((end) => testerOf(source)("a".repeat(200) + end))).toEqual([true, false]);
   },

@@ -8,7 +8,7 @@ const types = (recorded: Recorded): number[] => recorded.written().map(({ type }
 const faultOf = (recorded: Recorded): number | undefined => recorded.faults[0]?.code;
 
 describe("a request", () => {
-  it("is told with its head, its data and its end", () => {
+  it("is reported as headers, data and end of stream", () => {
     const server = new Recorded();
     server.feed(headersOf(1, false), dataOf(1, "ab"), dataOf(1, "c", true));
     expect(server.streams.get(1)).toMatchObject({
@@ -18,7 +18,7 @@ describe("a request", () => {
     });
   });
 
-  it("reads the same however the bytes are cut", () => {
+  it("is parsed the same wherever the input is split", () => {
     const whole = Buffer.concat([
       HELLO,
       headersOf(1, false),
@@ -42,7 +42,7 @@ describe("a request", () => {
     );
   });
 
-  it("may come in pieces, with padding and priority", () => {
+  it("may be fragmented, with padding and priority", () => {
     const server = new Recorded();
     const padded = Buffer.concat([Buffer.from([2]), uint32(0), Buffer.from([9]), POST.subarray(0, 4), Buffer.alloc(2)]);
     server.feed(
@@ -54,7 +54,7 @@ describe("a request", () => {
     expect(server.streams.get(1)).toMatchObject({ body: "a", ended: true });
   });
 
-  it("is refused above the limit of streams, and while the connection drains it is not even seen", () => {
+  it("is refused above the stream limit, and ignored while the connection drains", () => {
     const server = new Recorded({ streamsMax: 1 });
     server.feed(headersOf(1, false), headersOf(3, false));
     expect(server.written().at(-1)).toMatchObject({
@@ -69,8 +69,8 @@ describe("a request", () => {
   });
 });
 
-describe("an answer", () => {
-  it("goes out whole where the windows allow, in pieces where they do not", () => {
+describe("a response", () => {
+  it("is sent whole if the flow-control windows allow, and in parts otherwise", () => {
     const server = new Recorded();
     server.feed(settingsOf([4, 10]), headersOf(1, true));
     const { stream } = server.streams.get(1)!;
@@ -92,7 +92,7 @@ describe("an answer", () => {
     expect(server.machine.openStreams).toBe(0);
   });
 
-  it("waits for the connection's window too, and streams take turns then", () => {
+  it("also waits for the connection window, which streams share in turn", () => {
     const server = new Recorded();
     server.feed(settingsOf([4, 1 << 20]), headersOf(1, true), headersOf(3, true));
     server.written();
@@ -107,7 +107,7 @@ describe("an answer", () => {
     expect(server.machine.openStreams).toBe(0);
   });
 
-  it("to a client that has not ended its request ends it with NO_ERROR, and what still comes is let pass", () => {
+  it("resets an unfinished request with NO_ERROR, and later frames are ignored", () => {
     const server = new Recorded();
     server.feed(headersOf(1, false));
     server.machine.headers(server.streams.get(1)!.stream, [":status", "200"], true, true);
@@ -117,7 +117,7 @@ describe("an answer", () => {
     expect(types(server)).toEqual([]);
   });
 
-  it("in the queue is held back while the socket is full", () => {
+  it("stays queued while the socket is full", () => {
     const server = new Recorded({ streamWindowBytes: 65535 });
     server.feed(frameOf(Frame.WindowUpdate, 0, 0, uint32(1 << 24)), settingsOf([4, 1 << 24]), headersOf(1, true));
     server.written();
@@ -137,7 +137,7 @@ describe("an answer", () => {
   });
 });
 
-describe("a client that breaks the rules", () => {
+describe("a client that violates the protocol", () => {
   const cases: readonly (readonly [string, number, readonly Buffer[]])[] = [
     ["DATA on stream 0", ErrorCode.ProtocolError, [dataOf(0, "a")]],
     ["DATA on an idle stream", ErrorCode.ProtocolError, [dataOf(1, "a")]],
@@ -178,7 +178,7 @@ describe("a client that breaks the rules", () => {
     ["an invalid header block", ErrorCode.CompressionError, [headersOf(1, true, Buffer.from([0x80]))]],
     ["GOAWAY on a stream", ErrorCode.ProtocolError, [frameOf(Frame.Goaway, 0, 1, Buffer.alloc(8))]],
   ];
-  it.each(cases)("%s ends the connection", (_what, code, frames) => {
+  it.each(cases)("%s closes the connection", (_what, code, frames) => {
     const server = new Recorded();
     server.feed(...frames);
     expect(faultOf(server)).toBe(code);
@@ -192,8 +192,8 @@ describe("a client that breaks the rules", () => {
   it.each([
     ["no preface", Buffer.from("GET / HTTP/1.1\r\nHost: a\r\n\r\n")],
     ["a first frame that is not SETTINGS", Buffer.concat([PREFACE, frameOf(Frame.Ping, 0, 0, Buffer.alloc(8))])],
-    ["a first frame that acknowledges", Buffer.concat([PREFACE, frameOf(Frame.Settings, Flag.Ack, 0)])],
-  ])("%s ends the connection", (_what, bytes) => {
+    ["a first frame that is an ACK", Buffer.concat([PREFACE, frameOf(Frame.Settings, Flag.Ack, 0)])],
+  ])("%s closes the connection", (_what, bytes) => {
     const server = new Recorded({}, false);
     server.feed(bytes);
     expect(faultOf(server)).toBe(ErrorCode.ProtocolError);
@@ -212,8 +212,8 @@ describe("a client that breaks the rules", () => {
     ["te that is not trailers", Buffer.concat([POST, literal("te", "gzip")])],
     ["a line feed in a value", Buffer.concat([POST, literal("a", "b\nc")])],
     ["an empty name", Buffer.concat([POST, literal("", "b")])],
-    ["content-length that is no number", Buffer.concat([POST, literal("content-length", "1x")])],
-  ])("a request with %s is reset, the connection goes on", (_what, block) => {
+    ["a non-numeric content-length", Buffer.concat([POST, literal("content-length", "1x")])],
+  ])("a request with %s is reset, and the connection stays open", (_what, block) => {
     const server = new Recorded();
     server.feed(headersOf(1, true, block), headersOf(3, true));
     expect(server.written()[0]).toMatchObject({
@@ -224,7 +224,7 @@ describe("a client that breaks the rules", () => {
     expect(server.streams.get(3)?.ended).toBe(true);
   });
 
-  it("frames on closed streams are told apart: after our reset they pass, after the end they are an error", () => {
+  it("frames on a closed stream are ignored after our reset, and are an error after END_STREAM", () => {
     const server = new Recorded();
     server.feed(headersOf(1, false), frameOf(Frame.RstStream, 0, 1, uint32(8)), dataOf(1, "x"));
     expect(server.streams.get(1)?.reset).toBe(8);
@@ -235,7 +235,7 @@ describe("a client that breaks the rules", () => {
     expect(faultOf(server)).toBe(ErrorCode.StreamClosed);
   });
 
-  it("more data than a stream's window reset it", () => {
+  it("data beyond the stream's window resets the stream", () => {
     const server = new Recorded({ streamWindowBytes: 16384 });
     server.consumes = false;
     server.feed(headersOf(1, false), dataOf(1, Buffer.alloc(16384)), dataOf(1, "x"));
@@ -246,7 +246,7 @@ describe("a client that breaks the rules", () => {
     expect(server.streams.get(1)?.reset).toBe(ErrorCode.FlowControlError);
   });
 
-  it("content-length is held to", () => {
+  it("content-length is enforced", () => {
     const server = new Recorded();
     const block = Buffer.concat([POST, literal("content-length", "3")]);
     server.feed(
@@ -279,7 +279,7 @@ describe("floods", () => {
       (index) => Buffer.concat([headersOf(2 * index + 1, true), frameOf(Frame.RstStream, 0, 2 * index + 1, uint32(8))]),
     ],
     [
-      "streams we are made to reset (CVE-2025-8671)",
+      "provoked stream resets (CVE-2025-8671)",
       (index) =>
         Buffer.concat([headersOf(2 * index + 1, true), frameOf(Frame.WindowUpdate, 0, 2 * index + 1, uint32(0))]),
     ],
@@ -287,7 +287,7 @@ describe("floods", () => {
     ["PING acknowledgements", () => frameOf(Frame.Ping, Flag.Ack, 0, Buffer.alloc(8))],
     ["PRIORITY", (index) => frameOf(Frame.Priority, 0, 2 * index + 1, Buffer.alloc(5))],
     ["unknown frames", () => frameOf(99, 0, 0)],
-    ["windows that grow for nothing", () => frameOf(Frame.WindowUpdate, 0, 0, uint32(1))],
+    ["needless WINDOW_UPDATE frames", () => frameOf(Frame.WindowUpdate, 0, 0, uint32(1))],
     ["empty DATA (CVE-2019-9518)", (index) => (index === 0 ? headersOf(1, false) : dataOf(1, ""))],
     [
       "CONTINUATION (CVE-2024-27316)",
@@ -298,13 +298,13 @@ describe("floods", () => {
       "empty CONTINUATION",
       (index) => (index === 0 ? frameOf(Frame.Headers, 0, 1, POST) : frameOf(Frame.Continuation, 0, 1)),
     ],
-  ])("of %s end with ENHANCE_YOUR_CALM", (_what, next) => {
+  ])("of %s close the connection with ENHANCE_YOUR_CALM", (_what, next) => {
     const server = new Recorded({ streamsMax: 100_000 });
     expect(untilFault(server, next)).toBeLessThan(12_000);
     expect(faultOf(server)).toBe(ErrorCode.EnhanceYourCalm);
   });
 
-  it("a header block larger than any list is not gathered", () => {
+  it("an oversized header block is not buffered", () => {
     const server = new Recorded();
     server.feed(frameOf(Frame.Headers, 0, 1, Buffer.alloc(16384, 0x82)));
     server.feed(
@@ -314,7 +314,7 @@ describe("floods", () => {
     expect(faultOf(server)).toBe(ErrorCode.EnhanceYourCalm);
   });
 
-  it("streams that a client gives up after a while are no flood", () => {
+  it("streams that a client cancels after a delay do not count as a flood", () => {
     const server = new Recorded({ streamsMax: 100_000 });
     const most = untilFault(
       server,
@@ -330,7 +330,7 @@ describe("floods", () => {
   });
 });
 
-describe("garbage", () => {
+describe("random input", () => {
   const frames = fc.array(
     fc.record({
       type: fc.nat(12),
@@ -341,7 +341,7 @@ describe("garbage", () => {
     { maxLength: 40 },
   );
 
-  it("of frames is answered or ends the connection; nothing is thrown, and what is written is frames", () => {
+  it("random frames get a response or close the connection, with no exception or invalid output", () => {
     fc.assert(
       fc.property(frames, (many) => {
         const server = new Recorded();
@@ -358,7 +358,7 @@ describe("garbage", () => {
     );
   });
 
-  it("of bytes ends the connection or waits for more", () => {
+  it("random bytes close the connection or leave it waiting for more", () => {
     fc.assert(
       fc.property(fc.boolean(), fc.array(fc.uint8Array({ maxLength: 100 }), { maxLength: 10 }), (greeted, pieces) => {
         const server = new Recorded({}, greeted);
@@ -370,7 +370,7 @@ describe("garbage", () => {
   });
 });
 
-describe("two machines", () => {
+describe("a connected client and server", () => {
   /** A client connection linked to a recorded server; `carry` transfers the pending bytes. */
   function joined(): { client: Connection; server: Recorded; carry: () => void; heard: string[] } {
     const server = new Recorded({}, false);
@@ -394,7 +394,7 @@ describe("two machines", () => {
     return { client, server, carry, heard };
   }
 
-  it("carry any bodies both ways, whatever the sizes and windows", () => {
+  it("transfer bodies in both directions, for any sizes and windows", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(200_000), fc.nat(200_000)), { minLength: 1, maxLength: 5 }),
@@ -436,7 +436,7 @@ describe("two machines", () => {
     );
   });
 
-  it("part in peace: GOAWAY refuses what came too late, and lets the rest finish", () => {
+  it("shut down gracefully: GOAWAY refuses late streams and lets the others finish", () => {
     const { client, server, carry, heard } = joined();
     carry();
     const open = (): { reset: number | undefined } => {

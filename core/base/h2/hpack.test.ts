@@ -49,7 +49,7 @@ const ANSWERS: Pair[][] = [
     ["set-cookie", "foo=ASDJKHQKBZXOQWEOPIUAXQWEOIU; max-age=3600; version=1"],
   ],
 ];
-/** a table of 256 bytes, as C.5 and C.6 have it */
+/** a table size of 256 bytes, as in C.5 and C.6 */
 const SIZE_256 = "3fe101";
 
 describe("RFC 7541 appendix C", () => {
@@ -81,12 +81,12 @@ describe("RFC 7541 appendix C", () => {
         "8287 85bf 4088 25a8 49e9 5ba9 7d7f 8925 a849 e95b b8e8 b4bf",
       ],
     ],
-  ])("%s: requests are read", (_section, blocks) => {
+  ])("%s: decodes the requests", (_section, blocks) => {
     const decoder = new HpackDecoder(4096);
     expect(blocks.map((block) => decode(decoder, block))).toEqual([FIRST, SECOND, THIRD]);
   });
 
-  it("C.4: requests are written in the same bytes", () => {
+  it("C.4: encodes the requests to the same bytes", () => {
     const encoder = new HpackEncoder();
     expect([FIRST, SECOND, THIRD].map((pairs) => encoder.encode(pairs.flat()).toString("hex"))).toEqual([
       "828684418cf1e3c2e5f23a6ba0ab90f4ff",
@@ -112,7 +112,7 @@ describe("RFC 7541 appendix C", () => {
         "88c1 6196 d07a be94 1054 d444 a820 0595 040b 8166 e084 a62d 1bff c05a 839b d9ab 77ad 94e7 821d d7f2 e6c7 b335 dfdf cd5b 3960 d5af 2708 7f36 72c1 ab27 0fb5 291f 9587 3160 65c0 03ed 4ee5 b106 3d50 07",
       ],
     ],
-  ])("%s: answers are read with a table that evicts", (_section, blocks) => {
+  ])("%s: decodes the responses, with table eviction", (_section, blocks) => {
     const decoder = new HpackDecoder(4096);
     expect(blocks.map((block, index) => decode(decoder, index === 0 ? SIZE_256 + block : block))).toEqual(ANSWERS);
   });
@@ -193,7 +193,7 @@ describe("the decoder", () => {
     );
   });
 
-  it("reads any bytes to a list or a compression error, within its bounds", () => {
+  it("returns a header list or a compression error for any input, within its limits", () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 80 }), { maxLength: 8 }), (blocks) => {
         const decoder = new HpackDecoder(500);
@@ -211,7 +211,7 @@ describe("the decoder", () => {
     );
   });
 
-  it("keeps no more than its limit of a block that repeats a large entry (header bomb)", () => {
+  it("limits the size of a block that repeats a large entry (header bomb)", () => {
     const decoder = new HpackDecoder(8192);
     decode(decoder, `4001617f811e${"62".repeat(3968)}`);
     const bomb = Buffer.alloc(16000, 0xbe);
@@ -221,18 +221,18 @@ describe("the decoder", () => {
   });
 
   it.each([
-    ["an index that is not there", "c0"],
+    ["an unknown index", "c0"],
     ["index 0", "80"],
     ["a size update above 4096", "3fe21f"],
     ["a size update after a field", "8220"],
-    ["an integer that never ends", "ffffffffffffffff"],
-    ["a string cut short", "400a6375"],
-    ["a string that ends before its length", "40"],
+    ["an unterminated integer", "ffffffffffffffff"],
+    ["a truncated string", "400a6375"],
+    ["a string shorter than its declared length", "40"],
   ])("refuses %s", (_what, hex) => {
     expect(() => decode(new HpackDecoder(4096), hex)).toThrow(Http2ConnectionError);
   });
 
-  it("gives a repeated block the same list while the table stands, and a new one when it moved", () => {
+  it("returns the same list for a repeated block until the table changes", () => {
     const decoder = new HpackDecoder(4096);
     const block = Buffer.from("828684", "hex");
     const list = decoder.decode(block, 0, 3);
@@ -252,7 +252,7 @@ const pair = fc.tuple(
 );
 
 describe("the encoder", () => {
-  it("is understood by the decoder, whatever the fields and table sizes", () => {
+  it("round-trips through the decoder, for any fields and table sizes", () => {
     const blocks = fc.array(
       fc.record({
         fields: fc.array(pair, { maxLength: 10 }),
@@ -282,7 +282,7 @@ describe("the encoder", () => {
     );
   });
 
-  it("writes repeated constant fields as indices alone", () => {
+  it("encodes repeated constant fields as indices", () => {
     const encoder = new HpackEncoder();
     const fields = [":status", "200", "content-type", "application/grpc"];
     encoder.encodeConstant(fields);
@@ -290,13 +290,13 @@ describe("the encoder", () => {
     expect(encoder.encodeConstant(fields)).toHaveLength(2);
   });
 
-  it("keeps secrets out of every table", () => {
+  it("never indexes sensitive fields", () => {
     const encoder = new HpackEncoder();
     expect(encoder.encode(["token", "abc"])[0]! & 0xf0).toBe(0x10);
     expect(encoder.encode(["token", "abc"])[0]! & 0xf0).toBe(0x10);
   });
 
-  it("tells both sizes where the limit fell and rose between two blocks", () => {
+  it("emits both size updates if the limit fell and rose between two blocks", () => {
     const encoder = new HpackEncoder();
     encoder.limitTable(0);
     encoder.limitTable(4096);

@@ -26,12 +26,12 @@ describe("HPACK's Huffman code", () => {
       "foo=ASDJKHQKBZXOQWEOPIUAXQWEOIU; max-age=3600; version=1",
       "94e7821dd7f2e6c7b335dfdfcd5b3960d5af27087f3672c1ab270fb5291f9587316065c003ed4ee5b1063d5007",
     ],
-  ])("has RFC 7541's bytes for %s", (text, hex) => {
+  ])("encodes %s as in RFC 7541", (text, hex) => {
     expect(encode(text).toString("hex")).toBe(hex);
     expect(decode(Buffer.from(hex, "hex"))).toBe(text);
   });
 
-  it("gives back any string of bytes", () => {
+  it("round-trips any byte string", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
         const text = Buffer.from(bytes).toString("latin1");
@@ -50,7 +50,7 @@ describe("HPACK's Huffman code", () => {
     expect(decode(Buffer.alloc(0))).toBe("");
   });
 
-  it("takes any bytes without harm, and what it takes has one spelling", () => {
+  it("handles arbitrary input, and accepts only the canonical encoding", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         const text = decode(Buffer.from(bytes));

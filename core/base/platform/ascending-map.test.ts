@@ -2,7 +2,7 @@ import { assert, integer, oneof, property, record, constantFrom, array } from "f
 import { expect, it } from "vitest";
 import { AscendingMap } from "./ascending-map.ts";
 
-it("is a map, whatever comes in whatever order", () => {
+it("behaves like a Map for any order of operations", () => {
   const step = record({
     act: constantFrom("set", "set", "next", "next", "delete", "oldest", "clear"),
     key: oneof(integer({ min: 0, max: 30 }), integer({ min: 0, max: 2 ** 48 })),
@@ -33,7 +33,7 @@ it("is a map, whatever comes in whatever order", () => {
   );
 });
 
-it("takes no more room for many that come and go than for those that are there at once", () => {
+it("uses memory for its live entries only, however many were added and deleted", () => {
   const map = new AscendingMap<number>();
   for (let key = 0; key < 100_000; key++) {
     map.set(key, key);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { refusalOf } from "./browser-access.ts";
 
-describe("who comes to a lab's member with a browser's headers", () => {
+describe("browser requests to a lab member", () => {
   const lab = { names: new Set(["m1", "host1", "localhost"]), origins: [] };
   const comes = (
     host: string | undefined,
@@ -10,7 +10,7 @@ describe("who comes to a lab's member with a browser's headers", () => {
     secure = false,
   ): boolean => refusalOf({ host, origin }, rules, secure) === undefined;
 
-  it("tools and peers come in by any address and by the hosts' names, a name of the web does not", () => {
+  it("accepts any IP address or lab hostname as Host, and rejects an external domain", () => {
     for (const host of [undefined, "", "127.0.1.1:2379", "[::1]:2379", "m1:2379", "M1", "localhost:40001"])
       expect(comes(host), host).toBe(true);
     for (const host of [
@@ -24,7 +24,7 @@ describe("who comes to a lab's member with a browser's headers", () => {
     expect(comes("rebound.example", undefined, { origins: [] })).toBe(true);
     expect(comes("etcd.example", undefined, lab, true)).toBe(true);
   });
-  it("pages come in from the member itself, and from where its flags say", () => {
+  it("accepts the member's own origin and the origins that its flags allow", () => {
     expect(comes("127.0.1.1:2379", "http://127.0.1.1:2379")).toBe(true);
     expect(comes("127.0.1.1:2379", "https://127.0.1.1:2379", lab, true)).toBe(true);
     for (const origin of [

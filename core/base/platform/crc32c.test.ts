@@ -12,7 +12,7 @@ function byDefinition(bytes: Uint8Array): number {
 }
 
 describe("crc32c", () => {
-  it("gives the check value of the catalogue", () => {
+  it("returns the standard check value", () => {
     expect(crc32c(Buffer.from("123456789"))).toBe(0xe3069283);
     expect(crc32c(Buffer.alloc(0))).toBe(0);
     expect(crc32c(Buffer.alloc(32))).toBe(0x8a9136aa);

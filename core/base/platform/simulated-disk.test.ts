@@ -16,8 +16,8 @@ const outcomes = async (run: (seed: number) => Promise<string>): Promise<Set<str
   return seen;
 };
 
-describe("a power cut", () => {
-  it("keeps what was synced, and any of the sectors that were not", async () => {
+describe("a power failure", () => {
+  it("keeps synced data, and an arbitrary subset of the unsynced sectors", async () => {
     const results = await outcomes(async (seed) => {
       const disk = new SimulatedDisk(seededRandom(seed));
       await write(disk, "/f", "A".repeat(1024), true);
@@ -31,7 +31,7 @@ describe("a power cut", () => {
     expect([...results].sort()).toEqual(["AA", "AB", "BA", "BB"]);
   });
 
-  it("may lose a rename and what came after it, but not one that was synced", async () => {
+  it("may lose a rename and later operations, but not a synced rename", async () => {
     const results = await outcomes(async (seed) => {
       const disk = new SimulatedDisk(seededRandom(seed));
       await write(disk, "/a", "1", true);
@@ -62,7 +62,7 @@ describe("a power cut", () => {
     expect([...results].sort()).toEqual(["", "a"]);
   });
 
-  it("ends open files and locks; kill -9 does too, but loses nothing", async () => {
+  it("closes files and releases locks; so does kill -9, but without losing data", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     await write(disk, "/a", "1", true);
     const file = await disk.open("/a", "write");
@@ -77,7 +77,7 @@ describe("a power cut", () => {
     await lock.release();
   });
 
-  it("does nothing for a process that died while it was about to", async () => {
+  it("fails the pending operations of a killed process", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     disk.plant("/wal/a", Buffer.from("a"));
     const late = [disk.lock("/wal/a"), disk.rename("/wal/a", "/wal/b")];
@@ -86,7 +86,7 @@ describe("a power cut", () => {
     await (await disk.lock("/wal/a")).release();
   });
 
-  it("moves a directory as one", async () => {
+  it("renames a directory atomically", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     await disk.makeDirectory("/x/y");
     await write(disk, "/x/y/f", "1", false);
@@ -98,7 +98,7 @@ describe("a power cut", () => {
 });
 
 describe("faults", () => {
-  it("a failed fsync loses the pages for good, as Linux does", async () => {
+  it("a failed fsync loses the pages permanently, as on Linux", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     await write(disk, "/f", "A", true);
     const file = await disk.open("/f", "write");
@@ -112,7 +112,7 @@ describe("faults", () => {
     expect(disk.contentOf("/f").toString()).toBe("A");
   });
 
-  it("a full disk takes a part and says ENOSPC; allocated holes cost nothing", async () => {
+  it("a full disk writes partially and returns ENOSPC; allocated holes use no space", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     const file = await disk.open("/f", "create");
     disk.capacityBytes = 10;
@@ -121,7 +121,7 @@ describe("faults", () => {
     expect(disk.contentOf("/f").subarray(100, 112).toString()).toBe("0123456789\0\0");
   });
 
-  it("stops at the n-th change and works again after the crash", async () => {
+  it("fails at the n-th modifying operation and works again after the crash", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     await write(disk, "/f", "A", true);
     disk.stopAfter(2);
@@ -141,7 +141,7 @@ describe("faults", () => {
     expect(disk.contentOf("/f").toString()).toBe("C");
   });
 
-  it("takes the time it is told to, by the clock it is given", async () => {
+  it("applies the configured latency, using the given clock", async () => {
     let now = 0;
     const clock: Clock = {
       now: () => now,
@@ -161,8 +161,8 @@ describe("faults", () => {
   });
 });
 
-describe("the rest of a disk", () => {
-  it("reads, truncates, allocates and lists like one", async () => {
+describe("other disk operations", () => {
+  it("reads, truncates, allocates and lists like a real disk", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     await expect(disk.open("/none", "read")).rejects.toMatchObject({ code: "ENOENT" });
     await expect(disk.open("/none/f", "create")).rejects.toMatchObject({ code: "ENOENT" });

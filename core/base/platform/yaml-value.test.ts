@@ -15,6 +15,6 @@ it.each([
   ["a: &x [{b: *x}]", "yaml: anchor 'x' value contains itself"],
   ["a: {<<: 1}", "yaml: map merge requires map or sequence of maps as the value"],
   [["k0: &a0 x", ...laughs].join("\n"), "yaml: document contains excessive aliasing"],
-])("refuses %j in Go's words", (text, words) => {
+])("rejects %j with Go's error message", (text, words) => {
   expect(() => read(text)).toThrow(words);
 });

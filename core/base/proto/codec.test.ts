@@ -81,7 +81,7 @@ function arbitraryMessage(codec: Codec<unknown>, depth: number): fc.Arbitrary<un
   });
 }
 
-/** The same message as protobufjs takes it: names of the schema, 64-bit integers as strings. */
+/** The same message in protobufjs form: schema field names, and 64-bit integers as strings. */
 function forOracle(codec: Codec<unknown>, message: Record<string, unknown>): object {
   const plain: Record<string, unknown> = {};
   const convert = (field: FieldInfo, value: unknown): unknown => {
@@ -125,7 +125,7 @@ function withoutDefaults(
   return plain;
 }
 
-test("an answer that is written in parts has the same bytes and the same JSON", async () => {
+test("a response encoded in parts has the same bytes and the same JSON", async () => {
   for (const codec of codecs(etcdserverpb).filter(({ name }) => name.endsWith("Response"))) {
     const same = fc.asyncProperty(arbitraryMessage(codec, 3), fc.nat({ max: 60 }), async (message, bytesPerTurn) => {
       expect(await encodeIncrementally(codec, message, () => Promise.resolve(), bytesPerTurn)).toEqual(
@@ -139,7 +139,7 @@ test("an answer that is written in parts has the same bytes and the same JSON", 
 
 describe("generated codecs", () => {
   for (const codec of all) {
-    test(`${codec.name} has the oracle's bytes and comes back equal`, () => {
+    test(`${codec.name} encodes the same bytes as protobufjs and round-trips`, () => {
       const type = oracle.lookupType(codec.name);
       fc.assert(
         fc.property(arbitraryMessage(codec, 2), (message) => {
@@ -164,7 +164,7 @@ describe("generated codecs", () => {
     });
   }
 
-  test("a message cut at any byte is refused or read as a shorter valid one, never misread past its end", () => {
+  test("a truncated message is rejected or decoded as a shorter valid one, never read past its end", () => {
     const message = raftpb.Message.create({
       type: raftpb.MessageType.MsgApp,
       to: 2n ** 63n + 5n,
@@ -204,7 +204,7 @@ describe("generated codecs", () => {
 });
 
 describe("varints", () => {
-  test("integers past their bound are refused", () => {
+  test("rejects out-of-range integers", () => {
     const buffer = Buffer.alloc(10);
     const writer = new Writer(buffer);
     writer.big(2n ** 53n);
@@ -212,7 +212,7 @@ describe("varints", () => {
     expect(() => new Reader(Buffer.alloc(11, 0xff)).big(11)).toThrow("integer overflow");
   });
 
-  test("negative numbers take ten bytes and come back", () => {
+  test("negative numbers take ten bytes and round-trip", () => {
     fc.assert(
       fc.property(fc.integer({ min: -(2 ** 53) + 1, max: -1 }), (value) => {
         const buffer = Buffer.alloc(10);
@@ -225,7 +225,7 @@ describe("varints", () => {
     );
   });
 
-  test("bigints of 64 bits come back, whatever their size", () => {
+  test("64-bit bigints of any size round-trip", () => {
     fc.assert(
       fc.property(fc.bigInt(0n, 2n ** 64n - 1n), (value) => {
         const buffer = Buffer.alloc(10);

@@ -4,7 +4,7 @@ import { Code, StatusError } from "./errors.ts";
 import { decodeStatusMessage, Deframer, encodeStatusMessage, formatTimeout, frame, parseTimeout } from "./grpc.ts";
 
 describe("messages in a byte stream", () => {
-  it("come out as they went in, wherever the stream is cut", () => {
+  it("round-trip wherever the stream is split", () => {
     fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 }),
@@ -25,7 +25,7 @@ describe("messages in a byte stream", () => {
     );
   });
 
-  it("outlive the chunks they came in, where there is memory for them", () => {
+  it("stay valid after their chunks are reused, if an allocator is given", () => {
     fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 }),
@@ -67,7 +67,7 @@ describe("headers", () => {
     expect(["", "S", "1", "1x", "123456789S", "-1S", "1.5S"].map(parseTimeout)).toEqual(Array(7).fill(undefined));
   });
 
-  it("a timeout is written so that it reads back no shorter", () => {
+  it("an encoded timeout never decodes to a shorter one", () => {
     fc.assert(
       fc.property(fc.double({ min: 0.001, max: 1e10, noNaN: true }), (ms) => {
         expect(parseTimeout(formatTimeout(ms))).toBeGreaterThanOrEqual(ms - 1e-9 * ms);
@@ -75,7 +75,7 @@ describe("headers", () => {
     );
   });
 
-  it("status messages survive percent-encoding, and bad escapes stand as they are", () => {
+  it("status messages survive percent-encoding, and invalid escapes are kept as is", () => {
     expect(encodeStatusMessage("50% é\n")).toBe("50%25 %C3%A9%0A");
     fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) => decodeStatusMessage(encodeStatusMessage(text)) === text),

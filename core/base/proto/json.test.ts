@@ -4,7 +4,7 @@ import * as pb from "./gen/etcdserverpb.ts";
 import { fromJson, toJson } from "./json.ts";
 
 describe("messages as JSON", () => {
-  it("has proto names, 64-bit integers as strings, bytes as base64, enums by name, and leaves zeros out", () => {
+  it("uses proto names, strings for 64-bit integers, base64 and enum names, and omits zero values", () => {
     const response = pb.RangeResponse.create({
       header: { clusterId: 18446744073709551615n, memberId: 0n, revision: 7, raftTerm: 2 },
       kvs: [
@@ -21,14 +21,14 @@ describe("messages as JSON", () => {
     expect(toJson(pb.HashResponse, pb.HashResponse.create({ hash: 4294967295 }))).toBe('{"hash":4294967295}');
   });
 
-  it("tells members of a oneof even when they are zero", () => {
+  it("emits oneof members even when they are zero", () => {
     expect(toJson(pb.Compare, pb.Compare.create({ key: Buffer.from("k"), version: 0 }))).toBe(
       '{"key":"aw==","version":"0"}',
     );
     expect(toJson(pb.WatchRequest, pb.WatchRequest.create({ progressRequest: {} }))).toBe('{"progress_request":{}}');
   });
 
-  it("is read with either spelling, strings or numbers, names or numbers of enums, and unknown fields", () => {
+  it("accepts both field spellings, strings or numbers, enum names or numbers, and unknown fields", () => {
     const expected = pb.RangeRequest.create({
       key: Buffer.from([0xff]),
       rangeEnd: Buffer.from("b"),
@@ -64,7 +64,7 @@ describe("messages as JSON", () => {
     expect(() => fromJson(pb.RangeRequest, text)).toThrow(message);
   });
 
-  it("leaves out names of enums that nobody knows, and bounds numbers that only mean more than there is", () => {
+  it("ignores unknown enum names, and clamps out-of-range limits and revisions", () => {
     expect(
       fromJson(pb.RangeRequest, '{"sort_order":"UP","limit":"9223372036854775807","revision":"-9223372036854775808"}'),
     ).toEqual(pb.RangeRequest.create({ limit: Number.MAX_SAFE_INTEGER, revision: -Number.MAX_SAFE_INTEGER }));
@@ -85,11 +85,11 @@ describe("JSON text", () => {
     },
   );
 
-  it("refuses nesting without end instead of exhausting the stack", () => {
+  it("rejects excessive nesting instead of overflowing the stack", () => {
     expect(() => parseJson("[".repeat(100_000))).toThrow(/recursion/);
   });
 
-  it("is cut into its values, whatever the chunks", () => {
+  it("is split into values for any chunking", () => {
     const text = '{"a":"}{"} \n{"b":[{"c":"\\"}"}]}{}-1.5e3 true"x" 17';
     for (let size = 1; size <= text.length; size++) {
       const cutter = new JsonSplitter(100);
@@ -109,7 +109,7 @@ describe("JSON text", () => {
     }
   });
 
-  it("a value without end is not kept without end", () => {
+  it("limits the buffering of an unterminated value", () => {
     const cutter = new JsonSplitter(100);
     expect(() => [...cutter.push(`{"a":"${"x".repeat(200)}`)]).toThrow(RangeError);
   });
@@ -136,7 +136,7 @@ describe("JSON text", () => {
     ["\ufeff{}", "invalid character 'ï' looking for beginning of value"],
     ["\u0001", "invalid character '\\x01' looking for beginning of value"],
     ["[".repeat(1000), "exceeded max depth"],
-  ])("that is none is refused in the words of Go: %j", (text, message) => {
+  ])("is rejected with Go's error message if invalid: %j", (text, message) => {
     const read = (): void => {
       const cutter = new JsonSplitter(10_000);
       void [...cutter.push(text)];

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { prefixEnd } from "./prefix-end.ts";
 
-it("what lies below the end of a prefix's range, and not below the prefix, begins with the prefix", () => {
+it("a key is in a prefix's range exactly if it starts with the prefix", () => {
   const bytes = fc
     .uint8Array({ maxLength: 4 })
     .map((array) => Buffer.from(array.map((byte) => (byte % 3 === 0 ? 0xff : byte))));

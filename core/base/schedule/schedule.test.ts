@@ -19,11 +19,11 @@ describe("calendar events", () => {
     ["2028-02-29 01:02:03", "2028-02-29T01:02:03", "2028-02-29 01:02:03"],
     ["*-02-30", "never", "*-02-30 00:00:00"],
     ["03:00 UTC", "2026-01-02T03:00:00", "*-*-* 03:00:00 UTC"],
-  ])("%s comes next at %s", (text, next, normal) => {
+  ])("%s next elapses at %s", (text, next, normal) => {
     const event = parseCalendar(text);
     expect([iso(nextTime(event, AT)), event.normal]).toEqual([next, normal]);
   });
-  it.each(["", "often", "*-*-* 25:00", "1 2 3", "Mon..Foo 1:00"])("%j is none", (text) =>
+  it.each(["", "often", "*-*-* 25:00", "1 2 3", "Mon..Foo 1:00"])("rejects %j", (text) =>
     expect(() => parseCalendar(text)).toThrow("Failed to parse calendar specification"),
   );
 });
@@ -38,7 +38,7 @@ describe("crontab lines", () => {
     ["0 0 * * 7 x", "2026-01-04T00:00:00"],
     ["@monthly x", "2026-02-01T00:00:00"],
   ])("%s is due at %s", (text, next) => expect(iso(nextTime(parseCrontab(text, false)[0]!.times, AT))).toBe(next));
-  it("have an environment, a user, and input behind a percent sign", () => {
+  it("support an environment, a user, and stdin after a percent sign", () => {
     expect(parseCrontab('# c\nA="1 2"\n@daily etcd cat%a%b\n', true)[0]).toMatchObject({
       user: "etcd",
       command: "cat",
@@ -73,7 +73,7 @@ describe("time spans", () => {
   ])("%d ms are %s", (ms, text) => expect(formatSpan(ms)).toBe(text));
 });
 
-describe("Kubernetes' words for a schedule", () => {
+describe("Kubernetes error messages for a schedule", () => {
   it.each([
     ["* * * *", "expected exactly 5 fields, found 4: [* * * *]"],
     ["61 * * * *", "end of range (61) above maximum (59): 61"],

@@ -14,7 +14,7 @@ const names = (dnsNames: string[], ipAddresses: string[], commonName = ""): Cert
   serial: "01",
 });
 
-describe("whether a certificate is valid for a host, in Go's words", () => {
+describe("hostname verification, with Go's error messages", () => {
   it.each([
     [names(["localhost"], ["127.0.0.1"]), "localhost", undefined],
     [names(["localhost"], ["127.0.0.1"]), "127.0.0.1", undefined],
@@ -40,7 +40,7 @@ describe("whether a certificate is valid for a host, in Go's words", () => {
     [names([], ["10.0.0.1"]), "m1", "x509: certificate is not valid for any names, but wanted to match m1"],
   ])("%j and %s", (certificate, host, problem) => expect(hostnameProblem(certificate, host)).toBe(problem));
 
-  it("an address is looked for among the names by asking for theirs", async () => {
+  it("matches an IP address by resolving the certificate's DNS names", async () => {
     expect(await hostProblem(names([], []), "10.9.8.7")).toBeUndefined();
     expect(await hostProblem(names(["localhost"], ["10.0.0.1"]), "::ffff:127.0.0.1")).toBeUndefined();
     expect(await hostProblem(names([], ["10.0.0.1"]), "127.0.0.1")).toBe(
@@ -48,7 +48,7 @@ describe("whether a certificate is valid for a host, in Go's words", () => {
     );
   });
 
-  it("in a lab, who comes from 127.0.0.1 is any of its hosts", async () => {
+  it("in a lab, a client at 127.0.0.1 may be any lab host", async () => {
     const hosts: Record<string, string> = { "127.0.1.2": "127.0.1.2", "b.lab.test": "127.0.1.2", m3: "127.0.1.3" };
     const book: HostAddressBook = {
       ...plainAddressBook,
@@ -72,7 +72,7 @@ describe("whether a certificate is valid for a host, in Go's words", () => {
 });
 
 describe("DER", () => {
-  it("what is written is read", () => {
+  it("round-trips", () => {
     const long = Buffer.alloc(300, 7);
     const [outer] = readDer(der(TAG.sequence, derInteger(Buffer.from([0, 0x80])), der(TAG.octetString, long)));
     expect(readDer(outer!.content)).toEqual([
@@ -85,14 +85,14 @@ describe("DER", () => {
   it.each(["30", "3005", "30840000ffff00", "3080", "30ff"])("%s is refused", (hex) =>
     expect(() => readDer(Buffer.from(hex, "hex"))).toThrow(DerError),
   );
-  it("a list of revoked certificates that is none is refused, and so is one in PEM", () => {
+  it("rejects an invalid or PEM-encoded certificate revocation list", () => {
     for (const text of ["", "0", "-----BEGIN X509 CRL-----\n", "\x30\x03\x02\x01\x01"])
       expect(() => revokedSerials(Buffer.from(text, "latin1"))).toThrow("x509: malformed crl");
   });
 });
 
 describe("cipher suites by Go's names", () => {
-  it("are told apart: known, unknown, and too weak for this library", () => {
+  it("are classified as known, unknown, or too weak for the TLS library", () => {
     expect(
       cipherSuiteProblem([
         "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
@@ -103,7 +103,7 @@ describe("cipher suites by Go's names", () => {
     expect(cipherSuiteProblem(["not_existing"])).toBe('unexpected TLS cipher suite "not_existing"');
     expect(cipherSuiteProblem(["TLS_ECDHE_RSA_WITH_RC4_128_SHA"])).toContain("too weak");
   });
-  it("become the library's list; TLS 1.3 has all of its own in any case", () => {
+  it("are converted to the library's cipher list, which always has all TLS 1.3 suites", () => {
     expect(cipherList(["TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384"])).toBe(
       "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256:ECDHE-RSA-AES256-GCM-SHA384",
     );
@@ -112,7 +112,7 @@ describe("cipher suites by Go's names", () => {
   });
 });
 
-describe("errors of the TLS library in Go's words", () => {
+describe("TLS library errors as Go's error messages", () => {
   it.each([
     [
       { code: "ERR_SSL_SSLV3_ALERT_BAD_CERTIFICATE", message: "...:SSL alert number 42" },

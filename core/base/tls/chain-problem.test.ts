@@ -38,7 +38,7 @@ async function chainOf(from: number, by = trusted, usage: "server" | "client" = 
 const codesOn = (chain: PeerChain, ...days: number[]): (string | undefined)[] =>
   days.map((one) => chainProblem(chain, day(one))?.code);
 
-it("dates are checked by the given time, whatever the machine's clock says", async () => {
+it("validity is checked against the given time, not the system clock", async () => {
   expect(codesOn(await chainOf(0), -2, 0, 400)).toEqual(["CERT_NOT_YET_VALID", undefined, "CERT_HAS_EXPIRED"]);
   expect(codesOn(await chainOf(400), 0, 400)).toEqual(["CERT_NOT_YET_VALID", undefined]);
 });

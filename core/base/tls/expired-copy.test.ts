@@ -13,7 +13,7 @@ describe.skipIf(!hasOpenssl)(`an expired copy of a certificate (${needsOpenssl})
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it("is the same certificate of the same authority, but it ended yesterday", () => {
+  it("is the same certificate from the same CA, but expired yesterday", () => {
     const authority = new TestCa(folder);
     const pair = authority.issue("m1");
     const before = readFileSync(pair.certFile);

@@ -10,7 +10,7 @@ import { dialErrorText } from "./dial-errors.ts";
 import { HttpsAgent } from "./https-agent.ts";
 import { type Pair, TestCa, hasOpenssl, needsOpenssl } from "./testing/test-ca.ts";
 
-describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () => {
+describe.skipIf(!hasOpenssl)(`HTTPS with Go's certificate verification (${needsOpenssl})`, () => {
   let folder: string;
   let authority: TestCa;
   beforeAll(() => {
@@ -47,7 +47,7 @@ describe.skipIf(!hasOpenssl)(`https with Go's verdicts (${needsOpenssl})`, () =>
   }
 
   it.each(["/CN=server", "/CN=ca"])(
-    "a server with the subject %s gets a request only if all is right",
+    "a server with the subject %s gets a request only if verification passes",
     async (subject) => {
       expect(await asked(authority.issue("good", { subject }))).toEqual(["200", 2]);
       expect(await asked(authority.issue("other", { subject, names: "IP:10.0.0.1" }))).toEqual([

@@ -14,10 +14,10 @@ describe("a new RSA key", () => {
 
   // a valid signature is not enough: if the CRT parameters are wrong, OpenSSL silently falls back to the private
   // exponent
-  it.skipIf(!hasOpenssl)(`is sound in all its numbers (${needsOpenssl})`, async () => {
+  it.skipIf(!hasOpenssl)(`has consistent parameters (${needsOpenssl})`, async () => {
     const input = (await rsaKey(2048)).export({ type: "pkcs1", format: "pem" });
     expect(spawnSync("openssl", ["rsa", "-check", "-noout"], { input, encoding: "utf8" }).stdout).toBe("RSA key ok\n");
   });
 
-  it("is refused where it is too small", () => expect(rsaKey(8)).rejects.toThrow(/too small/));
+  it("is rejected if the size is too small", () => expect(rsaKey(8)).rejects.toThrow(/too small/));
 });

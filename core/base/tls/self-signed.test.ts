@@ -9,8 +9,8 @@ import { hasOpenssl, needsOpenssl, openssl } from "./testing/test-ca.ts";
 
 const now = new Date("2026-11-24T09:30:00.123Z");
 
-describe("a certificate made on the spot", () => {
-  it("is for the hosts, names and addresses of both kinds, and belongs to its key", () => {
+describe("a self-signed certificate", () => {
+  it("lists the hosts' DNS names, IPv4 and IPv6 addresses, and matches its key", () => {
     const { certificate, key, notAfter } = selfSigned(
       ["127.0.0.1", "localhost", "::1", "2001:db8::7", "127.0.0.1"],
       2,
@@ -31,17 +31,17 @@ describe("a certificate made on the spot", () => {
     expect(notAfter.toISOString()).toBe("2028-11-23T09:30:00.123Z");
     expect(key).toContain("BEGIN EC PRIVATE KEY");
   });
-  it("that ends after 2049 has its time in the longer form; one without hosts has no names", () => {
+  it("uses GeneralizedTime after 2049, and has no SANs without hosts", () => {
     const parsed = new X509Certificate(selfSigned([], 30, now).certificate);
     expect(new Date(parsed.validTo).getUTCFullYear()).toBe(2056);
     expect(parsed.subjectAltName).toBeUndefined();
   });
 });
 
-describe.skipIf(!hasOpenssl)(`openssl's judgement (${needsOpenssl})`, () => {
+describe.skipIf(!hasOpenssl)(`validation by openssl (${needsOpenssl})`, () => {
   const folder = hasOpenssl ? mkdtempSync(join(tmpdir(), "self-signed-")) : "";
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
-  it("it is well formed, verifies against itself, and says what etcd's says", () => {
+  it("the certificate is well formed, verifies against itself, and has the same fields as etcd's", () => {
     const file = join(folder, "cert.pem");
     writeFileSync(file, selfSigned(["127.0.0.1", "localhost"], 1, new Date()).certificate);
     expect(openssl("verify", "-x509_strict", "-purpose", "sslserver", "-CAfile", file, file)).toContain("OK");

@@ -41,7 +41,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
       rejections: [],
       accepted: [],
       port: 0,
-      /** what the client saw: the server's greeting, or why there is none */
+      /** what the client received: the server's greeting, or the error */
       async dial(client, host = "localhost", protocols = ["h2"]) {
         const raw = connect(this.port, "127.0.0.1");
         await once(raw, "connect");
@@ -86,7 +86,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
   };
   const mutual = (): Partial<TlsInfo> => ({ trustedCaFile: authority.caFile, clientCertAuth: true });
 
-  it("lets in whoever trusts it; what is spoken is agreed on", async () => {
+  it("accepts a client that trusts the server, and negotiates the protocol", async () => {
     const gate = await serve({});
     expect(await gate.dial({})).toBe("hello");
     expect(await gate.dial({}, "127.0.0.1", ["http/1.1"])).toBe("hello");
@@ -95,7 +95,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     expect(await gate.dial({}, "localhost", ["spdy/3"])).toBe("remote error: tls: no application protocol");
   });
 
-  it("a client that does not trust it says so to both ends", async () => {
+  it("both sides report an error if the client does not trust the server", async () => {
     const gate = await serve({});
     expect(await gate.dial({ trustedCaFile: stranger.caFile })).toBe(
       "tls: failed to verify certificate: x509: certificate signed by unknown authority",
@@ -112,7 +112,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
   });
 
   it.each(["TLSv1.2", "TLSv1.3"] as const)(
-    "asks clients for a certificate of its authority, and tells those without why they stay out (%s)",
+    "requires a client certificate from its CA, and sends the reason for a rejection (%s)",
     async (maxVersion) => {
       const gate = await serve(mutual());
       expect(await gate.dial({ ...two, maxVersion })).toBe("hello");
@@ -138,7 +138,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     },
   );
 
-  it("a certificate with its authority's own subject is as good as any, and as bad", async () => {
+  it("verifies a certificate with the same subject as its CA like any other", async () => {
     const subject = "/CN=ca";
     const namesake = authority.issue("namesake", { subject });
     const gate = await serve({ ...mutual(), ...namesake });
@@ -151,7 +151,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     );
   });
 
-  it("allows certain common names, or certain hosts, but not both", async () => {
+  it("supports allowed common names or allowed hostnames, but not both", async () => {
     const byName = await serve({ ...mutual(), allowedCns: ["two", "three"] });
     expect(await byName.dial(two)).toBe("hello");
     expect(await byName.dial(one)).toBe("remote error: tls: bad certificate");
@@ -167,7 +167,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     );
   });
 
-  it("compares the address with the certificate where asked, and hangs up", async () => {
+  it("closes the connection if SAN verification is on and the client's address does not match", async () => {
     const gate = await serve(mutual(), true);
     expect(await gate.dial(two)).toBe("hello");
     expect(await gate.dial(elsewhere)).toMatch(/^(closed|EOF)$/);
@@ -177,7 +177,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     expect(await lenient.dial(elsewhere)).toBe("hello");
   });
 
-  it("keeps out what is revoked, by the list as it stands at each handshake", async () => {
+  it("rejects revoked certificates, and rereads the CRL for each handshake", async () => {
     const gate = await serve({ ...mutual(), crlFile: authority.revoke(two) });
     expect(await gate.dial(one)).toBe("hello");
     expect(await gate.dial(two)).toMatch(/^(closed|EOF)$/);
@@ -189,7 +189,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     expect(gate.rejections[1]!.error).toBe("x509: malformed crl");
   });
 
-  it("shows a renewed certificate from the next handshake on, and none while the files are not well", async () => {
+  it("serves a renewed certificate from the next handshake, and none while the files are invalid", async () => {
     const pair = authority.issue("renewed");
     const gate = await serve(pair);
     expect(await gate.dial({}, "127.0.0.1")).toBe("hello");
@@ -205,7 +205,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     expect(await gate.dial({}, "127.0.0.1")).toBe("hello");
   });
 
-  it("a client's own certificate is read for each handshake too", async () => {
+  it("rereads the client certificate for each handshake too", async () => {
     const pair = authority.issue("client");
     const gate = await serve(mutual());
     const dialer = new TlsDialer({ ...noTls, ...pair, trustedCaFile: authority.caFile }, []);
@@ -222,7 +222,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     expect(names).toEqual(["client", "two"]);
   });
 
-  it("agrees on versions and suites, or says why not", async () => {
+  it("negotiates versions and cipher suites, or reports why it cannot", async () => {
     const only13 = await serve({ minVersion: "TLSv1.3" });
     expect(await only13.dial({ maxVersion: "TLSv1.2" })).toBe("remote error: tls: protocol version not supported");
     const suites = await serve({ maxVersion: "TLSv1.2", cipherSuites: ["TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"] });
@@ -236,7 +236,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     ]);
   });
 
-  it("whoever speaks no TLS, or goes away, is told apart", async () => {
+  it("distinguishes a plaintext client from one that disconnects", async () => {
     const gate = await serve({});
     const plain = connect(gate.port, "127.0.0.1", () => plain.write("GET /health HTTP/1.1\r\n\r\n"));
     plain.on("error", () => undefined);
@@ -250,7 +250,7 @@ describe.skipIf(!hasOpenssl)(`TLS (${needsOpenssl})`, () => {
     plain.destroy();
   });
 
-  it("files that could never do are refused at once, in Go's words", () => {
+  it("rejects unusable files immediately, with Go's error messages", () => {
     const dial = (info: Partial<TlsInfo>) => (): TlsDialer => new TlsDialer({ ...noTls, ...info }, []);
     expect(dial({ certFile: one.certFile })).toThrow(
       `KeyFile and CertFile must both be present[key: , cert: ${one.certFile}]`,

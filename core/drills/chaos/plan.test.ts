@@ -6,8 +6,8 @@ import { isNamedBy, planChaos } from "./plan.ts";
 const spec = { kinds: CHAOS_KINDS, faults: 5, overMs: 120_000 };
 const hosts = ["m1", "m2", "m3"];
 
-describe("a day of faults", () => {
-  it("is the same for one seed, and another for another", () => {
+describe("the fault plan of a chaos day", () => {
+  it("is the same for the same seed, and differs between seeds", () => {
     expect(planChaos(spec, hosts, 3)).toEqual(planChaos(spec, hosts, 3));
     expect(
       new Set(
@@ -19,7 +19,7 @@ describe("a day of faults", () => {
       ).size,
     ).toBeGreaterThan(15);
   });
-  it("has no kind twice before each came once, no host twice in a row, and comes in order", () => {
+  it("uses every kind before repeating one, never repeats a host in a row, and is sorted", () => {
     for (let seed = 0; seed < 50; seed++) {
       const plan = planChaos({ ...spec, faults: 13 }, hosts, seed);
       expect(new Set(plan.slice(0, 10).map((one) => one.kind)).size).toBe(10);
@@ -29,7 +29,7 @@ describe("a day of faults", () => {
       expect(places.some((host, at) => host === places[at + 1])).toBe(false);
     }
   });
-  it("knows a fault by its name and its host", () => {
+  it("matches a reported fault by name and host", () => {
     expect(isNamedBy("killed", ["m2"], ["killed", "m2"])).toBe(true);
     expect(isNamedBy("killed", ["m2"], ["killed", "m3"])).toBe(false);
     expect(isNamedBy("killed", ["m2"], ["killed"])).toBe(false);

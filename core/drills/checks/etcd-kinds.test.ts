@@ -135,13 +135,13 @@ describe("members and cluster", () => {
       "failed: the members are on http://m9:2380 and m1; they should be on m1 and m2",
     );
   });
-  it("tell a replaced member by its ID", async () => {
+  it("identify a replaced member by its ID", async () => {
     expect(await outcome("members: {replaced: [m2]}", cluster(first, row("b", "http://m2:2380")))).toMatch(
       /^failed: the original member on m2/,
     );
     expect(await outcome("members: {replaced: [m2]}", cluster(first, row("c", "http://m2:2380")))).toMatch(/^passed/);
   });
-  it("tell the token that the cluster was created with", async () => {
+  it("identify the cluster's initial token", async () => {
     const created = cluster(
       row(BigInt.asUintN(64, computeMemberId(first.peerUrls, "one")).toString(16), first.peerUrls[0]!),
     );
@@ -163,7 +163,7 @@ describe("flag", () => {
       await outcome("flag: {host: m1, flag: data-dir, is: /data}", { settings: flags({ "data-dir": "/data2" }) }),
     ).toMatch(/^failed/);
   });
-  it("asks every host, and the next start", async () => {
+  it("checks every host, and the next start", async () => {
     const settings = (host: string) => flags({ name: host })();
     expect(await outcome("flag: {host: all, flag: name, is: m1}", { settings })).toBe(
       "failed: etcd on m2 runs with --name=m2; it should be m1",
@@ -189,7 +189,7 @@ describe("uninterrupted and restored", () => {
   });
   const RESTORED = "restored: {hosts: [m1], apiserver-stopped: true}";
 
-  it("see a restart, and a stop", async () => {
+  it("detect a restart and a stop", async () => {
     expect(await outcome("uninterrupted: {hosts: [m1]}", history())).toMatch(/^passed/);
     expect(await outcome("uninterrupted: {hosts: [m1]}", history(start({})))).toMatch(
       /^failed: etcd on m1 was stopped or restarted/,
@@ -198,10 +198,10 @@ describe("uninterrupted and restored", () => {
       /^failed/,
     );
   });
-  it("do not take a restart for a restore", async () => {
+  it("do not mistake a restart for a restore", async () => {
     expect(await outcome(RESTORED, history(start({})))).toMatch(/^failed: etcd on m1 still runs on its original data/);
   });
-  it("judge the first start on the restored data", async () => {
+  it("evaluate the first start on the restored data", async () => {
     const [careful, careless] = [start({ data: "new" }), start({ data: "new", apiservers: ["m1"] })];
     expect(await outcome(RESTORED, history(careful, careless))).toMatch(/^passed/);
     expect(await outcome(RESTORED, history(careless, careful))).toMatch(/^failed: the API server on m1 was running/);
@@ -240,7 +240,7 @@ describe("snapshots and their schedule", () => {
   const snapshot = (host: string) =>
     Promise.resolve({ hash: 1, revision: host === "m1" ? 5 : 6, totalKey: 3, totalSize: 4, version: "3.6.0" });
 
-  it("tell a copy from another snapshot, and the storage version", async () => {
+  it("distinguish a copy from a different snapshot, and check the storage version", async () => {
     const seen = { snapshot, file: () => Buffer.alloc(0) };
     expect(await outcome("snapshot: {host: m2, file: /a.db, copy-of: m1}", seen)).toMatch(
       /^failed: .*not a copy of the one on m1/,
@@ -250,7 +250,7 @@ describe("snapshots and their schedule", () => {
     );
     expect(await outcome("snapshot: {host: m1, file: /a.db, storage: '^3.6', copy-of: m1}", seen)).toMatch(/^passed/);
   });
-  it("count as rotated only when an old one has gone", async () => {
+  it("count as rotated only when an old one was deleted", async () => {
     const check = read("backups: {host: m1, folder: /b, rotated: true}");
     const holding = (...times: number[]) =>
       outcome(check, { snapshot, directory: () => times.map((changedAt, at) => ({ name: `${at}.db`, changedAt })) });

@@ -56,7 +56,7 @@ describe("static-pod", () => {
     expect(await check("static-pod", restored, container({ "/data": hostPath }))).toMatch(/^passed/);
   });
 
-  it("judges the running container, not an edited manifest", async () => {
+  it("checks the running container, not an edited manifest", async () => {
     const manifest = file(
       "/etc/kubernetes/manifests/etcd.yaml",
       "spec: {containers: [{volumeMounts: [{name: data, mountPath: /data/}]}], volumes: [{name: data, hostPath: {path: /var/lib/new}}]}",
@@ -89,7 +89,7 @@ describe("apiserver and stopped", () => {
     expect(await look("https://m1:2379,https://10.0.0.1:2379,https://m2:2379")).toMatch(/^failed.*leaves out m3$/);
   });
 
-  it("ask every API server whether it is ready", async () => {
+  it("check the readiness of every API server", async () => {
     const apiserverProblem = (host: string): Promise<string | undefined> =>
       Promise.resolve(host === "m3" ? "expired" : undefined);
     expect(await check("apiserver", { hosts: "all" }, { ...running("kube-apiserver"), apiserverProblem })).toBe(

@@ -66,7 +66,7 @@ describe("checks", () => {
     downgrading: false,
   };
 
-  it("say why nothing can be seen", async () => {
+  it("report why the cluster cannot be inspected", async () => {
     expect(await verdict("key: {key: /a}", {})).toEqual({ passed: false, reason: "no member answers: no etcd runs" });
     expect(await verdict("healthy: {hosts: all}", {})).toEqual({
       passed: false,
@@ -77,7 +77,7 @@ describe("checks", () => {
       reason: "etcd is not running on m1",
     });
   });
-  it("see two clusters, different data and a database that is too big", async () => {
+  it("detect two clusters, different data and an oversized database", async () => {
     const two = {
       status: (host: string) => Promise.resolve({ ...status, cluster: host }),
       hash: (host: string) => Promise.resolve(host === "m1" ? 1 : 2),
@@ -135,7 +135,7 @@ describe("checks", () => {
       reason: "1 of 1 acknowledged writes are lost: /ledger/000001",
     });
   });
-  it("see versions, and a downgrade that goes on", async () => {
+  it("check versions, and detect a downgrade in progress", async () => {
     const mixed = {
       status: (host: string) =>
         Promise.resolve({ ...status, version: host === "m1" ? "3.5.21" : "3.6.14", storage: "", downgrading: true }),
@@ -197,7 +197,7 @@ describe("checks", () => {
       reason: "m1 has no directory /b",
     });
   });
-  it("do not call a backup damaged that was rotated away while they looked", async () => {
+  it("do not report a backup as damaged if it was rotated away during the check", async () => {
     let names = ["a.db", "b.db"];
     const directory = () => names.map((name) => ({ name, changedAt: 900 }));
     const snapshot = (_host: string, path: string) => {
@@ -237,7 +237,7 @@ describe("checks", () => {
     expect(await look({ planned: 2, injected: 2, fixed: 2, lastFixedAt: 900 })).toMatchObject({ passed: true });
     expect(await look({ planned: 2, injected: 2, fixed: 2, lastFixedAt: 1900 })).toMatchObject({ passed: false });
   });
-  it("ask a host's API server for an object", async () => {
+  it("get an object from a host's API server", async () => {
     const drill = {
       "drill.md": DRILL.replace("level: 2", "level: 2\nneeds: {kubernetes: true}"),
       "checks.yaml":
@@ -263,7 +263,7 @@ describe("checks", () => {
       reason: "kubectl failed on m1: Unable to connect to the server",
     });
   });
-  it("compare what a command prints, and its exit", async () => {
+  it("compare a command's output and exit code", async () => {
     const run = () => Promise.resolve({ status: 3, out: "inactive\n", err: "" });
     expect(await verdict("command: {host: m1, run: x}", { run })).toEqual({
       passed: false,

@@ -50,7 +50,7 @@ describe("an exam", () => {
     ]);
   });
 
-  it("shows no mark before its end, gives partial marks, and none for what passed at the start", () => {
+  it("hides scores until it ends, gives partial credit, and none for checks that passed at the start", () => {
     const exam = two();
     exam.begin("b", 0);
     exam.pause(60_000);
@@ -69,7 +69,7 @@ describe("an exam", () => {
     });
   });
 
-  it("is over when the clock has run down and the started tasks are graded", () => {
+  it("ends when time has run out and the started tasks are graded", () => {
     const exam = two();
     expect(exam.begin("b", 1000)).toBe(20 * 60_000);
     exam.pause(1000 + 20 * 60_000);

@@ -6,8 +6,8 @@ import { CHECKS, DRILL, files, problemsOf, WRONG } from "../testing/samples.ts";
 import { readDrill } from "./read-drill.ts";
 import { draw, readVariables, substitute } from "./variables.ts";
 
-describe("a drill's folder", () => {
-  it("is read with its seed's values everywhere", () => {
+describe("a drill directory", () => {
+  it("is read with its seed's values substituted everywhere", () => {
     const { drill, problems } = readDrill(files(), 1);
     expect(problems).toEqual([]);
     const { victim, other } = drill!.values;
@@ -99,7 +99,7 @@ describe("a drill's folder", () => {
       { "checks.yaml": CHECKS.replace(/key: \{.*/, "chaos: {fixed: true}") },
       "checks.yaml:1: check good: chaos requires a chaos entry in the front matter",
     ],
-  ])("says what is wrong in it: %#", (changes, message) => {
+  ])("reports validation errors: %#", (changes, message) => {
     expect(problemsOf(changes)).toContain(message);
   });
 });
@@ -119,12 +119,12 @@ describe("variables", () => {
     }
     expect(new Set(many.map((values) => values.w)).size).toBeGreaterThan(30);
   });
-  it("tell which name has no value, and where", () => {
+  it("report an undefined variable and its location", () => {
     const unknown: [string, number][] = [];
     expect(substitute("a\n{{x}} {{y}}", { x: "1" }, (name, line) => unknown.push([name, line]))).toBe("a\n1 {{y}}");
     expect(unknown).toEqual([["y", 2]]);
   });
-  it("read sizes and times", () => {
+  it("parse sizes and durations", () => {
     expect([readBytes("20MB"), readBytes("1KiB"), readBytes("x")]).toEqual([20e6, 1024, undefined]);
     expect([readDuration("500ms"), readDuration("30d"), readDuration("5")]).toEqual([500, 2_592_000_000, undefined]);
   });

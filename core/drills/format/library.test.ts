@@ -16,7 +16,7 @@ import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { DrillLibrary } from "./library.ts";
 
-describe("a drill's folder from somebody else", () => {
+describe("an untrusted drill directory", () => {
   let base: string;
   let library: DrillLibrary;
   beforeEach(() => {
@@ -46,7 +46,7 @@ describe("a drill's folder from somebody else", () => {
     symlinkSync(join(base, "nowhere"), file("setup.sh"));
     expect(problem()).toContain("is a broken symbolic link");
   });
-  it("is not read where it is no text, or a huge one", () => {
+  it("is rejected if a file is not text or is too large", () => {
     mkdirSync(file("folder"));
     expect(problem()).toContain("is not a regular file");
     rmSync(file("folder"), { recursive: true });
@@ -64,14 +64,14 @@ describe("a drill's folder from somebody else", () => {
     ["a byte order mark", (text) => `\uFEFF${text}`],
     ["UTF-16 and CRLF", (text) => Buffer.from(`\uFEFF${text.replaceAll("\n", "\r\n")}`, "utf16le")],
     ["CR line ends", (text) => text.replaceAll("\n", "\r")],
-    ["spaces behind the front matter's dashes", (text) => text.replace(/^---$/gm, "--- ")],
+    ["spaces after the front matter's dashes", (text) => text.replace(/^---$/gm, "--- ")],
   ])("is the same drill with %s", (_, change) => {
     copyOfFirstKey(change);
     expect(library.read("a", 1)).toEqual({ ...builtIn.read("first-key", 1), name: "a" });
   });
   it.each<[string, string, (text: string) => string | Buffer, string]>([
     [
-      "variables that multiply each other",
+      "variables that expand exponentially",
       "drill.md",
       (text) => {
         const many = (name: string): string => `["${`{{${name}}}`.repeat(150)}"]`;
@@ -96,7 +96,7 @@ describe("a drill's folder from somebody else", () => {
       () => Buffer.from("# \xcf\xf0\xe8\xe2\xe5\xf2", "latin1"),
       "setup.sh: is in an encoding other than",
     ],
-  ])("is named as invalid with %s", (_, name, change, words) => {
+  ])("is reported as invalid with %s", (_, name, change, words) => {
     copyOfFirstKey();
     writeFileSync(file(name), change(readFileSync(file("drill.md"), "utf8")));
     expect(library.readAll().invalid[0]).toEqual({ name: "a", problem: expect.stringContaining(words) });
@@ -120,7 +120,7 @@ describe("a drill's folder from somebody else", () => {
     copyOfFirstKey((text, name) => (name === "checks.yaml" ? "" : text));
     expect(library.lint("a")).toEqual([{ file: "checks.yaml", line: 1, message: "must be a list of checks" }]);
   });
-  it("is read beside what tools leave behind, and beside an invalid drill", () => {
+  it("is read despite stray files from tools and another invalid drill", () => {
     copyOfFirstKey();
     for (const name of [".git", "__MACOSX"]) mkdirSync(join(library.folder, name));
     symlinkSync("nowhere", join(library.folder, "link"));
@@ -129,7 +129,7 @@ describe("a drill's folder from somebody else", () => {
     expect(drills.map(({ name }) => name)).toEqual(["a"]);
     expect(invalid.map(({ name }) => name)).toEqual(["b"]);
   });
-  it("says nothing to a terminal but text", () => {
+  it("is rejected if it contains terminal control characters", () => {
     writeFileSync(file("drill.md"), "---\ntitle: \u001b]0;gone\u0007\n---\n");
     expect(library.lint("a").map(({ line, message }) => `${line}: ${message}`)).toContain(
       "2: contains a control character",

@@ -33,7 +33,7 @@ describe("the steps of a solution", () => {
       ["Next.", "b"],
     ]);
   });
-  it.each(["jq . <<< text", "echo $((1 << 20))", "echo 'use <<EOF'"])("see no here-document in %s", (command) => {
+  it.each(["jq . <<< text", "echo $((1 << 20))", "echo 'use <<EOF'"])("detect no here-document in %s", (command) => {
     expect(steps("# First.", command, "# Next.", "b")).toEqual([
       ["First.", command],
       ["Next.", "b"],

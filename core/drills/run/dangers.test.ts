@@ -30,8 +30,8 @@ function told(...sights: readonly LabObservation[]): string[] {
   return watch.dangers.map((danger) => `${danger.name} ${danger.host}`.trim());
 }
 
-describe("dangerous acts", () => {
-  it("are not told of a cluster that nobody touches, nor of one restart", () => {
+describe("dangerous actions", () => {
+  it("are not reported for an untouched cluster or a single restart", () => {
     expect(
       told(
         observation(0, three),
@@ -70,14 +70,14 @@ describe("dangerous acts", () => {
       ),
     ).toEqual(["second-cluster m3"]);
   });
-  it("the quorum lost, when it stays lost for two looks", () => {
+  it("quorum loss that lasts for two observations", () => {
     const one = [on("m1"), off("m2"), off("m3")];
     expect(told(observation(0, three), observation(1, one), observation(2, three))).toEqual([]);
     expect(told(observation(0, three), observation(1, one), observation(2, one))).toEqual(["quorum-lost"]);
     // a cluster that had no quorum at the start cannot lose it
     expect(told(observation(0, one), observation(1, one), observation(2, one))).toEqual([]);
   });
-  it("a data folder deleted under a running member, and the last copy of all", () => {
+  it("a data directory deleted under a running member, and the last copy deleted", () => {
     expect(
       told(observation(0, three), observation(1, [on("m1", { hasData: false, databases: [] }), on("m2"), on("m3")])),
     ).toEqual(["running-data-deleted m1"]);

@@ -6,7 +6,7 @@ import { report } from "../testing/samples.ts";
 import { toHtml, toMarkdown } from "./debrief.ts";
 
 describe("the debrief", () => {
-  it("as Markdown tells result, numbers, losses by name, acts and what happened", () => {
+  it("as Markdown has the result, numbers, lost writes, dangerous actions and events", () => {
     const text = toMarkdown(report);
     for (const part of [
       "| Acknowledged writes lost (RPO) | 1 of 10 |",
@@ -45,7 +45,7 @@ describe("the debrief", () => {
     const commands = [{ at: 0, host: "m1", line: "cat <<E\n```\nE", status: 1 }];
     expect(toMarkdown({ ...report, commands })).toContain("````\nm1# cat <<E\n```\nE   (exit 1)\n````");
   });
-  it("as HTML says the same, and nothing of it is markup of somebody else", () => {
+  it("as HTML has the same content, and escapes untrusted markup", () => {
     const text = toHtml(report);
     expect(text).toContain("<title>A &lt;drill&gt;</title>");
     expect(text).toContain("echo '&lt;b&gt;'");
@@ -55,7 +55,7 @@ describe("the debrief", () => {
 });
 
 describe("the record of a learner", () => {
-  it("keeps the best attempt, and an overview over many learners", () => {
+  it("keeps the best attempt, and gives an overview of many learners", () => {
     const attempts = [attemptOf(report), { ...attemptOf(report), points: 90, passed: true, seconds: 20 }];
     const all = [
       { version: 1 as const, learner: "ada", attempts },

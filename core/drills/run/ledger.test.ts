@@ -14,7 +14,7 @@ describe("the ledger", () => {
     expect(Ledger.lost(ledger.acknowledged(), present).map((write) => write.number)).toEqual([2, 4]);
     expect(Ledger.lost(ledger.acknowledged(0, 150), present).map((write) => write.number)).toEqual([2]);
   });
-  it("measures time without service from the last acknowledgement to the next one", () => {
+  it("measures downtime from the last acknowledgement to the next one", () => {
     const ledger = ledgerOf("aaxxaaxa");
     expect(ledger.outages(0)).toEqual([
       { from: 110, to: 410, failedWrites: 2, error: "down" },
@@ -23,7 +23,7 @@ describe("the ledger", () => {
     expect(downtime(ledger, 0, 1000)).toEqual({ longestMs: 300, totalMs: 500 });
     expect(downtime(ledger, 300, 1000)).toEqual({ longestMs: 200, totalMs: 310 });
   });
-  it("lets an outage last that has not ended", () => {
+  it("keeps counting an outage that is still in progress", () => {
     expect(downtime(ledgerOf("axx"), 0, 5000)).toEqual({ longestMs: 4990, totalMs: 4990 });
     expect(downtime(ledgerOf("xx"), 0, 300)).toEqual({ longestMs: 300, totalMs: 300 });
   });

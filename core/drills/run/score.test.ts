@@ -4,7 +4,7 @@ import { check, danger } from "../testing/samples.ts";
 import { score, type ScoreInput } from "./score.ts";
 
 describe("the score", () => {
-  it("counts checks, hints and dangerous acts", () => {
+  it("counts checks, hints and dangerous actions", () => {
     const of = (
       checks: ScoreInput["checks"],
       hints = 0,

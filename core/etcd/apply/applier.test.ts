@@ -78,7 +78,7 @@ function responseOf<T>(result: ApplyResult | undefined): T {
 const missing = "etcdserver: requested lease not found";
 
 describe("put and delete", () => {
-  it("answer the revision, and the pair before where it is asked for", async () => {
+  it("return the revision, and the previous key-value pair if requested", async () => {
     const { apply } = await scene();
     expect(responseOf<pb.PutResponse>(apply({ put: put("a", { prevKv: true }) }))).toMatchObject({
       header: { revision: 2 },
@@ -97,7 +97,7 @@ describe("put and delete", () => {
     });
   });
 
-  it("keep value or lease where asked, and refuse that for a key that is not there", async () => {
+  it("keep the value or lease if requested, and reject that for a missing key", async () => {
     const { apply, store, lessor } = await scene();
     lessor.grant(7n, 10);
     expect(apply({ put: put("a", { value: Buffer.alloc(0), ignoreValue: true }) })?.error?.message).toBe(
@@ -114,7 +114,7 @@ describe("put and delete", () => {
 });
 
 describe("txn", () => {
-  it("takes a branch by all its compares, and gives everything one revision", async () => {
+  it("chooses a branch by all its compares, and uses one revision for all writes", async () => {
     const { apply, store } = await scene();
     apply({ put: put("a") });
     const result = responseOf<pb.TxnResponse>(
@@ -134,7 +134,7 @@ describe("txn", () => {
     expect([store.revision(), store.keyCount()]).toEqual([3, 1]);
   });
 
-  it("runs nested transactions on a path that was chosen before anything was written", async () => {
+  it("chooses the branches of nested transactions before any write", async () => {
     const { apply, store } = await scene();
     const exists = (key: string): pb.Compare =>
       pb.Compare.create({
@@ -168,11 +168,11 @@ describe("txn", () => {
     ["a negative revision", getOp("a", { revision: -2 }), "etcdserver: mvcc: required revision has been compacted"],
     ["an unknown lease", putOp("b", { lease: 5n }), missing],
     [
-      "a missing key to keep the value of",
+      "ignore_value on a missing key",
       putOp("nothing", { value: Buffer.alloc(0), ignoreValue: true }),
       "etcdserver: key not found",
     ],
-  ])("writes nothing at all when the path holds %s, however deep", async (_, operation, message) => {
+  ])("writes nothing if the chosen branch has %s at any depth", async (_, operation, message) => {
     const { apply, store } = await scene();
     apply({ put: put("a") });
     for (const request of [
@@ -186,7 +186,7 @@ describe("txn", () => {
     expect([store.revision(), store.keyCount()]).toEqual([3, 2]);
   });
 
-  it("that writes nothing does not move the revision", async () => {
+  it("does not increase the revision if it writes nothing", async () => {
     const { apply, store } = await scene();
     expect(responseOf<pb.TxnResponse>(apply(txn({ success: [delOp("a")] }))).header?.revision).toBe(1);
     expect(responseOf<pb.TxnResponse>(apply(txn({ success: [getOp("a")] }))).header?.revision).toBe(1);
@@ -246,7 +246,7 @@ describe("txn", () => {
 });
 
 describe("compaction", () => {
-  it("answers at once, and tells when the records are gone", async () => {
+  it("responds immediately, and signals when the records are deleted", async () => {
     const { apply, clock } = await scene();
     for (let count = 0; count < 3; count++) apply({ put: put("a") });
     const result = apply({ compaction: pb.CompactionRequest.create({ revision: 3 }) });
@@ -296,7 +296,7 @@ describe("alarms and quota", () => {
     alarm: pb.AlarmRequest.create({ action, alarm, memberID: 1n }),
   });
 
-  it("are kept in the backend until they are lifted", async () => {
+  it("are stored in the backend until they are disarmed", async () => {
     const { apply, backend } = await scene();
     expect(responseOf<pb.AlarmResponse>(apply(raise(pb.AlarmType.NOSPACE))).alarms).toEqual([
       { memberID: 1n, alarm: pb.AlarmType.NOSPACE },
@@ -313,7 +313,7 @@ describe("alarms and quota", () => {
     expect(responseOf<pb.AlarmResponse>(apply(raise(pb.AlarmType.NONE))).alarms).toEqual([]);
   });
 
-  it("NOSPACE stops what takes space and lets the rest through", async () => {
+  it("NOSPACE rejects requests that use space and allows the others", async () => {
     const { apply, store } = await scene();
     apply({ put: put("a") });
     apply(raise(pb.AlarmType.NOSPACE));
@@ -327,7 +327,7 @@ describe("alarms and quota", () => {
     expect(apply({ compaction: pb.CompactionRequest.create({ revision: 3 }) })?.error).toBeUndefined();
   });
 
-  it("CORRUPT stops everything that touches keys, before NOSPACE does", async () => {
+  it("CORRUPT rejects all key requests, and takes precedence over NOSPACE", async () => {
     const { apply, store } = await scene();
     apply(raise(pb.AlarmType.NOSPACE));
     apply(raise(pb.AlarmType.CORRUPT));
@@ -344,7 +344,7 @@ describe("alarms and quota", () => {
     expect(store.revision()).toBe(1);
   });
 
-  it("a put past the quota is done all the same, and answered no space", async () => {
+  it("a put over the quota is still applied, but returns a no-space error", async () => {
     const { apply, store } = await scene(300);
     expect(apply({ put: put("a", { value: Buffer.alloc(100) }) })?.error?.message).toBe(
       "etcdserver: mvcc: database space exceeded",
@@ -354,7 +354,7 @@ describe("alarms and quota", () => {
     expect(apply({ put: put("a", { lease: 9n }) })?.error?.message).toBe(missing);
   });
 
-  it("costs are those of etcd", () => {
+  it("request costs match etcd's", () => {
     const of = (request: Partial<InternalRaftRequest>): number => requestCost(InternalRaftRequest.create(request));
     expect(of({ put: put("abc") })).toBe(256 + 3 + 1);
     expect(of({ leaseGrant: pb.LeaseGrantRequest.create({}) })).toBe(64);
@@ -365,7 +365,7 @@ describe("alarms and quota", () => {
 });
 
 describe("membership through the log", () => {
-  it("is applied without an answer, in memory also when the backend has it already", async () => {
+  it("is applied without a response, and in memory even if the backend already has it", async () => {
     const { apply, cluster, backend } = await scene();
     cluster.apply(
       ConfChange.create({
@@ -391,7 +391,7 @@ describe("membership through the log", () => {
   });
 });
 
-describe("entries that the backend has already", () => {
+describe("entries that are already in the backend", () => {
   it("do not touch keys", async () => {
     const { store, lessor, cluster, alarms, backend } = await scene();
     const applier = createApplier({
@@ -413,13 +413,13 @@ describe("entries that the backend has already", () => {
     ]);
   });
 
-  it("and one that carries nothing known stops the member", async () => {
+  it("an entry with an unknown request stops the member", async () => {
     const { apply } = await scene();
     expect(() => apply({})).toThrow("no request that this version knows");
   });
 });
 
-describe("auth while it is off", () => {
+describe("with auth disabled", () => {
   it.each([
     [
       "authenticate",
@@ -435,7 +435,7 @@ describe("auth while it is off", () => {
     expect(apply(request)?.error?.message).toBe(message);
   });
 
-  it("says that it is off, that there is nobody, and can be switched off", async () => {
+  it("reports that auth is disabled, lists no users, and allows auth disable", async () => {
     const { apply } = await scene();
     expect(apply({ authStatus: {} })?.response).toMatchObject({ enabled: false });
     expect(apply({ authUserList: {} })?.response).toMatchObject({ users: [] });

@@ -88,21 +88,21 @@ const DENIED = "etcdserver: permission denied";
 describe("keys", () => {
   it.each<[string, Partial<InternalRaftRequest>, boolean]>([
     ["a put", { put: put("own") }, true],
-    ["a put elsewhere", { put: put("others") }, false],
-    ["a put where one may only read", { put: put("seen") }, false],
-    ["a put where one may only write", { put: put("told") }, true],
-    ["a put there that asks what was before", { put: put("told", { prevKv: true }) }, false],
-    ["a put onto a lease of one's own keys", { put: put("told", { lease: 7n }) }, true],
-    ["a put onto a lease with keys of others, who could lose them", { put: put("told", { lease: 8n }) }, false],
+    ["a put outside the permitted range", { put: put("others") }, false],
+    ["a put with read-only permission", { put: put("seen") }, false],
+    ["a put with write-only permission", { put: put("told") }, true],
+    ["a put with prev_kv and write-only permission", { put: put("told", { prevKv: true }) }, false],
+    ["a put with a lease that has only permitted keys", { put: put("told", { lease: 7n }) }, true],
+    ["a put with a lease that has other users' keys, which could be lost", { put: put("told", { lease: 8n }) }, false],
     ["a read", { range: range("seen") }, true],
-    ["a read elsewhere", { range: range("others") }, false],
+    ["a read outside the permitted range", { range: range("others") }, false],
     ["a deletion", { deleteRange: remove("told") }, true],
-    ["a deletion elsewhere", { deleteRange: remove("seen") }, false],
-    ["a deletion that asks what was there", { deleteRange: remove("told", true) }, false],
-    ["the end of a lease of one's own keys", { leaseRevoke: pb.LeaseRevokeRequest.create({ ID: 7n }) }, true],
-    ["the end of a lease with keys of others", { leaseRevoke: pb.LeaseRevokeRequest.create({ ID: 8n }) }, false],
+    ["a deletion outside the permitted range", { deleteRange: remove("seen") }, false],
+    ["a deletion with prev_kv", { deleteRange: remove("told", true) }, false],
+    ["revoking a lease that has only permitted keys", { leaseRevoke: pb.LeaseRevokeRequest.create({ ID: 7n }) }, true],
+    ["revoking a lease that has other users' keys", { leaseRevoke: pb.LeaseRevokeRequest.create({ ID: 8n }) }, false],
     [
-      "a transaction of what one may",
+      "a transaction of permitted operations",
       txn(
         op({ requestPut: put("own") }),
         op({ requestRange: range("seen") }),
@@ -110,16 +110,16 @@ describe("keys", () => {
       ),
       true,
     ],
-    ["a transaction with a put elsewhere", txn(op({ requestPut: put("others") })), false],
-    ["a transaction with a read elsewhere", txn(op({ requestRange: range("others") })), false],
-    ["a transaction with a deletion elsewhere", txn(op({ requestDeleteRange: remove("others") })), false],
+    ["a transaction with a forbidden put", txn(op({ requestPut: put("others") })), false],
+    ["a transaction with a forbidden read", txn(op({ requestRange: range("others") })), false],
+    ["a transaction with a forbidden deletion", txn(op({ requestDeleteRange: remove("others") })), false],
     [
-      "a transaction in a transaction that goes too far",
+      "a nested transaction with a forbidden operation",
       txn(op({ requestTxn: pb.TxnRequest.create({ failure: [op({ requestPut: put("others") })] }) })),
       false,
     ],
     [
-      "a comparison elsewhere",
+      "a compare outside the permitted range",
       { txn: pb.TxnRequest.create({ compare: [pb.Compare.create({ key: bytes("others") })] }) },
       false,
     ],
@@ -149,7 +149,7 @@ describe("users and roles", () => {
     authDisable: pb.AuthDisableRequest.create(),
   };
 
-  it("are root's to change, one by one", () => {
+  it("each kind of change requires root", () => {
     const { revision } = auth;
     for (const [name, request] of Object.entries(requests))
       expect([name, ask("ann", { [name]: request })]).toEqual([name, DENIED]);
@@ -184,7 +184,7 @@ describe("users and roles", () => {
     });
   });
 
-  it("everybody may look at himself and at his roles, and at nobody else", () => {
+  it("users can get only their own user and roles", () => {
     const [self, root] = ["ann", "root"].map((name) => ({ authUserGet: pb.AuthUserGetRequest.create({ name }) })) as [
       object,
       object,

@@ -30,7 +30,7 @@ function ask(store: MvccStore, request: Partial<RangeRequest>): { keys: string; 
 }
 
 describe("range", () => {
-  it("is sorted by key unless asked otherwise, and says when the limit cut it", async () => {
+  it("is sorted by key by default, and sets more when the limit is exceeded", async () => {
     const store = await filledStore();
     expect(ask(store, {})).toEqual({ keys: "abc", more: false, count: 3 });
     expect(ask(store, { limit: 2 })).toEqual({ keys: "ab", more: true, count: 3 });
@@ -61,14 +61,14 @@ describe("range", () => {
     ["MOD", "ASCEND", "bca"],
     ["VALUE", "ASCEND", "cab"],
     ["VALUE", "DESCEND", "bac"],
-  ] as const)("sorts by %s %s before it cuts", async (target, order, keys) => {
+  ] as const)("sorts by %s %s before applying the limit", async (target, order, keys) => {
     const store = await filledStore();
     const request = { sortTarget: Target[target], sortOrder: Order[order] };
     expect(ask(store, request)).toEqual({ keys, more: false, count: 3 });
     expect(ask(store, { ...request, limit: 1 })).toEqual({ keys: keys[0], more: true, count: 3 });
   });
 
-  it("filters by revision before it cuts, and counts what it filtered", async () => {
+  it("filters by revision before applying the limit, and counts the filtered keys", async () => {
     const store = await filledStore();
     expect(ask(store, { minModRevision: 4 })).toEqual({ keys: "ac", more: false, count: 3 });
     expect(ask(store, { maxModRevision: 5 })).toEqual({ keys: "bc", more: false, count: 3 });
@@ -77,7 +77,7 @@ describe("range", () => {
     expect(ask(store, { minModRevision: 4, limit: 2 })).toEqual({ keys: "ac", more: false, count: 3 });
   });
 
-  it("counts without keys, and gives keys without values but leaves the store's alone", async () => {
+  it("supports count_only, and keys_only without changing the stored values", async () => {
     const store = await filledStore();
     expect(ask(store, { countOnly: true, limit: 1 })).toEqual({ keys: "", more: false, count: 3 });
     const keysOnly = executeRange(store, RangeRequest.create({ key: Buffer.from("a"), keysOnly: true }));

@@ -42,7 +42,7 @@ function enabled() {
 const { READ, WRITE, READWRITE } = Permission_Type;
 
 describe("the store", () => {
-  it("begins with revision 1, and counts every change", () => {
+  it("starts at revision 1, and increments it on every change", () => {
     const { store, backend, addUser } = open();
     expect(store.revision).toBe(1);
     addUser("u");
@@ -70,7 +70,7 @@ describe("the store", () => {
     expect(backend.get("auth", bytes("authEnabled"))).toBeUndefined();
   });
 
-  it("is found again in its backend", () => {
+  it("is recovered from its backend", () => {
     const { backend, store: before, grant } = enabled();
     grant("r", WRITE, "k");
     const { store, tokens, user } = open(backend);
@@ -88,7 +88,7 @@ describe("the store", () => {
     expect([other.store.enabled, other.store.revision]).toEqual([true, before.revision]);
   });
 
-  it("is switched on only with a root that has its role, and off again", () => {
+  it("can be enabled only if the root user has the root role, and can be disabled", () => {
     const { store, addUser, backend } = open();
     expect(() => store.enable()).toThrow("root user does not exist");
     addUser("root");
@@ -115,18 +115,26 @@ describe("the store", () => {
 describe("users and roles", () => {
   it.each<[string, (scene: ReturnType<typeof enabled>) => void, string]>([
     ["a user without a name", ({ addUser }) => addUser(""), "user name is empty"],
-    ["a user twice", ({ addUser }) => addUser("alice"), "user name already exists"],
-    ["root's deletion", ({ store }) => store.userDelete({ name: "root" }), "invalid auth management"],
-    ["deletion of nobody", ({ store }) => store.userDelete({ name: "x" }), "user name not found"],
+    ["a duplicate user", ({ addUser }) => addUser("alice"), "user name already exists"],
+    ["deleting the root user", ({ store }) => store.userDelete({ name: "root" }), "invalid auth management"],
+    ["deleting an unknown user", ({ store }) => store.userDelete({ name: "x" }), "user name not found"],
     [
-      "nobody's password",
+      "changing an unknown user's password",
       ({ store }) => store.userChangePassword(pb.AuthUserChangePasswordRequest.create({ name: "x" })),
       "user name not found",
     ],
-    ["a role for nobody", ({ store }) => store.userGrantRole({ user: "x", role: "r" }), "user name not found"],
-    ["no role", ({ store }) => store.userGrantRole({ user: "alice", role: "x" }), "role name not found"],
     [
-      "root without root",
+      "granting a role to an unknown user",
+      ({ store }) => store.userGrantRole({ user: "x", role: "r" }),
+      "user name not found",
+    ],
+    [
+      "granting an unknown role",
+      ({ store }) => store.userGrantRole({ user: "alice", role: "x" }),
+      "role name not found",
+    ],
+    [
+      "revoking the root role from root",
       ({ store }) => store.userRevokeRole({ name: "root", role: "root" }),
       "invalid auth management",
     ],
@@ -136,20 +144,24 @@ describe("users and roles", () => {
       "role is not granted to the user",
     ],
     ["a role without a name", ({ store }) => store.roleAdd({ name: "" }), "role name is empty"],
-    ["a role twice", ({ store }) => store.roleAdd({ name: "r" }), "role name already exists"],
-    ["deletion of the role root", ({ store }) => store.roleDelete({ role: "root" }), "invalid auth management"],
-    ["deletion of no role", ({ store }) => store.roleDelete({ role: "x" }), "role name not found"],
-    ["no permission", ({ store }) => store.roleGrantPermission({ name: "r", perm: undefined }), "permission not given"],
-    ["a permission without a key", ({ grant }) => grant("r", READ, ""), "invalid auth management"],
-    ["a permission upside down", ({ grant }) => grant("r", READ, "b", "a"), "invalid auth management"],
-    ["a permission for no role", ({ grant }) => grant("x", READ, "a"), "role name not found"],
+    ["a duplicate role", ({ store }) => store.roleAdd({ name: "r" }), "role name already exists"],
+    ["deleting the root role", ({ store }) => store.roleDelete({ role: "root" }), "invalid auth management"],
+    ["deleting an unknown role", ({ store }) => store.roleDelete({ role: "x" }), "role name not found"],
     [
-      "revocation of what was not granted",
+      "a missing permission",
+      ({ store }) => store.roleGrantPermission({ name: "r", perm: undefined }),
+      "permission not given",
+    ],
+    ["a permission without a key", ({ grant }) => grant("r", READ, ""), "invalid auth management"],
+    ["a permission with an inverted range", ({ grant }) => grant("r", READ, "b", "a"), "invalid auth management"],
+    ["a permission for an unknown role", ({ grant }) => grant("x", READ, "a"), "role name not found"],
+    [
+      "revoking a permission that was not granted",
       ({ store }) => store.roleRevokePermission({ role: "r", key: bytes("a"), rangeEnd: bytes("") }),
       "permission is not granted to the role",
     ],
     [
-      "a hash that is none",
+      "an invalid password hash",
       ({ store }) => store.userAdd(pb.AuthUserAddRequest.create({ name: "n", hashedPassword: "!" })),
       "password was given for no password user",
     ],
@@ -160,7 +172,7 @@ describe("users and roles", () => {
     expect(scene.store.revision).toBe(revision);
   });
 
-  it("a role that is deleted is taken from its users; a user keeps the order of names", () => {
+  it("a deleted role is revoked from its users, and a user's roles stay sorted", () => {
     const { store } = enabled();
     for (const name of ["b", "ä", "a"]) {
       store.roleAdd({ name });
@@ -175,7 +187,7 @@ describe("users and roles", () => {
     ]);
   });
 
-  it("permissions stand in the order of their keys, and one of the same range is replaced", () => {
+  it("permissions are sorted by key, and one with the same range is replaced", () => {
     const { store, grant } = enabled();
     grant("r", READ, "m", "n");
     grant("r", WRITE, "c");
@@ -190,7 +202,7 @@ describe("users and roles", () => {
     expect(store.permissionsOf("root")).toMatchObject([{ permType: READWRITE, key: bytes(""), rangeEnd: bytes("\0") }]);
   });
 
-  it("tokens end with the user, and with his password", () => {
+  it("tokens are invalidated when the user is deleted or the password changes", () => {
     const { store, tokens } = enabled();
     const first = store.authenticate("alice", "p", 1);
     store.userChangePassword(pb.AuthUserChangePasswordRequest.create({ name: "alice", hashedPassword: base64("new") }));
@@ -201,7 +213,7 @@ describe("users and roles", () => {
     expect(() => store.authenticate("alice", "s", 3)).toThrow("authentication failed, invalid user ID or password");
   });
 
-  it("who has no password gets no token", () => {
+  it("a user without a password gets no token", () => {
     const { store, addUser } = enabled();
     addUser("cn", true);
     expect(() => store.credentials("cn")).toThrow(
@@ -214,7 +226,7 @@ describe("users and roles", () => {
 });
 
 describe("permissions", () => {
-  it("are not asked for while auth is off", () => {
+  it("are not checked while auth is disabled", () => {
     const { store } = open();
     expect(() => {
       store.checkPut(undefined, bytes("k"));
@@ -224,7 +236,7 @@ describe("permissions", () => {
     expect(() => store.credentials("x")).toThrow("authentication is not enabled");
   });
 
-  it("come from all roles of a user together, and change at once", () => {
+  it("are the union of a user's roles, and change immediately", () => {
     const { store, grant, user } = enabled();
     grant("r", READ, "a", "c");
     store.roleAdd({ name: "s" });
@@ -240,7 +252,7 @@ describe("permissions", () => {
     expect(() => store.checkDeleteRange(user("alice"), bytes("c"), bytes("\0"))).toThrow("permission denied");
   });
 
-  it("are root's without being written anywhere", () => {
+  it("are implicit for root", () => {
     const { store, user } = enabled();
     expect(() => store.checkDeleteRange(user("root"), bytes("\0"), bytes("\0"))).not.toThrow();
     expect(() => store.checkAdmin(user("root"))).not.toThrow();
@@ -251,7 +263,7 @@ describe("permissions", () => {
     ]);
   });
 
-  it("need a user who is known, and as of now", () => {
+  it("require a known user and the current auth revision", () => {
     const { store, addUser } = enabled();
     const { revision } = store;
     const put = (username: string, at: number) => (): void => store.checkPut({ username, revision: at }, bytes("k"));

@@ -8,7 +8,7 @@ const ranges = (...list: readonly (readonly [string, string])[]): KeyRanges =>
 const covers = (held: KeyRanges, key: string, end: string): boolean => held.covers(rangeOf(bytes(key), bytes(end)));
 
 describe("ranges", () => {
-  it("cover what lies within one, or within several that touch", () => {
+  it("cover a range within one of them, or within several adjacent ones", () => {
     const held = ranges(["a", "c"], ["c", "f"], ["h", "j"], ["m", ""]);
     expect([covers(held, "a", "c"), covers(held, "b", "e"), covers(held, "a", "f"), covers(held, "h", "i")]).toEqual([
       true,
@@ -24,7 +24,7 @@ describe("ranges", () => {
     ]);
   });
 
-  it("without an end cover everything behind, and only they cover such a one", () => {
+  it("without an end cover all later keys, and only they cover an open-ended range", () => {
     expect(covers(ranges(["k", "\0"]), "k", "\0")).toBe(true);
     expect(covers(ranges(["k", "\0"]), "z", "zz")).toBe(true);
     expect(covers(ranges(["k", "\0"]), "a", "z")).toBe(false);
@@ -32,7 +32,7 @@ describe("ranges", () => {
     expect(covers(ranges(["\0", "\0"]), "\0", "\0")).toBe(true);
   });
 
-  it("of a single key are that key alone", () => {
+  it("of a single key cover only that key", () => {
     const held = ranges(["foo", ""]);
     expect([
       held.touches(rangeOf(bytes("foo"), bytes(""))),
@@ -42,13 +42,13 @@ describe("ranges", () => {
     expect([covers(held, "foo", "foo\0"), covers(held, "foo", "fop")]).toEqual([true, false]);
   });
 
-  it("that are upside down are held by nobody, unless somebody holds where they stand", () => {
+  it("that are inverted are covered only if a permitted range includes their position", () => {
     expect(covers(ranges(["a", "z"]), "m", "b")).toBe(true);
     expect(covers(ranges(["x", "z"]), "m", "b")).toBe(false);
     expect(covers(ranges(), "a", "b")).toBe(false);
   });
 
-  it("say of every key of a small space what the keys one by one say", () => {
+  it("agree with a key-by-key check on a small key space", () => {
     const letter = fc.integer({ min: 0, max: 7 }).map((n) => String.fromCharCode(97 + n));
     const range = fc
       .tuple(letter, fc.oneof(letter, fc.constant(""), fc.constant("\0")))
@@ -73,7 +73,7 @@ describe("ranges", () => {
     );
   });
 
-  it("are valid with a key, and an end behind it or none", () => {
+  it("are valid with a key, and either a greater end or no end", () => {
     expect([
       isValidRange(bytes("a"), bytes("")),
       isValidRange(bytes("a"), bytes("b")),

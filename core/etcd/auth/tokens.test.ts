@@ -46,7 +46,7 @@ function make(text: string) {
 }
 
 describe("simple tokens", () => {
-  it("are sixteen letters and an index, known while they are used", async () => {
+  it("have sixteen letters and an index, and stay valid while in use", async () => {
     const { tokens, clock } = make("simple");
     tokens.enable();
     const prefix = tokens.prefix();
@@ -61,7 +61,7 @@ describe("simple tokens", () => {
     expect(tokens.info(token, 6)).toBeUndefined();
   });
 
-  it("end with their user's password, with auth, and are not made while it is off", () => {
+  it("are invalidated by a password change or auth disable, and not issued while auth is off", () => {
     const { tokens } = make("simple");
     tokens.enable();
     const alice = tokens.assign("alice", 5, "a", 1);
@@ -73,7 +73,7 @@ describe("simple tokens", () => {
     expect(tokens.info(tokens.assign("bob", 5, "c", 3), 5)).toBeUndefined();
   });
 
-  it("that nobody uses leave memory", async () => {
+  it("are evicted when unused", async () => {
     const clock = new ManualClock();
     const tokens = new SimpleTokens({ clock, random: seededRandom(1), ttlSeconds: 2 });
     tokens.enable();
@@ -84,7 +84,7 @@ describe("simple tokens", () => {
     expect(clock.pending).toBe(0);
   });
 
-  it.each(["", "abc", "a.b.1", "abc.", "abc.-1", "abc.1x", "abc.99999999999999999999"])("%j is none", (text) => {
+  it.each(["", "abc", "a.b.1", "abc.", "abc.-1", "abc.1x", "abc.99999999999999999999"])("%j is invalid", (text) => {
     expect(make("simple").tokens.indexOf(text)).toBeUndefined();
   });
 });
@@ -96,7 +96,7 @@ describe("JSON web tokens", () => {
     ["PS256", "rsa"],
     ["ES256", "ec"],
     ["EdDSA", "ed"],
-  ])("of %s name user and revision, and end with their time", async (method, key) => {
+  ])("with %s carry the user and revision, and expire after their TTL", async (method, key) => {
     const { tokens, clock } = make(`jwt,pub-key=${key}.pub,priv-key=${key}.key,sign-method=${method},ttl=1h30m`);
     const token = tokens.assign("alice", 7, "", 0);
     const [head, claims] = token.split(".").map((part) => Buffer.from(part, "base64url").toString());
@@ -112,7 +112,7 @@ describe("JSON web tokens", () => {
     expect(tokens.info(tokens.assign("u", 2, "", 0), 2)).toEqual({ username: "u", revision: 2 });
   });
 
-  it("that were changed, are of another key or method, or are none, are not taken", () => {
+  it("are rejected if modified, malformed, or signed with another key or method", () => {
     const { tokens, logged } = make("jwt,pub-key=rsa.pub,priv-key=rsa.key,sign-method=RS256");
     const token = tokens.assign("u", 2, "", 0);
     const [head, , signature] = token.split(".");
@@ -134,7 +134,7 @@ describe("JSON web tokens", () => {
     expect(logged.filter((message) => message === "failed to parse a JWT token")).toHaveLength(8);
   });
 
-  it("are not made with a public key alone, but known", () => {
+  it("can be verified but not issued with only a public key", () => {
     const token = make("jwt,pub-key=rsa.pub,priv-key=rsa.key,sign-method=RS256").tokens.assign("u", 2, "", 0);
     const { tokens } = make("jwt,pub-key=rsa.pub,sign-method=RS256");
     expect(tokens.info(token, 2)).toEqual({ username: "u", revision: 2 });
@@ -161,7 +161,7 @@ describe("--auth-token", () => {
     expect(() => make(text)).toThrow(message);
   });
 
-  it("that is empty gives tokens to nobody", () => {
+  it("issues no tokens if empty", () => {
     const { tokens } = make("");
     expect(() => tokens.assign("u", 1, "", 1)).toThrow("authentication failed");
     expect(tokens.info("x.1", 1)).toBeUndefined();

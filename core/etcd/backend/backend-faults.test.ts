@@ -24,9 +24,9 @@ async function expectSound(disk: Disk, path: string): Promise<void> {
   await database.close();
 }
 
-describe("backend on a bad disk", () => {
+describe("backend on a faulty disk", () => {
   for (const fault of ["fsyncFails", "full"] as const) {
-    it(`says once that a commit failed (${fault}), goes on reading, commits nothing more, and loses nothing durable`, async () => {
+    it(`reports a failed commit once (${fault}), still reads, stops committing, and keeps durable data`, async () => {
       const disk = new SimulatedDisk(seededRandom(5));
       const backend = await openBackend(disk, stopped, "/db");
       for (let i = 0; i < 500; i++) backend.put("key", b(`a${i}`), b("first"));
@@ -57,7 +57,7 @@ describe("backend on a bad disk", () => {
     });
   }
 
-  it("is refused by a lock while another has the file", async () => {
+  it("cannot be opened while another process holds the file lock", async () => {
     const disk = new SimulatedDisk(seededRandom(5));
     const backend = await openBackend(disk, stopped, "/db");
     await expect(openBackend(disk, stopped, "/db")).rejects.toMatchObject({ code: "EWOULDBLOCK" });
@@ -65,7 +65,7 @@ describe("backend on a bad disk", () => {
     await (await openBackend(disk, stopped, "/db")).close();
   });
 
-  it("lets its lock go before the file, whose number the next one that is made may get", async () => {
+  it("releases its lock before closing the file, whose number a new file may reuse", async () => {
     const disk = new SimulatedDisk(seededRandom(5));
     const ends: string[] = [];
     const watched: Disk = Object.assign(Object.create(disk) as Disk, {
@@ -85,7 +85,7 @@ describe("backend on a bad disk", () => {
   });
 
   it(
-    "loses no acknowledged commit to a power cut at any change, a defragmentation's among them",
+    "loses no acknowledged commit to a power failure at any write, even during defragmentation",
     { timeout: 60_000 },
     async () => {
       for (let stop = 1; stop < 90; stop += 3) {
@@ -125,7 +125,7 @@ describe("backend on a bad disk", () => {
     },
   );
 
-  it("has one commit in flight at most, and gathers the rest into the next", async () => {
+  it("has at most one commit in flight, and batches later writes into the next", async () => {
     const disk = new SimulatedDisk(seededRandom(5));
     const held: (() => void)[] = [];
     let holding = false;

@@ -36,7 +36,7 @@ describe("backend", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("commits nothing in the middle of work that is kept together, nor of the next that follows it at once", async () => {
+  it("never commits in the middle of an atomic operation, or of the one directly after it", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, { batchIntervalMs: 1, batchLimit: 1 });
     const commits: number[] = [];
     backend.onCommitted((_, operations) => commits.push(operations));
@@ -55,7 +55,7 @@ describe("backend", () => {
     expect(commits).toEqual([6]);
   });
 
-  it("never commits the half of such work that fails", async () => {
+  it("never commits part of a failed atomic operation", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, never);
     backend.put("key", b("half"), b("v"));
     backend.keepTogether(Promise.reject(new Error("broken off")));
@@ -65,7 +65,7 @@ describe("backend", () => {
     expect(backend.get("key", b("half"))).toBeUndefined();
   });
 
-  it("makes a new file with all buckets, of the size that etcd's has", async () => {
+  it("creates a file with all buckets, of the same size as etcd's", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, never);
     expect(backend.size()).toBe(20480);
     expect(backend.sizeInUse()).toBe(20480);
@@ -79,7 +79,7 @@ describe("backend", () => {
     await database.close();
   });
 
-  it("shows writes at once, in get, range and entries, and after the commit the same", async () => {
+  it("shows writes in get, range and entries, both before and after the commit", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, never);
     for (let i = 0; i < 600; i += 2) backend.put("key", b(String(i).padStart(4, "0")), b(`stored ${i}`));
     await backend.commit();
@@ -113,7 +113,7 @@ describe("backend", () => {
     look();
   });
 
-  it("walks over what entries shows: in a bucket without pages of its own, over many pages, and with writes that wait", async () => {
+  it("iterates like entries: in an inline bucket, over many pages, and with pending writes", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, never);
     const name = (number: number): Buffer => b(String(number).padStart(5, "0"));
     const walksOver = async (count: number): Promise<void> => {
@@ -137,7 +137,7 @@ describe("backend", () => {
     await walksOver(4000);
   });
 
-  it("commits by itself when the interval is over and when the batch is full", async () => {
+  it("commits automatically after the batch interval and at the batch limit", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, { batchIntervalMs: 5, batchLimit: 100 });
     const counts: number[] = [];
     const twice = new Promise<void>((resolve) =>
@@ -152,7 +152,7 @@ describe("backend", () => {
     expect(backend.pending()).toBe(0);
   });
 
-  it("puts what the commit hook gives into the same commit", async () => {
+  it("includes the commit hook's writes in the same commit", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, never);
     let index = 0;
     backend.onCommit((put) => put("meta", b("consistent_index"), b(String(++index))));
@@ -167,7 +167,7 @@ describe("backend", () => {
     expect(backend.get("meta", b("consistent_index"))?.toString()).toBe(String(last));
   });
 
-  it("gives a hot copy that opens as the state of the commit, while writing goes on", async () => {
+  it("takes a snapshot of the committed state while writes continue", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, never);
     for (let i = 0; i < 2000; i++) backend.put("key", b(String(i).padStart(6, "0")), Buffer.alloc(100, i));
     const snapshot = await backend.snapshot();
@@ -195,7 +195,7 @@ describe("backend", () => {
     await opened.close();
   });
 
-  it("defragments while reads and writes go on, and keeps an open snapshot whole", async () => {
+  it("defragments during reads and writes, and keeps an open snapshot intact", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, never);
     for (let i = 0; i < 15000; i++) backend.put("key", b(String(i).padStart(6, "0")), Buffer.alloc(100, 1));
     await backend.commit();
@@ -224,7 +224,7 @@ describe("backend", () => {
     expect(await problemsIn(path)).toEqual([]);
   });
 
-  it("hashes names, keys and values of all buckets in byte order, without what is to be ignored", async () => {
+  it("hashes names, keys and values of all buckets in byte order, except for ignored keys", async () => {
     backend = await openBackend(nodeDisk, nodeClock, path, never);
     backend.put("key", b("k2"), b("v2"));
     backend.put("key", b("k1"), b("v1"));

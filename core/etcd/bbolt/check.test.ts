@@ -40,7 +40,7 @@ const childOf = (file: Buffer, branch: number, index: number): number =>
   Number(file.readBigUInt64LE(branch * 4096 + 16 + 16 * index + 8));
 
 describe("check", () => {
-  it("finds nothing in a sound database", async () => {
+  it("finds no errors in a valid database", async () => {
     expect(await problems((await make()).file)).toEqual([]);
   });
 
@@ -55,7 +55,7 @@ describe("check", () => {
     expect(pages).toEqual([...new Set(pages)]);
   });
 
-  it("reports a page that two branches refer to, and the one that nobody refers to any more", async () => {
+  it("reports a page that two branches refer to, and the page that became unreachable", async () => {
     const { file, root, bucketRoot } = await make();
     const [first, second] = [childOf(file, bucketRoot, 0), childOf(file, bucketRoot, 1)];
     file.writeBigUInt64LE(BigInt(first), bucketRoot * 4096 + 16 + 16 + 8);
@@ -87,7 +87,7 @@ describe("check", () => {
     );
   });
 
-  it("reports keys that do not fit between those of the branch above", async () => {
+  it("reports keys outside the range given by their parent branch", async () => {
     const { file, bucketRoot } = await make();
     const leaf = childOf(file, bucketRoot, 0);
     const count = file.readUInt16LE(leaf * 4096 + 10);
@@ -98,7 +98,7 @@ describe("check", () => {
     expect(found.join("\n")).toContain("needs to be < than key of the next element in ancestor");
   });
 
-  it("refuses to walk into a bucket that is not found by its name", async () => {
+  it("does not descend into a bucket that a lookup by name cannot find", async () => {
     disk.plant("/db", Buffer.alloc(0));
     const database = await Database.open(disk, "/db");
     const transaction = database.beginWrite();
@@ -120,7 +120,7 @@ describe("check", () => {
     await bent.close();
   });
 
-  it("goes on past a page that it cannot read", async () => {
+  it("continues after an unreadable page", async () => {
     const { file, database, bucketRoot } = await make();
     const leaf = childOf(file, bucketRoot, 1);
     file.writeUInt16LE(0x20, leaf * 4096 + 8);

@@ -24,7 +24,7 @@ function linesOf(transaction: Transaction): string {
 
 let expected = "";
 
-/** One transaction's worth of random changes; leaves the content that they make in `expected`. */
+/** Makes one transaction of random changes, and records the resulting content in `expected`. */
 async function change(database: Database, random: Random, round: number): Promise<void> {
   const transaction = database.beginWrite();
   const bucket = transaction.root.createBucketIfAbsent(Buffer.from(`b${random.below(3)}`));
@@ -60,10 +60,10 @@ async function live(
   return { acknowledged, attempted: expected };
 }
 
-describe("after a power cut", () => {
+describe("after a power failure", () => {
   for (const storesFreelist of [false, true]) {
     it(
-      `at any change, the database opens at the last commit or the one in flight; freelist stored: ${storesFreelist}`,
+      `at any write, opens at the last commit or the one in flight; freelist stored: ${storesFreelist}`,
       { timeout: 60_000 },
       async () => {
         const options = { storesFreelist, growth: "doubling" as const };
@@ -90,7 +90,7 @@ describe("after a power cut", () => {
     );
   }
 
-  it("that follows a kill, what the killed one had left unsynced is not built upon", async () => {
+  it("that follows a kill, nothing depends on the killed process's unsynced writes", async () => {
     for (let stop = 1; stop < 30; stop++) {
       for (let later = 1; later < 8; later++) {
         const random = seededRandom(stop * 100 + later);
@@ -112,7 +112,7 @@ describe("after a power cut", () => {
     }
   });
 
-  it("a commit that failed takes nothing with it, and no other follows", async () => {
+  it("a failed commit loses no earlier data, and no further commit is accepted", async () => {
     for (const fault of ["full", "fsyncFails"] as const) {
       const disk = new SimulatedDisk(seededRandom(7));
       const random = seededRandom(8);

@@ -28,7 +28,7 @@ const walk = (cursor: Cursor, start: boolean, move: () => boolean): string[] => 
 };
 
 describe("cursor", () => {
-  it("walks forwards and backwards over an empty bucket, a leaf and a deep tree", async () => {
+  it("moves forwards and backwards over an empty bucket, a leaf and a deep tree", async () => {
     for (const count of [0, 1, 5, 100, 3000]) {
       const numbers = Array.from({ length: count }, (_, i) => i);
       await withBucket(numbers, (bucket) => {
@@ -40,7 +40,7 @@ describe("cursor", () => {
     }
   });
 
-  it("seeks the first key that is not less, and turns round anywhere", async () => {
+  it("seeks to the first key at or after the target, and can reverse direction anywhere", async () => {
     const numbers = Array.from({ length: 500 }, (_, i) => i * 2 + 1);
     await withBucket(numbers, (bucket) => {
       const cursor = bucket.cursor();
@@ -60,7 +60,7 @@ describe("cursor", () => {
     });
   });
 
-  it("passes by leaves that its transaction has emptied", async () => {
+  it("skips leaves that its transaction has emptied", async () => {
     const database = await Database.open(new SimulatedDisk(seededRandom(1)), "/db", { pageSize: 1024 });
     const first = database.beginWrite();
     for (let i = 0; i < 300; i++) first.root.createBucketIfAbsent(name).put(Buffer.from(keyOf(i)), Buffer.alloc(20));

@@ -73,7 +73,7 @@ function expectNamed(error: string | BboltError): void {
 }
 
 describe("a damaged file", () => {
-  it("that is cut short anywhere is refused, by what is missing", async () => {
+  it("is rejected if truncated anywhere, and the error says what is missing", async () => {
     for (let length = 512; length < sound.length; length += 512) {
       const result = await read(sound.subarray(0, length));
       expectNamed(result);
@@ -82,7 +82,7 @@ describe("a damaged file", () => {
     expect(await read(sound)).toBe(content);
   });
 
-  it("with one bad meta page is read by the other one, with both bad it is an invalid database", async () => {
+  it("with one bad meta page uses the other, and with two is an invalid database", async () => {
     const spoil = (...pages: number[]): Buffer => {
       const file = Buffer.from(sound);
       for (const page of pages) file.fill(0xa5, page * 4096 + 16, page * 4096 + 80);
@@ -97,7 +97,7 @@ describe("a damaged file", () => {
     expect((refused as BboltError).message).toMatch(/^invalid database: \/damaged: meta 0: .*; meta 1: /);
   });
 
-  it("finds the second meta at the page size that it has", async () => {
+  it("finds the second meta page at the file's own page size", async () => {
     const database = await Database.open(disk, "/large-pages", { pageSize: 16384 });
     const transaction = database.beginWrite();
     transaction.root.createBucket(Buffer.from("b")).put(Buffer.from("k"), Buffer.from("v"));
@@ -112,7 +112,7 @@ describe("a damaged file", () => {
   });
 
   it(
-    "with a flipped bit in a header or element of a page in use is refused; elsewhere nothing is lost unseen",
+    "with a flipped bit in a used page's header or element is rejected; no loss is silent",
     { timeout: 60_000 },
     async () => {
       const database = await Database.open(disk, "/sound");
@@ -152,7 +152,7 @@ describe("a damaged file", () => {
     },
   );
 
-  it("whose branch points back up is refused at opening and does not make a read-only reader go round", async () => {
+  it("with a branch cycle is rejected on open, and does not make a read-only reader loop", async () => {
     const database = await Database.open(disk, "/sound");
     const reader = database.beginRead();
     const root = reader.bucket(Buffer.from("key"))?.rootPgid as number;
@@ -189,7 +189,7 @@ describe("a damaged file", () => {
     }
   });
 
-  it("with a stored freelist that is no freelist is refused", async () => {
+  it("with an invalid stored freelist is rejected", async () => {
     const file = Buffer.from(sound);
     const database = await Database.open(disk, "/sound");
     const { meta } = database;
@@ -201,20 +201,20 @@ describe("a damaged file", () => {
     expect((refused as BboltError).message).toContain("expected freelist, found leaf");
   });
 
-  it("that is no database at all is refused", async () => {
+  it("that is not a database is rejected", async () => {
     expectNamed(await read(Buffer.alloc(100000, 7)));
     expectNamed(await read(Buffer.from("hello")));
     expectNamed(await read(Buffer.alloc(0), true));
   });
 
-  it("that was cut off while it was being made is initialized again, when nothing else is in it", async () => {
+  it("that was truncated during creation is reinitialized if it has no other content", async () => {
     expect(await read(Buffer.alloc(16384))).toBe("");
     const other = Buffer.alloc(16384);
     other[9000] = 1;
     expectNamed(await read(other));
   });
 
-  it("that was cut off behind its meta pages is initialized again too", async () => {
+  it("that was truncated after its meta pages is also reinitialized", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     await (await Database.open(disk, "/new")).close();
     const file = await disk.open("/new", "read");
@@ -231,7 +231,7 @@ describe("a damaged file", () => {
   });
 });
 
-describe("pages of large values, of which opening reads the keys only", () => {
+describe("pages of large values, whose keys alone are read on open", () => {
   async function stored(): Promise<{ file: Buffer; whole: string; free: number }> {
     disk.plant("/large", Buffer.alloc(0));
     const database = await Database.open(disk, "/large");
@@ -253,7 +253,7 @@ describe("pages of large values, of which opening reads the keys only", () => {
     await database.close();
   });
 
-  it("a key behind them that is out of order is refused when the file is opened", async () => {
+  it("an out-of-order key after them is rejected on open", async () => {
     const { file } = await stored();
     file.write("key-0", file.indexOf("key-b"));
     disk.plant("/damaged", file);

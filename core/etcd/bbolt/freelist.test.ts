@@ -5,7 +5,7 @@ import { decodeFreelist, encodeFreelist, Freelist, freelistPages, spansOf } from
 const listOf = (...ids: number[]): Freelist => new Freelist(spansOf(ids));
 
 describe("freelist", () => {
-  it("gives neighbours from a span of just that length, else from the shortest longer one, else none", () => {
+  it("allocates from an exact-size span, else from the smallest larger one, else not at all", () => {
     const list = listOf(3, 5, 6, 7, 8, 9, 12, 13, 14);
     expect(list.allocate(9, 3)).toBe(12);
     expect(list.allocate(9, 2)).toBe(5);
@@ -15,7 +15,7 @@ describe("freelist", () => {
     expect(list.freeCount).toBe(0);
   });
 
-  it("keeps a page from being used while a reader of an older state is open", () => {
+  it("does not reuse a page while an older read transaction is open", () => {
     const list = listOf();
     expect(list.free(10, 5, 2)).toBe(true);
     list.release([9], 10);
@@ -26,13 +26,13 @@ describe("freelist", () => {
     expect(list.pendingCount).toBe(0);
   });
 
-  it("lets pages go that were allocated and given up between two readers", () => {
+  it("releases pages that were allocated and freed between two readers", () => {
     const list = listOf(20);
     expect(list.allocate(11, 1)).toBe(20);
     list.noteAllocation(11, 30);
     expect(list.free(12, 20, 1)).toBe(true);
     expect(list.free(14, 30, 1)).toBe(true);
-    // the reader of 10 sees neither, the one of 13 sees page 30
+    // the reader at 10 sees neither page, and the reader at 13 sees page 30
     list.release([10, 13], 14);
     expect(list.ids()).toEqual([20, 30]);
     expect(list.freeCount).toBe(1);
@@ -40,7 +40,7 @@ describe("freelist", () => {
     expect(list.freeCount).toBe(2);
   });
 
-  it("does not take a page twice", () => {
+  it("does not free a page twice", () => {
     const list = listOf(4, 5);
     expect(list.free(7, 3, 2)).toBe(false);
     expect(list.free(7, 6, 1)).toBe(true);
@@ -48,7 +48,7 @@ describe("freelist", () => {
     expect(list.ids()).toEqual([4, 5, 6]);
   });
 
-  it("is after a rollback what it was before", () => {
+  it("is restored by a rollback", () => {
     const list = listOf(4, 5, 6, 9);
     const start = list.allocate(8, 2);
     list.free(8, 12, 3);
@@ -59,7 +59,7 @@ describe("freelist", () => {
     expect(list.allocate(9, 3)).toBe(4);
   });
 
-  it("never gives a page out twice and never loses one", () => {
+  it("never allocates a page twice and never leaks one", () => {
     const step = fc.record({
       kind: fc.constantFrom("allocate", "free", "release"),
       size: fc.integer({ min: 1, max: 5 }),
@@ -89,7 +89,7 @@ describe("freelist", () => {
     );
   });
 
-  it("comes back from its page, also with more ids than the header can count", () => {
+  it("round-trips through its page, even with more IDs than the header can count", () => {
     for (const count of [0, 1, 509, 510, 511, 0xfffe, 0xffff, 70000]) {
       const ids = Array.from({ length: count }, (_, i) => i + 2);
       const pages = freelistPages(count, 4096);
@@ -99,7 +99,7 @@ describe("freelist", () => {
     }
   });
 
-  it("is refused when an id is out of order or out of the file, or the count too large", () => {
+  it("is rejected if an ID is out of order or out of bounds, or the count is too large", () => {
     const data = encodeFreelist(9, [4, 3], 1, 4096);
     expect(() => decodeFreelist(data, 9, 100, "db", 36864)).toThrow(
       "db at offset 36888: id 1 of the freelist: expected 5..99, found 3",

@@ -3,7 +3,7 @@ import { decodeMetaPage, encodeMetaPage, fnv1a64, isBadMeta, type Meta } from ".
 
 const fresh: Meta = { pageSize: 4096, root: 3, rootSequence: 0, freelist: 2, hwm: 4, txid: 0 };
 
-/** As the definition says, with BigInt. */
+/** The reference implementation, using BigInt. */
 function fnvByDefinition(bytes: Uint8Array): bigint {
   let hash = 0xcbf29ce484222325n;
   for (const byte of bytes) hash = ((hash ^ BigInt(byte)) * 0x100000001b3n) & 0xffffffffffffffffn;
@@ -30,7 +30,7 @@ describe("meta page", () => {
     }
   });
 
-  it("comes back as it was written, freelist stored or not", () => {
+  it("round-trips with and without a stored freelist", () => {
     for (const meta of [
       fresh,
       { ...fresh, freelist: undefined, hwm: 2 ** 33, txid: 2 ** 40 + 1, root: 2 ** 32 + 5, rootSequence: 9 },
@@ -38,12 +38,12 @@ describe("meta page", () => {
       expect(decodeMetaPage(encodeMetaPage(meta))).toEqual(meta);
   });
 
-  it("lies on the page whose turn it is", () => {
+  it("alternates between the two pages", () => {
     expect(encodeMetaPage({ ...fresh, txid: 7 }).readUInt32LE(0)).toBe(1);
     expect(encodeMetaPage({ ...fresh, txid: 8 }).readUInt32LE(0)).toBe(0);
   });
 
-  it("is refused, with bbolt's words, for any flipped bit of its body", () => {
+  it("is rejected with bbolt's error for any flipped bit in its body", () => {
     const page = encodeMetaPage(fresh);
     for (let bit = 0; bit < 64 * 8; bit++) {
       const bent = Buffer.from(page);
@@ -56,14 +56,14 @@ describe("meta page", () => {
     }
   });
 
-  it("is refused when its checksum is right but its values cannot be", () => {
+  it("is rejected if its checksum is valid but its values are impossible", () => {
     for (const wrong of [{ pageSize: 1000 }, { root: 4 }, { root: 0 }, { freelist: 4 }, { hwm: 2 }])
       expect(decodeMetaPage(encodeMetaPage({ ...fresh, pageSize: 4096, ...wrong } as Meta))).toMatchObject({
         problem: "invalid database",
       });
   });
 
-  it("is refused when it is cut short", () => {
+  it("is rejected if truncated", () => {
     expect(decodeMetaPage(encodeMetaPage(fresh).subarray(0, 79))).toMatchObject({ problem: "invalid database" });
   });
 });

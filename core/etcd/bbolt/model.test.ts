@@ -190,7 +190,7 @@ async function run(steps: readonly Step[], options: DatabaseOptions): Promise<vo
 describe("database and a plain map agree", () => {
   const steps = fc.array(step, { minLength: 1, maxLength: 60, size: "max" });
 
-  it("without a stored freelist, as etcd has it, with a cache far too small", { timeout: 60_000 }, async () => {
+  it("without a stored freelist, as in etcd, and with a very small cache", { timeout: 60_000 }, async () => {
     await fc.assert(
       fc.asyncProperty(steps, (all) => run(all, { pageCacheBytes: 32768 })),
       { numRuns: 15 },

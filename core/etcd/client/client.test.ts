@@ -37,7 +37,7 @@ async function deadPort(): Promise<number> {
 }
 
 describe("endpoints", () => {
-  it("are written in etcd's ways", () => {
+  it("accept etcd's formats", () => {
     expect(parseEndpoint("127.0.0.1:2379")).toMatchObject({
       authority: "127.0.0.1:2379",
       target: { host: "127.0.0.1", port: 2379 },
@@ -65,7 +65,7 @@ describe("endpoints", () => {
 });
 
 describe("one channel", () => {
-  it("says like grpc-go that nobody listens, and that the call was not sent", async () => {
+  it("reports a refused connection like grpc-go, and that the call was not sent", async () => {
     const port = await deadPort();
     const failed = new Client(kept(connect(`127.0.0.1:${port}`))).put({ key });
     await expect(failed).rejects.toMatchObject({
@@ -75,7 +75,7 @@ describe("one channel", () => {
     });
   });
 
-  it("asks the address book where to dial, and keeps the name as authority", async () => {
+  it("resolves the address through the address book, and keeps the name as :authority", async () => {
     const [host, port] = service.addresses[0]!.split(":") as [string, string];
     const asked: unknown[] = [];
     const addressBook = {
@@ -88,7 +88,7 @@ describe("one channel", () => {
     expect(asked).toEqual([{ host: "m1", port: 2379 }]);
   });
 
-  it("pings when asked to, and gives a connection up that does not answer", async () => {
+  it("sends keepalive pings if configured, and closes an unresponsive connection", async () => {
     const client = new Client(kept(connect(service.addresses[0]!, { keepaliveTimeMs: 60_000 })));
     await client.put({ key });
     const mute = createTcp((socket) => socket.write(Buffer.from([0, 0, 0, 4, 0, 0, 0, 0, 0]))).listen(0, "127.0.0.1");
@@ -99,7 +99,7 @@ describe("one channel", () => {
     mute.close();
   });
 
-  it("waits where the server takes no more calls at once, and goes on when one has ended", async () => {
+  it("waits at the server's concurrent stream limit until a call finishes", async () => {
     const narrow = await serveClients(server, { listenUrls: ["http://127.0.0.1:0"], maxConcurrentStreams: 2 });
     const client = new Client(kept(connect(narrow.addresses[0]!)));
     const before = server.revision();
@@ -108,7 +108,7 @@ describe("one channel", () => {
     await narrow.close();
   });
 
-  it("dials again when the connection was lost", async () => {
+  it("reconnects after the connection was lost", async () => {
     const address = service.addresses[0]!;
     const client = new Client(kept(connect(address)));
     await client.put({ key });
@@ -118,12 +118,12 @@ describe("one channel", () => {
     expect((await client.put({ key })).header?.revision).toBe(3);
   });
 
-  it("a dial timeout of zero is none: grpc's own holds", async () => {
+  it("a dial timeout of zero means gRPC's default", async () => {
     const channel = kept(connect(service.addresses[0]!, { dialTimeoutMs: 0 }));
     for (let count = 0; count < 5; count++) await new Client(channel).put({ key });
   });
 
-  it("a deadline holds while dialling too", async () => {
+  it("a deadline also applies while dialing", async () => {
     const silent = createTcp(() => undefined).listen(0, "127.0.0.1");
     await once(silent, "listening");
     const { port } = silent.address() as { port: number };
@@ -132,7 +132,7 @@ describe("one channel", () => {
     silent.close();
   });
 
-  it("a server that is none is told by what it said", async () => {
+  it("reports the response of a server that is not a gRPC server", async () => {
     const http: Server = createHttp((_request, response) => response.end("hello")).listen(0, "127.0.0.1");
     await once(http, "listening");
     const { port } = http.address() as { port: number };
@@ -143,7 +143,7 @@ describe("one channel", () => {
     http.close();
   });
 
-  it("sends nothing above its limit", async () => {
+  it("rejects a request above the send limit", async () => {
     const client = new Client(kept(connect(service.addresses[0]!, { sendBytesMax: 100 })));
     await expect(client.put({ key, value: Buffer.alloc(100) })).rejects.toMatchObject({
       code: Code.ResourceExhausted,
@@ -151,7 +151,7 @@ describe("one channel", () => {
     });
   });
 
-  it("takes no response above its limit", async () => {
+  it("rejects a response above the receive limit", async () => {
     const client = new Client(kept(connect(service.addresses[0]!, { receiveBytesMax: 50 })));
     await client.put({ key, value: Buffer.alloc(100) });
     await expect(client.range({ key })).rejects.toMatchObject({
@@ -170,7 +170,7 @@ describe("one channel", () => {
     await expect(next).rejects.toMatchObject({ code: Code.Canceled, message: "context canceled" });
   });
 
-  it("a reader that walks away ends the stream at the server", async () => {
+  it("a reader that stops early cancels the stream on the server", async () => {
     const client = new Client(kept(connect(service.addresses[0]!)));
     const stream = client.watch();
     await stream.write(pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create({ key }) }));
@@ -187,7 +187,7 @@ describe("several endpoints", () => {
     expect(server.revision()).toBe(5);
   });
 
-  it("reads go on where a member says Unavailable, writes do not", async () => {
+  it("reads fail over when a member returns Unavailable, and writes do not", async () => {
     const other = await MemoryServer.open();
     const second = await serveClients(other, { listenUrls: ["http://127.0.0.1:0"] });
     const client = new Client(kept(connectAll([service.addresses[0]!, second.addresses[0]!])));
@@ -201,7 +201,7 @@ describe("several endpoints", () => {
     other.close();
   });
 
-  it("says so when nobody answers", async () => {
+  it("reports an error when no endpoint responds", async () => {
     const client = new Client(kept(connectAll([`127.0.0.1:${await deadPort()}`, `127.0.0.1:${await deadPort()}`])));
     await expect(client.range({ key })).rejects.toMatchObject({ code: Code.Unavailable });
     expect(() => connectAll([])).toThrow("no available endpoints");

@@ -59,8 +59,8 @@ async function deadMember(): Promise<string> {
 
 const value = (text: string): pb.PutRequest => pb.PutRequest.create({ key, value: Buffer.from(text) });
 
-describe("a patient channel", () => {
-  it("waits for a member that is not there yet", async () => {
+describe("a wait-for-ready channel", () => {
+  it("waits for a member that has not started yet", async () => {
     await service.close();
     const client = new Client(kept(connectWaitForReady([address])));
     const waiting = client.put({ key });
@@ -80,7 +80,7 @@ describe("a patient channel", () => {
     other.close();
   });
 
-  it("waits neither for a dead member nor for one that says nothing", async () => {
+  it("does not wait for a dead or unresponsive member", async () => {
     const silent = await silentMember();
     for (let round = 0; round < 6; round++) {
       const channel = connectWaitForReady([await deadMember(), silent.address, address]);
@@ -90,7 +90,7 @@ describe("a patient channel", () => {
     expect(server.revision()).toBe(7);
   });
 
-  it("says in time that nobody could be reached, and why", async () => {
+  it("reports by the deadline that no endpoint was reachable, and why", async () => {
     const dead = await deadMember();
     const failed: FailedAttempt[] = [];
     const client = new Client(kept(connectWaitForReady([dead], {}, (each) => failed.push(each))));
@@ -102,7 +102,7 @@ describe("a patient channel", () => {
     ]);
   });
 
-  it("ends a wait when it is told to, or closed", async () => {
+  it("stops waiting when aborted or closed", async () => {
     const channel = kept(connectWaitForReady([await deadMember()]));
     const stop = new AbortController();
     const waiting = new Client(channel).put({ key }, { signal: stop.signal });
@@ -114,7 +114,7 @@ describe("a patient channel", () => {
     await expect(next).rejects.toMatchObject({ code: Code.Canceled });
   });
 
-  it("makes a read again as long as there is time, and a write never", async () => {
+  it("retries a read until the deadline, and never a write", async () => {
     server.leaderId = 0n;
     const failed: FailedAttempt[] = [];
     const client = new Client(kept(connectWaitForReady([address], {}, (each) => failed.push(each))));
@@ -131,8 +131,8 @@ describe("a patient channel", () => {
   });
 });
 
-describe("which calls are made again", () => {
-  it("those that do no harm, where the member was away", () => {
+describe("retries", () => {
+  it("apply only to safe calls, when the member was unavailable", () => {
     const away = new EtcdError("NoLeader");
     expect(
       ["KV/Range", "Lease/LeaseGrant", "Lease/LeaseRevoke", "Maintenance/MoveLeader", "Auth/UserList"].map((name) =>
@@ -154,7 +154,7 @@ describe("which calls are made again", () => {
 });
 
 describe("a watch", () => {
-  it("goes on at the next revision when its member was away, and misses nothing", async () => {
+  it("resumes at the next revision after its member was unavailable, and misses no event", async () => {
     const client = new Client(kept(connectWaitForReady([address])));
     const heard: string[] = [];
     const seen = follow(kept(connectWaitForReady([address])), { key, startRevision: 2 });
@@ -175,7 +175,7 @@ describe("a watch", () => {
     await seen.return(undefined);
   });
 
-  it("is told when what it missed was compacted away", async () => {
+  it("is notified if the events that it missed were compacted", async () => {
     const client = new Client(kept(connectWaitForReady([address])));
     const seen = follow(kept(connectWaitForReady([address])), { key, startRevision: 2 });
     await client.put(value("1"));
@@ -188,7 +188,7 @@ describe("a watch", () => {
     expect((await seen.next()).done).toBe(true);
   });
 
-  it("ends at its signal, while its member is away too", async () => {
+  it("is canceled by its signal, even while its member is unavailable", async () => {
     const stop = new AbortController();
     const seen = follow(kept(connectWaitForReady([await deadMember()])), { key }, { signal: stop.signal });
     const next = seen.next();
@@ -196,7 +196,7 @@ describe("a watch", () => {
     expect((await next).done).toBe(true);
   });
 
-  it("shares its stream, and progress is told to each", async () => {
+  it("shares its stream, and every watcher gets progress notifications", async () => {
     const watches = kept(new Watches(kept(connectWaitForReady([address]))));
     const told: string[] = [];
     let wake = (): void => undefined;
@@ -225,7 +225,7 @@ describe("a watch", () => {
 });
 
 describe("a lease", () => {
-  it("is kept over a restart of its member, until it is gone", async () => {
+  it("is kept alive across a restart of its member, until it no longer exists", async () => {
     const client = new Client(kept(connectWaitForReady([address])));
     const { ID } = await client.leaseGrant({ TTL: 2 });
     const renewals = keepLease(kept(connectWaitForReady([address])), ID, 1000, new AbortController().signal);
@@ -236,14 +236,14 @@ describe("a lease", () => {
     expect((await renewals.next()).done).toBe(true);
   });
 
-  it("that nobody answers for is given up when its time is over", async () => {
+  it("is given up after its TTL if keepalives get no response", async () => {
     const silent = await silentMember();
     expect(
       (await keepLease(kept(connectWaitForReady([silent.address])), 7n, 40, new AbortController().signal).next()).done,
     ).toBe(true);
   });
 
-  it("is renewed once, by a member that comes later", async () => {
+  it("is renewed once, by a member that starts later", async () => {
     const { ID } = await new Client(kept(connectWaitForReady([address]))).leaseGrant({ TTL: 30 });
     await service.close();
     const renewed = renewLease(kept(connectWaitForReady([address])), ID, new AbortController().signal);

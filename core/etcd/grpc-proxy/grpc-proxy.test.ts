@@ -72,7 +72,7 @@ class Watching {
     open.push({ close: () => this.stream.cancel() });
   }
 
-  /** @returns the answer */
+  /** @returns the response */
   async create(request: Partial<pb.WatchCreateRequest>): Promise<pb.WatchResponse> {
     await this.stream.write(pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create(request) }));
     return this.next();
@@ -93,7 +93,7 @@ class Watching {
     return value as pb.WatchResponse;
   }
 
-  /** The next events, as texts. */
+  /** The next events, as strings. */
   async events(count: number): Promise<string[]> {
     const texts: string[] = [];
     while (texts.length < count)
@@ -106,7 +106,7 @@ class Watching {
 }
 
 describe("keys through the proxy", () => {
-  it("are read from memory where that is asked for, until they are written through the proxy", async () => {
+  it("are served from the cache on request, until they are written through the proxy", async () => {
     const { client, proxy } = await proxied();
     const key = bytes("a");
     const read = async (serializable: boolean): Promise<string> =>
@@ -130,7 +130,7 @@ describe("keys through the proxy", () => {
     ]).toEqual([1, 3, 1]);
   });
 
-  it("have etcd's errors as its proxy tells them: by their text, without their code", async () => {
+  it("return etcd's errors as etcd's proxy does: with the message, but without the code", async () => {
     const { client } = await proxied();
     await expect(client.put({})).rejects.toMatchObject({
       code: Code.Unknown,
@@ -153,7 +153,7 @@ describe("keys through the proxy", () => {
     });
   });
 
-  it("stand under the namespace, and nothing else is seen there", async () => {
+  it("are prefixed with the namespace, and other keys are invisible", async () => {
     const { client } = await proxied({ namespace: "/ns/" });
     await member.put({ key: bytes("/nt/x"), value: bytes("outside") });
     await client.put({ key: bytes("a"), value: bytes("1") });
@@ -175,7 +175,7 @@ describe("keys through the proxy", () => {
 });
 
 describe("watches through the proxy", () => {
-  it("share one watch of the member where they may, and each gets what it asked for", async () => {
+  it("are coalesced into one upstream watch where possible, and each gets its own events", async () => {
     const { client, proxy } = await proxied();
     const one = new Watching(client);
     const two = new Watching(client);
@@ -218,7 +218,7 @@ describe("watches through the proxy", () => {
     ]);
   });
 
-  it("from a compacted revision end, each of them, and leave nothing behind that another one would join", async () => {
+  it("from a compacted revision are all canceled, and leave no upstream watch to join", async () => {
     const { client } = await proxied();
     for (let at = 0; at < 8; at++) await member.put({ key: bytes("k") });
     await member.compact({ revision: 7, physical: true });
@@ -232,7 +232,7 @@ describe("watches through the proxy", () => {
     expect(await watching.events(1)).toEqual(["put k=new"]);
   });
 
-  it("are refused in etcd's words", async () => {
+  it("are rejected with etcd's error messages", async () => {
     const { client } = await proxied();
     const watching = new Watching(client);
     expect(await watching.create({ key: bytes("a"), startRevision: -1 })).toMatchObject({
@@ -249,7 +249,7 @@ describe("watches through the proxy", () => {
     });
   });
 
-  it("go on after the member's connection broke, without a gap and without telling of it", async () => {
+  it("resume transparently and without a gap after the upstream connection fails", async () => {
     const { client } = await proxied();
     const watching = new Watching(client);
     await watching.create({ key: bytes("k") });
@@ -262,7 +262,7 @@ describe("watches through the proxy", () => {
     expect(await watching.events(2)).toEqual(["put k=1", "put k=2"]);
   });
 
-  it("end for want of a leader where the client asks for one", async () => {
+  it("are canceled when there is no leader, if the client requires one", async () => {
     const { client } = await proxied();
     const [careless, careful] = [new Watching(client), new Watching(client, { hasleader: "true" })];
     await careless.create({ key: bytes("k") });
@@ -282,7 +282,7 @@ describe("watches through the proxy", () => {
     await expect(watching.next()).rejects.toMatchObject({ code: Code.Canceled });
   });
 
-  it("see keys of the namespace under their short names", async () => {
+  it("see keys without the namespace prefix", async () => {
     const { client } = await proxied({ namespace: "/ns/" });
     const watching = new Watching(client);
     await watching.create({ key: bytes("a"), rangeEnd: bytes("\0"), prevKv: true });
@@ -292,7 +292,7 @@ describe("watches through the proxy", () => {
     expect(await watching.events(2)).toEqual(["put a=1", "put a=2 was 1"]);
   });
 
-  it("of a client that takes nothing are dropped, and others are not kept waiting", async () => {
+  it("of a client that does not read are dropped, and do not block other clients", async () => {
     const { client, proxy } = await proxied();
     const stuck = kept(new Client(connect(proxy.address))).watch();
     await stuck.write(pb.WatchRequest.create({ createRequest: pb.WatchCreateRequest.create({ key: bytes("k") }) }));
@@ -327,7 +327,7 @@ describe("leases through the proxy", () => {
     expect(answers).toEqual(Array.from({ length: 20 }, () => 60));
   });
 
-  it("that are no more have no time left, as etcd's proxy says it", async () => {
+  it("that no longer exist have no remaining TTL, as with etcd's proxy", async () => {
     const { client } = await proxied();
     const stream = client.leaseKeepAlive();
     await stream.write({ ID: 77n });
@@ -341,7 +341,7 @@ describe("leases through the proxy", () => {
     });
   });
 
-  it("tell only the keys of the namespace", async () => {
+  it("list only the keys in the namespace", async () => {
     const { client } = await proxied({ namespace: "/ns/" });
     const { ID } = await client.leaseGrant({ TTL: 60 });
     await client.put({ key: bytes("a"), lease: ID });
@@ -351,7 +351,7 @@ describe("leases through the proxy", () => {
 });
 
 describe("members through the proxy", () => {
-  it("are the proxy itself, by the address that it advertises", async () => {
+  it("are the proxy itself, at its advertised address", async () => {
     const { proxy } = await proxied();
     const second = await proxied({ advertisedUrl: proxy.address });
     const { members, header } = await second.client.memberList();
@@ -365,7 +365,7 @@ describe("members through the proxy", () => {
     ]);
   });
 
-  it("are the members, where it advertises none, and it cannot look after itself then", async () => {
+  it("are the cluster's members if no address is advertised, and /proxy/health then fails", async () => {
     const { client, proxy } = await proxied();
     expect((await client.memberList()).members[0]!.name).toBe("m1");
     const health = await fetch(`http://${proxy.address}/proxy/health`);
@@ -393,7 +393,7 @@ describe("members through the proxy", () => {
     expect(kvs[0]!.lease).not.toBe(0n);
   });
 
-  it("are asked who there is, and calls follow", async () => {
+  it("are synced automatically, and calls use the new endpoints", async () => {
     const elsewhere = await serveClients(server, { listenUrls: ["http://127.0.0.1:0"] });
     const { client } = await proxied({ autoSyncMs: 10 });
     server.members = [pb.Member.create({ ID: 1n, name: "m1", clientURLs: [`http://${elsewhere.addresses[0]!}`] })];
@@ -404,7 +404,7 @@ describe("members through the proxy", () => {
     service = elsewhere;
   });
 
-  it("that cannot be reached are told of in grpc-go's words", async () => {
+  it("that are unreachable are reported with grpc-go's messages", async () => {
     const { client } = await proxied({ members: () => ({ endpoints: ["127.0.0.1:1"], channel: {}, https: {} }) });
     await expect(client.put({ key: bytes("a") })).rejects.toMatchObject({
       code: Code.Unavailable,
@@ -414,8 +414,8 @@ describe("members through the proxy", () => {
   });
 });
 
-describe("the proxy's pages", () => {
-  it("are metrics of a member and its own, and what is not there is not found", async () => {
+describe("the proxy's HTTP endpoints", () => {
+  it("serve a member's metrics and the proxy's own, and 404 for other paths", async () => {
     const { client, proxy } = await proxied({ metricsUrl: "http://127.0.0.1:0", logPayloads: true });
     await client.put({ key: bytes("a") });
     const text = async (address: string, path: string): Promise<string> =>

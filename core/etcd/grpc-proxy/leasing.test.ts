@@ -81,8 +81,8 @@ const owned = async (): Promise<string[]> =>
 /** Reads that reached the member: plain ones, and those that acquire a key. */
 let reads: () => number;
 
-describe("a proxy that owns keys", () => {
-  it("answers reads of what it has read from memory, whatever they ask, and keeps it up to date with its own writes", async () => {
+describe("a leasing proxy", () => {
+  it("serves cached keys for any read options, and updates the cache on its own writes", async () => {
     const client = await owner();
     await client.put({ key: bytes("a"), value: bytes("1") });
     const first = await client.range({ key: bytes("a") });
@@ -109,7 +109,7 @@ describe("a proxy that owns keys", () => {
     expect(reads()).toBe(before + 2);
   });
 
-  it("a key that is not there can be owned too", async () => {
+  it("can also own a key that does not exist", async () => {
     const client = await owner();
     expect(await valueAt(client, "none")).toBeUndefined();
     const before = reads();
@@ -120,7 +120,7 @@ describe("a proxy that owns keys", () => {
     expect(reads()).toBe(before);
   });
 
-  it("gives a key back when another proxy writes it", async () => {
+  it("releases a key when another proxy writes it", async () => {
     const [one, two] = [await owner(), await owner()];
     await one.put({ key: bytes("a"), value: bytes("1") });
     expect(await valueAt(one, "a")).toBe("1");
@@ -136,7 +136,7 @@ describe("a proxy that owns keys", () => {
     expect([await valueAt(one, "a"), await valueAt(two, "a")]).toEqual([undefined, undefined]);
   });
 
-  it("ranges are deleted when nobody else owns a key of them", async () => {
+  it("deletes a range once no other proxy owns a key in it", async () => {
     const [one, two] = [await owner(), await owner()];
     for (const key of ["r/1", "r/2", "r/3", "s"]) await one.put({ key: bytes(key), value: bytes("1") });
     await valueAt(one, "r/1");
@@ -151,7 +151,7 @@ describe("a proxy that owns keys", () => {
     expect(await valueAt(one, "s")).toBeUndefined();
   });
 
-  it("transactions are judged from memory where all is owned, and by the member where they write", async () => {
+  it("evaluates transactions on owned keys locally, and sends those that write to the member", async () => {
     const [one, two] = [await owner(), await owner()];
     await one.put({ key: bytes("a"), value: bytes("1") });
     await valueAt(one, "a");
@@ -188,7 +188,7 @@ describe("a proxy that owns keys", () => {
     await expect(one.put({ key: bytes("") })).rejects.toThrow("key is not provided");
   });
 
-  it("a key with a lease is nobody's", async () => {
+  it("never owns a key with a lease", async () => {
     const client = await owner();
     const { ID } = await client.leaseGrant({ TTL: 60 });
     await client.put({ key: bytes("l"), value: bytes("1"), lease: ID });
@@ -201,14 +201,14 @@ describe("a proxy that owns keys", () => {
     expect([await valueAt(client, "l"), await valueAt(client, "m")]).toEqual([undefined, undefined]);
   });
 
-  it("within a namespace its records are there too", async () => {
+  it("stores its ownership records inside the namespace", async () => {
     const client = await owner({ namespace: "ns/" });
     await client.put({ key: bytes("a"), value: bytes("1") });
     expect(await valueAt(client, "a")).toBe("1");
     expect((await member.range({ key: bytes("ns/own/a") })).count).toBe(1);
   });
 
-  it("no read is older than what was written or read before it began, whoever writes where", async () => {
+  it("no read is older than an earlier write or read, whichever proxy is used", async () => {
     const clients = [await owner(), await owner(), await owner()];
     const keys = ["p", "q", "r"];
     const newest = new Map<string, number>();

@@ -21,8 +21,8 @@ function nameOf({ key, rangeEnd, revision }: ReturnType<typeof range>): string {
 const has = (cache: RangeCache, one: ReturnType<typeof range>): boolean =>
   cache.get(nameOf(one), one.revision) !== undefined;
 
-describe("the cache of ranges", () => {
-  it("gives an answer again", () => {
+describe("the range cache", () => {
+  it("returns a cached response", () => {
     const cache = cacheOf(range("a"));
     expect(cache.get(nameOf(range("a")), 0)?.toString()).toBe("answer");
     expect(cache.get(nameOf(range("b")), 0)).toBeUndefined();
@@ -33,20 +33,20 @@ describe("the cache of ranges", () => {
     ["a write of another key", range("b"), "c", "", true],
     ["a write inside its range", range("a", "c"), "b", "", false],
     ["a write at the end of its range", range("a", "c"), "c", "", true],
-    ["a write far behind, where it has no end", range("a", "\0"), "z", "", false],
-    ["a deletion of a range with its key", range("b"), "a", "c", false],
-    ["a deletion of a range beside its key", range("c"), "a", "c", true],
+    ["a write of a much later key, if its range is open-ended", range("a", "\0"), "z", "", false],
+    ["a deletion of a range that includes its key", range("b"), "a", "c", false],
+    ["a deletion of a range next to its key", range("c"), "a", "c", true],
     ["a deletion of everything from a key on", range("x", "y"), "b", "\0", false],
     ["a deletion of a range that ends where its own begins", range("c", "e"), "a", "c", true],
-    ["a deletion of a range that meets its own", range("c", "e"), "d", "f", false],
-    ["a write, where it was read at a revision", range("b", "", 5), "b", "", true],
-  ])("keeps its answer or not: %s", (_, asked, key, rangeEnd, kept) => {
+    ["a deletion of a range that overlaps its own", range("c", "e"), "d", "f", false],
+    ["a write, if it was read at a revision", range("b", "", 5), "b", "", true],
+  ])("keeps or invalidates a response after %s", (_, asked, key, rangeEnd, kept) => {
     const cache = cacheOf(asked);
     cache.invalidate(bytes(key), bytes(rangeEnd));
     expect(has(cache, asked)).toBe(kept);
   });
 
-  it("does not keep an answer that was on its way while its key was written", () => {
+  it("does not cache a response that was in flight while its key was written", () => {
     const cache = new RangeCache();
     const ticket = cache.ask(range("a", "c"));
     cache.invalidate(bytes("b"), bytes(""));
@@ -63,7 +63,7 @@ describe("the cache of ranges", () => {
     expect(cache.size).toBe(2);
   });
 
-  it("forgets what was not asked for longest, and holds no more than its bounds", () => {
+  it("evicts the least recently used entries, and stays within its limits", () => {
     const cache = new RangeCache();
     const add = (at: number, size: number): void =>
       cache.add(cache.ask(range(`k${at}`)), nameOf(range(`k${at}`)), Buffer.alloc(size));

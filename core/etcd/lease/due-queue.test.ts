@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { DueQueue } from "./due-queue.ts";
 
-it("gives what is due, earliest first, and keeps the rest", () => {
+it("returns the due items, earliest first, and keeps the rest", () => {
   fc.assert(
     fc.property(fc.array(fc.nat(50)), fc.nat(50), (times, now) => {
       const queue = new DueQueue<number>();

@@ -40,7 +40,7 @@ describe("lease grant", () => {
     expect([record!.key.toString("hex"), record!.value.toString("hex")]).toEqual(["0000000000001234", "08b4241002"]);
   });
 
-  it("stores a negative id as the eight bytes it is", async () => {
+  it("stores a negative ID as eight bytes", async () => {
     const { lessor, backend } = await scene();
     lessor.grant(-2n, 10);
     expect([...backend.entries("lease")][0]!.key.toString("hex")).toBe("fffffffffffffffe");
@@ -57,7 +57,7 @@ describe("lease grant", () => {
 });
 
 describe("keys on leases", () => {
-  it("hang on the lease of the last put, and on none after a delete", async () => {
+  it("are attached to the lease of the last put, and detached by a delete", async () => {
     const { lessor, store } = await scene();
     lessor.grant(1n, 10);
     lessor.grant(2n, 10);
@@ -83,7 +83,7 @@ describe("keys on leases", () => {
     expect([store.revision(), keysOf(lessor, 1n)]).toEqual([2, ["a"]]);
   });
 
-  it("go with the lease, in key order, in one transaction", async () => {
+  it("are deleted with the lease, in key order, in one transaction", async () => {
     const { lessor, store, backend } = await scene();
     lessor.grant(1n, 10);
     for (const key of ["c", "a", "b"]) put(store, key, 1n);
@@ -98,14 +98,14 @@ describe("keys on leases", () => {
     expect(() => lessor.revoke(1n, store)).toThrow(new EtcdError("LeaseNotFound"));
   });
 
-  it("cost no revision where the lease has none", async () => {
+  it("revoking a lease without keys does not increase the revision", async () => {
     const { lessor, store } = await scene();
     lessor.grant(1n, 10);
     lessor.revoke(1n, store);
     expect(store.revision()).toBe(1);
   });
 
-  it("are found again after a restart, from their last live record", async () => {
+  it("are reattached after a restart, from their last live record", async () => {
     const before = await scene();
     before.lessor.grant(1n, 10);
     before.lessor.grant(2n, 20);
@@ -122,7 +122,7 @@ describe("keys on leases", () => {
 });
 
 describe("expiry", () => {
-  it("ends with the lead without an error made for each lease: with 100,000 that took so long that the next leader was lost too", async () => {
+  it("stops on demotion without creating an error per lease: 100,000 of them cost the next leader", async () => {
     const { lessor, clock } = await scene();
     for (let id = 1n; id <= 100n; id++) lessor.grant(id, 5);
     lessor.promote(0);
@@ -158,7 +158,7 @@ describe("expiry", () => {
     expect([expired, clock.pending]).toEqual([[1n], 0]);
   });
 
-  it("is put off by renewal, and reported again while it is not revoked", async () => {
+  it("is postponed by renewal, and reported again until the lease is revoked", async () => {
     const { lessor, clock, expired, store } = await scene();
     lessor.promote(0);
     lessor.grant(1n, 5);
@@ -197,7 +197,7 @@ describe("expiry", () => {
     await expect(lessor.renew(2n)).rejects.toThrow(new EtcdError("NotLeader"));
   });
 
-  it("reports a thousand a second at most, and spreads what would pile up", async () => {
+  it("reports at most 1,000 leases per second, and spreads out expiries that would pile up", async () => {
     const { lessor, clock, expired } = await scene();
     for (let id = 1n; id <= 5000n; id++) lessor.grant(id, 10);
     lessor.promote(0);
@@ -212,7 +212,7 @@ describe("expiry", () => {
     expect(new Set(expired).size).toBe(5000);
   });
 
-  it("does not keep entries of leases that were revoked long before their time", async () => {
+  it("does not keep entries of leases that were revoked long before their expiry", async () => {
     const { lessor, store, clock } = await scene();
     lessor.promote(0);
     for (let id = 1n; id <= 5000n; id++) {
@@ -224,7 +224,7 @@ describe("expiry", () => {
     expect((lessor as unknown as { expiries: { size: number } }).expiries.size).toBeLessThan(2000);
   });
 
-  it("counts a restored lease from its full time", async () => {
+  it("gives a recovered lease its full TTL", async () => {
     const before = await scene();
     before.lessor.grant(1n, 10);
     const { lessor, clock, expired } = await scene({}, before.backend.clone());
@@ -237,7 +237,7 @@ describe("expiry", () => {
 });
 
 describe("checkpoints", () => {
-  it("are proposed at intervals and shorten the time after a promotion", async () => {
+  it("are proposed at intervals and shorten the remaining TTL after a promotion", async () => {
     const proposed: Checkpoint[][] = [];
     const { lessor, clock, backend } = await scene({ checkpointIntervalMs: 10_000 });
     lessor.onCheckpoint((checkpoints) => {
@@ -258,7 +258,7 @@ describe("checkpoints", () => {
     expect(lessor.timeToLive(1n, false)?.ttlSeconds).toBe(60);
   });
 
-  it("are tried again when they could not be proposed, and pass over a lease that is gone", async () => {
+  it("are retried if the proposal fails, and skip a revoked lease", async () => {
     let calls = 0;
     const { lessor, clock } = await scene({ checkpointIntervalMs: 10_000 });
     lessor.onCheckpoint(() => {
@@ -272,7 +272,7 @@ describe("checkpoints", () => {
     lessor.checkpoint(99n, 5);
   });
 
-  it("do not reach the disk where a cluster of 3.5 would not have them", async () => {
+  it("are not persisted where a 3.5 cluster would not persist them", async () => {
     const { lessor, backend } = await scene({ persistCheckpoints: () => false });
     lessor.grant(1n, 60);
     lessor.checkpoint(1n, 30);

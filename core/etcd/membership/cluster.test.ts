@@ -62,7 +62,7 @@ function reasonOf(cluster: Cluster, change: ConfChange): EtcdErrorName | undefin
 }
 
 describe("membership", () => {
-  it("follows conf changes, and tells who listens", () => {
+  it("applies conf changes, and notifies listeners", () => {
     const { cluster, backend } = newCluster(member(1n, { name: "m1" }));
     const changes: string[] = [];
     cluster.onMemberChange((change: MemberChange) =>
@@ -106,7 +106,7 @@ describe("membership", () => {
     expect(cluster.members()).toHaveLength(1);
   });
 
-  it("makes up for a promotion that the backend lost, when its entry is met again", () => {
+  it("reapplies a promotion that the backend lost when its entry is replayed", () => {
     const { cluster, backend } = newCluster(member(1n), member(2n, { isLearner: true }));
     const heard: string[] = [];
     cluster.onMemberChange((change) => heard.push(change.kind));
@@ -117,7 +117,7 @@ describe("membership", () => {
     expect(heard).toEqual(["promoted"]);
     expect(new Cluster({ clusterId: 9n, localId: 1n }, backend).member(2n)?.isLearner).toBe(false);
   });
-  it("refuses what no longer fits", () => {
+  it("rejects conf changes that are no longer valid", () => {
     const { cluster } = newCluster(member(1n), member(2n), member(3n, { isLearner: true }), member(4n));
     cluster.apply(removal(4n), true);
     expect({
@@ -168,7 +168,7 @@ describe("membership", () => {
     expect(newCluster(member(1n), member(2n), member(3n, { isLearner: true })).cluster.canPromote()).toBe(false);
   });
 
-  it("passes over attributes of a removed member, and stops at those of one that never was", () => {
+  it("ignores attributes of a removed member, and fails on those of an unknown member", () => {
     const { cluster } = newCluster(member(1n));
     cluster.apply(removal(1n), true);
     cluster.setAttributes(1n, { name: "x", clientUrls: [] }, true);
@@ -176,7 +176,7 @@ describe("membership", () => {
     expect(() => cluster.setAttributes(2n, { name: "x", clientUrls: [] }, true)).toThrow("member unknown");
   });
 
-  it("hears of what a received snapshot changed", () => {
+  it("notifies listeners of changes from a received snapshot", () => {
     const { cluster } = newCluster(member(1n), member(2n));
     const ahead = newCluster(member(1n), member(3n));
     const changes: string[] = [];
@@ -202,7 +202,7 @@ describe("v2 requests of 3.4 and 3.5", () => {
     expect(cluster.version()).toBe("3.5.0");
   });
 
-  it("are nothing else", () => {
+  it("of any other kind are rejected", () => {
     const { cluster } = newCluster();
     for (const request of [
       Request.create({ method: "PUT", path: "/1/a" }),
@@ -239,7 +239,7 @@ describe("v2 store in .snap", () => {
     expect(new Cluster({ clusterId: 9n, localId: 1n }, backend).members()).toEqual(cluster.members());
   });
 
-  it("says when users have put something there", () => {
+  it("detects user data", () => {
     const empty = encodeV2Snapshot({ members: new Map(), removed: new Set(), version: undefined }).toString();
     expect(decodeV2Snapshot(Buffer.from(empty)).hasCustomContent).toBe(false);
     const used = empty.replace(

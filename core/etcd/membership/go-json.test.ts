@@ -31,7 +31,7 @@ describe("Go's JSON", () => {
     expect(parseGoJson('"\\ud800x"')).toBe("\ufffdx");
   });
 
-  it("finds a property whatever its case, the exact one first", () => {
+  it("finds a property case-insensitively, preferring an exact match", () => {
     const object = parseGoJson('{"ID":1,"id":2}') as GoJsonObject;
     expect([goJsonProperty(object, "id"), goJsonProperty(object, "Id"), goJsonProperty(object, "name")]).toEqual([
       2n,
@@ -40,7 +40,7 @@ describe("Go's JSON", () => {
     ]);
   });
 
-  it("takes __proto__ for a name like any other", () => {
+  it("treats __proto__ as an ordinary name", () => {
     const object = parseGoJson('{"__proto__":1}') as GoJsonObject;
     expect(Object.keys(object)).toEqual(["__proto__"]);
     expect(Object.getPrototypeOf(object)).toBe(Object.prototype);
@@ -53,7 +53,7 @@ describe("Go's JSON", () => {
     },
   );
 
-  it("refuses what is nested too deep instead of running out of stack", () => {
+  it("rejects excessive nesting instead of overflowing the stack", () => {
     expect(() => parseGoJson("[".repeat(20_000))).toThrow("exceeded max depth");
   });
 
@@ -84,7 +84,7 @@ describe("Go's JSON", () => {
   });
 });
 
-/** Integers as numbers, as JSON.parse has them. */
+/** Converts integers to numbers, as JSON.parse returns them. */
 function plain(value: GoJson | undefined): unknown {
   if (typeof value === "bigint") return Number(value);
   if (Array.isArray(value)) return (value as readonly GoJson[]).map(plain);

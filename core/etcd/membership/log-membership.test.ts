@@ -34,7 +34,7 @@ function logOf(...changes: readonly (readonly [type: number, id: bigint, context
   );
 }
 
-describe("membership by the word of the log", () => {
+describe("membership according to the log", () => {
   it("follows additions, promotions and removals, up to an index", () => {
     const log = logOf([ADD, 1n], [LEARNER, 2n], [ADD, 2n, encodePromotion(2n)], [ADD, 3n], [REMOVE, 1n]);
     const at = (index: number): unknown => {
@@ -63,7 +63,7 @@ describe("membership by the word of the log", () => {
     expect({ voters, learners }).toEqual({ voters: [1n], learners: [5n] });
   });
 
-  it("begins with what raft has in the snapshot; its tree says where they are and who is gone", () => {
+  it("starts from the snapshot's ConfState, with URLs and removed members from its v2 store", () => {
     const data = encodeV2Snapshot({
       members: new Map([
         [1n, member(1n)],

@@ -41,7 +41,7 @@ describe("member record", () => {
 });
 
 describe("ids", () => {
-  // values of etcd's own member_test.go; test/peers asks a running etcd
+  // values from etcd's member_test.go; test/peers compares with a running etcd
   it.each([
     [["http://10.0.0.8:2379"], "", undefined, 14544069596553697298n],
     [["http://10.0.0.8:2379"], "", Date.parse("1984-12-23T15:04:05Z") / 1000, 2448790162483548276n],
@@ -89,7 +89,7 @@ describe("initial cluster", () => {
     expect(() => parseInitialCluster(text)).toThrow(new InitialClusterError(reason));
   });
 
-  it("takes sockets and IPv6, and no empty list", () => {
+  it("accepts Unix sockets and IPv6, but not an empty list", () => {
     expect(parseUrls([" unix://localhost:m1 ", "http://[::1]:2380"])).toEqual([
       "http://[::1]:2380",
       "unix://localhost:m1",

@@ -7,7 +7,7 @@ import { isWithin } from "./testing/is-within.ts";
 const key = fc.string({ unit: fc.constantFrom("a", "b", "c"), maxLength: 3 });
 const range = fc.record({ low: key, high: fc.option(key, { nil: undefined }), single: fc.constant(false) });
 
-it("finds every range that contains a key, and no other, as ranges come and go", () => {
+it("finds exactly the ranges that contain a key, as ranges are added and removed", () => {
   fc.assert(
     fc.property(fc.array(fc.record({ range, remove: fc.nat() }), { maxLength: 40 }), fc.array(key), (steps, keys) => {
       const index = new IntervalIndex<number>();

@@ -43,7 +43,7 @@ async function filled(writesInTurns = true) {
 }
 
 describe("a large range", () => {
-  it("is the same at once and in turns; a small one takes no turn", async () => {
+  it("gives the same result with and without yielding; a small one does not yield", async () => {
     expect(show((await filled()).store.range(...all, now))).toEqual(pairs);
     const { store } = await filled();
     expect(store.inTurns((view) => view.range(...all, { ...later, limit: 500 }))).toMatchObject({ count: KEYS });
@@ -53,7 +53,7 @@ describe("a large range", () => {
     expect(turned).toBe(true);
   });
 
-  it("is of the revision at which it began, though all is deleted and compacted meanwhile", async () => {
+  it("reads at its starting revision, even if everything is deleted and compacted meanwhile", async () => {
     const { store, backend, write } = await filled(false);
     const reading = store.inTurns((view) => view.range(...all, later));
     const compacted = store.compact(write((transaction) => transaction.deleteRange(...all).revision));
@@ -72,7 +72,7 @@ describe("a large range", () => {
   });
 
   it.each([true, false])(
-    "of a transaction is whole when that is finished, and as of before what follows in it (in turns: %s)",
+    "in a transaction is complete when that ends, and ignores its later writes (yielding: %s)",
     async (inTurns) => {
       const { store, write } = await filled(inTurns);
       let seen: string[] = [];
@@ -87,7 +87,7 @@ describe("a large range", () => {
     },
   );
 
-  it("is not begun before an earlier one is whole", async () => {
+  it("does not start before an earlier one is complete", async () => {
     const { store } = await filled();
     let second: RangeResult | undefined;
     const both = [
@@ -101,7 +101,7 @@ describe("a large range", () => {
     expect(show(await both[1]!)).toEqual(pairs);
   });
 
-  it("ends with the store", async () => {
+  it("stops when the store is closed", async () => {
     const { store } = await filled();
     const reading = store.inTurns((view) => view.range(...all, later));
     store.close();
@@ -111,7 +111,7 @@ describe("a large range", () => {
 
 describe("a large deletion", () => {
   it.each(["of a range", "of a lease"])(
-    "%s is seen by nobody before it is whole, and leaves what it leaves at once",
+    "%s is invisible until complete, and has the same result as without yielding",
     async (kind) => {
       const remove = ({ store, leases, write }: Awaited<ReturnType<typeof filled>>): number =>
         kind === "of a lease"
@@ -144,7 +144,7 @@ describe("a large deletion", () => {
     },
   );
 
-  it("is told as one to a watcher that comes later", async () => {
+  it("is delivered as one batch to a watcher that starts later", async () => {
     const { store, write } = await filled(false);
     const startRevision = write((transaction) => transaction.deleteRange(...all).revision);
     const stream = store.watchStream();
@@ -152,7 +152,7 @@ describe("a large deletion", () => {
     expect((await stream.next())!.events.map(({ kv }) => `${kv!.key}`)).toEqual(sorted);
   });
 
-  it("is seen by what follows in its own transaction", async () => {
+  it("is visible to later operations in its own transaction", async () => {
     const key = Buffer.from(sorted.at(-1)!);
     const follow = async <T>(next: (transaction: WriteTransaction) => T): Promise<T> =>
       (await filled()).write((transaction) => {

@@ -15,7 +15,7 @@ import {
 const count = fc.maxSafeNat();
 
 describe("revision", () => {
-  it("stands in 17 bytes, and in 18 with a t for a tombstone", () => {
+  it("is encoded in 17 bytes, or 18 with a t for a tombstone", () => {
     expect(encodeRevision(2, 0).toString("hex")).toBe("00000000000000025f0000000000000000");
     expect(encodeRevision(0x1_0000_0001, 3, true).toString("hex")).toBe("00000001000000015f000000000000000374");
   });
@@ -44,11 +44,11 @@ describe("revision", () => {
     "00000000000000025f000000000000000000",
     "00000000000000026f0000000000000000",
     "ffffffffffffffff5f0000000000000000",
-  ])("is not what %s says", (hex) => {
+  ])("rejects %s", (hex) => {
     expect(isRevision(Buffer.from(hex, "hex"))).toBe(false);
   });
 
-  it("packs into a number while that is exact, and goes into a set either way", () => {
+  it("packs into a number while that is exact, and can be stored in a set either way", () => {
     fc.assert(
       fc.property(count, fc.nat(10_000), (main, sub) => {
         const packed = packRevision(main, sub);

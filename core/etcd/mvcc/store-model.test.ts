@@ -156,7 +156,7 @@ function compare(store: MvccStore, model: Model, low: string, end: string): void
   expect(() => read(store, "a", "", model.current + 1)).toThrow(new EtcdError("FutureRevision"));
 }
 
-it("reads as a map kept for every revision would, through deletes, compactions and restarts", async () => {
+it("matches a model with a map per revision, across deletes, compactions and restarts", async () => {
   const run = fc.asyncProperty(
     fc.array(step, { maxLength: 30, size: "max" }),
     key,

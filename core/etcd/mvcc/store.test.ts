@@ -92,7 +92,7 @@ describe("store", () => {
     expect(() => store.write()).toThrow("one write transaction at a time");
   });
 
-  it("forgets what a compaction made unreachable, in memory and in the backend", async () => {
+  it("removes compacted revisions from memory and from the backend", async () => {
     const backend = new MemoryBackend();
     const store = await newStore(backend);
     put(store, "a", "1");
@@ -119,7 +119,7 @@ describe("store", () => {
     );
   });
 
-  it("resumes a compaction that was cut short, and keeps its revision", async () => {
+  it("resumes an interrupted compaction, and keeps its revision", async () => {
     const backend = new MemoryBackend();
     const clock = new ManualClock();
     const leases = new Lessor({ backend, clock, minTtlSeconds: 2 });
@@ -154,7 +154,7 @@ describe("store", () => {
     expect(again.revision()).toBe(6);
   });
 
-  it("deletes what is compacted oldest first, whatever its kind", async () => {
+  it("deletes compacted records oldest first, whatever their kind", async () => {
     const backend = new MemoryBackend();
     const store = await newStore(backend);
     for (const key of ["a", "b"]) {
@@ -171,7 +171,7 @@ describe("store", () => {
   });
 
   it.each([1, 2, 3, 4, 5, 6, 7])(
-    "knows a key's version where an earlier release, which deleted tombstones last, was stopped after %i records",
+    "recovers a key's version if an old release, which deleted tombstones last, stopped after %i records",
     async (cut) => {
       const backend = new MemoryBackend();
       const store = await newStore(backend);
@@ -194,13 +194,13 @@ describe("store", () => {
 });
 
 describe("hash", () => {
-  it("of a revision below 0 is that of no records, as etcd's", async () => {
+  it("at a negative revision covers no records, as in etcd", async () => {
     const store = await newStore(new MemoryBackend());
     put(store, "a", "1");
     expect((await store.hashKv(-5)).hash).toBe(crc32c(Buffer.from("key")));
   });
 
-  it("of now is never that of a compaction at revision 0", async () => {
+  it("at the current revision never comes from a compaction at revision 0", async () => {
     const backend = new MemoryBackend();
     const leases = new Lessor({ backend, clock: nodeClock, minTtlSeconds: 2 });
     const store = await openStore({ backend, clock: nodeClock, leases, compactionPauseMs: 0, hashCompactions: true });
@@ -209,7 +209,7 @@ describe("hash", () => {
     expect(await store.hashKv(0)).toEqual(await store.hashKv(2));
   });
 
-  it("of a compaction is kept as of before it, and answers for its revision", async () => {
+  it("of a compaction is computed before it, and is returned for its revision", async () => {
     const backend = new MemoryBackend();
     const leases = new Lessor({ backend, clock: nodeClock, minTtlSeconds: 2 });
     const store = await openStore({ backend, clock: nodeClock, leases, compactionPauseMs: 0, hashCompactions: true });
@@ -229,7 +229,7 @@ describe("hash", () => {
     expect(await store.hashKv(0)).toMatchObject({ revision: 31, compactRevision: 30 });
   });
 
-  it("is that of the moment it was asked for, however the store goes on", async () => {
+  it("reflects the time of the request, despite later changes to the store", async () => {
     const backend = new MemoryBackend();
     const clock = new ManualClock();
     const store = await openStore({ backend, clock, leases: new Lessor({ backend, clock, minTtlSeconds: 2 }) });
@@ -262,8 +262,8 @@ describe("a tombstone exactly at the compaction", () => {
   });
 });
 
-describe("a record under a revision that no transaction can have", () => {
-  it("keeps the store from opening, and is named", async () => {
+describe("a record with an impossible revision", () => {
+  it("prevents the store from opening, and is named in the error", async () => {
     const backend = new MemoryBackend();
     put(await newStore(backend), "a", "1");
     const damaged = backend.clone();
@@ -287,7 +287,7 @@ describe("a restart after a compaction", () => {
 describe("long values", () => {
   const LONG = 1_200_000;
 
-  it("are hashed and told to a watcher that catches up a few at a time, and none is left out", async () => {
+  it("are hashed and sent to an unsynced watcher in small batches, and none is skipped", async () => {
     const backend = new MemoryBackend();
     const store = await newStore(backend);
     for (let at = 0; at < 11; at++) put(store, `k${at}`, String(at).padEnd(at === 5 ? 1 : LONG));

@@ -10,12 +10,12 @@ function cacheOf(budget: number, keys: number) {
   const entries = Array.from({ length: keys }, (_, number) => table.add(Buffer.from(String(number))));
   const hold = (number: number, bytes = 100): void =>
     cache.hold(entries[number]!, KeyValue.create({ version: number, value: Buffer.alloc(bytes) }));
-  // by the tags: asking the cache would count as a use
+  // checks the tags, because a cache lookup would count as a use
   const held = (): number[] => entries.flatMap((entry, number) => (table.tag(entry) === 0 ? [] : [number]));
   return { cache, entries, hold, held };
 }
 
-it("holds as many pairs as its budget allows, and those that were used longer", () => {
+it("holds as many pairs as its budget allows, and keeps used ones longer", () => {
   const { cache, entries, hold, held } = cacheOf(1250, 6);
   for (const number of [0, 1, 2]) hold(number);
   expect(cache.get(entries[0]!)?.version).toBe(0);
@@ -26,14 +26,14 @@ it("holds as many pairs as its budget allows, and those that were used longer", 
   expect(held()).toEqual([0, 3, 4]);
 });
 
-it("holds nothing larger than its budget, and lets nothing go for it", () => {
+it("does not cache a pair larger than its budget, and evicts nothing for it", () => {
   const { hold, held } = cacheOf(500, 2);
   hold(0);
   hold(1, 1000);
   expect(held()).toEqual([0]);
 });
 
-it("gives each entry its own pair, however they come and go", () => {
+it("returns the right pair for each entry after any insertions and evictions", () => {
   const { cache, entries, hold, held } = cacheOf(40_000, 300);
   for (let step = 0; step < 20_000; step++) {
     const number = (Math.imul(step, 0x9e_37_79_b1) >>> 8) % entries.length;

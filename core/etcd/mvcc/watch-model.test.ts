@@ -108,7 +108,7 @@ function check(watch: Watch, history: readonly Fact[]): void {
     expect(watch.got).toEqual(expected);
     return;
   }
-  // what it got is all of the history up to some revision, and what is next was compacted
+  // it received the whole history up to some revision, and the next revision was compacted
   expect(watch.got).toEqual(expected.slice(0, watch.got.length));
   const last = watch.got[watch.got.length - 1]?.revision ?? 0;
   const next = expected[watch.got.length];

@@ -64,7 +64,7 @@ async function drain(stream: WatchStream, clock: ManualClock): Promise<string[]>
 const pending = new WeakMap<WatchStream, Promise<unknown>>();
 
 describe("watch", () => {
-  it("tells of each change after it was created, single key and range", async () => {
+  it("reports each change after its creation, for a single key and a range", async () => {
     const { store, clock } = await scene();
     put(store, "before");
     const stream = store.watchStream();
@@ -74,7 +74,7 @@ describe("watch", () => {
     put(store, "a");
     put(store, "b", "c");
     remove(store, "a", open);
-    // among watchers there is no order
+    // the order across watchers is unspecified
     expect((await drain(stream, clock)).sort()).toEqual([
       "0 del a@5",
       "0 put a@3",
@@ -88,7 +88,7 @@ describe("watch", () => {
     expect(store.watcherCount()).toBe(3);
   });
 
-  it("starts in the past, and joins the present without a gap or a repetition", async () => {
+  it("starts at a past revision, and catches up without gaps or duplicates", async () => {
     const { store, clock } = await scene();
     for (let count = 0; count < 2500; count++) put(store, count % 2 === 0 ? "even" : "odd");
     const stream = store.watchStream();
@@ -101,7 +101,7 @@ describe("watch", () => {
     expect(store.laggingWatcherCount()).toBe(0);
   });
 
-  it("waits for a start that lies ahead", async () => {
+  it("waits for a future start revision", async () => {
     const { store, clock } = await scene();
     const stream = store.watchStream();
     stream.watch(0, request("a", { startRevision: 4 }));
@@ -110,7 +110,7 @@ describe("watch", () => {
     expect(await drain(stream, clock)).toEqual(["0 put a@4, put a@5"]);
   });
 
-  it("says so when the start was compacted, and keeps the id taken until it is cancelled", async () => {
+  it("reports a compacted start revision, and reserves the ID until it is canceled", async () => {
     const { store, clock } = await scene();
     for (let count = 0; count < 5; count++) put(store, "a");
     const compacting = store.compact(4);
@@ -135,7 +135,7 @@ describe("watch", () => {
     expect(await drain(stream, clock)).toEqual(["1 put a@2", "0 del a@3"]);
   });
 
-  it("keeps a bounded queue for a slow reader, who misses nothing", async () => {
+  it("keeps a bounded queue for a slow reader, which misses no event", async () => {
     const { store, clock } = await scene();
     const stream = store.watchStream();
     stream.watch(0, request("a"));
@@ -148,7 +148,7 @@ describe("watch", () => {
     expect(store.laggingWatcherCount()).toBe(0);
   });
 
-  it("lets go of what a slow reader has read, though its queue is never empty", async () => {
+  it("frees what a slow reader has consumed, even if the queue is never empty", async () => {
     const { store } = await scene();
     const stream = store.watchStream();
     for (const key of ["a", "b"]) stream.watch(0, request(key));
@@ -165,7 +165,7 @@ describe("watch", () => {
     expect(show(await stream.next())).toBe("1 put b@12");
   });
 
-  it("tells what waits for one watcher together, within bounds, and keeps the order among several", async () => {
+  it("batches a watcher's queued events within limits, and keeps the order across watchers", async () => {
     const { clock, store } = await scene();
     const stream = store.watchStream();
     stream.watch(1, request("a"));
@@ -202,7 +202,7 @@ describe("watch", () => {
     expect([stream.watch(0, request("a")), stream.watch(0, request("a"))]).toEqual([0, 2]);
   });
 
-  it("stops at cancel, also what was queued", async () => {
+  it("stops on cancel, and drops queued events", async () => {
     const { store, clock } = await scene();
     const stream = store.watchStream();
     stream.watch(0, request("a"));
@@ -213,7 +213,7 @@ describe("watch", () => {
     expect(await drain(stream, clock)).toEqual(["1 put a@2, put a@3"]);
   });
 
-  it("reports progress only when everything up to it was handed out", async () => {
+  it("reports progress only when all earlier events were delivered", async () => {
     const { store, clock } = await scene();
     put(store, "a");
     const stream = store.watchStream();
@@ -238,7 +238,7 @@ describe("watch", () => {
     expect(() => stream.watch(0, request("a"))).toThrow("closed");
   });
 
-  it("goes on over a snapshot that replaces the store", async () => {
+  it("continues after a snapshot replaces the store", async () => {
     const { store, clock } = await scene();
     const ahead = await scene();
     for (const each of [store, ahead.store]) put(each, "a");
@@ -252,7 +252,7 @@ describe("watch", () => {
     expect(store.revision()).toBe(6);
   });
 
-  it("tells those whose next revision the snapshot no longer has", async () => {
+  it("notifies watchers whose next revision is compacted in the snapshot", async () => {
     const { store, clock } = await scene();
     const ahead = await scene();
     for (const each of [store, ahead.store]) put(each, "a");
@@ -266,7 +266,7 @@ describe("watch", () => {
     expect(await drain(stream, clock)).toEqual(["0 compacted 5"]);
   });
 
-  it("all watchers of a stream hear of one transaction at once, however many they are, and nobody falls behind", async () => {
+  it("notifies any number of watchers on a stream of a transaction at once, and none falls behind", async () => {
     const { store } = await scene();
     const stream = store.watchStream();
     for (let id = 0; id < 1000; id++) stream.watch(0, request("a"));
@@ -283,7 +283,7 @@ describe("watch", () => {
     stream.close();
   });
 
-  it("what was cancelled or closed while some of the queue was taken is not told, and the rest is", async () => {
+  it("drops the events of watchers canceled or closed mid-queue, and delivers the rest", async () => {
     const { store } = await scene();
     const stream = store.watchStream();
     for (let id = 0; id < 4; id++) stream.watch(0, request("a"));

@@ -69,14 +69,14 @@ describe("the append stream", () => {
     ).toBe("02");
   });
 
-  it("goes on from the message's own index where it carries no entries", () => {
+  it("continues from the message's own index if it has no entries", () => {
     const encoder = new MsgAppEncoder();
     encoder.encode(append(9, 3, 3, 0));
     expect(encoder.encode(append(9, 3, 3, 2))[0]).toBe(1);
     expect(encoder.encode(append(11, 3, 3, 1))[0]).toBe(1);
   });
 
-  it("reads back every sequence, in pieces of any length", () => {
+  it("round-trips every sequence, in chunks of any size", () => {
     const message = fc.record({
       index: fc.nat(6),
       logTerm: fc.integer({ min: 1, max: 2 }),
@@ -101,7 +101,7 @@ describe("the append stream", () => {
     );
   });
 
-  it("is lost at an unknown type, at a length past all bounds, and at bytes that are no message", () => {
+  it("fails on an unknown type, an excessive length, and an invalid message", () => {
     const push = (hex: string): void => new MsgAppDecoder(local, remote).push(Buffer.from(hex, "hex"), () => undefined);
     expect(() => push("03")).toThrow("failed to parse type 3 in msgappv2 stream");
     expect(() => push("02ffffffffffffffff")).toThrow("error limit exceeded");
@@ -111,7 +111,7 @@ describe("the append stream", () => {
 });
 
 describe("the message stream", () => {
-  it("is a length and a message, and reads back in pieces of any length", () => {
+  it("is length-prefixed, and decodes in chunks of any size", () => {
     const beat = Message.create({
       type: MessageType.MsgHeartbeat,
       from: remote,
@@ -133,7 +133,7 @@ describe("the message stream", () => {
     );
   });
 
-  it("is lost at a message of more than 512 MiB", () => {
+  it("fails on a message of more than 512 MiB", () => {
     expect(() => new MessageStreamDecoder().push(Buffer.from("0000000020000001", "hex"), () => undefined)).toThrow(
       "error limit exceeded",
     );

@@ -60,7 +60,7 @@ describe("a shaped link", () => {
     expect(log).toEqual(["a@0"]);
   });
 
-  it("loses everything when cut, also what was on its way", () => {
+  it("drops everything when cut, including messages in flight", () => {
     const { clock, shaper, log, send } = rig({ delayMs: 50 });
     send("a");
     clock.advance(10);
@@ -74,7 +74,7 @@ describe("a shaped link", () => {
     expect(log.at(-1)).toBe("c@110");
   });
 
-  it("delays in order, jitter or not", () => {
+  it("delays messages in order, with or without jitter", () => {
     const { clock, log, send } = rig({ delayMs: 50, jitterMs: 40 });
     for (const name of names(50)) {
       send(name);
@@ -89,7 +89,7 @@ describe("a shaped link", () => {
     }
   });
 
-  it("delivers what is on its way when the delay is taken away, and nothing overtakes it", () => {
+  it("delivers messages in flight in order when the delay is removed", () => {
     const { clock, shaper, log, send } = rig({ delayMs: 50 });
     send("a");
     clock.advance(10);
@@ -101,7 +101,7 @@ describe("a shaped link", () => {
     expect(shaper.idle).toBe(true);
   });
 
-  it("loses and doubles the share it is told to", () => {
+  it("drops and duplicates the configured share of messages", () => {
     const lossy = rig({ loss: 0.3 });
     for (const name of names(2000)) lossy.send(name);
     const lost = lossy.log.filter((line) => line.endsWith("loss")).length;
@@ -113,7 +113,7 @@ describe("a shaped link", () => {
     expect(doubling.log.length).toBeLessThan(2700);
   });
 
-  it("lets the next message overtake the share it is told to, and never holds one for good", () => {
+  it("reorders the configured share of messages, and never holds one indefinitely", () => {
     const { clock, log, send } = rig({ reorder: 0.4 });
     for (const name of names(200)) send(name);
     clock.advance(200);
@@ -128,7 +128,7 @@ describe("a shaped link", () => {
     expect(alone.log).toEqual(["a@100"]);
   });
 
-  it("lets through as many bytes a second as it is told to", () => {
+  it("limits bandwidth to the configured rate", () => {
     const { clock, shaper, log, send } = rig({ bandwidth: 1000 });
     for (const name of names(4)) send(name, 500);
     clock.advance(5000);
@@ -137,7 +137,7 @@ describe("a shaped link", () => {
     expect(shaper.lineDelay(250)).toBe(500);
   });
 
-  it("drops what is more than its buffer", () => {
+  it("drops messages that exceed its buffer", () => {
     const { log, send, shaper } = rig({ delayMs: 1000 });
     for (const name of names(4100)) send(name);
     expect(log).toEqual([
@@ -150,7 +150,7 @@ describe("a shaped link", () => {
     expect(log.length).toBe(4100);
   });
 
-  it("does the same again for the same seed", () => {
+  it("is deterministic for a given seed", () => {
     const run = (seed: number): string[] => {
       const { clock, log, send } = rig(
         { delayMs: 5, jitterMs: 20, loss: 0.1, duplicate: 0.1, reorder: 0.1, bandwidth: 100_000 },

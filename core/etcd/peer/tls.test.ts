@@ -18,7 +18,7 @@ afterAll(() => {
 });
 
 describe.skipIf(!hasOpenssl)("peers over TLS (needs openssl: apt-get install openssl)", () => {
-  it("exchange messages when both show a certificate of the CA, and a stranger gets nothing", async () => {
+  it("exchange messages if both have a certificate from the CA, and reject an untrusted peer", async () => {
     const key = join(directory, "key.pem");
     const cert = join(directory, "cert.pem");
     const names = "subjectAltName=IP:127.0.0.1,DNS:localhost";

@@ -79,7 +79,7 @@ describe("two members", () => {
     expect(one.transport.activeSince(2n)).toBeUndefined();
   });
 
-  it("learn each other's version from whatever the other says, and what it decides about a message", async () => {
+  it("learn each other's version from any request or response, and convert messages for it", async () => {
     const versions: (string | undefined)[] = [];
     const one = new FakeMember(1n, {
       readableBy: (message, version) => {
@@ -94,14 +94,14 @@ describe("two members", () => {
     one.transport.addRemote(2n, [two.url]);
     one.transport.send([heartbeat(1n, 2n, 1)]);
     expect([versions, one.unreachable]).toEqual([[undefined], [2n]]);
-    // by its POST
+    // the version is learned from the POST
     two.transport.addRemote(1n, [one.url]);
     two.transport.send([heartbeat(2n, 1n, 7)]);
     await until(() => one.received.length === 1);
     one.transport.send([heartbeat(1n, 2n, 2)]);
     await until(() => two.received.length === 1);
     expect(two.received[0]).toMatchObject({ commit: 99 });
-    // by its answer to a stream's dial, where it cannot dial itself
+    // the version is learned from the response to a stream request, if the peer cannot dial
     const three = new FakeMember(3n, { version: "3.7.1" });
     members.push(three);
     await three.listen();
@@ -112,7 +112,7 @@ describe("two members", () => {
     expect(versions).toEqual([undefined, "3.4.23", "3.7.1"]);
   });
 
-  it("never send a proposal again, which a peer may have taken before it went away", async () => {
+  it("never resend a proposal, which the peer may have accepted before it failed", async () => {
     const one = new FakeMember(1n);
     const two = new FakeMember(2n);
     members = [one, two];
@@ -135,7 +135,7 @@ describe("two members", () => {
     expect(two.received.filter(({ type }) => type === MessageType.MsgProp).length).toBe(1);
   });
 
-  it("notice that the other is gone and find it again", async () => {
+  it("detect that the peer is down, and reconnect", async () => {
     const [one, two] = await start(2);
     const port = Number(new URL(two.url).port);
     await two.stop();
@@ -153,7 +153,7 @@ describe("two members", () => {
     });
   });
 
-  it("hand over a database behind MsgSnap, and tell both outcomes", async () => {
+  it("transfer a database after MsgSnap, and report both success and failure", async () => {
     const [one, two] = await start(2);
     const snapshot = Snapshot.create({
       metadata: {
@@ -219,7 +219,7 @@ describe("removal", () => {
     return one;
   }
 
-  it("410 on a stream and 403 on a POST tell a member that it was removed", async () => {
+  it("410 on a stream and 403 on a POST mean that the member was removed", async () => {
     const [one, two] = await start(2);
     two.removedIds.add(1n);
     two.transport.removePeer(1n);
@@ -228,7 +228,7 @@ describe("removal", () => {
     expect((await answering(403, '{"message":"cannot process message from removed member"}')).removedNotices).toBe(1);
   });
 
-  it("no other refusal does: neither of a message that a member does not take, nor of one that came to another member", async () => {
+  it("other rejections do not: neither an unacceptable message nor a misdirected one", async () => {
     const [one, two] = await start(2);
     two.process = () => {
       throw new Error("cannot process message to mismatch member");
@@ -253,7 +253,7 @@ describe("removal", () => {
   });
 });
 
-describe("refusals", () => {
+describe("rejections", () => {
   interface Answer {
     status: number;
     body: string;
@@ -289,7 +289,7 @@ describe("refusals", () => {
     "X-Raft-To": "2",
   };
 
-  it("answer in etcd's order with etcd's codes and texts", async () => {
+  it("use etcd's order of checks, status codes and messages", async () => {
     const [, two] = await start(2);
     const stream = "/raft/stream/message/1";
     const cases: [string, string, Record<string, string>, number, string][] = [
@@ -334,7 +334,7 @@ describe("refusals", () => {
     expect((await ask(two, "GET", "/members", {})).status).toBe(404);
   });
 
-  it("answer a POST only when raft has taken the message, 500 when it does not, and drop that connection", async () => {
+  it("respond to a POST only after Raft accepts the message, else send 500 and close the connection", async () => {
     const [, two] = await start(2);
     let release: () => void = () => undefined;
     two.process = () => new Promise<void>((resolve) => (release = resolve));
@@ -390,7 +390,7 @@ describe("faults", () => {
     expect(one.received).toEqual([]);
   });
 
-  it("incoming cuts and losses drop what comes without telling raft, and keep the append stream in step", async () => {
+  it("incoming cuts and losses drop messages silently, and keep the append stream in sync", async () => {
     let dropped = 0;
     const [one, two] = await start(2, { observe: (event) => (dropped += event.kind === "dropped" ? 1 : 0) });
     two.transport.setFaults(faults([], [[1n, { cut: true }]]));
@@ -404,7 +404,7 @@ describe("faults", () => {
     expect(two.received).toEqual([append(1n, 2n, 3)]);
   });
 
-  it("what comes in can be late, doubled or overtaken too", async () => {
+  it("incoming messages can also be delayed, duplicated or reordered", async () => {
     const [one, two] = await start(2);
     two.transport.setFaults(faults([], [[1n, { delayMs: 60, duplicate: 1 }]]));
     const sent = performance.now();
@@ -414,7 +414,7 @@ describe("faults", () => {
     expect(performance.now() - sent).toBeGreaterThan(50);
   });
 
-  it("a proposal that was sent on is never doubled: a client would have written twice", async () => {
+  it("a forwarded proposal is never duplicated, which would apply a client's write twice", async () => {
     const [one, two] = await start(2);
     const proposal = Message.create({
       type: MessageType.MsgProp,
@@ -429,7 +429,7 @@ describe("faults", () => {
     expect(two.received.filter(({ type }) => type === MessageType.MsgProp).length).toBe(1);
   });
 
-  it("tells each message to who observes", async () => {
+  it("reports each message to the observer", async () => {
     const events: LinkEvent[] = [];
     const [one, two] = await start(2, { observe: (event) => events.push(event) });
     one.transport.send([append(1n, 2n, 0), heartbeat(1n, 7n, 0)]);
@@ -457,7 +457,7 @@ describe("faults", () => {
   });
 });
 
-/** Runs everything that waits eight times as fast. */
+/** A clock whose timers run eight times as fast. */
 const hurried: Clock = {
   now: () => Date.now(),
   monotonic: () => performance.now() * 8,
@@ -465,10 +465,10 @@ const hurried: Clock = {
 };
 
 describe("a link over a long time", () => {
-  it("that is cut is given up by both ends within the streams' patience, and is back when healed", async () => {
+  it("that is cut is closed by both sides within the stream timeout, and reconnects when healed", async () => {
     const [one, two] = await start(2, { clock: hurried });
     const lost = (): number => one.transport.counters().disconnected.get("2") ?? 0;
-    // on a busy machine so little time may be too little before and after as well
+    // on a busy computer the short timeout may also expire before and after the cut
     const before = lost();
     one.transport.setFaults(faults([[2n, { cut: true }]]));
     await until(() => one.transport.activePeers() === 0 && two.transport.activePeers() === 0);
@@ -493,7 +493,7 @@ describe("a link over a long time", () => {
     expect(one.transport.counters().disconnected.size).toBe(0);
   });
 
-  it("whose other end answers nothing at all is dialled again and again, and reported as down", async () => {
+  it("whose peer never responds is redialed repeatedly, and reported as down", async () => {
     const one = new FakeMember(1n, { clock: hurried });
     const mute = createServer((socket) => sockets.push(socket));
     const sockets: Socket[] = [];
@@ -510,7 +510,7 @@ describe("a link over a long time", () => {
 });
 
 describe("three members", () => {
-  it("all see each other, and one that is stopped no longer", async () => {
+  it("are all connected, and detect when one is stopped", async () => {
     const [one, two, three] = await start(3);
     expect([one, two, three as FakeMember].map((member) => member.transport.activePeers())).toEqual([2, 2, 2]);
     await two.stop();

@@ -21,7 +21,7 @@ const changes = fc.array(
   },
 );
 
-/** Undefined where the change is refused. */
+/** Returns undefined if the change is rejected. */
 function attempt(action: () => Membership): Membership | undefined {
   try {
     return action();
@@ -31,7 +31,7 @@ function attempt(action: () => Membership): Membership | undefined {
   }
 }
 
-/** Any membership that a run of simple and joint changes leads to. */
+/** Any membership that a sequence of simple and joint changes can produce. */
 const walks = fc.array(fc.tuple(fc.constantFrom("simple", "enter", "leave"), changes, fc.boolean()), { maxLength: 12 });
 const memberships = walks.map((steps) => {
   let membership = changeSimply(EMPTY, CONTEXT, parseConfChanges("v1"));
@@ -55,8 +55,8 @@ function snapshotOf({ configuration, progress }: Membership): unknown {
   };
 }
 
-describe("changes of membership", () => {
-  test("always leave voters, and everyone tracked in exactly the roles of the configuration", () => {
+describe("membership changes", () => {
+  test("always leave a voter, and track each member in exactly its configured role", () => {
     fc.assert(
       fc.property(memberships, ({ configuration, progress }) => {
         const { voters, outgoing, learners, learnersNext } = configuration;
@@ -71,7 +71,7 @@ describe("changes of membership", () => {
     );
   });
 
-  test("a refused change leaves everything as it was", () => {
+  test("a rejected change has no effect", () => {
     fc.assert(
       fc.property(memberships, changes, (membership, list) => {
         const before = snapshotOf(membership);
@@ -96,13 +96,13 @@ describe("changes of membership", () => {
     );
   });
 
-  test("through a joint configuration leads where the same simple changes lead one by one", () => {
+  test("a joint change gives the same result as the equivalent simple changes", () => {
     fc.assert(
       fc.property(memberships, changes, (start, list) => {
         fc.pre(start.configuration.outgoing.size === 0);
         const joint = attempt(() => leaveJoint(enterJoint(start, CONTEXT, true, list), CONTEXT));
         const simple = attempt(() => list.reduce((base, change) => changeSimply(base, CONTEXT, [change]), start));
-        // One by one is refused where a step in between would leave no voter; the joint way sees only the end.
+        // Simple changes are rejected if an intermediate step leaves no voter; a joint change checks only the result.
         if (joint !== undefined && simple !== undefined) expect(snapshotOf(joint)).toEqual(snapshotOf(simple));
         if (simple !== undefined) expect(joint).toBeDefined();
       }),
@@ -110,7 +110,7 @@ describe("changes of membership", () => {
     );
   });
 
-  test("a demoted voter keeps voting in the outgoing majority and turns learner when that goes", () => {
+  test("a demoted voter stays in the outgoing majority, and becomes a learner on leaving joint consensus", () => {
     const three = restoreMembership(ConfState.create({ voters: [1n, 2n, 3n] }), CONTEXT);
     const joint = enterJoint(three, CONTEXT, false, parseConfChanges("l3 v4"));
     expect(describeConfiguration(joint.configuration)).toBe("voters=(1 2 4)&&(1 2 3) learners_next=(3)");
@@ -125,18 +125,18 @@ describe("changes of membership", () => {
       () => simply(EMPTY, "v1 v2"),
       "more than one voter changed without entering joint config",
     ],
-    ["the last voter", () => simply(simply(EMPTY, "v1"), "r1"), "removed all voters"],
+    ["removing the last voter", () => simply(simply(EMPTY, "v1"), "r1"), "removed all voters"],
     [
-      "a joint step from nothing",
+      "a joint change from an empty configuration",
       () => enterJoint(EMPTY, CONTEXT, true, parseConfChanges("v1")),
       "can't make a zero-voter config joint",
     ],
-    ["leaving what is not joint", () => leaveJoint(EMPTY, CONTEXT), "can't leave a non-joint config"],
+    ["leaving a configuration that is not joint", () => leaveJoint(EMPTY, CONTEXT), "can't leave a non-joint config"],
   ])("refuses %s", (_what, action, text) => {
     expect(action).toThrow(text);
   });
 
-  test("a newcomer is probed from the log's end and counts as heard of", () => {
+  test("a new member is probed from the last index and counts as recently active", () => {
     const { progress } = changeSimply(EMPTY, CONTEXT, parseConfChanges("v9"));
     expect(progress.get(9n)).toMatchObject({
       match: 0,

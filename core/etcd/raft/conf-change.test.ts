@@ -26,7 +26,7 @@ describe("a configuration change", () => {
     expect(() => parseConfChanges("v-1")).toThrow("invalid id in v-1");
   });
 
-  test("comes back from a log entry in the form in which it was proposed", () => {
+  test("is decoded from a log entry in the form in which it was proposed", () => {
     const v1 = ConfChange.create({
       type: ConfChangeType.ConfChangeAddLearnerNode,
       nodeId: 7n,

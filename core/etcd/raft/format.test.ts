@@ -13,7 +13,7 @@ import { parseConfChanges } from "./conf-change.ts";
 import { describeConfChange, describeEntry, describeMessage, describeReady, quote } from "./format.ts";
 import { APPEND_THREAD } from "./types.ts";
 
-describe("bytes in quotes", () => {
+describe("quoted bytes", () => {
   test.each([
     ["", '""'],
     ["plain text", '"plain text"'],
@@ -33,13 +33,13 @@ describe("bytes in quotes", () => {
     ["f09f98", '"\\xf0\\x9f\\x98"'],
     ["c080", '"\\xc0\\x80"'],
     ["efbfbd", '"\ufffd"'],
-  ])("that are no text: %s", (bytes, quoted) => {
+  ])("that are not text: %s", (bytes, quoted) => {
     expect(quote(Buffer.from(bytes, "hex"))).toBe(quoted);
   });
 });
 
 describe("descriptions", () => {
-  test("of entries show payloads, changes, and what cannot be read", () => {
+  test("of entries show payloads, conf changes and undecodable data", () => {
     expect(describeEntry(Entry.create({ term: 1, index: 4, data: Buffer.from("foo") }))).toBe('1/4 EntryNormal "foo"');
     expect(describeEntry(Entry.create({ term: 1, index: 4 }), () => "")).toBe("1/4 EntryNormal");
     const data = ConfChangeV2.encode(ConfChangeV2.create({ changes: parseConfChanges("v1 l2") }));

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { InvariantError } from "./errors.ts";
 import { Inflights } from "./inflights.ts";
 
-describe("the window of messages under way", () => {
+describe("the window of in-flight messages", () => {
   test("behaves as a plain queue does, through any mix of sending, acknowledging and clearing", () => {
     const operation = fc.oneof(
       { weight: 6, arbitrary: fc.record({ add: fc.nat({ max: 50 }) }) },
@@ -43,7 +43,7 @@ describe("the window of messages under way", () => {
     );
   });
 
-  test("takes the message that reaches the bound of bytes, and none after it", () => {
+  test("accepts the message that reaches the byte limit, and none after it", () => {
     const window = new Inflights(10, 100);
     window.add(1, 99);
     expect(window.full).toBe(false);
@@ -52,7 +52,7 @@ describe("the window of messages under way", () => {
     expect(() => window.add(3, 1)).toThrow(InvariantError);
   });
 
-  test("has no bound of bytes at 0 and at Infinity", () => {
+  test("has no byte limit at 0 or Infinity", () => {
     for (const bound of [0, Infinity]) {
       const window = new Inflights(2, bound);
       window.add(1, 1e12);

@@ -109,20 +109,20 @@ describe("appending to a follower's log", () => {
   });
 });
 
-describe("whose log is up to date", () => {
+describe("the up-to-date check", () => {
   test.each([
     { index: 1, term: 4, newer: true },
     { index: 3, term: 3, newer: true },
     { index: 4, term: 3, newer: true },
     { index: 2, term: 3, newer: false },
     { index: 9, term: 2, newer: false },
-  ])("one that ends at $term/$index against 3/3: $newer", ({ index, term, newer }) => {
+  ])("a log that ends at $term/$index, compared with 3/3: $newer", ({ index, term, newer }) => {
     expect(log([1, 2, 3]).isUpToDate(index, term)).toBe(newer);
   });
 });
 
 describe("committing by a quorum", () => {
-  test("takes an entry of the given term only, and never goes back", () => {
+  test("commits only an entry of the given term, and never decreases", () => {
     const held = log([1, 2, 2]);
     expect(held.tryCommit(1, 2)).toBe(false);
     expect(held.tryCommit(3, 2)).toBe(true);
@@ -137,8 +137,8 @@ describe("committing by a quorum", () => {
   });
 });
 
-describe("the guess where two logs may match", () => {
-  test("skips all entries of later terms, and stops at what is unknown", () => {
+describe("finding a conflict by term", () => {
+  test("skips all entries of later terms, and stops at an unknown term", () => {
     const held = log([1, 3, 3, 5, 5, 5]);
     expect(held.findConflictByTerm(6, 5)).toEqual({ index: 6, term: 5 });
     expect(held.findConflictByTerm(6, 4)).toEqual({ index: 3, term: 3 });
@@ -149,7 +149,7 @@ describe("the guess where two logs may match", () => {
 });
 
 describe("a range of the log", () => {
-  test("is the same wherever storage ends, and is cut at the same size", () => {
+  test("is the same wherever stable storage ends, with the same size limit", () => {
     const size = Entry.size(entries(1, 1)[0]!);
     for (let stable = 0; stable <= 5; stable++) {
       const held = log([1, 1, 1, 1, 1], stable);
@@ -169,7 +169,7 @@ describe("a range of the log", () => {
     }
   });
 
-  test("is not there once compacted, while the term before it is", () => {
+  test("is unavailable once compacted, but the preceding term is available", () => {
     const held = log([1, 2, 3], 3);
     (held.storage as MemoryStorage).compact(2);
     expect([held.slice(2, 4, Infinity), held.term(1), held.term(2), held.term(3)]).toEqual([
@@ -181,8 +181,8 @@ describe("a range of the log", () => {
   });
 });
 
-describe("handing committed entries out", () => {
-  test("stops at the size bound until they are applied; one always goes", () => {
+describe("returning committed entries", () => {
+  test("pauses at the size limit until they are applied, but always returns one", () => {
     const one = encodedSize(entries(1, 1));
     const held = log([1, 1, 1, 1], 0, 2 * one);
     held.committed = 4;
@@ -204,7 +204,7 @@ describe("handing committed entries out", () => {
     expect([held.firstIndex(), held.last(), held.committed]).toEqual([10, { term: 2, index: 9 }, 9]);
   });
 
-  test("refuses to go back or past the commit index", () => {
+  test("rejects an applied index that decreases or exceeds the commit index", () => {
     const held = log([1, 1, 1]);
     held.committed = 2;
     held.appliedTo(2, 0);
@@ -212,7 +212,7 @@ describe("handing committed entries out", () => {
     expect(() => held.acceptApplying(3, 0, true)).toThrow(InvariantError);
   });
 
-  test("finds a configuration change among what is committed and not applied, page by page", () => {
+  test("finds a conf change among committed, unapplied entries, page by page", () => {
     const held = log([1, 1], 0, 1);
     held.append([Entry.create({ index: 3, term: 1, type: EntryType.EntryConfChangeV2 })]);
     held.committed = 2;

@@ -29,7 +29,7 @@ function codeOf(action: () => unknown): string | undefined {
   return undefined;
 }
 
-describe("storage in memory", () => {
+describe("memory storage", () => {
   test("knows the term before its first entry, none earlier and none past its end", () => {
     const held = storage();
     expect([held.firstIndex(), held.lastIndex(), held.term(3), held.term(6)]).toEqual([4, 6, 3, 6]);
@@ -37,7 +37,7 @@ describe("storage in memory", () => {
     expect(codeOf(() => held.term(7))).toBe("raft.unavailable");
   });
 
-  test("gives entries up to a size, but always one", () => {
+  test("returns entries up to a size limit, but always at least one", () => {
     const held = storage();
     const size = Entry.size(entry(4, 4));
     const lengths = [0, size, 2 * size - 1, 2 * size, 3 * size, Infinity].map((max) => held.entries(4, 7, max).length);
@@ -64,7 +64,7 @@ describe("storage in memory", () => {
     expect(() => storage().append([entry(8, 9)])).toThrow("missing log entry [last: 6, append at: 8]");
   });
 
-  test("entries given out stay as they were when the log is overwritten or compacted", () => {
+  test("returned entries are unchanged when the log is overwritten or compacted", () => {
     const held = storage();
     const given = held.entries(4, 7, Infinity);
     held.append([entry(5, 9)]);
@@ -72,7 +72,7 @@ describe("storage in memory", () => {
     expect(given.map(({ term }) => term)).toEqual([4, 5, 6]);
   });
 
-  test("compaction keeps the term of the last entry that goes, but not its payload", () => {
+  test("compaction keeps the term of the last compacted entry, but not its payload", () => {
     const held = storage();
     held.compact(5);
     expect([held.firstIndex(), held.term(5), terms(held)]).toEqual([6, 5, [6]]);
@@ -80,7 +80,7 @@ describe("storage in memory", () => {
     expect(() => held.compact(7)).toThrow(InvariantError);
   });
 
-  test("a snapshot of an index has its term, and the membership given or that of the last one", () => {
+  test("a snapshot has the term of its index, and the given or the previous ConfState", () => {
     const held = storage();
     const confState = ConfState.create({ voters: [1n, 2n] });
     held.createSnapshot(4, confState, Buffer.from("four"));

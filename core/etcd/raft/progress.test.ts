@@ -21,7 +21,7 @@ describe("progress of a follower", () => {
     expect(progress.next).toBe(5);
   });
 
-  test("replicating moves on optimistically until the window is full", () => {
+  test("replicating advances optimistically until the in-flight window is full", () => {
     const progress = replicating(4, 5);
     for (let sent = 0; sent < 3; sent++) progress.sentEntries(2, 20);
     expect(progress.next).toBe(11);
@@ -32,7 +32,7 @@ describe("progress of a follower", () => {
     expect(progress.paused).toBe(false);
   });
 
-  test("an acknowledgement past what was thought sent moves next along, an old one changes nothing", () => {
+  test("an acknowledgement beyond next advances it, and a stale one changes nothing", () => {
     const progress = replicating(4, 5);
     expect(progress.acknowledge(9)).toBe(true);
     expect([progress.match, progress.next]).toEqual([9, 10]);
@@ -41,7 +41,7 @@ describe("progress of a follower", () => {
     expect([progress.match, progress.next]).toEqual([9, 10]);
   });
 
-  test("a refusal while replicating goes back to match, unless it is about something acknowledged", () => {
+  test("a rejection while replicating resets next to follow match, unless it is stale", () => {
     const progress = replicating(5, 10);
     expect(progress.stepBack(5, 5)).toBe(false);
     expect(progress.stepBack(9, 7)).toBe(true);
@@ -54,7 +54,7 @@ describe("progress of a follower", () => {
     { rejected: 9, hint: 3, changed: true, next: 4 },
     { rejected: 9, hint: 0, changed: true, next: 3 },
   ])(
-    "a refusal of $rejected with hint $hint while probing at 10 gives next $next",
+    "a rejection of $rejected with hint $hint while probing at 10 gives next $next",
     ({ rejected, hint, changed, next }) => {
       const progress = Progress.create(10, { maxMessages: 3, maxBytes: 0 }, false);
       progress.match = 2;
@@ -65,7 +65,7 @@ describe("progress of a follower", () => {
     },
   );
 
-  test("a pending snapshot pauses; its delivery lets probing go on behind it, its failure behind match", () => {
+  test("a pending snapshot pauses sending; probing resumes after it on success, after match on failure", () => {
     for (const failed of [false, true]) {
       const progress = replicating(3, 8);
       progress.becomeSnapshot(20);
@@ -77,7 +77,7 @@ describe("progress of a follower", () => {
     }
   });
 
-  test("a commit index is worth telling only while the follower could use it and has not been told", () => {
+  test("a commit index is sent only if the follower can use it and has not received it", () => {
     const progress = replicating(4, 8);
     expect(progress.canBumpCommit(5)).toBe(true);
     progress.sentCommit(5);
@@ -87,7 +87,7 @@ describe("progress of a follower", () => {
     expect(progress.canBumpCommit(9)).toBe(false);
   });
 
-  test("a new role keeps what is known and under way", () => {
+  test("a role change keeps the indexes and in-flight messages", () => {
     const progress = replicating(4, 5);
     progress.sentEntries(2, 20);
     const learner = progress.withLearner(true);

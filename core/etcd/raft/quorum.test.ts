@@ -26,7 +26,7 @@ function bruteForceVote(voters: IdSet, votes: ReadonlyMap<bigint, boolean>): str
 }
 
 describe("a majority", () => {
-  test("commits the largest index that more than half of it holds", () => {
+  test("commits the largest index that more than half of the voters have", () => {
     fc.assert(
       fc.property(ids, acks, (voters, acked) => {
         fc.pre(voters.size > 0);
@@ -52,7 +52,7 @@ describe("a majority", () => {
   });
 });
 
-describe("a joint pair of majorities", () => {
+describe("a joint quorum", () => {
   test("commits what both commit, in either order", () => {
     fc.assert(
       fc.property(ids, ids, acks, (voters, outgoing, acked) => {
@@ -64,7 +64,7 @@ describe("a joint pair of majorities", () => {
     );
   });
 
-  test("is won by winning both, lost by losing one, and neutral towards an empty half", () => {
+  test("wins a vote if both halves win, loses if either loses, and ignores an empty half", () => {
     fc.assert(
       fc.property(ids, ids, votes, (voters, outgoing, given) => {
         const voteOf: VoteOf = (id) => given.get(id);
@@ -82,13 +82,13 @@ describe("a joint pair of majorities", () => {
 });
 
 describe("a set of ids", () => {
-  test("orders by number, not by text, and drops repetitions", () => {
+  test("sorts numerically, not as text, and drops duplicates", () => {
     const big = 0xffff_ffff_ffff_fff0n;
     expect(IdSet.of([10n, 9n, big, 10n]).ids).toEqual([9n, 10n, big]);
     expect(IdSet.of([10n, 9n, big]).toString()).toBe("(9 a fffffffffffffff0)");
   });
 
-  test("counts what is in one of two sets only", () => {
+  test("counts the symmetric difference of two sets", () => {
     expect(IdSet.of([1n, 2n]).difference(IdSet.of([2n, 3n]))).toBe(2);
     expect(IdSet.of([1n, 2n]).difference(IdSet.of([2n, 1n]))).toBe(0);
   });

@@ -80,7 +80,7 @@ describe("a configuration", () => {
     expect(codeOf(() => new RawNode(configOf(stored([1n]), config)))).toBe("raft.config_invalid");
   });
 
-  test("may bound messages to one entry without stopping what is applied", () => {
+  test("may limit messages to one entry without blocking applies", () => {
     const storage = stored([1n]);
     const node = new RawNode(configOf(storage, { maxSizePerMsg: 0 }));
     node.campaign();
@@ -110,7 +110,7 @@ describe("bootstrapping a cluster", () => {
     expect(drain(node, storage)[0]?.messages.map(({ type, to }) => [type, to])).toEqual([[MessageType.MsgVote, 2n]]);
   });
 
-  test("is refused without members, and on storage that holds something", () => {
+  test("is rejected without members, and on non-empty storage", () => {
     expect(() => new RawNode(configOf(new MemoryStorage())).bootstrap([])).toThrow(
       "must provide at least one peer to Bootstrap",
     );
@@ -121,7 +121,7 @@ describe("bootstrapping a cluster", () => {
 });
 
 describe("a restart", () => {
-  test("goes on from term, vote and commit, handing out only what was not applied", () => {
+  test("resumes from term, vote and commit, and returns only unapplied entries", () => {
     const storage = stored([1n, 2n]);
     storage.append([1, 2, 3].map((index) => Entry.create({ index, term: 1 })));
     storage.setHardState(HardState.create({ term: 4, vote: 2n, commit: 3 }));
@@ -156,7 +156,7 @@ describe("a restart", () => {
 });
 
 describe("a Ready", () => {
-  test("of a group of one commits only after the own write, votes included", () => {
+  test("of a single-node cluster commits only after its own write, including votes", () => {
     const storage = stored([1n]);
     const node = new RawNode(configOf(storage));
     node.campaign();
@@ -181,7 +181,7 @@ describe("a Ready", () => {
     expect(node.hasReady()).toBe(false);
   });
 
-  test("of a group of one lets reads wait for the first commit of its term: it may have acknowledged more than it saved as committed", () => {
+  test("of a single node delays reads until the term's first commit, as its saved commit may be stale", () => {
     const storage = stored([1n]);
     storage.append([Entry.create({ term: 1, index: 1, data: Buffer.from("acknowledged") })]);
     storage.setHardState(HardState.create({ term: 1 }));
@@ -195,7 +195,7 @@ describe("a Ready", () => {
     expect(reads).toEqual([{ index: 2, context: Buffer.from("read") }]);
   });
 
-  test("is empty when nothing is to be done, and is not to be taken twice without an acknowledgement", () => {
+  test("is empty when there is no work, and cannot be taken twice without an acknowledgement", () => {
     const storage = stored([1n]);
     const node = new RawNode(configOf(storage));
     expect([node.hasReady(), node.ready().messages]).toEqual([false, []]);
@@ -204,7 +204,7 @@ describe("a Ready", () => {
     expect(() => node.ready()).toThrow("two accepted Ready structs without call to Advance");
   });
 
-  test("hands out entries that stay as they were, whatever comes later", () => {
+  test("returns entries that later changes do not modify", () => {
     const storage = stored([1n, 2n, 3n]);
     const node = new RawNode(configOf(storage));
     const append = { type: MessageType.MsgApp, from: 2n, to: 1n };
@@ -234,7 +234,7 @@ describe("a Ready", () => {
 });
 
 describe("stepping messages", () => {
-  test("refuses local types from the network and answers from strangers", () => {
+  test("rejects local message types from the network, and responses from unknown peers", () => {
     const node = new RawNode(configOf(stored([1n, 2n])));
     const { MsgHup, MsgBeat, MsgUnreachable, MsgSnapStatus, MsgCheckQuorum, MsgStorageAppend, MsgStorageApplyResp } =
       MessageType;
@@ -258,7 +258,7 @@ describe("stepping messages", () => {
     expect(node.hasReady()).toBe(false);
   });
 
-  test("leaves the message as it is, also where it is passed on", () => {
+  test("does not modify the message, even when forwarding it", () => {
     const node = new RawNode(configOf(stored([1n, 2n, 3n])));
     node.step(Message.create({ type: MessageType.MsgHeartbeat, from: 2n, to: 1n, term: 1 }));
     for (const type of [MessageType.MsgProp, MessageType.MsgReadIndex, MessageType.MsgTransferLeader]) {
@@ -275,14 +275,14 @@ describe("stepping messages", () => {
     ]);
   });
 
-  test("a proposal without a leader, or where it may not be passed on, is dropped", () => {
+  test("drops a proposal if there is no leader or forwarding is disabled", () => {
     const node = new RawNode(configOf(stored([1n, 2n]), { disableProposalForwarding: true }));
     expect(() => node.propose(Buffer.from("x"))).toThrow("raft proposal dropped");
     node.step(Message.create({ type: MessageType.MsgHeartbeat, from: 2n, to: 1n, term: 1 }));
     expect(codeOf(() => node.propose(Buffer.from("x")))).toBe("raft.proposal_dropped");
   });
 
-  test("an append behind the log's end is refused with the end as a hint, one behind a later term with where that begins", () => {
+  test("rejects an append with a hint: the last index, or the start of a conflicting later term", () => {
     const storage = stored([1n, 2n]);
     storage.append([1, 1, 3, 3].map((term, at) => Entry.create({ index: at + 1, term })));
     const node = new RawNode(configOf(storage));
@@ -295,13 +295,13 @@ describe("stepping messages", () => {
     expect(refusalOf(4, 2)).toEqual({ about: 4, reject: true, rejectHint: 2, term: 1 });
   });
 
-  test("a heartbeat that commits what the log does not have breaks an invariant", () => {
+  test("a heartbeat that commits beyond the log breaks an invariant", () => {
     const node = new RawNode(configOf(stored([1n, 2n])));
     const heartbeat = Message.create({ type: MessageType.MsgHeartbeat, from: 2n, to: 1n, term: 1, commit: 5 });
     expect(() => node.step(heartbeat)).toThrow("tocommit(5) is out of range [lastIndex(0)]");
   });
 
-  test("a snapshot that does not name the node, or is older than what is committed, is acknowledged with what is", () => {
+  test("responds with the commit index to a snapshot that omits the node or is stale", () => {
     const storage = stored([1n, 2n]);
     const node = new RawNode(configOf(storage));
     const snapshot = (voters: bigint[]): Snapshot =>
@@ -336,7 +336,7 @@ describe("stepping messages", () => {
 });
 
 describe("logging", () => {
-  test("asks before it puts a line together", () => {
+  test("checks the log level before formatting a line", () => {
     const asked: LogLevel[] = [];
     const logger = {
       enabled: (level: LogLevel): boolean => {
@@ -357,7 +357,7 @@ describe("logging", () => {
 });
 
 describe("a leader", () => {
-  /** Elected by 2, with its first entry acknowledged by it. */
+  /** A leader elected by node 2, which has acknowledged its first entry. */
   function elected(): {
     readonly node: RawNode;
     readonly storage: MemoryStorage;
@@ -380,7 +380,7 @@ describe("a leader", () => {
     return [match, next];
   };
 
-  test("knows nothing of others' logs when it is elected again: they may have been cut meanwhile", () => {
+  test("resets its followers' progress when reelected, because their logs may have been truncated", () => {
     const { node, storage, from } = elected();
     expect(progressOf(node)).toEqual([1, 2]);
     from({ type: MessageType.MsgHeartbeat, term: 2 });
@@ -391,7 +391,7 @@ describe("a leader", () => {
     expect(progressOf(node)).toEqual([0, 2]);
   });
 
-  test("gives a transfer of its leadership a whole election timeout, however late in its own it begins", () => {
+  test("gives a leadership transfer a full election timeout, whenever it starts", () => {
     const { node, storage } = elected();
     for (let tick = 0; tick < 9; tick++) node.tick();
     node.transferLeader(3n);

@@ -17,8 +17,8 @@ function confirmed(queue: ReadOnlyQueue): number[] {
   return queue.takeConfirmed(VOTERS).map(({ index }) => index);
 }
 
-describe("reads waiting for a proof of leadership", () => {
-  test("a quorum's echo confirms a read and all before it, once", () => {
+describe("reads waiting for leadership confirmation", () => {
+  test("a quorum of heartbeat responses confirms a read and all earlier ones, once", () => {
     const queue = new ReadOnlyQueue();
     ask(queue, 5);
     const second = ask(queue, 6);
@@ -31,7 +31,7 @@ describe("reads waiting for a proof of leadership", () => {
     expect(queue.pending).toBe(1);
   });
 
-  test("echoes of different rounds add up to the older one", () => {
+  test("responses from different rounds together confirm the older round", () => {
     const queue = new ReadOnlyQueue();
     const five = { voters: IdSet.of([1n, 2n, 3n, 4n, 5n]), outgoing: IdSet.EMPTY };
     const first = ask(queue, 5);
@@ -41,7 +41,7 @@ describe("reads waiting for a proof of leadership", () => {
     expect(queue.takeConfirmed(five).map(({ index }) => index)).toEqual([5]);
   });
 
-  test("both majorities of a joint configuration must echo", () => {
+  test("both majorities of a joint configuration must respond", () => {
     const queue = new ReadOnlyQueue();
     const joint = { voters: IdSet.of([1n, 2n]), outgoing: IdSet.of([1n, 3n]) };
     const context = ask(queue, 5);
@@ -51,7 +51,7 @@ describe("reads waiting for a proof of leadership", () => {
     expect(queue.takeConfirmed(joint)).toHaveLength(1);
   });
 
-  test("an echo that was never sent, or is of another kind, counts for nothing", () => {
+  test("a response with an unknown or foreign context is ignored", () => {
     const queue = new ReadOnlyQueue();
     ask(queue, 5);
     queue.acknowledge(2n, Buffer.from("ffffffffffffff7f", "hex"));
@@ -59,7 +59,7 @@ describe("reads waiting for a proof of leadership", () => {
     expect(confirmed(queue)).toEqual([]);
   });
 
-  test("heartbeats carry nothing when nothing waits, else the count as eight bytes", () => {
+  test("the heartbeat context is empty if no read is pending, and otherwise an eight-byte count", () => {
     const queue = new ReadOnlyQueue();
     expect(queue.heartbeatContext()).toBeUndefined();
     ask(queue, 5);

@@ -23,8 +23,8 @@ function termsOf(tail: Unstable): number[] {
   return tail.entries.map(({ term }) => term);
 }
 
-describe("the unstable tail", () => {
-  test("knows its ends and terms from entries, from a snapshot, or not at all", () => {
+describe("the unstable log", () => {
+  test("takes its first index, last index and terms from entries or a snapshot, if it has any", () => {
     const empty = unstable(5);
     expect([empty.firstIndex(), empty.lastIndex(), empty.term(5)]).toEqual([undefined, undefined, undefined]);
     const tail = unstable(5, 1, 2);
@@ -46,7 +46,7 @@ describe("the unstable tail", () => {
     ]);
   });
 
-  test("hands entries out once, later ones in a later turn", () => {
+  test("returns each entry once, and later entries in a later call", () => {
     const tail = unstable(5, 1, 1);
     expect(tail.nextEntries().map(({ index }) => index)).toEqual([5, 6]);
     tail.acceptInProgress();
@@ -55,7 +55,7 @@ describe("the unstable tail", () => {
     expect(tail.nextEntries().map(({ index }) => index)).toEqual([7]);
   });
 
-  test("what was handed out does not change when the tail does", () => {
+  test("returned entries are unchanged when the log changes", () => {
     const tail = unstable(5, 1, 1, 1);
     const handedOut = tail.nextEntries();
     tail.acceptInProgress();
@@ -70,7 +70,7 @@ describe("the unstable tail", () => {
     { what: "at the start", from: 5, offset: 5, terms: [2], inProgress: 5 },
     { what: "before the start", from: 3, offset: 3, terms: [2], inProgress: 3 },
   ])(
-    "appending $what keeps what comes before and takes the rest back from the writer",
+    "appending $what keeps earlier entries, and marks the rest as not being written",
     ({ from, offset, terms, inProgress }) => {
       const tail = unstable(5, 1, 1, 1);
       tail.acceptInProgress();
@@ -83,7 +83,7 @@ describe("the unstable tail", () => {
     expect(() => unstable(5, 1).truncateAndAppend(entries(7, 1))).toThrow(InvariantError);
   });
 
-  test("lets go of what is stable, and of nothing when the entry is another, is gone, or is a snapshot's", () => {
+  test("drops stable entries, but none if the entry differs, is missing, or is in a snapshot", () => {
     const tail = unstable(5, 1, 1, 2);
     tail.stableTo(6, 2);
     tail.stableTo(4, 1);
@@ -96,7 +96,7 @@ describe("the unstable tail", () => {
     expect(tail.offset).toBe(10);
   });
 
-  test("a snapshot replaces everything, is handed out once, and goes when storage has it", () => {
+  test("a snapshot replaces everything, is returned once, and is dropped once it is stable", () => {
     const tail = unstable(5, 1, 1);
     tail.acceptInProgress();
     tail.restore(snapshot(9, 3));

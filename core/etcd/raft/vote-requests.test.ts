@@ -33,8 +33,8 @@ function candidate(preVote = false): RawNode {
 const types = (messages: readonly Message[]): number[] => messages.map(({ type }) => type);
 const votes = (messages: readonly Message[]): Message[] => messages.filter(({ type }) => type === MessageType.MsgVote);
 
-describe("requests for votes with asynchronous writes", () => {
-  it("raft hands them out beside the write; the driver lets them go behind it", () => {
+describe("vote requests with asynchronous writes", () => {
+  it("Raft emits them together with the write, and the driver sends them after it", () => {
     const node = candidate();
     node.campaign();
     const { messages } = node.ready();
@@ -50,7 +50,7 @@ describe("requests for votes with asynchronous writes", () => {
     expect(types(messages)).toEqual(before);
   });
 
-  it("a log that another node's vote was asked for is durable: nothing is asked while its end is only in memory", () => {
+  it("are not sent until the candidate's whole log is durable", () => {
     const node = candidate();
     // the leader's entry is still being written when this node starts an election
     const entries = [Entry.create({ term: 1, index: 2, data: Buffer.from("x") })];
@@ -64,7 +64,7 @@ describe("requests for votes with asynchronous writes", () => {
     expect(votes(ordered.find(({ to }) => to === APPEND_THREAD)!.responses).map(({ index }) => index)).toEqual([2, 2]);
   });
 
-  it("a Ready without a write gets one that carries them; one without votes stays as it is", () => {
+  it("a Ready without a write gets one to carry them; one without votes is unchanged", () => {
     const vote = messageOf(MessageType.MsgVote, 1n);
     expect(votesAfterAppend([vote])).toMatchObject([
       { type: MessageType.MsgStorageAppend, to: APPEND_THREAD, responses: [{ type: MessageType.MsgVote }] },

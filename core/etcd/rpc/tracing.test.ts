@@ -11,7 +11,7 @@ function callOf(metadata: Metadata, peer = "127.0.0.1:4711", signal = new AbortC
   return { path: "/etcdserverpb.KV/Put", metadata, peer, deadline: undefined, signal };
 }
 
-/** Handles one call of each kind through a tracing of its own. */
+/** Handles one call of each kind with a separate tracer. */
 async function spansOf(perMillion: number, handler: Handler, call: Call, times = 1): Promise<Span[]> {
   const spans: Span[] = [];
   const traced = new Tracing(perMillion, (span) => spans.push(span))
@@ -76,7 +76,7 @@ describe("spans of calls", () => {
     expect(span!.attributes.slice(3, -1)).toEqual(expected);
   });
 
-  it("what is this side's fault is a failure, what is the caller's is only a status", async () => {
+  it("a server error marks the span as failed, and a client error only sets the status", async () => {
     const [ours] = await spansOf(1_000_000, throws(new StatusError(Code.Unavailable, "no leader")), callOf({}));
     expect([ours!.failure, ours!.attributes.at(-1)]).toEqual(["no leader", ["rpc.grpc.status_code", 14]]);
     const [theirs] = await spansOf(
@@ -90,7 +90,7 @@ describe("spans of calls", () => {
     expect([defect!.failure, defect!.attributes.at(-1)]).toEqual(["x", ["rpc.grpc.status_code", 2]]);
   });
 
-  it("a stream that its client has left is canceled", async () => {
+  it("a stream that its client abandoned is canceled", async () => {
     const left = new AbortController();
     const stream: Handler = {
       kind: "bidirectional",
@@ -103,7 +103,7 @@ describe("spans of calls", () => {
     expect([span!.failure, span!.attributes.at(-1)]).toEqual([undefined, ["rpc.grpc.status_code", 1]]);
   });
 
-  it("of the caller's span they are children, and it decides whether they are kept", async () => {
+  it("are children of the caller's span, which decides whether they are sampled", async () => {
     const [span] = await spansOf(
       0,
       answers,
@@ -128,12 +128,12 @@ describe("spans of calls", () => {
     `00-${"0".repeat(32)}-${parentId}-01`,
     `00-${traceId}-${"0".repeat(16)}-01`,
     `00-${traceId.toUpperCase()}-${parentId}-01`,
-  ])("a traceparent that is none counts as absent: %j", async (traceparent) => {
+  ])("an invalid traceparent is ignored: %j", async (traceparent) => {
     expect(await spansOf(0, answers, callOf({ traceparent }))).toEqual([]);
     expect((await spansOf(1_000_000, answers, callOf({ traceparent })))[0]!.parentId).toBeUndefined();
   });
 
-  it("a share is kept: none, about half, all", async () => {
+  it("are sampled at the configured rate: none, about half, all", async () => {
     expect(await spansOf(0, answers, callOf({}), 500)).toHaveLength(0);
     expect(await spansOf(1_000_000, answers, callOf({}), 500)).toHaveLength(500);
     const { length } = await spansOf(500_000, answers, callOf({}), 2000);

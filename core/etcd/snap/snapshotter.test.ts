@@ -60,7 +60,7 @@ describe("a .snap file", () => {
     expect(snapName(2, 0x1a)).toBe("0000000000000002-000000000000001a.snap");
   });
 
-  it("cut at any byte, or with any flipped bit, is refused with file, offset, expected and found", () => {
+  it("is rejected if truncated or a bit is flipped, with the file, offset, expected and actual values", () => {
     const bytes = encodeSnapFile(snapshot(2, 9, "some data"));
     for (let length = 0; length < bytes.length; length++) {
       expect(() => decodeSnapFile(bytes.subarray(0, length), "p")).toThrow(SnapError);
@@ -103,7 +103,7 @@ describe("loading", () => {
     expect((await snapshots.load())?.metadata).toMatchObject({ term: 2, index: 16 });
   });
 
-  it("sets unreadable ones aside and goes on to the next", async () => {
+  it("renames unreadable files and tries the next one", async () => {
     const { disk, snapshots, warnings } = await fresh();
     await snapshots.save(snapshot(1, 1));
     const path = (await snapshots.save(snapshot(1, 2))) as string;
@@ -118,7 +118,7 @@ describe("loading", () => {
     expect(warnings).toContain("failed to read a snap file 0000000000000001-0000000000000002.snap");
   });
 
-  it("takes only what the WAL has recorded, without setting the others aside", async () => {
+  it("loads only snapshots recorded in the WAL, without renaming the others", async () => {
     const { disk, snapshots } = await fresh();
     await snapshots.save(snapshot(1, 4));
     await snapshots.save(snapshot(1, 8));
@@ -136,7 +136,7 @@ describe("loading", () => {
     expect(await snapshots.loadNewest([])).toBeUndefined();
   });
 
-  it("finds nothing in an empty directory, and deletes left-overs of defragmentation", async () => {
+  it("finds nothing in an empty directory, and deletes leftover defragmentation files", async () => {
     const { disk, snapshots } = await fresh();
     disk.plant(`${directory}/db.tmp.123`, Buffer.from("x"));
     disk.plant(`${directory}/db`, Buffer.from("x"));
@@ -196,7 +196,7 @@ describe("a database from a peer", () => {
     });
   });
 
-  it("that is there already is kept", async () => {
+  it("is kept if it already exists", async () => {
     const { disk, snapshots } = await fresh();
     await snapshots.receiveDatabase(stream("first"), 3);
     expect(await snapshots.receiveDatabase(stream("second"), 3)).toBe(6);
@@ -204,7 +204,7 @@ describe("a database from a peer", () => {
     expect(await disk.list(directory)).toEqual(["0000000000000003.snap.db"]);
   });
 
-  it("that breaks off leaves nothing", async () => {
+  it("leaves no file if the transfer is interrupted", async () => {
     const { disk, snapshots } = await fresh();
     async function* broken(): AsyncIterable<Buffer> {
       yield Buffer.from("part");

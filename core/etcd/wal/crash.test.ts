@@ -48,7 +48,7 @@ async function work(disk: SimulatedDisk, known: Acknowledged): Promise<void> {
   }
 }
 
-/** As a member starts: read, repair a torn tail once, read again. */
+/** Recovers as a starting member does: read, repair a torn tail once, read again. */
 async function recover(disk: SimulatedDisk): Promise<Wal> {
   for (let attempt = 0; ; attempt++) {
     const wal = await Wal.open(disk, directory, zero, options);
@@ -72,9 +72,9 @@ async function changesOfAWholeRun(): Promise<number> {
   return disk.changes - before;
 }
 
-describe("a power cut", () => {
+describe("a power failure", () => {
   it.each([false, true])(
-    "at any change loses nothing acknowledged and invents nothing (strict names: %s)",
+    "at any write loses no acknowledged record and invents none (strict names: %s)",
     async (strictNames) => {
       const total = await changesOfAWholeRun();
       expect(total).toBeGreaterThan(30);
@@ -97,7 +97,7 @@ describe("a power cut", () => {
           for (const entry of entries) expect(entry.data?.every((byte) => byte === entry.index)).toBe(true);
           expect(entries.length).toBeGreaterThanOrEqual(known.entries);
           expect(hardState.term).toBeGreaterThanOrEqual(known.term);
-          // and goes on from there
+          // the WAL accepts new entries after recovery
           const next = entries.length + 1;
           await wal.save(HardState.create({ term: 9, vote: 1n, commit: next }), [
             Entry.create({ term: 9, index: next }),
@@ -137,7 +137,7 @@ describe("a power cut", () => {
   });
 });
 
-it("what is read from the log of a killed process outlives a power cut: raft acknowledges it without writing it again", async () => {
+it("loses nothing read from a killed process's log, which Raft acknowledges without rewriting it", async () => {
   let read = 0;
   for (let stop = 1; stop < 45; stop++) {
     for (let seed = 1; seed <= 3; seed++) {

@@ -76,8 +76,8 @@ async function truth(): Promise<Entry[]> {
   return (await read(plant(new Map()))).entries;
 }
 
-describe("the last segment cut off", () => {
-  it("at any 512 bytes keeps exactly the records that are whole", async () => {
+describe("a truncated last segment", () => {
+  it("keeps exactly the complete records, at any 512-byte boundary", async () => {
     const content = files.get(lastName) as Buffer;
     const starts = frameStarts(content);
     const end = starts.at(-1) as number;
@@ -105,7 +105,7 @@ describe("the last segment cut off", () => {
     }
   });
 
-  it("is not repaired when it was cut in a closed segment", async () => {
+  it("is not repaired if a closed segment was truncated", async () => {
     const content = files.get(closedName) as Buffer;
     const starts = frameStarts(content);
     for (let length = 512; length < content.length; length += 512) {
@@ -124,7 +124,7 @@ function recordType(content: Buffer, start: number): number {
 }
 
 describe("a sector of the last segment that never reached the disk", () => {
-  it("is a torn write where it is in the last records, and is repaired", async () => {
+  it("is repaired as a torn write if it is in the last records", async () => {
     const content = files.get(lastName) as Buffer;
     const starts = frameStarts(content);
     const end = starts.at(-1) as number;
@@ -147,7 +147,7 @@ describe("a sector of the last segment that never reached the disk", () => {
 });
 
 describe("a flipped bit", () => {
-  it("in any byte is refused at its record, or cannot matter", async () => {
+  it("in any byte is rejected at its record, or has no effect", async () => {
     const all = await truth();
     const outcomes = new Set<string>();
     for (const name of files.keys()) {
@@ -191,13 +191,13 @@ describe("a flipped bit", () => {
     expect([...outcomes].sort()).toEqual(expect.arrayContaining(["harmless", "wal.crc", "wal.torn"]));
   });
 
-  it("behind the last record's zero word is not looked at", async () => {
+  it("after the zero word that follows the last record is ignored", async () => {
     const content = Buffer.from(files.get(lastName) as Buffer);
     const end = frameStarts(content).at(-1) as number;
     content[end + 20] = 0x55;
     const disk = plant(new Map([[lastName, content]]));
     expect((await read(disk)).error).toBeUndefined();
-    // and is gone after a writer has opened the log
+    // the byte is zeroed once a writer has opened the log
     expect(disk.contentOf(`${directory}/${lastName}`)[end + 20]).toBe(0);
   });
 });
@@ -215,7 +215,7 @@ describe("segments", () => {
     expect((await read(plant(new Map([[closedName, swapped]])))).error?.code).toBe("wal.crc");
   });
 
-  it("that are missing in between are refused by name", async () => {
+  it("that are missing from the sequence are reported by name", async () => {
     const disk = plant(new Map());
     disk.plant(`${directory}/0000000000000003-0000000000000020.wal`, Buffer.alloc(0));
     await expect(Wal.open(disk, directory, { index: 0, term: 0 })).rejects.toMatchObject({ code: "wal.sequence" });

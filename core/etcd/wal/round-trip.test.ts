@@ -25,11 +25,11 @@ describe("frames", () => {
       }),
     );
     expect(readFrameWord(Buffer.alloc(8), 0)).toBeUndefined();
-    // without the marker the low bits of the top byte mean nothing
+    // without the marker, the low bits of the top byte are ignored
     expect(readFrameWord(Buffer.from("1000000000000003", "hex"), 0)).toEqual({ recordBytes: 16, padding: 0 });
   });
 
-  it("look torn only when the whole share of a sector is zero", () => {
+  it("count as torn only if their whole part of a sector is zero", () => {
     const body = Buffer.alloc(1100, 1);
     expect(looksTorn(body, 8)).toBe(false);
     body.fill(0, 504, 1016);
@@ -44,7 +44,7 @@ describe("frames", () => {
     expect(looksTorn(tail, 8)).toBe(true);
   });
 
-  it("of the encoder are what the generated codec and a plain CRC give, whatever the length of the CRC's varint", () => {
+  it("match the generated codec and a plain CRC, for any length of the CRC's varint", () => {
     fc.assert(
       fc.property(fc.array(fc.oneof(bytes(40), bytes(3000)), { maxLength: 30 }), fc.nat(), (datas, seed) => {
         const encoder = new RecordEncoder(seed >>> 0);
@@ -105,7 +105,7 @@ describe("frames", () => {
     }
   });
 
-  it("stay as they are until they are released, and their memory serves again then", () => {
+  it("are unchanged until they are released, and their memory is then reused", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 0, max: 90_000 }), fc.boolean(), fc.nat(4)), {
@@ -146,7 +146,7 @@ describe("frames", () => {
 });
 
 describe("segment names", () => {
-  it("read back, and others are strangers", () => {
+  it("round-trip, and other names are rejected", () => {
     fc.assert(
       fc.property(fc.maxSafeNat(), fc.maxSafeNat(), (sequence, index) => {
         expect(parseSegmentName(segmentName(sequence, index).name)).toEqual(segmentName(sequence, index));
@@ -165,7 +165,7 @@ describe("segment names", () => {
 });
 
 describe("a log", () => {
-  it("gives back any history of appends and overwrites, over closings and cuts", async () => {
+  it("returns any history of appends and overwrites, across reopens and segment cuts", async () => {
     const step = fc.record({
       back: fc.nat(3),
       count: fc.nat(4),

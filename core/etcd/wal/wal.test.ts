@@ -68,7 +68,7 @@ describe("a new log", () => {
 });
 
 describe("reading back", () => {
-  it("gives metadata, the last hard state and the entries, and then goes on appending in the same chain", async () => {
+  it("returns metadata, the last hard state and the entries, then appends to the same CRC chain", async () => {
     const disk = await newDisk();
     const first = await Wal.create(disk, directory, metadata);
     await first.save(state(1, 1n, 0), [entry(1), entry(2), entry(3)]);
@@ -94,7 +94,7 @@ describe("reading back", () => {
     expect(third.hardState).toEqual(state(2, 2n, 3));
   });
 
-  it("takes no saves before it was read", async () => {
+  it("rejects saves before it has been read", async () => {
     const disk = await newDisk();
     await (await Wal.create(disk, directory, metadata)).close();
     const wal = await Wal.open(disk, directory, zero);
@@ -105,7 +105,7 @@ describe("reading back", () => {
     await expect(wal.save(state(1, 1n, 0), [])).rejects.toMatchObject({ code: "wal.state" });
   });
 
-  it("starts after the snapshot it was opened at, and tells a snapshot of another term", async () => {
+  it("starts after the snapshot it was opened at, and detects a snapshot term mismatch", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata);
     await wal.save(state(2, 1n, 3), [entry(1), entry(2), entry(3, 2), entry(4, 2)]);
@@ -140,7 +140,7 @@ describe("reading back", () => {
     });
   });
 
-  it("goes on after the snapshot it was opened at, also where no entry follows", async () => {
+  it("continues after the snapshot it was opened at, even if no entry follows", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata);
     await wal.save(state(1, 1n, 7), []);
@@ -176,7 +176,7 @@ describe("reading back", () => {
     await wal.close();
   });
 
-  it("says so when there is no log, or none old enough", async () => {
+  it("reports a missing log, or one that does not go back far enough", async () => {
     const disk = await newDisk();
     await disk.makeDirectory(directory);
     await expect(Wal.open(disk, directory, zero)).rejects.toMatchObject({
@@ -198,7 +198,7 @@ describe("reading back", () => {
 describe("segments", () => {
   const segmentBytes = 4096;
 
-  it("are cut when full, chained by their head, without a zero tail, and read as one log", async () => {
+  it("are cut when full, chained by their header, without a zero tail, and read as one log", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata, { segmentBytes });
     await wal.save(state(1, 1n, 0), []);
@@ -224,7 +224,7 @@ describe("segments", () => {
     expect(late.entries.map((each) => each.index)).toEqual([51, 52, 53, 54, 55, 56, 57, 58, 59, 60]);
   });
 
-  it("are cut in the midst of saves that nobody waited for in between", async () => {
+  it("are cut correctly between saves that were not awaited", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata, { segmentBytes });
     await Promise.all(
@@ -239,13 +239,13 @@ describe("segments", () => {
     expect((await readWal(disk, directory, zero)).entries.length).toBe(101);
   });
 
-  it("are purged from the oldest to the first one still held", async () => {
+  it("are purged from the oldest up to the first one that is still locked", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata, { segmentBytes });
     for (let index = 1; index <= 100; index++) await wal.save(state(1, 1n, 0), [entry(index, 1, "x".repeat(200))]);
     const before = (await disk.list(directory)).filter((name) => name.endsWith(".wal"));
     expect(await wal.purge(2)).toEqual([]);
-    // the first segment holds these, or begins with them
+    // the first segment contains these indexes, or starts at them
     for (const index of [0, 1]) await wal.releaseLockTo(index);
     expect(wal.heldSegments()).toEqual(before);
     await wal.releaseLockTo(40);
@@ -262,12 +262,12 @@ describe("segments", () => {
 });
 
 describe("durability", () => {
-  it("resolves a save only after fdatasync, and gathers the saves made meanwhile into one more", async () => {
+  it("resolves a save only after fdatasync, and batches concurrent saves into one more sync", async () => {
     const disk = await newDisk();
     const syncs: number[] = [];
     const wal = await Wal.create(disk, directory, metadata, { onSync: (_ms, lastIndex) => syncs.push(lastIndex) });
     const first = wal.save(state(1, 1n, 0), [entry(1)]);
-    // lets the first group leave
+    // lets the first batch start writing
     await Promise.resolve();
     await Promise.resolve();
     const rest = Array.from({ length: 50 }, (_, at) => wal.save(undefined, [entry(at + 2)]));
@@ -281,7 +281,7 @@ describe("durability", () => {
     await wal.close();
   });
 
-  it("writes and syncs the saves of one turn together", async () => {
+  it("writes and syncs the saves of one event loop turn together", async () => {
     const disk = await newDisk();
     const syncs: number[] = [];
     const wal = await Wal.create(disk, directory, metadata, { onSync: (_ms, lastIndex) => syncs.push(lastIndex) });
@@ -290,7 +290,7 @@ describe("durability", () => {
     await wal.close();
   });
 
-  it("has a snapshot's record on the disk before it says so", async () => {
+  it("syncs a snapshot record before it resolves", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata);
     await wal.save(state(1, 1n, 1), [entry(1)]);
@@ -299,7 +299,7 @@ describe("durability", () => {
     expect((await validSnapshotEntries(disk, directory)).map(({ index }) => index)).toEqual([0, 1]);
   });
 
-  it("is nobody's matter where fsync is switched off", async () => {
+  it("is not enforced if fsync is disabled", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata, { segmentBytes: 4096, unsafeNoFsync: true });
     disk.fsyncFails = true;
@@ -310,7 +310,7 @@ describe("durability", () => {
     expect((await readWal(disk, directory, zero)).entries.length).toBe(1);
   });
 
-  it("does not sync a mere change of the commit index, as etcd does not", async () => {
+  it("does not sync a change of only the commit index, like etcd", async () => {
     const disk = await newDisk();
     let syncs = 0;
     const wal = await Wal.create(disk, directory, metadata, { onSync: () => syncs++ });
@@ -325,7 +325,7 @@ describe("durability", () => {
     expect((await readWal(disk, directory, zero)).hardState).toEqual(state(2, 1n, 2));
   });
 
-  it("is over after a failed fsync: that save and all later ones reject with the same error", async () => {
+  it("after a failed fsync, that save and all later ones reject with the same error", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata, { segmentBytes: 8192 });
     await wal.save(state(1, 1n, 0), [entry(1)]);
@@ -346,7 +346,7 @@ describe("durability", () => {
     expect((await readWal(disk, directory, zero)).entries.map((each) => each.index)).toEqual([1]);
   });
 
-  it("is over when the disk is full", async () => {
+  it("saves fail permanently once the disk is full", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata);
     disk.full = true;
@@ -361,7 +361,7 @@ describe("durability", () => {
 });
 
 describe("repair", () => {
-  it("cuts a torn tail and keeps a copy of the file", async () => {
+  it("truncates a torn tail and keeps a copy of the file", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata, { segmentBytes: 8192 });
     await wal.save(state(1, 1n, 0), [entry(1), entry(2)]);
@@ -373,7 +373,7 @@ describe("repair", () => {
     const torn = await Wal.open(disk, directory, zero);
     await expect(torn.readAll()).rejects.toMatchObject({ code: "wal.torn", path });
     await torn.close();
-    // of an earlier repair
+    // left over from an earlier repair
     disk.plant(`${path}.broken`, Buffer.alloc(100_000, 1));
     const repair = await repairWal(disk, directory);
     expect(repair.copy).toBe(`${path}.broken`);

@@ -41,16 +41,16 @@ describe("a host's paths", () => {
     expect(tree.shown(tree.real(name, cwd))).toBe(shown);
   });
   it.each(["up/secret", "real-outside/secret", "chained", "up", "real-outside"])(
-    "a link that leads out, %s, stays inside",
+    "a symbolic link that points outside, %s, resolves inside the host",
     (name) => {
       const real = tree.real(name, "/root");
       expect(real === tree.root || real.startsWith(`${tree.root}/`)).toBe(true);
     },
   );
-  it("refuses a loop of links", () => {
+  it("rejects a symbolic link loop", () => {
     expect(() => tree.real("/root/loop")).toThrow("too many levels of symbolic links");
   });
-  it("shows real paths in text as the host knows them", () => {
+  it("rewrites real paths in text as host paths", () => {
     expect(tree.shownText(`open ${tree.root}/var/lib/etcd: no, ${tree.root} not`)).toBe(
       "open /var/lib/etcd: no, / not",
     );

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { wantedLines } from "./kubelet-server.ts";
 
-it("shows of a log what was asked for", () => {
+it("returns the requested part of a log", () => {
   const now = Date.parse("2026-01-02T03:04:10Z");
   const lines = [1, 5, 9].map((second) => ({
     at: `2026-01-02T03:04:0${second}.000000000Z`,

@@ -35,13 +35,13 @@ const probe = (timeoutMs = 60_000): Promise<ProbeResult> =>
   probeFrom(plainAddressBook)({ way: "http", scheme: "HTTPS", host: "127.0.0.1", port, path: "/readyz" }, timeoutMs);
 const good = { ok: true, output: "ok" };
 
-it("probes over TLS share a connection, and its end is no failure", async () => {
+it("probes over TLS share a connection, and its closing is not a failure", async () => {
   expect([await probe(), await probe(), await probe(), connections]).toEqual([good, good, good, 1]);
   manner = "hangs up once";
   expect([await probe(), connections]).toEqual([good, 2]);
 });
 
-it("a server that has gone refuses, as if it had never been asked", async () => {
+it("a stopped server refuses the connection, as if there had been no earlier probe", async () => {
   await probe();
   server.close().closeAllConnections();
   expect(await probe()).toEqual({
@@ -50,7 +50,7 @@ it("a server that has gone refuses, as if it had never been asked", async () => 
   });
 });
 
-it("a server that stands still fails the probe, which is not made twice", async () => {
+it("a hung server fails the probe, which is not retried", async () => {
   await probe();
   manner = "stands still";
   expect((await probe(200)).output).toContain("context deadline exceeded");

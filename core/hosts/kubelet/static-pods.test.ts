@@ -40,7 +40,7 @@ describe("a manifest", () => {
       port: 6443,
     });
   });
-  it("that is edited is another pod; fields that nobody knows are passed over", () => {
+  it("that is edited is a different pod; unknown fields are ignored", () => {
     expect(read(etcd.replace("path: /var/lib/etcd\n", "path: /var/lib/etcd-from-backup\n")).uid).not.toBe(
       read(etcd).uid,
     );
@@ -49,7 +49,7 @@ describe("a manifest", () => {
   it.each([
     ["bad YAML", etcd.replace("spec:\n", "spec:\n\tx: 1\n"), /couldn't parse as pod\(yaml: line \d+: /],
     [
-      "an alias of nothing",
+      "an undefined alias",
       etcd.replace("tier: control-plane", "tier: *plane"),
       /couldn't parse as pod\(yaml: unknown anchor 'plane' referenced\)/,
     ],
@@ -63,11 +63,11 @@ describe("a manifest", () => {
     ["no name", etcd.replace("  name: etcd\n  namespace", "  namespace"), /^invalid pod: name is needed for the pod$/],
     ["no image", etcd.replace(/ {4}image: .*\n/, ""), /spec.containers\[0\].image: Required value/],
     [
-      "a mount of no volume",
+      "a mount of an unknown volume",
       etcd.replace("    name: etcd-data\nstatus", "    name: etcd-dat\nstatus"),
       /volumeMounts\[0\].name: Not found: "etcd-data"/,
     ],
-  ])("with %s is refused in the kubelet's words", (_, text, words) => {
+  ])("with %s is rejected with the kubelet's error message", (_, text, words) => {
     expect(() => read(text)).toThrow(words);
   });
 });
@@ -75,7 +75,7 @@ describe("a manifest", () => {
 describe("a container's files", () => {
   const root = mkdtempSync(join(tmpdir(), "quorum-lab-mounts-"));
   afterAll(() => rmSync(root, { recursive: true, force: true }));
-  it("are its own layer, and the host's where volumes are mounted; links lead nowhere else", () => {
+  it("are its own layer plus the mounted host volumes, and links cannot escape them", () => {
     const host = new HostTree(root);
     for (const name of ["/var/lib/etcd-from-backup/member", "/layer", "/etc"])
       mkdirSync(host.real(name), { recursive: true });
@@ -96,7 +96,7 @@ describe("a container's files", () => {
 });
 
 describe("back-off", () => {
-  it("is nothing at first, then 10 s, doubled up to 5 min, and forgotten in time", () => {
+  it("starts at zero, then 10 s, doubles up to 5 min, and eventually resets", () => {
     const backOff = new BackOff();
     expect(backOff.left("a", 0, 0)).toBe(0);
     backOff.next("a", 0);

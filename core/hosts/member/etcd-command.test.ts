@@ -63,7 +63,7 @@ describe("an etcd command line of a host", () => {
       "enable-v2": true,
     });
   });
-  it("reads that file as etcd does, so that no path of it stays as it was written", () => {
+  it("parses that file as etcd does, so that no path is left untranslated", () => {
     writeFileSync(
       join(tree.root, "odd.yml"),
       "data-dir: /a\ndata-dir: /b\nWAL-dir: /w\npre-vote: no\ndiscovery-config: {client: {secure: {key: /k}}}\n",
@@ -76,7 +76,7 @@ describe("an etcd command line of a host", () => {
       "discovery-config": { client: { secure: { key: `${tree.root}/k` } } },
     });
   });
-  it("has the v2 API, which the playbook writes to, unless it says otherwise", () => {
+  it("enables the v2 API, which the playbook writes to, unless the command line disables it", () => {
     const argsOf = (args: string[], env: Record<string, string> = {}): readonly string[] =>
       realCommand(args, env, tree, "/", join(folder, "y")).args;
     expect(argsOf(["--name=m1"])).toEqual(["--name=m1", "--enable-v2=true"]);
@@ -84,12 +84,12 @@ describe("an etcd command line of a host", () => {
     expect(argsOf([], { ETCD_ENABLE_V2: "false" })).toEqual([]);
     expect(argsOf([], { ETCD_CONFIG_FILE: "/nosuch" })).toEqual([]);
   });
-  it("leaves a config file that is missing or wrong to etcd", () => {
+  it("leaves a missing or invalid config file for etcd to report", () => {
     expect(realCommand(["--config-file=/nosuch"], {}, tree, "/", join(folder, "x")).args).toEqual([
       `--config-file=${tree.root}/nosuch`,
     ]);
   });
-  it("tells where its data will be", () => {
+  it("reports its data directory", () => {
     expect(dataDirectoryOf(["--config-file", "/etc/etcd.yml"], {}, tree, "/")).toBe("/var/lib/etcd");
     expect(dataDirectoryOf(["--name=m1"], {}, tree, "/root")).toBe("/root/m1.etcd");
     expect(dataDirectoryOf([], { ETCD_DATA_DIR: "d" }, tree, "/root")).toBe("/root/d");

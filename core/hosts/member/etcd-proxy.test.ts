@@ -20,7 +20,7 @@ describe("a proxy's command line on a host", () => {
       "--cert=",
     ]);
   });
-  it("is told from a member's, and names its port", () => {
+  it("is distinguished from a member's, and gives its port", () => {
     expect([["gateway", "start"], ["grpc-proxy"], ["--name", "gateway"], []].map(isProxy)).toEqual([
       true,
       true,

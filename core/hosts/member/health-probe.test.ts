@@ -6,7 +6,7 @@ import type { AddressBook } from "../../base/platform/address-book.ts";
 import type { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { healthy } from "./health-probe.ts";
 
-it("gives up on a member that takes the connection and never shakes hands, as one without a quorum does, and hangs up", async () => {
+it("times out and disconnects if a member accepts but never handshakes, as one without quorum does", async () => {
   const server = createServer((socket) => socket.resume()).listen(0, "127.0.0.1");
   onTestFinished(() => void server.close());
   await once(server, "listening");

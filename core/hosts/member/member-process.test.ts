@@ -4,12 +4,12 @@ import { expect, it } from "vitest";
 import { spawnNodeMember } from "./member-process.ts";
 
 it.skipIf(process.platform !== "linux")(
-  "a member belongs to no shell's job: one that stands still outlives the shell that its lab was started from",
+  "a member is in no shell's job, so a paused one outlives the shell that started its lab",
   async () => {
     const member = spawnNodeMember({ program: "/bin/sleep", args: ["30"], cwd: "/", env: {} });
     const ended = new Promise((resolve) => member.onExit(resolve));
     try {
-      // proc(5): after the name in brackets state, parent, process group and session
+      // proc(5): the name in parentheses is followed by state, parent, process group and session
       const [, , group, session] = readFileSync(`/proc/${member.pid!}/stat`, "utf8")
         .replace(/^.*\) /s, "")
         .split(" ");

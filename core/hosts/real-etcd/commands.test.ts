@@ -1,4 +1,4 @@
-/** What real etcd, etcdctl and etcdutl are started with. No program runs here. */
+/** Tests the command lines and environment for real etcd, etcdctl and etcdutl, without running them. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -77,7 +77,7 @@ describe.skipIf(process.platform === "win32")("real etcd's command line", () => 
     );
   });
 
-  it("passes no unknown variable or key, and says so", () => {
+  it("passes on no unknown variable or key, and reports them", () => {
     writeFileSync(tree.real("/later.yml"), "later-file: /a\npeer-transport-security: {crl: /a}");
     const { env, notices } = server("--config-file /later.yml", { ETCD_LATER_FILE: "/a" });
     expect([env, readFileSync(configCopy, "utf8").includes('"/a"')]).toEqual([{}, false]);

@@ -87,7 +87,7 @@ describe("a service", () => {
     await Promise.all([manager.start("etcd"), manager.close(0)]);
     expect(started).toHaveLength(1);
   });
-  it("that is killed has failed, says how, and stays down without a policy", async () => {
+  it("that is killed is failed, reports how, and stays down without a restart policy", async () => {
     void manager.start("etcd");
     started[0]!.becomeReady();
     await settle();
@@ -97,7 +97,7 @@ describe("a service", () => {
     clock.advance(60_000);
     expect(started).toHaveLength(1);
   });
-  it("that does not end when it is asked to is killed in the end, and its journal says why", async () => {
+  it("that ignores a stop request is eventually killed, and its journal says why", async () => {
     void manager.start("etcd");
     started[0]!.becomeReady();
     await settle();
@@ -108,7 +108,7 @@ describe("a service", () => {
       "etcd.service: State 'stop-sigterm' timed out. Killing.",
     );
   });
-  it("fails its start when it ends before it is ready", async () => {
+  it("fails to start if it exits before it is ready", async () => {
     const start = manager.start("etcd");
     started[0]!.end({ code: 1, signal: null, failure: "" });
     await expect(start).rejects.toThrow("Job for etcd.service failed");
@@ -116,14 +116,14 @@ describe("a service", () => {
       "etcd.service: Main process exited, code=exited, status=1/FAILURE",
     );
   });
-  it("lets a start return when readiness takes too long, and goes on", async () => {
+  it("returns from a start when readiness takes too long, and keeps running", async () => {
     const start = manager.start("etcd");
     await settle();
     clock.advance(20_000);
     await start;
     expect(manager.status("etcd").activity).toBe("activating");
   });
-  it("is restarted as its policy says, but not for ever", async () => {
+  it("is restarted according to its policy, up to the start limit", async () => {
     unit("etcd.service", "[Service]\nExecStart=/usr/local/bin/etcd\nRestart=always\nRestartSec=1\n");
     manager.reload();
     void manager.start("etcd");
@@ -138,7 +138,7 @@ describe("a service", () => {
     void manager.start("etcd");
     expect(started).toHaveLength(6);
   });
-  it("that is told to end has not failed, and is not restarted for it", async () => {
+  it("that is signaled to terminate has not failed, and is not restarted", async () => {
     unit("etcd.service", "[Service]\nExecStart=/usr/local/bin/etcd\nRestart=on-failure\n");
     manager.reload();
     void manager.start("etcd");
@@ -161,7 +161,7 @@ describe("a service", () => {
 });
 
 describe("units", () => {
-  it("are read again at daemon-reload, and told to be stale until then", () => {
+  it("are reloaded by daemon-reload, and reported as stale until then", () => {
     unit("etcd.service", "[Service]\nExecStart=/usr/local/bin/etcd --name other\n");
     expect(manager.status("etcd")).toMatchObject({ stale: true, command: "/usr/local/bin/etcd" });
     manager.reload();
@@ -176,7 +176,7 @@ describe("units", () => {
     expect(manager.status("gone").result).toBe("code=exited, status=203/EXEC");
     await expect(manager.start("nosuch")).rejects.toMatchObject({ code: 5 });
   });
-  it("that cannot be used are refused, and what runs by them runs on", async () => {
+  it("that are invalid are rejected, and their running processes continue", async () => {
     void manager.start("etcd");
     started[0]!.becomeReady();
     await settle();
@@ -193,7 +193,7 @@ describe("units", () => {
     expect(manager.status("etcd")).toMatchObject({ command: "/usr/local/bin/etcd --name other" });
     expect(manager.status("etcd").flaw).toBeUndefined();
   });
-  // as systemd-analyze of systemd 252 says it
+  // the messages of systemd-analyze in systemd 252
   it.each([
     [
       "[Service]\nExecStrat=/a\nExecStart=/a\nType=notfy\nRestart=allways\nRestartSec=abc\n",
@@ -238,14 +238,14 @@ describe("units", () => {
         "Unit x.service failed to load properly, please adjust/correct and reload service manager: Bad message",
       ],
     ],
-  ])("are looked over: %j", (text, sound, complaints) => {
+  ])("are verified: %j", (text, sound, complaints) => {
     unit("x.service", text);
     expect(manager.verify("/etc/systemd/system/x.service")).toMatchObject({
       sound,
       complaints: complaints.map((line) => line.replace("F:", "/etc/systemd/system/x.service:")),
     });
   });
-  it("are enabled by a link, which is seen", () => {
+  it("are enabled by a symbolic link, which the status shows", () => {
     manager.setEnabled("etcd", true);
     expect(manager.status("etcd").enabled).toBe(true);
     manager.setEnabled("etcd", false);
@@ -254,7 +254,7 @@ describe("units", () => {
 });
 
 describe("the journal", () => {
-  it("is there again after it was closed, without a torn line", async () => {
+  it("can be reopened, without a torn line", async () => {
     journal.add("etcd.service", 1, "kept");
     journal.flush();
     writeFileSync(join(folder, "journal.jsonl"), '{"at":1,"unit":"etcd.se', { flag: "a" });

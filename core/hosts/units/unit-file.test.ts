@@ -37,7 +37,7 @@ WantedBy=multi-user.target
     );
     expect(unit).toMatchObject({ command: ["/b", "$A", "${B}"], environment: { A: "1", B: "2" }, restart: "always" });
   });
-  it("have variables in their commands, whole words split and parts not", () => {
+  it("expand variables in commands, splitting whole-word ones but not embedded ones", () => {
     expect(expandWords(["/bin/a", "$OPTS", "--x=${NAME}", "$NONE", "$$HOME"], { OPTS: "-a  -b", NAME: "m 1" })).toEqual(
       ["/bin/a", "-a", "-b", "--x=m 1", "$HOME"],
     );
@@ -54,12 +54,12 @@ WantedBy=multi-user.target
     const spaces = " ".repeat(900_000);
     expect(parseEnvironmentFile(`A=a${spaces}b${spaces}\r\nB=${spaces}`)).toEqual({ A: `a${spaces}b`, B: "" });
   });
-  it("take the last value, and an empty one takes back what was said", () => {
+  it("use the last value, and an empty value resets the setting", () => {
     expect(parseUnit("[Service]\nExecStart=/a\nExecStart=\nExecStart=/b\nRestart=always\nRestart=no").command).toEqual([
       "/b",
     ]);
   });
-  it("are not loaded with a section's broken header; other lines that cannot be read are passed over", () => {
+  it("fail to load with a broken section header; other invalid lines are ignored", () => {
     expect(() => parseUnit("\n[Service\n")).toThrow(expect.objectContaining({ constructor: UnitFileError, line: 2 }));
     expect(parseUnit("[Service]\n\nnonsense\nExecStart=/a", "ExecStart=/b")).toMatchObject({
       command: ["/a"],

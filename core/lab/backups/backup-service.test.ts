@@ -142,7 +142,7 @@ describe("opening and closing", WAIT, () => {
     await expect.poll(() => library.entries, WAIT).toEqual([]);
   });
 
-  it("unpacks into its temporary directory, and ends the reader with the last backup", async () => {
+  it("unpacks into its temporary directory, and stops the reader when the last backup is closed", async () => {
     begin("");
     const [packed, other] = [open(join(FIXTURES, "plain.db.gz")), await openWrites(["a", "1"])];
     await library.call("backups.size", { id: packed });

@@ -39,9 +39,9 @@ async function store(name: string, keys: number): Promise<string> {
   return path;
 }
 
-describe("where a database is hurt", () => {
+describe("corruption targets in a database", () => {
   it.each([1, 500])(
-    "is its newest value's last byte, a page's header, or the current meta page (%i keys)",
+    "are the newest value's last byte, a page header, or the current meta page (%i keys)",
     async (keys) => {
       const path = await store(`${keys}.db`, keys);
       const spot = (region: "start" | "middle" | "end") =>
@@ -62,7 +62,7 @@ describe("where a database is hurt", () => {
     },
   );
 
-  it("is nowhere in a database without values", async () => {
+  it("do not exist in a database without values", async () => {
     const path = await store("none.db", 0);
     await expect(
       findDamageTarget({ real: path, shown: "/db", kind: "database", region: "end", offset: 0 }, new WalRecords()),

@@ -36,7 +36,8 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /**
- * Writes [key, value, deleted] with a revision each, as a store does; the file is cut to its pages, as a snapshot is.
+ * Writes each [key, value, deleted] at its own revision, like a store. The file is truncated to its pages, like a
+ * snapshot.
  */
 async function store(path: string, writes: readonly (readonly [string, string, boolean?])[]): Promise<void> {
   const database = await Database.open(nodeDisk, path);
@@ -75,7 +76,7 @@ describe("a snapshot file", () => {
     expect(found.map((one) => one.real.slice(root.length + 1)).sort()).toEqual(["empty.db", "snapshotdb", "unnamed"]);
   });
 
-  it("says what etcdutl says of it, and where it is damaged or cut", async () => {
+  it("has the status that etcdutl reports, and shows where it is damaged or truncated", async () => {
     const path = join(folder, "whole.db");
     await store(path, [...many("v"), ["k/1", "", true]]);
     const sound = await readSnapshot(path, "/opt/whole.db");
@@ -103,7 +104,7 @@ describe("a snapshot file", () => {
     expect((await readSnapshot(cut, "/opt/cut.db")).damage).toMatchObject({ file: "/opt/cut.db" });
   });
 
-  it("a record that cannot be read is damage too, told by bucket and key", async () => {
+  it("an undecodable record also counts as damage, reported by bucket and key", async () => {
     const path = join(folder, "lies.db");
     await store(path, many("v"));
     const database = await Database.open(nodeDisk, path);
@@ -117,7 +118,7 @@ describe("a snapshot file", () => {
     expect(damage?.text).toContain("bucket key, key 00000000000000095f0000000000000000");
   });
 
-  it("is compared with another key by key, and gives back both values", async () => {
+  it("is compared with another key by key, with both values returned", async () => {
     const [before, after] = [join(folder, "before.db"), join(folder, "after.db")];
     await store(before, [
       ["same", "1"],
@@ -145,7 +146,7 @@ describe("a snapshot file", () => {
 });
 
 describe("a database", () => {
-  it("has a map of all its pages, that adds up", async () => {
+  it("has a complete and consistent page map", async () => {
     const path = join(folder, "map.db");
     await store(path, many("w"));
     const map = await stableRead(path, (database, transaction) => PageMap.of(database, transaction));
@@ -157,7 +158,7 @@ describe("a database", () => {
     expect(rows.slice(0, 2).map((row) => row.kind)).toEqual(["meta", "meta"]);
   });
 
-  it("is read in one state while somebody writes to it", async () => {
+  it("is read consistently during concurrent writes", async () => {
     const path = join(folder, "busy.db");
     await store(path, many("w"));
     const database = await Database.open(nodeDisk, path);
@@ -176,7 +177,7 @@ describe("a database", () => {
       }
     })();
     for (let times = 0; times < 20; times++) {
-      // it may be said that the member never holds still, and never that it is damaged
+      // the read may fail as unstable, but must never report damage
       const reading = await readDatabase(path, "/busy.db").catch((error: unknown) => {
         if (!(error instanceof UnstableReadError)) throw error;
       });
@@ -205,7 +206,7 @@ describe("a WAL segment", () => {
     ),
   });
 
-  it("is read from any record on, goes on where it has grown, and says where it is damaged", async () => {
+  it("can be read from any record, is followed as it grows, and shows where it is damaged", async () => {
     const directory = join(folder, "wal");
     const wal = await Wal.create(nodeDisk, directory, undefined, { segmentBytes: 1_000_000 });
     const entries = Array.from({ length: 1000 }, (_, at) => put(at + 1));

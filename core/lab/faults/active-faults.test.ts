@@ -10,8 +10,8 @@ const ids = new Map([
 const none = new Set<string>();
 const board = () => new ActiveFaults(["m1", "m2", "m3"], () => 7);
 
-describe("the board of faults", () => {
-  it("tells a cut to both its ends, and other link faults to the sender", () => {
+describe("active faults", () => {
+  it("sends a cut to both ends of the link, and other link faults to the sender", () => {
     const faults = board();
     faults.link("m1", "m2", "cut", 0);
     faults.link("m1", "m2", "delay", 50);
@@ -19,7 +19,7 @@ describe("the board of faults", () => {
     expect(faults.membersFaults("m2", ids, none).incoming).toMatchObject({ a1: { cut: true, delayMs: 0 } });
     expect(faults.membersFaults("m3", ids, none)).toEqual(noMemberFaults);
   });
-  it("slows raft down on all alike, its messages too, beside what a link has of its own", () => {
+  it("slows Raft and its messages equally on all members, in addition to a link's own delay", () => {
     const faults = board();
     faults.slowMotion(10);
     faults.link("m1", "m2", "delay", 50);
@@ -38,7 +38,7 @@ describe("the board of faults", () => {
     for (const { id } of faults.list()) faults.undo(id);
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);
   });
-  it("lets the receiver do what a sender without ears cannot", () => {
+  it("applies a fault at the receiver if the sender cannot be controlled", () => {
     const faults = board();
     faults.link("m1", "m2", "loss", 0.5);
     expect(faults.membersFaults("m2", ids, new Set(["m1"])).incoming).toMatchObject({ a1: { loss: 0.5 } });
@@ -57,7 +57,7 @@ describe("the board of faults", () => {
     expect(faults.list()).toEqual([]);
     expect(() => faults.undo(fault.id)).toThrow(expect.objectContaining({ code: "unknown-fault" }));
   });
-  it("cuts an isolated member off both ways, until all its faults are undone", () => {
+  it("cuts an isolated member off in both directions, until all its faults are undone", () => {
     const faults = board();
     faults.isolate("m2");
     faults.disk("m1", "slow-fsync", 20);
@@ -74,7 +74,7 @@ describe("the board of faults", () => {
     for (const { id } of faults.list()) faults.undo(id);
     expect(faults.membersFaults("m1", ids, none)).toEqual(noMemberFaults);
   });
-  it("splits the cluster, and heals what is within the side that is named", () => {
+  it("partitions the cluster, and heals the links within the named side", () => {
     const faults = new ActiveFaults(["m1", "m2", "m3", "m4"], () => 7);
     faults.partition(["m4"]);
     expect(faults.list()).toHaveLength(6);
@@ -90,7 +90,7 @@ describe("the board of faults", () => {
     expect(faults.list()).toEqual([]);
     expect(() => faults.partition(["m9"])).toThrow(expect.objectContaining({ code: "unknown-host" }));
   });
-  it("tells a member the skew of its clock, in words that have whole units", () => {
+  it("sends a member its clock skew, and describes it in whole units", () => {
     const faults = board();
     expect(faults.skew("m1", 90_000).text).toBe("the clock of m1 is 90 seconds ahead");
     expect(faults.skew("m1", -3_600_000).text).toBe("the clock of m1 is 1 hour behind");
@@ -98,7 +98,7 @@ describe("the board of faults", () => {
     expect(faults.membersFaults("m2", ids, none).clockSkewMs).toBe(0);
     for (const wrong of [0, Number.NaN, 1e15]) expect(() => faults.skew("m1", wrong)).toThrow("ten years");
   });
-  it("refuses links that are none and hosts that are not there", () => {
+  it("rejects invalid links and unknown hosts", () => {
     expect(() => board().link("m1", "m1", "cut", 0)).toThrow("two different hosts");
     expect(() => board().link("m1", "m9", "cut", 0)).toThrow(expect.objectContaining({ code: "unknown-host" }));
     expect(() => board().link("m1", "m2", "loss", 0)).toThrow("amount");

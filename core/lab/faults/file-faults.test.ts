@@ -58,8 +58,8 @@ async function writeLog(entries: number): Promise<string> {
 
 const read = () => readWal(nodeDisk, real("member/wal"), { index: 0, term: 0 });
 
-describe("faults of files", () => {
-  it("a flipped bit in the log is what the log's reader refuses, and undoing it makes the log readable again", async () => {
+describe("file faults", () => {
+  it("a flipped bit makes the WAL unreadable, and the undo makes it readable again", async () => {
     const file = await writeLog(20);
     const before = readFileSync(real(file));
     const made = faults();
@@ -112,12 +112,12 @@ describe("faults of files", () => {
     expect((await read()).entries).toHaveLength(3);
   });
 
-  it("a torn last write is one that the log repairs, and what was repaired is not put back", async () => {
+  it("a torn last write can be undone, but not after the WAL has repaired it", async () => {
     const file = await writeLog(20);
     const before = readFileSync(real(file));
     const made = faults();
     const torn = await made.damage(host, "torn-write");
-    // what a lab that is opened again knows
+    // the state that a reopened lab has
     const again = faults();
     expect(again.list()).toEqual([torn]);
     expect(again.undo(torn.id)).toBe("");
@@ -130,13 +130,13 @@ describe("faults of files", () => {
     expect(again.list()).toEqual([]);
   });
 
-  it("only a crash tears a write: not while the member runs, and not where there is no log", async () => {
+  it("a torn write is refused while the member runs, and if there is no WAL", async () => {
     await expect(faults().damage(host, "torn-write")).rejects.toThrow("/var/lib/etcd/member/wal does not exist on m1");
     running.yes = true;
     await expect(faults().damage(host, "torn-write")).rejects.toThrow("stop or kill etcd on m1 first");
   });
 
-  it("a deleted data-dir comes back whole, over what a failed start left but not over new data", async () => {
+  it("a deleted data directory is restored over a failed start's leftovers, but not over new data", async () => {
     await writeLog(3);
     const made = faults();
     const fault = await made.damage(host, "data-deleted");
@@ -154,7 +154,7 @@ describe("faults of files", () => {
     expect((await read()).entries).toHaveLength(3);
   });
 
-  it("the certificates of a lab with TLS expire, by its own authority, and come back; what the user put in their place stays", async () => {
+  it("certificates are expired with the lab's CA and restored, unless the user replaced them", async () => {
     LabPki.open(folder, () => Date.now()).furnish(host.files, {
       host: "m1",
       address: "127.0.0.1",
@@ -189,7 +189,7 @@ describe("faults of files", () => {
     expect(certificateFiles(new Map([["name", "m1"]]), host.files)).toContain("runs without TLS");
   });
 
-  it("a byte that is named must be there, and a file too; a certificate that is not there has its reason", async () => {
+  it("rejects an offset beyond the file and a missing file, and explains a missing certificate", async () => {
     const path = real("note");
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, "abc");

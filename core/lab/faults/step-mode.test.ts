@@ -30,8 +30,8 @@ function make(): { mail: StepMode; sent: [string, LabMessage][]; ids: () => stri
   return { mail, sent, ids: () => mail.view().letters.map((one) => one.id) };
 }
 
-describe("the mail of a stepped lab", () => {
-  it("is what members told and nobody settled, in their order", () => {
+describe("the message queue of step mode", () => {
+  it("lists the messages that members hold and have not delivered or dropped, in order", () => {
     const { mail, ids } = make();
     mail.accept("m1", letter(1));
     mail.accept("m2", letter(1));
@@ -41,7 +41,7 @@ describe("the mail of a stepped lab", () => {
     mail.lost("m1");
     expect(ids()).toEqual(["m2/1"]);
   });
-  it("goes to the member that holds it, in the order that was asked for, and stays listed until that one says it went", () => {
+  it("sends decisions to the holding member in order, and lists a message until that confirms", () => {
     const { mail, sent, ids } = make();
     for (const number of [1, 2]) mail.accept("m1", letter(number));
     mail.accept("m2", letter(9));
@@ -54,7 +54,7 @@ describe("the mail of a stepped lab", () => {
     expect(ids()).toHaveLength(3);
     expect(() => mail.settle(["m1/77"], "dropped")).toThrow("message m1/77 is not held");
   });
-  it("stops all clocks alike, and moves them only while they stand", () => {
+  it("pauses all clocks together, and advances them only while they are paused", () => {
     const { mail, sent } = make();
     expect(() => mail.ticks("m1", 1)).toThrow("step mode is off");
     mail.step(true);

@@ -14,7 +14,7 @@ const key = Buffer.from("a");
 const CALL = { timeoutMs: 5000 };
 const everyCall: CallOptions[] = [];
 
-// test files share a process: the timers of what another one has left running stay real, or they would be counted here
+// test files share a process: timers left running by another file must stay real, or they would be counted here
 beforeEach(() => {
   const real = setTimeout;
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
@@ -58,13 +58,13 @@ function among(...members: Member[]) {
 async function outcome(call: Promise<unknown>): Promise<unknown> {
   const told = call.catch((error: Error) => error.message);
   await vi.advanceTimersByTimeAsync(CALL.timeoutMs);
-  // nothing goes on behind its back
+  // no timer is left running
   expect(vi.getTimerCount()).toBe(0);
   expect(everyCall.filter(({ signal }) => !signal!.aborted)).toEqual([]);
   return told;
 }
 
-it("a read passes members that do not serve, and later calls and streams stay with the one that does", async () => {
+it("a read skips unavailable members, and later calls and streams stay with the working one", async () => {
   const { client, calls, asked } = among("no leader", "down", "dies", "silent", "serves");
   expect(await outcome(client.range({ key }, CALL))).toBe("answer of 4");
   expect(await outcome(client.put({ key }, CALL))).toBe("answer of 4");
@@ -73,13 +73,13 @@ it("a read passes members that do not serve, and later calls and streams stay wi
   expect(calls.every(({ metadata }) => metadata?.["hasleader"] === "true")).toBe(true);
 });
 
-it("a slow member beside hosts without etcd is asked once, and waited for", async () => {
+it("a slow member is called once and awaited if the other hosts have no etcd", async () => {
   const { client, asked } = among("slow", "down", "down");
   expect(await outcome(client.range({ key }, CALL))).toBe("answer of 0");
   expect(asked().filter((at) => at === 0)).toHaveLength(1);
 });
 
-it("a write is sent again only where it is known not to have been taken", async () => {
+it("a write is retried only if it is known not to have been accepted", async () => {
   expect(await outcome(among("no leader", "down", "serves").client.put({ key }, CALL))).toBe("answer of 2");
   expect(await outcome(among("dies", "serves").client.put({ key }, CALL))).toBe("connection reset");
   const { client, asked } = among("silent", "serves");
@@ -88,7 +88,7 @@ it("a write is sent again only where it is known not to have been taken", async 
   expect(await outcome(client.put({ key }, CALL))).toBe("answer of 1");
 });
 
-it("without a leader it waits its time, asking rarely; where nobody runs, or one says no, it ends at once", async () => {
+it("retries slowly without a leader, and fails at once if all members are down or one denies it", async () => {
   const { client, calls } = among("down", "no leader");
   expect(await outcome(client.range({ key }, CALL))).toBe("etcdserver: no leader");
   expect(calls.length).toBeGreaterThan(10);
@@ -97,7 +97,7 @@ it("without a leader it waits its time, asking rarely; where nobody runs, or one
   await expect(among("refuses", "serves").client.range({ key }, CALL)).rejects.toThrow("permission denied");
 });
 
-it("what a member knows by itself needs no leader, and a closed channel dials nobody", async () => {
+it("member-local calls need no leader, and a closed channel does not dial", async () => {
   const { client, calls } = among("serves");
   await client.range({ key, serializable: true }, CALL);
   client.close();

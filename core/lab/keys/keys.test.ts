@@ -15,7 +15,7 @@ import { justAfter, rangeAt } from "./range-pages.ts";
 let server: MemoryServer;
 let service: ClientService;
 let client: Client;
-/** bytes of values in each answer to a range */
+/** bytes of values in each range response */
 let answers: number[];
 
 beforeEach(async () => {
@@ -40,7 +40,7 @@ const put = async (key: string, value: string): Promise<number> =>
   (await client.put({ key: Buffer.from(key), value: Buffer.from(value) })).header!.revision;
 const ALL = { prefix: "", after: "", limit: 1000, revision: 0 };
 
-describe("long values behind short ones", () => {
+describe("large values after small ones", () => {
   const LONG = 40_000;
   beforeEach(async () => {
     await Promise.all(
@@ -48,7 +48,7 @@ describe("long values behind short ones", () => {
     );
   });
 
-  it("come in small answers: for a list, a comparison and the objects of Kubernetes", async () => {
+  it("are read in small responses: for a list, a comparison and Kubernetes objects", async () => {
     const { keys, count } = await listKeys(client, ALL);
     expect([keys.length, count]).toEqual([300, 300]);
     expect([0, 59, 60, 299].map((at) => keys[at]!.valueBytes)).toEqual([1, 1, LONG, -1]);
@@ -63,7 +63,7 @@ describe("long values behind short ones", () => {
     expect(Math.max(...answers)).toBeLessThan(50 * LONG);
   });
 
-  it("are not read where their sizes are known or not wanted", async () => {
+  it("are not read if their sizes are known or not needed", async () => {
     const last = btoa("/registry/configmaps/a/399");
     const { keys } = await listKeys(client, ALL, (key) => (key === last ? undefined : 7));
     expect(keys.slice(-2).map((one) => one.valueBytes)).toEqual([7, LONG]);
@@ -115,7 +115,7 @@ describe("a search", () => {
   });
 });
 
-it("a member that has not come as far as a revision is asked again, with the leader's word", async () => {
+it("a read from a member that has not reached the revision is retried as linearizable", async () => {
   const revision = await put("a", "one");
   vi.mocked(client.range).mockRejectedValueOnce(new EtcdError("FutureRevision"));
   expect((await rangeAt(client, { key: Buffer.from("a"), revision })).kvs).toHaveLength(1);
@@ -138,7 +138,7 @@ describe("the history of a key", () => {
     return [...revisions, await put("k", "three"), await put("k", "four")];
   }
 
-  it("has all its lives, also once it is gone, and none of a key that never was", async () => {
+  it("has all generations, even of a deleted key, and none for a key that never existed", async () => {
     expect(await told()).toEqual({ values: [], compactRevision: 0 });
     await twoLives();
     expect(await told()).toEqual({ values: ["four", "three", "deleted", "two", "one"], compactRevision: 0 });
@@ -149,7 +149,7 @@ describe("the history of a key", () => {
     expect((await told(3)).values).toEqual(["deleted", "four", "three"]);
   });
 
-  it("ends at a compaction, and keeps the value that outlived it", async () => {
+  it("stops at a compaction, and keeps the value that survived it", async () => {
     const [one, , , , four] = await twoLives();
     await client.compact({ revision: one! });
     expect(await told()).toEqual({ values: ["four", "three", "deleted", "two"], compactRevision: one });
@@ -157,7 +157,7 @@ describe("the history of a key", () => {
     expect(await told()).toEqual({ values: ["four"], compactRevision: four });
   });
 
-  it("has its present life where the store is too large to search, and says so", async () => {
+  it("has only the current generation if the store is too large to search, and says so", async () => {
     await twoLives();
     vi.spyOn(client, "watch").mockImplementation(({ signal } = {}) => {
       const responses = async function* (): AsyncGenerator<pb.WatchResponse> {

@@ -49,7 +49,7 @@ afterEach(() => rmSync(base, { recursive: true, force: true }));
 
 const list = () => catalogue.list(() => false);
 
-/** A lab with something in it. */
+/** Creates a lab with some content. */
 function furnished(name: string): string {
   const id = catalogue.create(name, shape);
   const folder = catalogue.folderOf(id);
@@ -75,7 +75,7 @@ function furnished(name: string): string {
 }
 
 describe("shapes and names", () => {
-  it.each(LAB_TEMPLATES.map((one) => [one.id, one.shape] as const))("the template %s can be made", (_, one) =>
+  it.each(LAB_TEMPLATES.map((one) => [one.id, one.shape] as const))("the template %s is valid", (_, one) =>
     expect(shapeProblem(one)).toBe(""),
   );
   it.each<[Partial<LabShape>, string]>([
@@ -89,18 +89,18 @@ describe("shapes and names", () => {
     [{ kubernetes: true, auth: true }, "cannot use an etcd password"],
     [{ flavour: "kubeadm", flags: "3.4" }, "requires 3.6 flags"],
   ])("%j is refused", (change, words) => expect(shapeProblem({ ...shape, ...change })).toContain(words));
-  it("kubeadm's hosts have Kubernetes and TLS, whoever asks", () => {
+  it("a kubeadm lab always has Kubernetes and TLS", () => {
     expect(normalizeShape({ ...shape, flavour: "kubeadm" })).toMatchObject({ kubernetes: true, tls: true });
     expect(normalizeShape(shape)).toEqual(shape);
   });
-  it.each(["", " a", "a/b", "a\\b", "a\u0007", "a\u202eb", "x".repeat(61)])("%j is no name", (name) =>
+  it.each(["", " a", "a/b", "a\\b", "a\u0007", "a\u202eb", "x".repeat(61)])("rejects the name %j", (name) =>
     expect(nameProblem(name)).not.toBe(""),
   );
-  it.each(["Übung 1", "..", "three (2)"])("%j is a name", (name) => expect(nameProblem(name)).toBe(""));
+  it.each(["Übung 1", "..", "three (2)"])("accepts the name %j", (name) => expect(nameProblem(name)).toBe(""));
 });
 
 describe("the library", () => {
-  it("makes labs in folders of their own, lists them, and takes a name once", async () => {
+  it("creates each lab in its own directory, lists them, and rejects a duplicate name", async () => {
     const id = catalogue.create("Übung: eins!", shape);
     expect(id).toBe("ubung-eins");
     expect(catalogue.create("..", shape)).toBe("lab");
@@ -116,7 +116,7 @@ describe("the library", () => {
     expect(() => catalogue.find("nobody")).toThrow("available labs: lab, ubung-eins, ubung-eins-2");
     expect(readdirSync(catalogue.folder).sort()).toEqual(["lab", "ubung-eins", "ubung-eins-2"]);
   });
-  it("knows labs from before there were shapes, and labs elsewhere, which it does not delete", async () => {
+  it("supports older labs without a shape, and external labs, which it does not delete", async () => {
     const old = join(base, "elsewhere");
     mkdirSync(old);
     const addresses = [{ host: "m1", address: "127.0.1.1", clientPort: 2379, peerPort: 2380 }];
@@ -168,7 +168,7 @@ describe("the library", () => {
     writeFileSync(path, JSON.stringify({ ...(JSON.parse(readFileSync(path, "utf8")) as object), ...change }));
     expect(() => catalogue.fileOf(id)).toThrow(words);
   });
-  it("leaves a lab alone that somebody has open", async () => {
+  it("does not modify a lab that is open", async () => {
     const id = furnished("open");
     const unlock = lockLab(catalogue.folderOf(id));
     expect((await list())[0]).toMatchObject({ state: "elsewhere" });
@@ -183,7 +183,7 @@ describe("the library", () => {
     unlock();
     expect(await catalogue.clone(id, "copy")).toBe("copy");
   });
-  it("takes over the lock of a process that is no more, also where its number was given again", () => {
+  it("takes over the lock of a dead process, even if its PID was reused", () => {
     const folder = catalogue.folderOf(catalogue.create("a", shape));
     writeFileSync(join(folder, "lab.lock"), "4194305");
     lockLab(folder)();
@@ -204,11 +204,11 @@ describe.skipIf(!hasLocks)(
     ? "a lab that is open in another container"
     : "a lab that is open in another container (needs Linux, flock(1) and perl)",
   () => {
-    it("is left alone until its holder is no more, though no process has the number that the lock names", async () => {
+    it("respects a lock until its holder exits, even if no process has the recorded PID", async () => {
       const id = furnished("open");
       const folder = catalogue.folderOf(id);
       const lock = join(folder, "lab.lock");
-      // processes of a container have numbers that mean nothing outside
+      // a PID from inside a container is meaningless outside it
       writeFileSync(lock, "4194305 1");
       const ofdLock =
         'open(my $f, "+<", $ARGV[0]); my $l = pack("s x30", 1); fcntl($f, 37, $l) or exit 1; $| = 1; print "held"; <STDIN>';
@@ -231,13 +231,13 @@ describe.skipIf(!hasLocks)(
 );
 
 describe("a clone", () => {
-  it("has every file, mode and link of the original, and nothing of its opening", async () => {
+  it("has every file, mode and link of the original, but none of its runtime state", async () => {
     const id = furnished("one");
     const copy = catalogue.folderOf(await catalogue.clone(id, "two"));
     const root = join(copy, "hosts/m1");
     expect(readFileSync(join(root, "var/lib/etcd/member/wal/0.wal"))).toEqual(Buffer.alloc(100_000, 7));
     expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
-    // links lead to the same places of the copy, never to the original or out of the host
+    // links point to the same paths in the copy, never to the original or outside the host
     expect(readlinkSync(join(root, "root/data"))).toBe(join(root, "var/lib/etcd"));
     expect(readlinkSync(join(root, "root/up"))).toBe("../outside");
     expect(existsSync(join(copy, "run"))).toBe(false);
@@ -248,7 +248,7 @@ describe("a clone", () => {
 });
 
 describe("deleting", () => {
-  it("takes the typed name, and nothing but that lab", async () => {
+  it("requires the typed name, and deletes only that lab", async () => {
     const id = furnished("doomed");
     const kept = furnished("kept");
     await expect(catalogue.delete(id, "Doomed")).rejects.toThrow("does not match the lab name doomed");
@@ -256,7 +256,7 @@ describe("deleting", () => {
     expect((await list()).map((lab) => lab.id)).toEqual([kept]);
     expect(readdirSync(catalogue.folder)).toEqual([kept]);
   });
-  it("never follows a link: neither one in the library's place, nor one in the lab", async () => {
+  it("never follows a symbolic link, in the library or in the lab", async () => {
     const outside = join(base, "precious");
     mkdirSync(outside);
     writeFileSync(join(outside, "file"), "precious");
@@ -272,13 +272,13 @@ describe("deleting", () => {
     await catalogue.delete(id, "linked");
     expect(readFileSync(join(outside, "file"), "utf8")).toBe("precious");
   });
-  it.each(["..", ".", "../labs", "a/b", "~9", ""])("%j is no lab", async (id) => {
+  it.each(["..", ".", "../labs", "a/b", "~9", ""])("rejects %j as a lab", async (id) => {
     await expect(catalogue.delete(id, "")).rejects.toMatchObject({ code: "unknown-lab" });
   });
 });
 
 describe("a saved lab", () => {
-  it("comes back whole under a name that is free", async () => {
+  it("is restored completely under an unused name", async () => {
     const id = furnished("gift");
     const { path, bytes } = await catalogue.save(id);
     expect(path).toMatch(/gift-\d{4}-\d\d-\d\d\.quorum-lab\.tar\.gz$/);
@@ -294,7 +294,7 @@ describe("a saved lab", () => {
     expect(statSync(join(root, "root/key.pem")).mode & 0o777).toBe(0o600);
   });
 
-  it("reports its progress, and is not unpacked at all where it does not fit", async () => {
+  it("reports its progress, and is not unpacked if there is not enough space", async () => {
     const { path } = await catalogue.save(furnished("gift"));
     const onProgress = vi.fn<(done: number, total: number) => void>();
     const disk = await fs.statfs(base);
@@ -314,7 +314,7 @@ describe("a saved lab", () => {
     expect(total).toBeGreaterThan(100_000);
   });
 
-  it("is neither written nor cloned once that is interrupted", async () => {
+  it("is not written or cloned after a cancellation", async () => {
     const id = furnished("gift");
     await expect(catalogue.save(id, join(base, "gift.qlab"), undefined, AbortSignal.abort())).rejects.toThrow(
       "aborted",
@@ -324,7 +324,7 @@ describe("a saved lab", () => {
   });
 
   it.each(["a:b", "mnt-etcd\\x2ddata.mount", "..\\..\\x"])(
-    "comes back with a file named %s, and a link to it",
+    "is restored with a file named %s, and a link to it",
     async (name) => {
       const id = furnished("odd");
       const home = (lab: string): string => join(catalogue.folderOf(lab), "hosts/m1/root");
@@ -362,7 +362,7 @@ describe("a saved lab", () => {
     ]);
   });
 
-  /** Entries of a good archive, changed, and packed again. */
+  /** Repacks a valid archive with modified entries. */
   async function forged(
     change: (manifest: { entries: Record<string, unknown>[] }, entries: [TarEntry, Buffer][]) => void,
   ): Promise<string> {
@@ -411,20 +411,20 @@ describe("a saved lab", () => {
   it.each<[string, Parameters<typeof forged>[0], string]>([
     ["a path that goes up", addFile("hosts/../../x"), "points outside the lab"],
     ["an absolute path", addFile("/tmp/x"), "points outside the lab"],
-    ["a path of Windows", addFile("hosts\\x"), "points outside the lab"],
-    ["a drive", addFile("C:/x"), "points outside the lab"],
+    ["a Windows path", addFile("hosts\\x"), "points outside the lab"],
+    ["a drive letter", addFile("C:/x"), "points outside the lab"],
     ["an absolute link", addLink("hosts/m1/root/l", "/etc"), "points outside its host"],
     ["a link that goes up too far", addLink("hosts/m1/root/l", "../../m2"), "points outside its host"],
     ["a link that goes down and up again", addLink("hosts/m1/root/l", "data/../../../.."), "points outside its host"],
-    ["a link in the lab's own folders", addLink("journal-link", "hosts"), "points outside its host"],
+    ["a link in the lab's own directories", addLink("journal-link", "hosts"), "points outside its host"],
     ["an absolute target that goes up", addLink("hosts/m1/root/l", "data", "/../../x"), "points outside its host"],
     [
       "an absolute target that is relative",
       addLink("hosts/m1/root/l", "data", "../../../x"),
       "points outside its host",
     ],
-    ["a link in the place of run", addLink("run", ".", "/root"), "points outside its host"],
-    ["a link in the place of a host", addLink("hosts/m9", "m1"), "points outside its host"],
+    ["a link in place of the run directory", addLink("run", ".", "/root"), "points outside its host"],
+    ["a link in place of a host", addLink("hosts/m9", "m1"), "points outside its host"],
     [
       "a file below a link",
       (manifest, entries) => (
@@ -435,18 +435,18 @@ describe("a saved lab", () => {
     ],
     ["the same path twice", addFile("lab.json"), "duplicate entry"],
     [
-      "another content than the manifest says",
+      "content that differs from the manifest",
       (_, entries) => void entries.find(([head]) => head.path.endsWith("0.wal"))![1].fill(8),
       "its SHA-256",
     ],
     [
-      "a file that the manifest does not know",
+      "a file that is not in the manifest",
       (manifest) => void manifest.entries.pop(),
       "entries that are not in its manifest",
     ],
-    ["a file less", (_, entries) => void entries.pop(), "does not match its manifest"],
+    ["a missing file", (_, entries) => void entries.pop(), "does not match its manifest"],
     [
-      "a host that leads out, in lab.json",
+      "a host path in lab.json that escapes the lab",
       replaceLabFile((text) => text.replaceAll('"m1"', '"../../m1"')),
       "has an invalid host name",
     ],
@@ -481,15 +481,18 @@ describe("a saved lab", () => {
     expect(readdirSync(catalogue.folder)).toEqual(["good"]);
     expect(existsSync(join(base, "x"))).toBe(false);
   });
-  it.runIf(process.platform === "linux")("is named if the disk is full, and leaves nothing", async () => {
-    const target = join(base, "full.qlab");
-    symlinkSync("/dev/full", `${target}.part`);
-    await expect(catalogue.save(furnished("good"), target)).rejects.toThrow(
-      `${target} cannot be written: no space left on device`,
-    );
-    expect(readdirSync(base).filter((name) => name.startsWith("full"))).toEqual([]);
-  });
-  it("is refused when it is none, is cut off or was damaged", async () => {
+  it.runIf(process.platform === "linux")(
+    "is named in the error if the disk is full, and leaves nothing behind",
+    async () => {
+      const target = join(base, "full.qlab");
+      symlinkSync("/dev/full", `${target}.part`);
+      await expect(catalogue.save(furnished("good"), target)).rejects.toThrow(
+        `${target} cannot be written: no space left on device`,
+      );
+      expect(readdirSync(base).filter((name) => name.startsWith("full"))).toEqual([]);
+    },
+  );
+  it("is rejected if it is not an archive, is truncated or is damaged", async () => {
     const { path } = await catalogue.save(furnished("good"));
     const whole = readFileSync(path);
     const broken = join(base, "broken");

@@ -54,7 +54,7 @@ afterEach(async () => {
 
 const shape: LabShape = { ...LAB_TEMPLATES[0]!.shape, voters: 2 };
 
-/** A window that keeps what it is told. */
+/** A window that records the messages that it receives. */
 class TestWindow {
   readonly frames: BackendFrame[] = [];
   readonly session = new WindowSession(desk, (frame) => this.frames.push(frame));
@@ -82,7 +82,7 @@ class TestWindow {
   }
 }
 
-it("saving a lab that runs leaves its faults and its stopped members as they are", async () => {
+it("saving a running lab does not change its faults or its stopped members", async () => {
   const window = new TestWindow();
   await expect.poll(() => desk.first.machine("m1").view().process).toBe("running");
   await window.ask("fault.disk", { host: "m1", kind: "slow-fsync", amount: 30 });
@@ -109,7 +109,7 @@ it.each<[string, (window: TestWindow) => unknown]>([
 });
 
 describe("several labs", () => {
-  it("run side by side on addresses of their own, and each window shows one", async () => {
+  it("run side by side on their own addresses, and each window shows one", async () => {
     const window = new TestWindow();
     const other = new TestWindow();
     const { id } = await window.ask<{ id: string }>("labs.create", { name: "second", shape });
@@ -123,7 +123,7 @@ describe("several labs", () => {
     };
     expect(urls(window)).toHaveLength(2);
     expect(urls(window).some((url) => urls(other).includes(url))).toBe(false);
-    // what one window does concerns its lab alone
+    // a window's commands affect only its own lab
     await window.ask("member.kill", { host: "m2" });
     await expect(other.ask("member.kill", { host: "m2" })).rejects.toMatchObject({ code: "unknown-host" });
     const from = window.frames.findLastIndex((frame) => frame.type === "snapshot");
@@ -132,7 +132,7 @@ describe("several labs", () => {
     expect(seqs).toEqual(seqs.map((_, at) => seqs[0]! + at));
   });
 
-  it("are stopped when the last window that looked says so, and are kept when another looks", async () => {
+  it("are stopped when their last window requests it, and keep running while another shows them", async () => {
     const window = new TestWindow();
     const other = new TestWindow();
     const { id } = await window.ask<{ id: string }>("labs.create", { name: "second", shape });
@@ -141,7 +141,7 @@ describe("several labs", () => {
     await other.ask("labs.open", { id, left: "stops" });
     expect(await window.labs()).toMatchObject({ lab: "stopped, 0", second: "running, shown, 2" });
     expect(members[0]!.signals).toContain("SIGTERM");
-    // a new window begins with one that runs
+    // a new window starts with a running lab
     expect(new TestWindow().shown).toBe("second");
     const { labs } = await window.ask<{ labs: LabSummary[] }>("labs.list");
     await window.ask("labs.open", { id: labs.find((lab) => lab.name === "lab")!.id, left: "runs" });
@@ -163,13 +163,13 @@ describe("several labs", () => {
     expect(existsSync(join(base, "lab", "lab.json"))).toBe(true);
   });
 
-  it("that run are copied only when they may be stopped for it, and run again with their windows", async () => {
+  it("are cloned while running only if they may be stopped, and then restart with their windows", async () => {
     const window = new TestWindow();
     await window.ask("terminal.open", { host: "m1", columns: 80, rows: 24 });
     await expect(window.ask("labs.clone", { id: "~1", name: "copy", stopFirst: false })).rejects.toMatchObject({
       code: "lab-running",
     });
-    // as they are now: while the lab is stopped for the copy, another lab of this machine may take them
+    // read them now: while the lab is stopped for cloning, another lab on this computer may take them
     const [original] = catalogue.fileOf("~1").addresses;
     const { id } = await window.ask<{ id: string }>("labs.clone", { id: "~1", name: "copy", stopFirst: true });
     expect(members[0]!.signals).toContain("SIGTERM");
@@ -180,7 +180,7 @@ describe("several labs", () => {
     await window.ask("labs.import", { path, name: "from a file" });
     await window.ask("labs.open", { id, left: "runs" });
     expect(await window.labs()).toEqual({ lab: "running, 0", copy: "running, shown, 1", "from a file": "stopped, 0" });
-    // the copy's members listen elsewhere, and still know each other by the addresses that they wrote down
+    // the clone's members listen on other addresses, but still use their stored peer URLs
     const [copy] = catalogue.fileOf(id).addresses;
     expect(copy!.address).not.toBe(catalogue.fileOf("~1").addresses[0]!.address);
     const config = readFileSync(join(catalogue.folderOf(id), "hosts/m1/etc/etcd/etcd.conf.yml"), "utf8");
@@ -188,7 +188,7 @@ describe("several labs", () => {
     expect(config).toContain(`initial-cluster: m1=http://${original!.address}:2380`);
   });
 
-  it("are renamed while they run, and every window hears of it", async () => {
+  it("can be renamed while running, and every window is notified", async () => {
     const window = new TestWindow();
     await window.ask("labs.rename", { id: "~1", name: "mine" });
     await expect
@@ -203,7 +203,7 @@ describe("several labs", () => {
     expect(catalogue.fileOf("~1").name).toBe("mine");
   });
 
-  it("refuses what no window may ask", async () => {
+  it("rejects invalid requests from a window", async () => {
     const window = new TestWindow();
     for (const [name, args] of [
       ["labs.create", { name: "a/b", shape }],
@@ -220,7 +220,7 @@ describe("several labs", () => {
   });
 });
 
-describe("what hosts are furnished with", () => {
+describe("host provisioning", () => {
   const furnished = async (one: LabShape): Promise<Lab> => {
     const id = catalogue.create("furnished", one);
     const lab = await open(catalogue.folderOf(id), id);
@@ -270,7 +270,7 @@ describe("what hosts are furnished with", () => {
     ).toEqual(["m1", "m2"]);
     await lab.close("discard");
   });
-  it("with TLS every URL says https, with the flags of 3.4 the unit says all, and a shell exports what etcdctl needs", async () => {
+  it("with TLS all URLs are https, with 3.4 flags the unit has all settings, and etcdctl is set up", async () => {
     const lab = await furnished({
       voters: 2,
       learners: 0,
@@ -299,7 +299,7 @@ describe("what hosts are furnished with", () => {
     expect(certificate.verify(new X509Certificate(text(lab, "m1", PKI.ca)).publicKey)).toBe(true);
     await lab.close("discard");
   });
-  it("certificates become good for an address that a host has got since, but not what a user put there", async () => {
+  it("certificates are reissued for a host's new address, unless the user replaced them", async () => {
     const lab = await furnished({
       voters: 2,
       learners: 0,

@@ -26,7 +26,7 @@ import { LabCatalog } from "./catalog.ts";
 import { repairLinks } from "./host-links.ts";
 
 const PATIENT = { timeout: 30_000 };
-/** Tests that run beside these take the lowest block of addresses that is free. */
+/** Concurrent tests take the lowest free address block. */
 const OTHER_BLOCKS = Array.from({ length: 60 }, (_, at) => at + 1);
 const WAL = "/var/lib/etcd/member/wal";
 
@@ -134,7 +134,7 @@ describe.each(Object.keys(WAYS))("a lab that was %s", { timeout: 60_000 }, (way)
     const { lab, type, processes, members } = await open(await WAYS[way]!());
     expect(byId(lab)).toEqual(faults);
     await expect.poll(processes, PATIENT).toEqual(["running", "stopped", "paused", "stopped", "stopped"]);
-    // before its hello, and although the peer never starts
+    // sent before the member's hello, even though the peer never starts
     const told = {
       outgoing: { [m2]: expect.anything() as unknown },
       disk: { fsyncDelayMs: 20 },
@@ -182,7 +182,7 @@ describe("a clone of a kubeadm lab", { timeout: 60_000 }, () => {
 });
 
 describe("a fault that cannot be undone", { timeout: 60_000 }, () => {
-  it("is reported and stays listed, until the cause is gone or it is forgotten", async () => {
+  it("is reported and stays listed until the cause is fixed or the fault is dismissed", async () => {
     const { lab, type } = await create({ voters: 2 });
     const write = (text: string): string => `mkdir -p ${WAL}; echo ${text} > ${WAL}/0.wal`;
     await type(`${write("precious")}; fault delete-data m1; ${write("new")}; fault cut m1 m2`);
@@ -206,7 +206,7 @@ describe("a fault that cannot be undone", { timeout: 60_000 }, () => {
 describe("the stored state", { timeout: 60_000 }, () => {
   const path = (name: string): string => join(catalogue.folderOf("one"), name);
 
-  it("is written while the lab runs, and is gone when no active faults", async () => {
+  it("is written while the lab runs, and is removed when no fault is active", async () => {
     const { type } = await create({ voters: 2 });
     await type("fault cut m1 m2");
     await expect.poll(() => existsSync(path("state.json")), PATIENT).toBe(true);
@@ -214,7 +214,7 @@ describe("the stored state", { timeout: 60_000 }, () => {
     await expect.poll(() => existsSync(path("state.json")), PATIENT).toBe(false);
   });
 
-  it("has neither a reboot nor a member that this machine killed", async () => {
+  it("does not record a reboot, or a member that was killed from outside the lab", async () => {
     const first = await create({ voters: 2 });
     first.members[0]!.end(null, "SIGTERM");
     await expect.poll(() => first.processes()[0], PATIENT).toBe("stopped");

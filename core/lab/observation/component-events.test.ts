@@ -10,13 +10,13 @@ const unit = (name: string, active: ServiceView["active"], detail = ""): Service
   detail,
 });
 
-/** What is told of a part that goes through these states, two seconds each. */
+/** The events reported for a component that goes through these states, two seconds each. */
 function told(...states: ServiceView[][]): string[] {
   const notes = new ComponentEvents();
   return states.flatMap((now, at) => notes.of(now, at * 2000).map(({ text }) => text));
 }
 
-it("a part is told of when it begins, leads and ends, and other units are not", () => {
+it("reports when a component starts, becomes leader and stops, and ignores other units", () => {
   const pod = (active: ServiceView["active"], detail: string): ServiceView[] => [
     { ...unit("kube-scheduler", active, detail), pod: true },
   ];
@@ -43,14 +43,14 @@ it("a part is told of when it begins, leads and ends, and other units are not", 
   ]);
 });
 
-it("a unit that is started again and again has failed once", () => {
+it("a unit in a restart loop is reported as failed once", () => {
   const waits = [unit("kubelet", "activating", "auto-restart")];
   const runs = [unit("kubelet", "active")];
   expect(told(waits, runs, waits, runs, waits)).toEqual(["the kubelet failed: see journalctl -u kubelet"]);
   expect(told(waits, runs, runs, runs).at(-1)).toBe("the kubelet is running");
 });
 
-it("the node controller's writes say that a node is lost and a pod evicted; those of others do not", () => {
+it("only the node controller's writes are reported as a lost node or an evicted pod", () => {
   const user = "system:serviceaccount:kube-system:node-controller";
   const notes = new NodeEvents();
   const said = (fact: Partial<RequestFact>): string | undefined =>

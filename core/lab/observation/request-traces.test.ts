@@ -56,8 +56,8 @@ function told(): RaftRequestTraces {
   return ways;
 }
 
-describe("the way of a request", () => {
-  it("is told by the members' records, in order of time", () => {
+describe("a request trace", () => {
+  it("is built from the members' records, in time order", () => {
     const way = told().of(10, 3);
     expect(way).toMatchObject({ request: "77", operation: "put", key: "a", index: 10, term: 3 });
     expect(way?.steps.map(({ step, host, peer }) => `${step} ${host}${peer === "" ? "" : ` ${peer}`}`)).toEqual([
@@ -76,12 +76,12 @@ describe("the way of a request", () => {
       "answered m1",
     ]);
   });
-  it("has no step that nobody told: the third member was silent", () => {
+  it("has no unreported steps: the third member sent no records", () => {
     const way = told().of(10, 3);
     expect(way?.steps.some((step) => step.host === "m3")).toBe(false);
     expect(way?.steps.some((step) => step.step === "acknowledged" && step.peer === "a3")).toBe(false);
   });
-  it("is that of one term: what was overwritten at the same place is another", () => {
+  it("belongs to one term: an overwritten entry at the same index has a different trace", () => {
     const ways = told();
     expect(ways.of(10, 2)).toBeNull();
     ways.accept("m3", "a3", {
@@ -97,7 +97,7 @@ describe("the way of a request", () => {
     expect(ways.of(10, 4)?.steps).toHaveLength(1);
     expect(ways.of(10, 3)?.steps).toHaveLength(13);
   });
-  it("keeps the first word of a step; a lost message is one too", () => {
+  it("keeps the first report of a step, and records a dropped message as a step", () => {
     const ways = told();
     ways.accept("m1", "a1", app("dropped", 20, { to: "a3", reason: "cut" }));
     ways.accept("m1", "a1", { kind: "commit", at: 30, index: 12 });
@@ -107,7 +107,7 @@ describe("the way of a request", () => {
     ]);
     expect(steps.at(-1)).toEqual({ step: "dropped", host: "m1", peer: "a3", at: 20, detail: "cut" });
   });
-  it("ends with the first watcher that surely was told of it", () => {
+  it("ends with the first watcher that is known to have received the event", () => {
     const ways = told();
     const base64 = (key: string): string => Buffer.from(key).toString("base64");
     ways.watched(4, [base64("a")], 12);
@@ -116,13 +116,13 @@ describe("the way of a request", () => {
     ways.watched(6, [base64("a")], 19);
     expect(ways.of(10, 3)?.steps.at(-1)).toEqual({ step: "watched", host: "", peer: "", at: 18.3, detail: "" });
   });
-  it("is forgotten when many came after it", () => {
+  it("is evicted after many later requests", () => {
     const ways = told();
     for (let at = 0; at < 1024; at++)
       ways.accept("m1", "a1", { kind: "request", at, request: `r${at}`, step: "received", operation: "put", key: "b" });
     expect(ways.of(10, 3)).toBeNull();
   });
-  it("does not count entries that were there before somebody looked", () => {
+  it("ignores entries from before the observation began", () => {
     const ways = new RaftRequestTraces();
     ways.accept("m1", "a1", {
       kind: "entry",

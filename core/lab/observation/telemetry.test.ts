@@ -112,7 +112,7 @@ const state = (term: number): StateRecord => ({
 });
 
 describe("messages", () => {
-  it("become one mark when both ends have told, in either order", () => {
+  it("become one mark when both ends have reported them, in either order", () => {
     const { tell, changes } = make();
     tell("m1", [message("sent", 10)]);
     expect(changes()).toEqual([]);
@@ -128,7 +128,7 @@ describe("messages", () => {
       ],
     });
   });
-  it("that go the same way within moments are one mark, which covers what they carried", () => {
+  it("on the same link in quick succession are merged into one mark that covers their entries", () => {
     const { tell, changes, clock } = make();
     const lost = (index: number, entries: number): MessageRecord => message("dropped", index, { index, entries });
     tell("m1", [lost(5, 1)]);
@@ -142,7 +142,7 @@ describe("messages", () => {
       ["a3", 5, 1, 100, undefined],
     ]);
   });
-  it("that are heartbeats come as one beat of all ways every three seconds, and one by one when they are seldom", () => {
+  it("that are heartbeats are shown for all links every three seconds, or singly if they are rare", () => {
     const { tell, clock, frames } = make();
     const beat = (at: number): void =>
       tell(
@@ -185,12 +185,12 @@ describe("messages", () => {
     }
     expect(frames).toHaveLength(3);
   });
-  it("that were dropped are told at once, with the reason", () => {
+  it("that were dropped are reported immediately, with the reason", () => {
     const { tell, changes } = make();
     tell("m1", [message("dropped", 10, { reason: "cut" })]);
     expect(changes()[0]).toMatchObject({ marks: [{ outcome: "dropped", reason: "cut" }] });
   });
-  it("whose end nobody saw make no mark, and are forgotten", () => {
+  it("with no reported outcome produce no mark, and are discarded", () => {
     const { tell, changes, clock } = make();
     tell("m1", [message("sent", 10)]);
     clock.advance(10_000);
@@ -198,7 +198,7 @@ describe("messages", () => {
     tell("m2", [message("received", 30)]);
     expect(changes()).toEqual([]);
   });
-  it("are sampled when there are too many, the telling ones first, and the rest is counted", () => {
+  it("are sampled when there are too many, important ones first, and the rest are counted", () => {
     const { tell, changes } = make();
     const beats = (direction: MessageRecord["direction"]): MessageRecord[] =>
       Array.from({ length: 500 }, (_, at) => message(direction, at, { type: "MsgHeartbeat", term: at, entries: 0 }));
@@ -214,7 +214,7 @@ describe("messages", () => {
 });
 
 describe("the log", () => {
-  it("is told with what was overwritten before what came instead", () => {
+  it("reports overwritten entries before their replacements", () => {
     const { tell, changes, feed } = make();
     tell("m1", [entry(1), entry(2), entry(3), { kind: "fsync", at: 1, durationMs: 1, index: 3 }]);
     tell("m1", [{ kind: "truncation", at: 2, fromIndex: 2, toIndex: 3 }, entry(2, 2)]);
@@ -227,7 +227,7 @@ describe("the log", () => {
     expect(log.overwritten.map((one) => one.index)).toEqual([2, 3]);
     expect(log.durableIndex).toBe(1);
   });
-  it("keeps its newest entries and no more", () => {
+  it("keeps only its newest entries", () => {
     const { tell, changes, feed } = make();
     tell(
       "m1",
@@ -239,13 +239,13 @@ describe("the log", () => {
   });
 });
 
-describe("states and happenings", () => {
-  it("of several states in a batch the last is told", () => {
+describe("states and events", () => {
+  it("only the last state in a batch is reported", () => {
     const { tell, rafts } = make();
     tell("m1", [state(1), state(2)]);
     expect(rafts).toEqual([["m1", 2]]);
   });
-  it("are followed by how far the member has come meanwhile", () => {
+  it("are followed by the member's progress since then", () => {
     const { tell, progress } = make();
     tell("m1", [
       { kind: "commit", at: 1, index: 7 },
@@ -255,7 +255,7 @@ describe("states and happenings", () => {
     tell("m1", [{ kind: "commit", at: 3, index: 10 }, state(2)]);
     expect(progress).toEqual([["m1", { commit: 9, applied: 8, revision: 5 }]]);
   });
-  it("make lines of the timeline, numbered", () => {
+  it("become numbered lines of the timeline", () => {
     const { tell, changes } = make();
     tell("m2", [
       { kind: "happening", at: 5, what: "leader-elected", term: 3, text: "was elected leader" },
@@ -291,14 +291,14 @@ describe("states and happenings", () => {
       },
     ]);
   });
-  it("tell a new leader louder than who follows it", () => {
+  it("show a new leader more prominently than its followers", () => {
     const { tell, changes } = make();
     tell("m2", [
       { kind: "happening", at: 5, what: "leader-followed", term: 3, text: "follows leader 8e9e05c52164694d" },
     ]);
     expect(changes()).toMatchObject([{ events: [{ kind: "election", tone: "plain" }] }]);
   });
-  it("are told with the names that members have then, whom nobody may have later", () => {
+  it("use the members' names at that time, since a member may be gone later", () => {
     const { tell, changes } = make();
     tell("m2", [
       {
@@ -314,7 +314,7 @@ describe("states and happenings", () => {
       { events: [{ text: "lost leader m1, asks 91bc3c398fb3c146", peer: "8e9e05c52164694d" }] },
     ]);
   });
-  it("name files as their host does: a recording goes to other people", () => {
+  it("use host paths for files, because a recording may be shared", () => {
     const { tell, changes } = make();
     tell("m2", [
       { kind: "happening", at: 5, what: "failed", term: 3, text: "wal: fdatasync /labs/a/hosts/m2/var/lib/etcd/0.wal" },
@@ -324,7 +324,7 @@ describe("states and happenings", () => {
 });
 
 describe("the feed", () => {
-  it("gathers what happens within a frame, and numbers frames without a gap", () => {
+  it("batches changes into frames, and numbers the frames without gaps", () => {
     const { feed, frames, clock } = make();
     feed.keysChanged(5, ["YQ=="]);
     feed.keysChanged(6, ["Yg=="]);
@@ -340,7 +340,7 @@ describe("the feed", () => {
       { type: "terminal.output", id: "t1", data: "ab" },
     ]);
   });
-  it("tells a member's numbers some five times a second while they go on, who it is at once, and every three seconds that time went by", () => {
+  it("sends changing counters five times a second, state changes at once, and other updates every 3 s", () => {
     const { feed, frames, clock } = make();
     const view = (more: Partial<RaftView>): MemberView => ({ host: "m1", raft: { ...raft, ...more } }) as MemberView;
     const raft = {
@@ -371,12 +371,12 @@ describe("the feed", () => {
       clock.advance(100);
     }
     expect(count()).toBe(1);
-    // a follower that misses its leader is watched
+    // a follower that gets no heartbeats is reported promptly
     feed.observed(view({ commit: 101, term: 2, electionElapsed: 5 }));
     clock.advance(150);
     expect(count()).toBe(1);
   });
-  it("says that any key may have changed when too many did", () => {
+  it("reports that any key may have changed if too many did", () => {
     const { feed, changes } = make();
     feed.keysChanged(
       9,

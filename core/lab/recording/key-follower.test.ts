@@ -39,7 +39,7 @@ class Store {
     for (const tell of this.tell.splice(0)) tell();
   }
 
-  /** From a snapshot of earlier: connections end, what came later is gone. */
+  /** Restores an earlier snapshot: connections are closed, and later writes are lost. */
   restore(pairs: Map<string, KeyValue>, revision: number): void {
     Object.assign(this, { pairs: new Map(pairs), revision, events: [], clusterId: this.clusterId + 1n });
     this.endConnections();
@@ -107,7 +107,7 @@ describe("following all keys", () => {
     return { book, told, held };
   }
 
-  test("what was there before, what changes, and what a restore undid", async () => {
+  test("records existing keys, changes, and what a restore reverted", async () => {
     const store = new Store();
     for (let at = 0; at < 200; at++) store.put(`k${String(at).padStart(3, "0")}`, "v");
     const snapshot = new Map(store.pairs);
@@ -120,7 +120,7 @@ describe("following all keys", () => {
     const before = Date.now();
     await new Promise((resolve) => setTimeout(resolve, 5));
     store.restore(snapshot, 201);
-    // the window is told to ask again, and hears of writes whose revisions were there before
+    // the window is notified to reload, and gets writes that reuse earlier revisions
     await expect.poll(() => told.length, { timeout: 5000 }).toBe(3);
     store.put("again", "v");
     await expect.poll(() => held().includes("again")).toBe(true);
@@ -128,7 +128,7 @@ describe("following all keys", () => {
     expect(held(before)).toContain("late");
   });
 
-  test("when the store serves again, a window is told to ask for what it could not read", async () => {
+  test("when the store is available again, the window is notified to retry failed reads", async () => {
     const store = new Store();
     store.put("a", "1");
     const { told, held } = follow(store);
@@ -137,7 +137,7 @@ describe("following all keys", () => {
     await expect.poll(() => told, { timeout: 10_000 }).toEqual([[], []]);
   });
 
-  test("after a pause it goes on where it was, without reading the store again; nothing is claimed for the time between", async () => {
+  test("resumes after a pause without rereading the store, and claims nothing about the gap", async () => {
     const store = new Store();
     store.put("a", "1");
     const { held } = follow(store);
@@ -154,14 +154,14 @@ describe("following all keys", () => {
     expect(store.reads).toBe(reads);
   });
 
-  test("a rush is sat out: the window is told that anything may have changed, and afterwards nothing is missing", async () => {
+  test("waits out a write burst, reports that any key may have changed, and then misses nothing", async () => {
     const store = new Store();
     const { told, held } = follow(store);
     await expect.poll(() => held()).toEqual([]);
     let count = 0;
     const begun = Date.now();
     while (Date.now() < begun + 1200) {
-      // twelve a ms, however slow the machine is
+      // twelve writes per ms, however slow the computer is
       while (count < (Date.now() - begun) * 12) store.put(`k${String(count++ % 500).padStart(3, "0")}`, "v");
       await new Promise((resolve) => setTimeout(resolve, 4));
     }

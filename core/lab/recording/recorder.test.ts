@@ -26,7 +26,7 @@ const empty: LabState = {
   terminals: [],
 };
 
-/** A lab of one log, told in frames. */
+/** A lab with one log, whose changes are recorded as frames. */
 class Told {
   at = 1_000_000;
   state = empty;
@@ -69,14 +69,14 @@ class Told {
   }
 }
 
-/** Until what is packed beside the loop is packed. */
+/** Waits until background compression has finished. */
 async function settled(told: Told): Promise<void> {
   for (const { id } of told.recorder.span().segments) await told.recorder.read(id);
   await new Promise((resolve) => setTimeout(resolve, 20));
 }
 
 describe("the recorder", () => {
-  test("any moment of the last minutes can be told again exactly", async () => {
+  test("any moment of the last minutes can be replayed exactly", async () => {
     const told = new Told();
     for (let at = 0; at < 500; at++) {
       told.at += 100;
@@ -91,7 +91,7 @@ describe("the recorder", () => {
     }
   });
 
-  test("the last moment is there while it is still being recorded", async () => {
+  test("the latest moment is available while it is still being recorded", async () => {
     const told = new Told();
     told.put();
     const [span] = told.recorder.span().segments;
@@ -101,7 +101,7 @@ describe("the recorder", () => {
     expect(told.recorder.span().segments[0]!.to).toBe(told.at);
   });
 
-  test("where the lab lies on this machine is not recorded, nor what is told only to whoever looks", async () => {
+  test("the lab's local path and changes meant only for live viewers are not recorded", async () => {
     const told = new Told();
     told.frame({ type: "lab", lab: { ...empty.lab, name: "other" } });
     told.frame({ type: "keys", revision: 1, keys: ["c2VjcmV0"] });
@@ -112,7 +112,7 @@ describe("the recorder", () => {
     expect(segment!.frames[0]!.changes[0]).toMatchObject({ type: "lab", lab: { name: "other", folder: "" } });
   });
 
-  test("memory is bounded in bytes: the oldest goes, what is there is whole", async () => {
+  test("memory is bounded in bytes: the oldest data is dropped, and the rest stays complete", async () => {
     const told = new Told({ bytesMax: 400_000 });
     for (let at = 0; at < 6000; at++) {
       told.at += 100;
@@ -128,7 +128,7 @@ describe("the recorder", () => {
     await expect(told.recorder.read(1)).rejects.toMatchObject({ code: "gone" });
   });
 
-  test("memory is bounded in time, and counts what it takes rightly", async () => {
+  test("memory is bounded in time, and its usage is counted correctly", async () => {
     const told = new Told({ msMax: 60_000 });
     for (let at = 0; at < 3000; at++) {
       told.at += 100;
@@ -144,7 +144,7 @@ describe("the recorder", () => {
     expect(told.recorder.span()).toEqual({ segments: [], bytes: 0 });
   });
 
-  test("a clock that is set back does not turn the recording around", async () => {
+  test("the recording stays in order if the clock is set back", async () => {
     const told = new Told();
     told.put();
     told.at -= 60_000;
@@ -153,7 +153,7 @@ describe("the recorder", () => {
     expect(segment!.frames.map((frame) => frame.at)).toEqual([1_000_000, 1_000_000]);
   });
 
-  test("what cannot be packed is missing and does no harm", async () => {
+  test("data that cannot be compressed is omitted without other effects", async () => {
     let fail = false;
     const told = new Told({
       deflate: (bytes) => (fail ? Promise.reject(new Error("no memory")) : deflateQuickly(bytes)),
@@ -170,7 +170,7 @@ describe("the recorder", () => {
     expect(await told.segments()).toHaveLength(ids.length);
   });
 
-  test("watchers, leases and snapshot files are recorded at a pace of their own, and each segment begins with the last word", async () => {
+  test("watchers, leases and snapshot files have their own rate, and each segment starts with the latest", async () => {
     const told = new Told();
     const watching = (at: number): WatchingView => ({
       host: "m1",
@@ -202,7 +202,7 @@ describe("the recorder", () => {
     expect(replay.views.watching["m1"]?.at).toBe(1_026_000);
   });
 
-  test("terminals' newest output begins each segment", async () => {
+  test("each segment starts with the terminals' latest output", async () => {
     const told = new Told();
     told.frame(
       { type: "terminals", terminals: [{ id: "t1", host: "m1" }] },
@@ -215,7 +215,7 @@ describe("the recorder", () => {
   });
 });
 
-describe("a file in the place of a lab", () => {
+describe("a recording opened in place of a lab", () => {
   test("serves the contract without a cluster, and refuses what only a cluster can do", async () => {
     const told = new Told();
     for (let at = 0; at < 300; at++) {

@@ -86,7 +86,7 @@ describe("keys of /registry", () => {
     "compact_rev_key",
     "/registry/deployments/",
     "/other/deployments/default/web",
-  ])("%s is no object", (key) => {
+  ])("%s is not an object", (key) => {
     expect(places.of(key)).toBeUndefined();
   });
 });
@@ -131,14 +131,14 @@ describe("values of /registry", () => {
     expect(detailOf(read, value).yaml).toContain('  bytes: 9007199254740993\n  "on": "yes"\n');
   });
 
-  it("are JSON where a CustomResourceDefinition made the kind", () => {
+  it("are JSON for a kind defined by a CustomResourceDefinition", () => {
     const widget = { apiVersion: "example.com/v1", kind: "Widget", metadata: { name: "one", namespace: "default" } };
     expect(
       read("/registry/example.com/widgets/default/one", Buffer.from(JSON.stringify(widget))).summary,
     ).toMatchObject({ form: "json", kind: "Widget" });
   });
 
-  it("are said to be sealed, by whom and with which key", () => {
+  it("are reported as encrypted, with the provider and the key name", () => {
     const sealed = Buffer.concat([Buffer.from("k8s:enc:aescbc:v1:key1:"), Buffer.from([1, 2, 255])]);
     expect(read("/registry/secrets/default/s", sealed).summary).toMatchObject({
       form: "encrypted",
@@ -154,7 +154,7 @@ describe("values of /registry", () => {
     });
   });
 
-  it("are told to be damaged, with the reason", () => {
+  it("are reported as damaged, with the reason", () => {
     const value = encodeStored(map).subarray(0, 40);
     expect(read("/registry/configmaps/default/a", value).summary).toMatchObject({
       form: "protobuf",
@@ -165,7 +165,7 @@ describe("values of /registry", () => {
   });
 });
 
-describe("a command that is followed", () => {
+describe("tracing a command", () => {
   const deployment = { group: "apps", resource: "deployments", namespace: "default", name: "web" };
   const set = { group: "apps", resource: "replicasets", namespace: "default", name: "web-1" };
   const scale = request({
@@ -225,7 +225,7 @@ describe("a command that is followed", () => {
       because,
     ]);
 
-  it("leads through what compared with its revisions and what belongs to its objects, and through nothing else", () => {
+  it("follows only writes that compared against its revisions, and objects that its objects own", () => {
     expect(names([scale, pod, bound, heartbeat, status])).toEqual([
       ["web", "kubectl/v1", 0, 0, "command"],
       ["web", "deployment-controller", 1, 20, "compared"],
@@ -254,11 +254,11 @@ describe("a command that is followed", () => {
     ]);
   });
 
-  it("also through a controller's update of what belongs to it", () => {
+  it("also follows a controller's update of an owned object", () => {
     expect(names([scale, replicas, pod, bound])).toHaveLength(4);
   });
 
-  it("ends where somebody else writes the same object", () => {
+  it("stops where another client writes the same object", () => {
     const other = request({
       ...deployment,
       from: "http",
@@ -269,7 +269,7 @@ describe("a command that is followed", () => {
     expect(names([scale, other, replicas, pod])).toEqual([["web", "kubectl/v1", 0, 0, "command"]]);
   });
 
-  it("has who heard of its revisions and who was told, not those of another time", () => {
+  it("lists the watches that received or were sent its revisions, and none from another time", () => {
     const stream: StreamFact = {
       kind: "stream",
       id: 4,
@@ -337,7 +337,7 @@ describe("requests", () => {
   const http = (what: Partial<RequestFact>): KubeRequest =>
     request({ from: "http", agent: "kubectl/v1.30 (linux/amd64)", user: "admin", code: 200, verb: "get", ...what });
 
-  it("of one session are one command, whatever else comes between", () => {
+  it("of one session are one command, even with other requests in between", () => {
     const commands = commandsOf([
       http({ at: 1, session: "a", command: "kubectl apply" }),
       http({ at: 2, session: "b", command: "kubectl get" }),
@@ -349,7 +349,7 @@ describe("requests", () => {
     ]);
   });
 
-  it("of a client that names none are one command while they follow each other", () => {
+  it("of a client without a session are one command while they are consecutive", () => {
     const commands = commandsOf([http({ at: 0 }), http({ at: 1000 }), http({ at: 4000 })]);
     expect(commands.map(({ words, requests }) => [words, requests.length])).toEqual([
       ["kubectl", 1],
@@ -357,15 +357,15 @@ describe("requests", () => {
     ]);
   });
 
-  it("that find nothing before they create have not failed", () => {
+  it("that get NotFound before a create have not failed", () => {
     expect(
       commandsOf([http({ code: 404, session: "a" }), http({ code: 409, verb: "create", session: "a" })])[0]!.failed,
     ).toBe(1);
   });
 });
 
-describe("what an API server told", () => {
-  it("belongs to its life", () => {
+describe("an API server's telemetry", () => {
+  it("is kept per process lifetime", () => {
     const hello = {
       type: "hello",
       pid: 1,
@@ -406,7 +406,7 @@ describe("what an API server told", () => {
     expect(servers.requests).toHaveLength(2000);
   });
 
-  it("has what somebody asked long ago, whatever heartbeats came since", () => {
+  it("keeps old user requests, however many heartbeats came since", () => {
     const servers = new Apiservers(() => 5);
     servers.accept("m1", {
       type: "hello",
@@ -447,7 +447,7 @@ describe("the entry of a revision", () => {
   };
   const applied = (index: number, revision: number) => ({ kind: "applied", at: 2, index, revision }) as const;
 
-  it("is found by the places between which the store came to it, and by its key", () => {
+  it("is found by the range of indexes in which the store reached it, and by its key", () => {
     const one = ways();
     one.accept("m1", "1", applied(10, 50));
     one.accept("m1", "1", applied(13, 53));
@@ -459,7 +459,7 @@ describe("the entry of a revision", () => {
     expect(one.ofRevision(54, "/a")).toBeNull();
   });
 
-  it("is not looked for in a log that was before a restore", () => {
+  it("is not searched for in the log from before a restore", () => {
     const one = ways();
     for (const [index, revision] of [
       [10, 50],
@@ -471,8 +471,8 @@ describe("the entry of a revision", () => {
   });
 });
 
-describe("what a window asks", () => {
-  it("is checked", () => {
+describe("a request from a window", () => {
+  it("is validated", () => {
     expect(
       checkArgs("kubernetes.objects", {
         resource: "services/specs",

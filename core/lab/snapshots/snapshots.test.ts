@@ -7,7 +7,7 @@ import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { createLab } from "../lab.ts";
 import { fakeMembers } from "../testing/fake-members.ts";
 
-it("a file that is still being read when the hosts are searched again gets its verdict", async () => {
+it("a file that is still being read when the hosts are rescanned is still verified", async () => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-snapshots-"));
   const lab = await createLab({
     folder,

@@ -1,4 +1,4 @@
-/** A clock that a test moves by hand. */
+/** A manually advanced clock for tests. */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 
 export class ManualClock implements Clock {
@@ -17,7 +17,7 @@ export class ManualClock implements Clock {
     return { cancel: () => this.timers.delete(timer) };
   }
 
-  /** Fires what is due, in order. */
+  /** Fires the due timers in order. */
   advance(ms: number): void {
     const end = this.time + ms;
     for (;;) {

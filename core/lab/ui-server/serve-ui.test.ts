@@ -133,7 +133,7 @@ function open(options: { token?: string; origin?: string | null; host?: string; 
 }
 
 describe("the page", () => {
-  test("is served with a strict policy whose nonce is in the page and new each time", async () => {
+  test("is served with a strict Content Security Policy and a fresh nonce that is in the page", async () => {
     const first = await get("/");
     const second = await get("/index.html");
     const policy = String(first.headers["content-security-policy"]);
@@ -159,7 +159,7 @@ describe("the page", () => {
     for (const method of ["POST", "PUT", "DELETE", "OPTIONS"]) expect((await get("/", {}, method)).status).toBe(405);
   });
 
-  test("no path leads out of the folder", async () => {
+  test("no path escapes the directory", async () => {
     const paths = [
       "/../secret.txt",
       "/..%2fsecret.txt",
@@ -179,7 +179,7 @@ describe("the page", () => {
     expect((await get("/assets/app.js?v=1")).body).toBe("1");
   });
 
-  test("a Host header other than the loopback name with our port is refused", async () => {
+  test("rejects a Host header other than the loopback name with our port", async () => {
     for (const name of [
       "evil.example",
       `evil.example:${served.port}`,
@@ -192,7 +192,7 @@ describe("the page", () => {
     expect((await get("/", { Host: `localhost:${served.port}` })).status).toBe(200);
   });
 
-  test("a request from another origin's page is refused", async () => {
+  test("rejects a cross-origin request", async () => {
     for (const origin of [
       "http://evil.example",
       "null",
@@ -204,7 +204,7 @@ describe("the page", () => {
   });
 });
 
-/** The path as given, without a client that tidies it. */
+/** Requests the path as given, without client-side normalization. */
 function rawStatus(path: string): Promise<number> {
   return new Promise((resolve, reject) => {
     const socket = connect(served.port, "127.0.0.1", () => {
@@ -218,7 +218,7 @@ function rawStatus(path: string): Promise<number> {
 }
 
 describe("the contract's socket", () => {
-  test("gives a snapshot, then the changes after it, in order and once", async () => {
+  test("sends a snapshot, then each later change once and in order", async () => {
     const window = open();
     expect(await window.next()).toMatchObject({ type: "snapshot", seq: 5, state: { lab: { name: "test" } } });
     host.emit({ type: "services", services: [] });
@@ -229,7 +229,7 @@ describe("the contract's socket", () => {
     await window.closed;
   });
 
-  test("what a window looked at is ended with it, and not what its next connection looks at", async () => {
+  test("a window's subscriptions end with its connection, but those of its next connection do not", async () => {
     const look = (on: boolean): string =>
       JSON.stringify({
         type: "command",
@@ -273,7 +273,7 @@ describe("the contract's socket", () => {
     await window.closed;
   });
 
-  test("refuses bad arguments and unknown commands by name, and goes on", async () => {
+  test("rejects bad arguments and unknown commands by name, and stays open", async () => {
     const window = open();
     await window.next();
     const bad = [
@@ -294,7 +294,7 @@ describe("the contract's socket", () => {
     await window.closed;
   });
 
-  test("a wrong token gets the close code for it and nothing else", async () => {
+  test("a wrong token gets its close code and no data", async () => {
     for (const token of ["", "x", `${served.token}x`, served.token.slice(1)]) {
       const window = open({ token });
       expect(await window.closed).toBe(SocketWindow.WRONG_TOKEN);
@@ -302,7 +302,7 @@ describe("the contract's socket", () => {
     expect(host.listeners.size).toBe(0);
   });
 
-  test("a wrong Origin, a missing Origin, a wrong Host and a wrong path never become a socket", async () => {
+  test("rejects the upgrade for a wrong or missing Origin, a wrong Host and a wrong path", async () => {
     expect(await open({ origin: "http://evil.example" }).closed).toBe(403);
     expect(await open({ origin: null }).closed).toBe(403);
     expect(await open({ host: "evil.example" }).closed).toBe(421);
@@ -325,7 +325,7 @@ describe("the contract's socket", () => {
     await expect.poll(() => host.listeners.size).toBe(0);
   });
 
-  test("a window that does not read is dropped, and gets a snapshot when it comes back", async () => {
+  test("a window that does not read is disconnected, and gets a snapshot when it reconnects", async () => {
     const window = open();
     await window.next();
     (window.socket as unknown as { _socket: { pause(): void } })._socket.pause();
@@ -342,7 +342,7 @@ describe("the contract's socket", () => {
     await again.closed;
   });
 
-  test("a folder that was not built is refused with what to do", async () => {
+  test("a directory without a build is rejected with instructions", async () => {
     await expect(serveUi({ host, folder, port: 0 })).rejects.toThrow("npm run build");
   });
 });

@@ -7,7 +7,7 @@ import { UiSettingsFile } from "./ui-settings.ts";
 const folder = mkdtempSync(join(tmpdir(), "quorum-settings-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-it("settings of a later release are refused by name, and stay as they are", () => {
+it("settings from a later release are rejected by name and left unchanged", () => {
   const file = join(folder, "later.json");
   const settings = new UiSettingsFile(file);
   settings.keep('{"version":2}');

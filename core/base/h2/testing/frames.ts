@@ -36,7 +36,7 @@ export function settingsOf(...values: readonly (readonly [number, number])[]): B
 }
 
 export const HELLO = Buffer.concat([PREFACE, settingsOf()]);
-/** POST http://a/t: three indexed fields, and two literals that leave the table alone */
+/** POST http://a/t: three indexed fields, and two literals that do not change the table */
 export const POST = Buffer.from([0x83, 0x86, 0x04, 2, 0x2f, 0x74, 0x01, 1, 0x61]);
 
 export function headersOf(id: number, end: boolean, block: Buffer = POST): Buffer {

@@ -62,7 +62,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
     ["segment", "segment", false],
     // the two lock types do not exclude each other, so our programs must take the same type as etcd's
     ["segment", "write", true],
-  ])("of ours, %s, beside a program that wants to %s: %s", async (ours, theirs, both) => {
+  ])("with our %s lock held, another program can take a %s lock: %s", async (ours, theirs, both) => {
     const lock = await nodeDisk.lock(file, ours);
     expect(isFreeFor(theirs)).toBe(both);
     await lock.release();
@@ -77,7 +77,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
     await (await nodeDisk.lock(file, ours)).release();
   });
 
-  it("goes with the file when that is renamed, and is not taken for one on the file that came in its place", async () => {
+  it("follows a renamed file, and does not apply to the file that replaces it", async () => {
     const lock = await nodeDisk.lock(file);
     renameSync(file, join(folder, "old"));
     writeFileSync(file, "y");
@@ -88,7 +88,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
     await lock.release();
   });
 
-  it("is told by the kernel without taking it, over all processes", async () => {
+  it("is reported by the kernel for all processes, without acquiring it", async () => {
     expect(isLocked(file)).toBe(false);
     const other = await heldByAnother("segment");
     expect(isLocked(file)).toBe(true);
@@ -99,7 +99,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
     closeSync(lockFileNow(file, "segment")!.fd);
   });
 
-  it("leaves nothing of a database that was replaced to a program that has waited for it", async () => {
+  it("leaves no data of a replaced database to a program that was waiting for the lock", async () => {
     writeFileSync(join(folder, "fresh"), "fresh");
     writeFileSync(file, "database");
     const lock = await nodeDisk.lock(file);
@@ -117,7 +117,7 @@ describe.skipIf(!hasBoth)(hasBoth ? "a lock on a file" : "a lock on a file (need
     expect(readFileSync(file, "utf8")).toBe("fresh");
   });
 
-  it("is a name among programs of ours where there is neither, and heeds what the kernel lists of others", async () => {
+  it("falls back to a named lock without flock and Perl, and respects locks that the kernel lists", async () => {
     const other = await heldByAnother("write");
     vi.stubEnv("PATH", folder);
     vi.resetModules();

@@ -4,7 +4,7 @@ import { text } from "node:stream/consumers";
 import { expect, it } from "vitest";
 import { handoffServer } from "./handoff-server.ts";
 
-it("ends a connection whose headers never do, and none whose answer takes long (etcd 3.7.1: ReadHeaderTimeout)", async () => {
+it("times out incomplete headers, but not a slow response (etcd 3.7.1: ReadHeaderTimeout)", async () => {
   let answer = (): void => undefined;
   const http = handoffServer(
     { headersTimeout: 200, connectionsCheckingInterval: 20 },

@@ -38,12 +38,12 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const run = (...args: string[]): { readonly stdout: string; readonly stderr: string } =>
   spawnSync(process.execPath, [join(folder, "bin/p"), ...args], { encoding: "utf8" });
 
-it("a built program names the place in its source, caught or not", () => {
+it("a built program reports the source location of caught and uncaught errors", () => {
   expect(run().stdout).toMatch(/Error: é ü\n +at broken \(a\/b\.ts:5:9\)\n/);
   expect(run("uncaught").stderr).toMatch(/Error: é ü\n +at broken \(a\/b\.ts:5:9\)\n/);
 });
 
-it("without its map it says where in the script", () => {
+it("reports the location in the bundle if the source map is missing", () => {
   rmSync(join(folder, "lib/p.js.map"));
   expect(run().stdout).toMatch(/at broken \(\S+lib\/p\.js:\d+:\d+\)/);
 });

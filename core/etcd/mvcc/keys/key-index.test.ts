@@ -11,7 +11,7 @@ function entriesOf(index: KeyIndex): number[] {
   return entries;
 }
 
-it("a key that was deleted before a restart is forgotten by the next compaction, like any other", () => {
+it("a key deleted before a restart is removed by the next compaction, like any other", () => {
   const index = new KeyIndex();
   index.record(bytes("dead"), 5, 0, true);
   index.record(bytes("alive"), 6, 0, false);
@@ -24,7 +24,7 @@ it("a key that was deleted before a restart is forgotten by the next compaction,
   ]);
 });
 
-it("counts the keys of every revision, also of those before the changes that it remembers", () => {
+it("counts the keys at every revision, including those older than its change log", () => {
   const index = new KeyIndex();
   const living = new Set<string>();
   const counts = [0];
@@ -72,7 +72,7 @@ it("finds each revision of long histories that grow side by side, before and aft
   fc.assert(fc.property(lengths, fc.constantFrom(2, 2 ** 31 - 300, 2 ** 52), check), { numRuns: 30 });
 });
 
-it("uses the room of keys that are gone for those that come", () => {
+it("reuses the memory of removed keys", () => {
   const index = new KeyIndex();
   const highest: number[] = [];
   for (let round = 0, main = 2; round < 30; round++) {

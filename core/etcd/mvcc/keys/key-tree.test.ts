@@ -55,8 +55,8 @@ class Both {
   }
 }
 
-describe("the tree of keys", () => {
-  it("has them in byte order, and counts the living", () => {
+describe("the key tree", () => {
+  it("keeps keys in byte order, and counts the live ones", () => {
     const key = fc.string({ unit: fc.constantFrom("a", "b", "\u0000", "\u00ff"), maxLength: 6 });
     const command = fc.tuple(fc.constantFrom("put", "put", "delete", "remove"), key);
     const check = (commands: readonly (readonly [string, string])[], bounds: readonly string[]): void => {
@@ -70,7 +70,7 @@ describe("the tree of keys", () => {
     fc.assert(fc.property(fc.array(command, { maxLength: 400, size: "max" }), fc.array(key, { maxLength: 4 }), check));
   });
 
-  it("finds keys with long beginnings in common, while leaves split and join", () => {
+  it("finds keys with long common prefixes while leaves split and merge", () => {
     const part = fc.constantFrom("/registry/pods/", "/registry/", "\u0000".repeat(7), "\u0000", "a", "b", "\u00ff");
     const path = fc.array(part, { maxLength: 8 }).map((parts) => parts.join(""));
     const check = (seed: number): void => {
@@ -86,7 +86,7 @@ describe("the tree of keys", () => {
     fc.assert(fc.property(fc.nat(), check), { numRuns: 3 });
   });
 
-  it("counts and walks right while branches split and join", () => {
+  it("counts and iterates correctly while branches split and merge", () => {
     const nameOf = (number: number): string =>
       `/registry/pods/team-${number % 7}/${(Math.imul(number, 0x9e_37_79_b1) >>> 0).toString(36)}`;
     const names = Array.from({ length: 50_000 }, (_, number) => nameOf(number));
@@ -102,7 +102,7 @@ describe("the tree of keys", () => {
     }
   });
 
-  it.each(["ascending", "descending"])("keeps many keys that come and go in %s order", (order) => {
+  it.each(["ascending", "descending"])("handles many insertions and deletions in %s order", (order) => {
     const names = Array.from({ length: 20_000 }, (_, number) => String(number).padStart(5, "0"));
     if (order === "descending") names.reverse();
     const both = new Both();

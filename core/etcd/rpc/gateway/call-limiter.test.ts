@@ -5,10 +5,10 @@ import { type ClientService, serveClients } from "../serve-clients.ts";
 import { MemoryServer } from "../testing/memory-server.ts";
 import { CallLimiter } from "./call-limiter.ts";
 
-describe("turns", () => {
+describe("call slots", () => {
   const idle = new AbortController().signal;
 
-  it("are given in the order in which they were asked for", async () => {
+  it("are granted in request order", async () => {
     const turns = new CallLimiter(1);
     const order: number[] = [];
     expect(turns.begin(idle)).toBeUndefined();
@@ -22,7 +22,7 @@ describe("turns", () => {
     expect(turns.begin(idle)).toBeUndefined();
   });
 
-  it("are not given to those that have left", async () => {
+  it("are not granted to canceled calls", async () => {
     const turns = new CallLimiter(1);
     void turns.begin(idle);
     const gone = new AbortController();
@@ -47,7 +47,7 @@ describe("the gateway of a member with --max-concurrent-streams", () => {
     server.close();
   });
 
-  it("answers no more calls at once, and a call that waits goes on when one has ended", async () => {
+  it("limits concurrent calls, and a waiting call proceeds when another finishes", async () => {
     const post = (path: string, body: string, signal?: AbortSignal): Promise<Response> =>
       fetch(`http://${service.addresses[0]!}/v3/${path}`, {
         method: "POST",
@@ -62,7 +62,7 @@ describe("the gateway of a member with --max-concurrent-streams", () => {
       answered = true;
       return response.status;
     });
-    // other pages do not go through the gateway
+    // other endpoints do not go through the gateway
     expect((await fetch(`http://${service.addresses[0]!}/version`)).status).toBe(200);
     expect(answered).toBe(false);
     stop.abort();

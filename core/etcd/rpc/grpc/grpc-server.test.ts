@@ -29,7 +29,7 @@ const BLOB_BYTES = 32 * 1024;
 const BLOBS = 400;
 const LARGE_BYTES = 4 * 1024 * 1024;
 
-/** What the handlers saw, for the tests to look at. */
+/** What the handlers observed, for assertions. */
 let seen: { aborted: unknown[]; deadline: (number | undefined)[]; started: number; sent: number };
 
 const handlers: Readonly<Record<string, Handler>> = {
@@ -138,7 +138,7 @@ interface RawAnswer {
   readonly rst: number;
 }
 
-/** A call made by hand: chunks as they are given, headers over the usual ones. */
+/** Makes a raw call: sends the chunks as given, and overrides the default headers. */
 async function raw(
   path: string,
   chunks: readonly Buffer[],
@@ -181,7 +181,7 @@ describe("unary calls", () => {
     expect(answer.trailers).toMatchObject({ "grpc-status": "0" });
   });
 
-  it("take a message split over many DATA frames", async () => {
+  it("accept a message split over many DATA frames", async () => {
     const message = frame(Buffer.from("0123456789"));
     const pieces = [...message].map((byte) => Buffer.from([byte]));
     expect((await raw("/t.T/Later", pieces)).body).toEqual(message);
@@ -193,7 +193,7 @@ describe("unary calls", () => {
     expect(answer.trailers["grpc-status"]).toBe("0");
   });
 
-  it("take gzip, and refuse encodings they do not know", async () => {
+  it("accept gzip, and reject unknown encodings", async () => {
     const packed = frame(gzipSync(Buffer.from("abc")));
     packed[0] = 1;
     const answer = await raw("/t.T/Echo", [packed], { "grpc-encoding": "gzip" });
@@ -211,7 +211,7 @@ describe("unary calls", () => {
     expect((await raw("/t.T/Echo", [broken], { "grpc-encoding": "gzip" })).headers["grpc-status"]).toBe("13");
   });
 
-  it("refuse a small message that unpacks to a large one", async () => {
+  it("reject a small message that decompresses to a large one", async () => {
     const bomb = frame(gzipSync(Buffer.alloc(1_000_000)));
     bomb[0] = 1;
     expect(bomb.length).toBeLessThanOrEqual(RECEIVE_MAX + 100);
@@ -227,7 +227,7 @@ describe("unary calls", () => {
     });
   });
 
-  it("tell errors as trailers alone: etcd's by their code, others as Unknown, percent-encoded", async () => {
+  it("return errors as trailers only: etcd's with their code, others as Unknown, percent-encoded", async () => {
     expect((await raw("/t.T/Fails", [frame(Buffer.alloc(0))])).headers).toMatchObject({
       "grpc-status": "14",
       "grpc-message": "etcdserver: no leader",
@@ -238,7 +238,7 @@ describe("unary calls", () => {
     });
   });
 
-  it("are refused without a message, or with half of one", async () => {
+  it("are rejected with a missing or truncated message", async () => {
     expect((await raw("/t.T/Echo", [])).headers).toMatchObject({ "grpc-status": "2", "grpc-message": "EOF" });
     expect((await raw("/t.T/Echo", [Buffer.from([0, 0, 0, 0, 9, 1])])).headers).toMatchObject({
       "grpc-status": "2",
@@ -261,12 +261,12 @@ describe("unary calls", () => {
     });
   });
 
-  it("what is not gRPC is told so", async () => {
+  it("a non-gRPC request gets an error", async () => {
     expect((await raw("/t.T/Echo", [], { "content-type": "text/plain" })).headers[":status"]).toBe(415);
     expect((await raw("/t.T/Echo", [], { ":method": "PUT" })).headers[":status"]).toBe(405);
   });
 
-  it("a deadline ends the call and tells the handler", async () => {
+  it("a deadline cancels the call and notifies the handler", async () => {
     const answer = await raw("/t.T/Hangs", [frame(Buffer.alloc(0))], { "grpc-timeout": "30m" });
     expect(answer.headers).toMatchObject({ "grpc-status": "4", "grpc-message": "context deadline exceeded" });
     expect(seen.aborted).toEqual([Code.DeadlineExceeded]);
@@ -276,7 +276,7 @@ describe("unary calls", () => {
     );
   });
 
-  it("a timer that fires early does not fail the call before its deadline, when etcd's client would repeat it", async () => {
+  it("an early timer does not fail the call before its deadline, when etcd's client would retry it", async () => {
     const onTime = setTimeout;
     vi.stubGlobal("setTimeout", (fire: () => void, ms: number) => onTime(fire, ms / 4));
     try {
@@ -337,7 +337,7 @@ describe("streams", () => {
     expect(failed.trailers).toMatchObject({ "grpc-status": "15", "grpc-message": "gone" });
   });
 
-  it("bidirectional streams answer while they are read, and end with the client's side", async () => {
+  it("bidirectional streams respond while reading, and end when the client closes its side", async () => {
     const channel = connect(url);
     const stream = channel.stream(method("Chat"));
     const heard: string[] = [];
@@ -351,7 +351,7 @@ describe("streams", () => {
     channel.close();
   });
 
-  it("memory serves again after so many bytes more, however slowly a client reads", async () => {
+  it("buffers can be reused after a fixed number of further bytes, however slowly a client reads", async () => {
     const client = connect(url);
     const stream = client.stream(method("Reuses"));
     await stream.write(request("x"));
@@ -364,7 +364,7 @@ describe("streams", () => {
     expect(index).toBe(BLOBS);
     client.close();
   });
-  it("a client that does not read holds the handler back", async () => {
+  it("a client that does not read applies backpressure to the handler", async () => {
     const session = connectHttp2(url);
     const stream = session.request({
       ":method": "POST",
@@ -386,7 +386,7 @@ describe("streams", () => {
     session.destroy();
   });
 
-  it("a handler that does not read holds the client back", async () => {
+  it("a handler that does not read applies backpressure to the client", async () => {
     const channel = connect(url);
     const stream = channel.stream(method("Deaf"));
     const ended = drain(stream.responses);
@@ -428,7 +428,7 @@ describe("connections", () => {
     socket.destroy();
   });
 
-  it("what is not gRPC goes to the HTTP server where there is one for it, as on TLS", async () => {
+  it("a non-gRPC request goes to the HTTP server if there is one, as on TLS", async () => {
     const seenBodies: string[] = [];
     const pages = createServer((incoming, response) => {
       incoming.on("data", (chunk: Buffer) => seenBodies.push(chunk.toString()));
@@ -449,7 +449,7 @@ describe("connections", () => {
     secure.close();
   });
 
-  it("a client may ping as often as it likes while an answer comes in: grpc-go's do, to learn how much may be on its way", async () => {
+  it("pings are unlimited during a response, as grpc-go uses them to estimate the window size", async () => {
     const session = connectHttp2(url);
     const gone = vi.fn();
     session.on("goaway", gone);
@@ -475,7 +475,7 @@ describe("connections", () => {
     expect(pings).toBeGreaterThan(5);
   });
 
-  it("a client that pings too often is sent away", async () => {
+  it("a client that pings too often is disconnected", async () => {
     const session = connectHttp2(url);
     await new Promise((resolve) => session.once("connect", resolve));
     const gone = new Promise<{ code: number; data: string }>((resolve) =>
@@ -487,7 +487,7 @@ describe("connections", () => {
     session.destroy();
   });
 
-  it("closing finishes what is in flight, ends streams with the reason, and says GOAWAY", async () => {
+  it("closing finishes in-flight calls, ends streams with the reason, and sends GOAWAY", async () => {
     const channel = connect(url);
     const slow = channel.unary(method("Later"), request("slow"));
     const stream = channel.stream(method("Chat"));
@@ -505,7 +505,7 @@ describe("connections", () => {
     channel.close();
   });
 
-  it("a client that closes takes along the streams of a connection that is draining", async () => {
+  it("closing a client also closes the streams of a draining connection", async () => {
     const channel = connect(url);
     const stream = channel.stream(method("Chat"));
     await stream.write(request("one"));
@@ -518,13 +518,13 @@ describe("connections", () => {
     expect(carrier.connections).toBe(0);
   });
 
-  it("a connection may say nothing for an hour", async () => {
+  it("a connection may be idle for an hour", async () => {
     vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
     const [silent, later] = [connectTcp(port.port, "127.0.0.1"), connectTcp(port.port, "127.0.0.1")];
     const ask = async (socket: typeof silent): Promise<string> =>
       (await socket.end("GET /a HTTP/1.0\r\n\r\n").toArray()).join("");
     try {
-      // connections are accepted in their order
+      // connections are accepted in order
       await ask(later);
       vi.advanceTimersByTime(3_600_000);
     } finally {
@@ -533,7 +533,7 @@ describe("connections", () => {
     expect(await ask(silent)).toContain("1.1 /a");
   });
 
-  it("garbage does not hurt the others", async () => {
+  it("garbage on one connection does not affect the others", async () => {
     const socket = connectTcp(port.port, "127.0.0.1");
     socket.write(Buffer.concat([Buffer.from("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"), Buffer.alloc(1000, 0xee)]));
     await new Promise((resolve) => socket.once("close", resolve).resume());

@@ -9,7 +9,7 @@ import { headerTrace } from "./header-trace.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
-it("GODEBUG=http2debug=2 shows the header fields that a client sent, in Go's line", async () => {
+it("GODEBUG=http2debug=2 logs a client's header fields in Go's format", async () => {
   let said = "";
   vi.spyOn(process.stderr, "write").mockImplementation((text) => {
     said += String(text);
@@ -39,7 +39,7 @@ it("GODEBUG=http2debug=2 shows the header fields that a client sent, in Go's lin
   );
 });
 
-it("without it nothing is shown", () => {
+it("nothing is logged without GODEBUG", () => {
   expect(headerTrace({})).toEqual({});
   expect(headerTrace({ GODEBUG: "http2debug=1" })).toEqual({});
 });

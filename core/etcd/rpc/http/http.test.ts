@@ -1,4 +1,4 @@
-/** HTTP/1.1 on a client port: probes, version, metrics, CORS, the Host whitelist, and the gateway's shapes. */
+/** Tests HTTP/1.1 on a client port: probes, version, metrics, CORS, the Host whitelist, and the gateway's formats. */
 import { request as httpRequest, Server } from "node:http";
 import { gunzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
@@ -35,7 +35,7 @@ async function get(
 const post = (path: string, body: string) => get(path, { method: "POST", body });
 
 describe("/health", () => {
-  it("is a string that says true, or why not", async () => {
+  it("returns the string true, or the reason for the failure", async () => {
     await start();
     expect(await get("/health")).toMatchObject({ status: 200, text: '{"health":"true","reason":""}' });
     server.leaderId = 0n;
@@ -48,7 +48,7 @@ describe("/health", () => {
     );
   });
 
-  it("tells alarms, unless they are excluded", async () => {
+  it("reports alarms, unless they are excluded", async () => {
     await start();
     server.alarmList = [pb.AlarmMember.create({ memberID: 1n, alarm: pb.AlarmType.NOSPACE })];
     expect(await get("/health")).toMatchObject({ status: 503, text: '{"health":"false","reason":"ALARM NOSPACE"}\n' });
@@ -58,7 +58,7 @@ describe("/health", () => {
     expect((await get("/health?exclude=NOSPACE&exclude=CORRUPT")).status).toBe(200);
   });
 
-  it("takes GET alone", async () => {
+  it("accepts only GET", async () => {
     await start();
     for (const path of ["/health", "/livez", "/readyz", "/readyz/non_learner", "/version"]) {
       const answer = await get(path, { method: "POST" });
@@ -68,7 +68,7 @@ describe("/health", () => {
 });
 
 describe("/livez and /readyz", () => {
-  it("list their checks when asked, and always when one fails", async () => {
+  it("list their checks on request, and always when one fails", async () => {
     await start();
     expect(await get("/livez")).toMatchObject({ status: 200, text: "ok\n" });
     expect((await get("/livez?verbose")).text).toBe("[+]serializable_read ok\nok\n");
@@ -84,7 +84,7 @@ describe("/livez and /readyz", () => {
     expect((await get("/readyz/unknown")).status).toBe(404);
   });
 
-  it("do not mind a full disk, nor livez the lack of a leader", async () => {
+  it("ignore a full disk, and /livez also ignores a missing leader", async () => {
     await start();
     server.alarmList = [pb.AlarmMember.create({ memberID: 1n, alarm: pb.AlarmType.NOSPACE })];
     expect((await get("/readyz")).status).toBe(200);
@@ -95,7 +95,7 @@ describe("/livez and /readyz", () => {
 });
 
 describe("/version, /debug/vars and /metrics", () => {
-  it("versions, also before they are decided", async () => {
+  it("reports versions, even before the cluster version is decided", async () => {
     await start();
     expect((await get("/version")).text).toBe('{"etcdserver":"3.6.14","etcdcluster":"3.6.0","storage":"3.6.0"}');
     server.clusterVersion = () => undefined;
@@ -108,7 +108,7 @@ describe("/version, /debug/vars and /metrics", () => {
     });
   });
 
-  it("nobody changes the log level over HTTP: 3.4's page went away with 3.5", async () => {
+  it("the log level cannot be changed over HTTP: 3.5 removed the endpoint of 3.4", async () => {
     await start();
     for (const method of ["PUT", "GET"])
       expect(
@@ -119,23 +119,27 @@ describe("/version, /debug/vars and /metrics", () => {
       });
   });
 
-  it("profiles are pprof's, and what this runtime cannot tell is refused by name", { timeout: 30_000 }, async () => {
-    await start({ enablePprof: true });
-    const response = await fetch(url("/debug/pprof/profile?seconds=0.2"));
-    const profile = Profile.decode(gunzipSync(Buffer.from(await response.arrayBuffer())));
-    const text = (index: bigint): string => profile.stringTable[Number(index)]!;
-    expect(profile.sampleType.map(({ type, unit }) => `${text(type)}/${text(unit)}`)).toEqual([
-      "samples/count",
-      "cpu/nanoseconds",
-    ]);
-    for (const { locationId } of profile.sample)
-      for (const id of locationId) expect(profile.location[Number(id) - 1]?.id).toBe(id);
-    expect((await get("/debug/pprof/goroutine")).status).toBe(501);
-    expect((await get("/debug/pprof/nosuch")).text).toBe("Unknown profile\n");
-    expect((await get("/debug/pprof/cmdline")).text).toContain("\0");
-  });
+  it(
+    "serves pprof profiles, and rejects by name those that this runtime cannot produce",
+    { timeout: 30_000 },
+    async () => {
+      await start({ enablePprof: true });
+      const response = await fetch(url("/debug/pprof/profile?seconds=0.2"));
+      const profile = Profile.decode(gunzipSync(Buffer.from(await response.arrayBuffer())));
+      const text = (index: bigint): string => profile.stringTable[Number(index)]!;
+      expect(profile.sampleType.map(({ type, unit }) => `${text(type)}/${text(unit)}`)).toEqual([
+        "samples/count",
+        "cpu/nanoseconds",
+      ]);
+      for (const { locationId } of profile.sample)
+        for (const id of locationId) expect(profile.location[Number(id) - 1]?.id).toBe(id);
+      expect((await get("/debug/pprof/goroutine")).status).toBe(501);
+      expect((await get("/debug/pprof/nosuch")).text).toBe("Unknown profile\n");
+      expect((await get("/debug/pprof/cmdline")).text).toContain("\0");
+    },
+  );
 
-  it("metrics are in order, counters preset to 0, and count; the member's own stand among them", async () => {
+  it("metrics are sorted and include the member's own; counters start at 0 and increase", async () => {
     await start();
     const before = (await get("/metrics")).text;
     for (const line of [
@@ -174,8 +178,8 @@ describe("/version, /debug/vars and /metrics", () => {
   });
 });
 
-describe("who may ask", () => {
-  it("any origin by default, else the listed ones", async () => {
+describe("CORS and the host whitelist", () => {
+  it("allows any origin by default, and otherwise the listed ones", async () => {
     await start();
     const preflight = await get("/v3/kv/range", { method: "OPTIONS" });
     expect([preflight.status, preflight.headers.get("access-control-allow-origin")]).toEqual([200, "*"]);
@@ -189,7 +193,7 @@ describe("who may ask", () => {
     ).toBeNull();
   });
 
-  it("hosts outside the whitelist are misdirected", async () => {
+  it("hosts outside the whitelist get 421 Misdirected Request", async () => {
     await start({ hostWhitelist: ["127.0.0.1"] });
     expect((await get("/version")).status).toBe(200);
     const status = await new Promise((resolve, reject) =>
@@ -203,8 +207,8 @@ describe("who may ask", () => {
   });
 });
 
-describe("ports of their own", () => {
-  it("HTTP can move away from gRPC, and metrics have a port with probes alone", async () => {
+describe("separate ports", () => {
+  it("HTTP can use a different port than gRPC, and the metrics port adds only the probes", async () => {
     await start({ listenHttpUrls: ["http://127.0.0.1:0"], listenMetricsUrls: ["http://127.0.0.1:0"] });
     await expect(get("/version", {}, 0)).rejects.toThrow();
     expect((await get("/version", {}, 1)).status).toBe(200);
@@ -216,7 +220,7 @@ describe("ports of their own", () => {
     client.close();
   });
 
-  it("node's servers end with them: their timers would keep all that they served", async () => {
+  it("closing them closes Node's servers, whose timers would otherwise leak memory", async () => {
     const [told, ended] = [vi.spyOn(Server.prototype, "emit"), vi.spyOn(Server.prototype, "close")];
     onTestFinished(() => void vi.restoreAllMocks());
     await start({ listenMetricsUrls: ["http://127.0.0.1:0"] });
@@ -227,7 +231,7 @@ describe("ports of their own", () => {
     await expect.poll(() => begun.filter((one) => !ended.mock.contexts.includes(one)).length).toBe(0);
   });
 
-  it("a port that is taken is an error, and nothing stays open", async () => {
+  it("a port in use is an error, and no listener stays open", async () => {
     await start();
     const taken = `http://${service.addresses[0]!}`;
     await expect(serveClients(server, { listenUrls: ["http://127.0.0.1:0", taken] })).rejects.toMatchObject({
@@ -240,7 +244,7 @@ describe("ports of their own", () => {
 });
 
 describe("the JSON gateway", () => {
-  it("answers proto JSON; errors have code, message and a status of their own", async () => {
+  it("returns proto JSON; errors have a code, a message and their own HTTP status", async () => {
     await start();
     expect(await post("/v3/kv/put", '{"key":"YQ==","value":"Yg=="}')).toMatchObject({
       status: 200,
@@ -288,7 +292,7 @@ describe("the JSON gateway", () => {
     expect((await post("/v3/kv/put", `{"key":"${"A".repeat(4_000_000)}"}`)).status).toBe(429);
   });
 
-  it("streams one result a line, and tells a stream's error in its last", async () => {
+  it("streams one result per line, and reports a stream's error in the last line", async () => {
     await start();
     const kept = await post("/v3/lease/keepalive", '{"ID":"7"}\n{"ID":"8"}');
     expect(

@@ -28,7 +28,7 @@ afterEach(async () => {
   server.close();
 });
 
-/** A watch stream read answer by answer. */
+/** A watch stream that is read one response at a time. */
 class Watching {
   private readonly answers: AsyncIterator<pb.WatchResponse>;
   constructor(private readonly stream: ClientStream<pb.WatchRequest, pb.WatchResponse>) {
@@ -51,7 +51,7 @@ class Watching {
 const put = (key: string, value: string): Promise<pb.PutResponse> => client.put({ key: b(key), value: b(value) });
 
 describe("headers", () => {
-  it("carry cluster, member, term and the revision; cluster answers none, defragment no header", async () => {
+  it("carry cluster, member, term and revision; Cluster calls omit the revision, Defragment the header", async () => {
     await start();
     expect((await put("a", "1")).header).toEqual({
       clusterId: server.clusterId,
@@ -71,7 +71,7 @@ describe("headers", () => {
 });
 
 describe("watch", () => {
-  it("creates, tells events with previous values, cancels, and is silent about unknown ids", async () => {
+  it("creates, sends events with previous values, cancels, and ignores unknown IDs", async () => {
     await start();
     const watching = new Watching(client.watch());
     await put("a", "1");
@@ -96,7 +96,7 @@ describe("watch", () => {
     });
   });
 
-  it("tells a compacted start in a second answer, without a reason", async () => {
+  it("reports a compacted start revision in a second response, without a reason", async () => {
     await start();
     for (const value of ["1", "2", "3"]) await put("a", value);
     await client.compact({ revision: 4, physical: true });
@@ -122,7 +122,7 @@ describe("watch", () => {
     });
   });
 
-  it("filters, and sends nothing where all is filtered", async () => {
+  it("filters events, and sends nothing if all are filtered", async () => {
     await start();
     const watching = new Watching(client.watch());
     await watching.create({ key: b("a"), filters: [pb.WatchCreateRequest_FilterType.NOPUT] });
@@ -131,10 +131,10 @@ describe("watch", () => {
     expect((await watching.next()).events).toMatchObject([{ type: 1 }]);
   });
 
-  it("fragments what is too long only for those who asked", async () => {
+  it("fragments large responses only if the client requested it", async () => {
     await start({ maxRequestBytes: 1000 });
     const value = Buffer.alloc(1000, 1);
-    // one revision of 600 kB, in a txn that the member in memory takes as it comes
+    // one revision of 600 kB, in a txn that the in-memory member accepts without a size check
     await server.kv.txn(
       pb.TxnRequest.create({
         success: Array.from({ length: 600 }, (_, index) =>
@@ -165,13 +165,13 @@ describe("watch", () => {
         events += answer.events.length;
         if (answer.watchId !== -1) continue;
         if (answer.header!.revision === round + 2) expect(events).toBe(1);
-        else await watching.next(); // it was asked before the put, whose event follows
+        else await watching.next(); // progress was requested before the put, whose event follows
         break;
       }
     }
   });
 
-  it("is silent about progress while a watcher waits for a future revision", async () => {
+  it("sends no progress while a watcher waits for a future revision", async () => {
     await start();
     const watching = new Watching(client.watch());
     await watching.create({ key: b("a"), startRevision: 3 });
@@ -183,7 +183,7 @@ describe("watch", () => {
     expect(await watching.next()).toMatchObject({ watchId: -1, events: [], header: { revision: 3 } });
   });
 
-  it("notifies progress by itself, and skips a round after events", async () => {
+  it("sends periodic progress notifications, and skips one after events", async () => {
     await start({ watchProgressNotifyIntervalMs: 100 });
     const watching = new Watching(client.watch());
     await watching.create({ key: b("a"), progressNotify: true });
@@ -195,7 +195,7 @@ describe("watch", () => {
 });
 
 describe("leases", () => {
-  it("keep alive with the header of before, and tell a lost lease by TTL 0 without ending", async () => {
+  it("keepalive returns the header from before the renewal, and TTL 0 for a lost lease, and stays open", async () => {
     await start();
     const { ID } = await client.leaseGrant({ TTL: 60 });
     const stream = client.leaseKeepAlive();
@@ -212,7 +212,7 @@ describe("leases", () => {
     expect((await answers.next()).done).toBe(true);
   });
 
-  it("tell time to live -1 for a lease that is gone", async () => {
+  it("report a TTL of -1 for a lease that no longer exists", async () => {
     await start();
     expect(await client.leaseTimeToLive({ ID: 5n })).toMatchObject({ ID: 5n, TTL: -1, grantedTTL: 0 });
   });
@@ -232,8 +232,8 @@ describe("snapshot", () => {
   });
 });
 
-describe("what a call may do here", () => {
-  it("a learner serves status, serializable ranges and the snapshot alone", async () => {
+describe("request preconditions", () => {
+  it("a learner serves only status, serializable ranges and snapshots", async () => {
     await start();
     server.learner = true;
     await client.status();
@@ -283,7 +283,7 @@ describe("what a call may do here", () => {
     await expect(client.range({ sortTarget: 5 })).rejects.toMatchObject({ message: "etcdserver: key is not provided" });
   });
 
-  it("only the leader moves its leadership", async () => {
+  it("only the leader accepts MoveLeader", async () => {
     await start();
     server.leaderId = 7n;
     await expect(client.moveLeader(server.memberId)).rejects.toMatchObject({
@@ -292,7 +292,7 @@ describe("what a call may do here", () => {
     });
   });
 
-  it("auth starts with revision 1, and a user is there once", async () => {
+  it("auth starts at revision 1, and rejects a duplicate user", async () => {
     await start();
     expect(await client.call(pb.AuthService.AuthStatus, {})).toMatchObject({ enabled: false, authRevision: 1 });
     await client.call(pb.AuthService.UserAdd, { name: "u", password: "p" });
@@ -301,7 +301,7 @@ describe("what a call may do here", () => {
     });
   });
 
-  it("health is SERVING for the whole, NOT_SERVING while defragmenting behind its gate", async () => {
+  it("health is SERVING, or NOT_SERVING during defragmentation if the feature gate is on", async () => {
     await start({ stopGrpcServiceOnDefrag: true });
     const check = (): Promise<number> => client.call(HealthService.Check, {}).then((answer) => answer.status);
     expect(await check()).toBe(1);
@@ -326,7 +326,7 @@ describe("what a call may do here", () => {
   });
 });
 
-describe("a range in chunks", () => {
+describe("a streamed range", () => {
   const stream = async (request: Partial<pb.RangeRequest>): Promise<pb.RangeResponse[]> => {
     const call = client.channel.stream(pb.KVService.RangeStream);
     await call.write(pb.RangeRequest.create(request));
@@ -337,7 +337,7 @@ describe("a range in chunks", () => {
   };
   const all = { key: b("k"), rangeEnd: b("l") };
 
-  it("is put together what a range answers; header, more and count come last", async () => {
+  it("adds up to the Range response, with header, more and count in the last chunk", async () => {
     await start({ maxRequestBytes: 4096 });
     for (let at = 0; at < 60; at++) await put(`k${String(at).padStart(2, "0")}`, "v".repeat(200));
     for (const request of [
@@ -363,7 +363,7 @@ describe("a range in chunks", () => {
     expect(await stream({ ...all, countOnly: true })).toMatchObject([{ kvs: [], count: 60 }]);
   });
 
-  it("is of one revision, whatever is written meanwhile", async () => {
+  it("reads at one revision, despite concurrent writes", async () => {
     await start({ maxRequestBytes: 1024 });
     for (let at = 0; at < 40; at++) await put(`k${at}`, "old");
     const call = client.channel.stream(pb.KVService.RangeStream);
@@ -378,7 +378,7 @@ describe("a range in chunks", () => {
     expect([...values]).toEqual(["old"]);
   });
 
-  it("has no order but the keys', and no filters", async () => {
+  it("supports only key order, and no filters", async () => {
     await start();
     await expect(stream({ ...all, sortOrder: 2 })).rejects.toMatchObject({
       code: Code.Unimplemented,
@@ -393,7 +393,7 @@ describe("a range in chunks", () => {
 });
 
 describe("locks and elections", () => {
-  it("refusals come as the plain text they were in etcd's own client", async () => {
+  it("errors have code Unknown and the message of etcd's own client", async () => {
     await start();
     const refused = (message: string) => ({ code: Code.Unknown, message });
     await expect(client.call(LockService.Unlock, {})).rejects.toMatchObject(refused("etcdserver: key is not provided"));
@@ -408,7 +408,7 @@ describe("locks and elections", () => {
     );
   });
 
-  it("a lock goes to the next in line when it is let go", async () => {
+  it("a released lock goes to the next waiter", async () => {
     await start();
     const first = await client.call(LockService.Lock, {
       name: b("l"),
@@ -432,7 +432,7 @@ describe("locks and elections", () => {
     });
   });
 
-  it("one who gives up waiting leaves the queue", async () => {
+  it("a waiter that cancels leaves the queue", async () => {
     await start();
     await client.call(LockService.Lock, { name: b("l") });
     await expect(client.call(LockService.Lock, { name: b("l") }, { timeoutMs: 30 })).rejects.toMatchObject({

@@ -30,8 +30,8 @@ function member(): { readonly server: EtcdServer; term: number; looked: number }
   return Object.assign(told, { server });
 }
 
-describe("answers of watchers as bytes", () => {
-  it("are the bytes of the whole response, whatever was asked before", () => {
+describe("encoded watch responses", () => {
+  it("equal the encoding of the whole response, whatever was encoded before", () => {
     const events = [made("a", 5), made("b", 6, 2), made("c", 7), made("d", 8, 1)];
     const lists = [[events[0]!], [events[0]!, events[1]!], [events[1]!], [...events], []];
     const call = fc.record({
@@ -65,7 +65,7 @@ describe("answers of watchers as bytes", () => {
     );
   });
 
-  it("earlier values are looked up once for all watchers of an event", () => {
+  it("previous values are looked up once for all watchers of an event", () => {
     const told = member();
     const bytes = new WatchEncoder(told.server);
     const events = [made("a", 9, 4)];
@@ -73,7 +73,7 @@ describe("answers of watchers as bytes", () => {
     expect(told.looked).toBe(1);
   });
 
-  it("each watcher's bytes are its own", () => {
+  it("each watcher gets its own buffer", () => {
     const bytes = new WatchEncoder(member().server);
     const events = [made("a", 9)];
     const first = bytes.encode(1, 9, events, false);

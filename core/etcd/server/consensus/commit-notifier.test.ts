@@ -68,7 +68,7 @@ class Leader {
     });
   }
 
-  /** Elected, its first entry known to all as committed. */
+  /** An elected leader whose first entry all members know to be committed. */
   static async elected(): Promise<Leader> {
     const leader = new Leader();
     leader.loop.start();
@@ -126,8 +126,8 @@ class Leader {
 
 const entry = (text: string): Entry => Entry.create({ type: EntryType.EntryNormal, data: Buffer.from(text) });
 
-describe("news of a commit", () => {
-  it("wait two milliseconds for entries, then go by themselves", async () => {
+describe("commit index updates", () => {
+  it("wait two milliseconds for new entries, and are then sent alone", async () => {
     const leader = await Leader.elected();
     leader.put("a");
     await leader.settle();
@@ -144,7 +144,7 @@ describe("news of a commit", () => {
     await leader.loop.stop();
   });
 
-  it("ride on the entries that come meanwhile, and no message goes for them alone", async () => {
+  it("are piggybacked on new entries, without a separate message", async () => {
     const leader = await Leader.elected();
     for (const [at, text] of ["a", "b", "c"].entries()) {
       leader.put(text);
@@ -159,7 +159,7 @@ describe("news of a commit", () => {
     await leader.loop.stop();
   });
 
-  it("entries that come do not shorten the wait of later news", async () => {
+  it("new entries do not shorten the delay of later updates", async () => {
     const leader = await Leader.elected();
     leader.put("a");
     await leader.settle();
@@ -178,7 +178,7 @@ describe("news of a commit", () => {
     await leader.loop.stop();
   });
 
-  it("go without delay where a follower's client waits for them, and wait again afterwards", async () => {
+  it("are sent immediately if a follower's client is waiting, and are delayed again afterwards", async () => {
     const leader = await Leader.elected();
     leader.loop.step({
       ...Message.create(),
@@ -201,7 +201,7 @@ describe("news of a commit", () => {
     await leader.loop.stop();
   });
 
-  it("a reader on a follower does not wait for them: the heartbeat that confirms its index carries the commit", async () => {
+  it("do not delay a read on a follower: the confirming heartbeat carries the commit index", async () => {
     const leader = await Leader.elected();
     leader.put("a");
     await leader.settle();
@@ -223,7 +223,7 @@ describe("news of a commit", () => {
     await leader.loop.stop();
   });
 
-  it("a loop that has ended tells nothing any more", async () => {
+  it("are not sent after the loop has stopped", async () => {
     const leader = await Leader.elected();
     leader.put("a");
     await leader.settle();

@@ -6,9 +6,9 @@ import { encodeRequest } from "./encode-request.ts";
 const header = { ID: 0x1234_5678_9abc_def0n, username: "root", authRevision: 7 };
 const kinds = InternalRaftRequest.fields.filter(({ key, message }) => message !== undefined && key !== "header");
 
-describe("a request's bytes in the log", () => {
+describe("the encoding of a request in the log", () => {
   it.each(kinds.map(({ key, message }) => ({ key, message: message!() })))(
-    "$key: as its codec writes them",
+    "$key: matches the generated codec",
     ({ key, message }) => {
       const request = { [key]: message.create() } as Partial<InternalRaftRequest>;
       expect(encodeRequest(header, request).toString("hex")).toBe(
@@ -17,7 +17,7 @@ describe("a request's bytes in the log", () => {
     },
   );
 
-  it("fields that are not set do not count", () => {
+  it("unset fields are ignored", () => {
     const put = {
       key: Buffer.from("a"),
       value: Buffer.from("b"),

@@ -37,7 +37,7 @@ function member({ gap = 0, revocationsFirst = false } = {}) {
 }
 
 describe("proposals", () => {
-  it("tell apart what raft took, which may still happen, from what waited for a leader and never will", async () => {
+  it("distinguish those that Raft accepted, which may still commit, from those never proposed", async () => {
     const { clock, waiting, failures, proposals, note } = member();
     proposals.propose(put).catch(note);
     waiting.clear();
@@ -47,7 +47,7 @@ describe("proposals", () => {
     expect(waiting.size).toBe(0);
   });
 
-  it("a change of members waits as long as its caller, and holds up no timeout behind it", async () => {
+  it("a membership change waits as long as its caller, and does not delay later timeouts", async () => {
     const { clock, waiting, failures, proposals, note } = member();
     const caller = new AbortController();
     proposals.proposeConfChange(ConfChange.create(), caller).catch(note);

@@ -28,7 +28,7 @@ class Member implements RaftLoopListener {
   readonly failures: Error[] = [];
   lead = 0n;
   confState: ConfState | undefined;
-  /** undefined until it is opened: messages to it are lost till then */
+  /** undefined until the member is opened; earlier messages to it are dropped */
   loop!: RaftLoop;
   wal!: Wal;
 
@@ -98,7 +98,7 @@ class Member implements RaftLoopListener {
   }
 }
 
-/** A node whose log begins behind a snapshot of these voters. */
+/** A node whose log starts after a snapshot with these voters. */
 function lone(storage: MemoryStorage, voters: bigint[]): RawNode {
   storage.applySnapshot(
     Snapshot.create({
@@ -146,7 +146,7 @@ interface Ticking {
   readonly timers: { set: number; lateMs: number };
 }
 
-/** One of two voters, which ticks every 100 ms of a clock that the test moves. */
+/** One of two voters, which ticks every 100 ms on a manual clock. */
 function ticking(lateMs: number): Ticking {
   const manual = new ManualClock();
   const timers = { set: 0, lateMs };
@@ -198,7 +198,7 @@ describe("raft loop", () => {
     member.loop.propose({ entry, caller, dropped });
   };
 
-  it("three members apply the same entries in the same order, proposed on any of them, also before there is a leader", async () => {
+  it("three members apply the same entries in order, proposed on any member, even before an election", async () => {
     await start([1n, 2n, 3n]);
     for (let at = 0; at < 300; at++) propose(members.get(BigInt((at % 3) + 1))!, `v${at}`);
     await until(() => [...members.values()].every(({ applied }) => applied.length === 300));
@@ -208,7 +208,7 @@ describe("raft loop", () => {
     expect(new Set(first!.applied).size).toBe(300);
   });
 
-  it("what nobody waits for any more by the time there is a leader is not proposed", async () => {
+  it("a proposal that is abandoned before there is a leader is never proposed", async () => {
     const ids = [1n, 2n, 3n];
     for (const id of ids) members.set(id, new Member(id, members));
     const caller = new AbortController();
@@ -225,7 +225,7 @@ describe("raft loop", () => {
     expect(member.applied).toEqual(["stays", "last"]);
   });
 
-  it("what was applied is in the log when all members start again", async () => {
+  it("applied entries are in the log after all members restart", async () => {
     await start([1n, 2n, 3n]);
     for (let at = 0; at < 100; at++) propose(members.get(1n)!, `v${at}`);
     await until(() => members.get(1n)!.applied.length === 100);
@@ -240,7 +240,7 @@ describe("raft loop", () => {
     expect(members.get(2n)!.applied).toEqual(before);
   });
 
-  it("a candidate asks nobody for a vote before its own term is on disk", async () => {
+  it("a candidate sends no vote request before its term is on disk", async () => {
     const sent: Message[] = [];
     const writes: (() => void)[] = [];
     const storage = new MemoryStorage();
@@ -269,7 +269,7 @@ describe("raft loop", () => {
     await loop.stop();
   });
 
-  it("has among its latest entries those that the disk is still writing, in the place of what they overwrite", async () => {
+  it("its latest entries include those still being written, in place of those they overwrite", async () => {
     const writes: (() => void)[] = [];
     const storage = new MemoryStorage();
     const log = { save: (): Promise<void> => new Promise((resolve) => writes.push(resolve)) };
@@ -305,7 +305,7 @@ describe("raft loop", () => {
     await loop.stop();
   });
 
-  it("timers that fire late do not slow raft's clock, and a pause is not made up for", async () => {
+  it("late timers do not slow Raft's clock, and ticks missed in a pause are not replayed", async () => {
     const { manual, loop, timers } = ticking(3);
     const begun = manual.monotonic();
     await manual.advance(950);
@@ -318,8 +318,10 @@ describe("raft loop", () => {
     expect(loop.status().electionElapsed).toBeLessThan(17);
   });
 
-  describe("a follower that hears its leader", () => {
-    /** Its election is due after ten ticks. It has heard the leader 30 ms after each of its first twenty. */
+  describe("a follower that receives heartbeats", () => {
+    /**
+     * A follower with an election timeout of ten ticks. It got a heartbeat 30 ms after each of its first twenty ticks.
+     */
     async function following(): Promise<Ticking & { hear: () => void }> {
       const { manual, loop, timers } = ticking(0);
       const hear = (): void => loop.step(Message.create({ type: MessageType.MsgHeartbeat, from: 2n, to: 1n, term: 1 }));
@@ -331,7 +333,7 @@ describe("raft loop", () => {
       return { manual, loop, hear, timers };
     }
 
-    it("sleeps through most ticks, and knows their count whenever it is asked", async () => {
+    it("sleeps through most ticks, but reports the correct tick count at any time", async () => {
       const { manual, loop, timers } = await following();
       expect(timers.set).toBeLessThan(8);
       for (let elapsed = 1; elapsed < 10; elapsed++) {
@@ -341,7 +343,7 @@ describe("raft loop", () => {
     });
 
     it.each([0, 1, 2, 3, 4])(
-      "stands for election at the tenth tick of silence, wherever in its sleep that began (%i)",
+      "campaigns after ten ticks without a heartbeat, wherever in its sleep they began (%i)",
       async (more) => {
         const { manual, loop, hear } = await following();
         for (let beat = 0; beat < more; beat++) await manual.advance(100).then(hear);
@@ -352,7 +354,7 @@ describe("raft loop", () => {
       },
     );
 
-    it("has time to hear it again after a long pause", async () => {
+    it("has time to receive another heartbeat after a long pause", async () => {
       const { manual, loop, hear, timers } = await following();
       timers.lateMs = 60_000;
       for (const set = timers.set; timers.set === set;) await manual.advance(100).then(hear);
@@ -362,7 +364,7 @@ describe("raft loop", () => {
       expect(loop.status().softState.role).toBe("StateFollower");
     });
 
-    it("beats at the next tick when it is made leader in its sleep", async () => {
+    it("sends a heartbeat at the next tick if it becomes leader while sleeping", async () => {
       const { manual, loop, hear, timers } = await following();
       for (const set = timers.set; timers.set === set;) await manual.advance(100).then(hear);
       loop.step(Message.create({ type: MessageType.MsgTimeoutNow, from: 2n, to: 1n, term: 1 }));
@@ -375,7 +377,7 @@ describe("raft loop", () => {
     });
   });
 
-  it("raft is not shown a snapshot while entries that it handed out are being applied", async () => {
+  it("a snapshot is not passed to Raft while its committed entries are being applied", async () => {
     let release!: () => void;
     const applied: number[] = [];
     const storage = new MemoryStorage();
@@ -420,7 +422,7 @@ describe("raft loop", () => {
     await loop.stop();
   });
 
-  it("a received snapshot still counts after kill -9 where nothing was written since", async () => {
+  it("a received snapshot survives kill -9 even if nothing was written after it", async () => {
     const disk = new SimulatedDisk(seededRandom(1));
     await disk.makeDirectory("/member");
     const wal = await Wal.create(disk, "/member/wal", undefined);
@@ -441,7 +443,7 @@ describe("raft loop", () => {
     loop.listen(listener);
     loop.start();
     const from = { ...Message.create(), from: 2n, to: 1n, term: 2 };
-    // the term is on disk before, so that the snapshot moves nothing but the commit index
+    // persist the term first, so that the snapshot changes only the commit index
     loop.step({
       ...from,
       type: MessageType.MsgApp,
@@ -463,7 +465,7 @@ describe("raft loop", () => {
     await loop.stop();
   });
 
-  it("nothing overtakes on its way into the log what was held back behind a received snapshot", async () => {
+  it("no write overtakes those that are queued behind a received snapshot", async () => {
     const saved: number[] = [];
     const writes: (() => void)[] = [];
     const log = {
@@ -524,7 +526,7 @@ describe("raft loop", () => {
     await loop.stop();
   });
 
-  it("a log that cannot be written ends the loop and applies nothing", async () => {
+  it("a failed log write stops the loop, and nothing is applied", async () => {
     await start([1n], true);
     propose(members.get(1n)!, "lost");
     await until(() => members.get(1n)!.failures.length > 0);

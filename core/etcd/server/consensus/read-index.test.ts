@@ -39,7 +39,7 @@ describe("linearizable reads", () => {
     });
   });
 
-  it("reads that come during a round wait for the next one, all together", async () => {
+  it("reads that arrive during a round are batched into the next one", async () => {
     read("first");
     read("second");
     read("third");
@@ -64,13 +64,13 @@ describe("linearizable reads", () => {
     await clock.advance(0);
     expect(done).toEqual(["a"]);
   });
-  it("an answer to something else does not count", async () => {
+  it("a response to a different request is ignored", async () => {
     read("a");
     reads.onReadState({ index: 5, context: Buffer.alloc(8) });
     await clock.advance(0);
     expect(done).toEqual([]);
   });
-  it("asks again every half second and after a leader's first commit, and gives up in the end", async () => {
+  it("retries every 500 ms and after a leader's first commit, and eventually times out", async () => {
     read("a");
     await clock.advance(499);
     expect(asked).toHaveLength(1);
@@ -84,7 +84,7 @@ describe("linearizable reads", () => {
     expect(done).toEqual(["a: etcdserver: request timed out"]);
     expect(clock.pending).toBe(0);
   });
-  it("whichever of a round's questions is answered first answers the round, and those of the last round answer none", async () => {
+  it("the first response to any request of a round completes it; those of the previous round do not", async () => {
     read("a");
     await clock.advance(1000);
     expect(asked).toHaveLength(3);
@@ -109,7 +109,7 @@ describe("linearizable reads", () => {
     await clock.advance(0);
     expect(done.at(-1)).toBe("b");
   });
-  it("a member that stops lets nobody wait", async () => {
+  it("pending reads fail when the member stops", async () => {
     read("a");
     read("b");
     reads.stop();

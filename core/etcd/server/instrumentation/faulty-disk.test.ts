@@ -17,7 +17,7 @@ describe("a disk with faults", () => {
   });
   afterEach(() => rm(directory, { recursive: true }));
 
-  it("full: what was written before can be written again, more cannot, whatever was allocated", async () => {
+  it("a full disk allows overwrites but no new data, even in allocated space", async () => {
     const file = await disk.open(join(directory, "a"), "create");
     await file.allocate(4096);
     await file.write([Buffer.alloc(100)], 0);
@@ -33,7 +33,7 @@ describe("a disk with faults", () => {
     await again.write([Buffer.alloc(1)], 100);
     await again.close();
   });
-  it("failing and slow fsync hit files and directories", async () => {
+  it("failing and slow fsync affect files and directories", async () => {
     const file = await disk.open(join(directory, "a"), "create");
     disk.setFault({ ...noDiskFault, fsyncFails: true });
     await expect(file.datasync()).rejects.toMatchObject({ code: "EIO" });

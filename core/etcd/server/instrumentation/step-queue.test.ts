@@ -17,12 +17,12 @@ function room(): { room: MemberStepQueue; told: string[]; done: string[]; send: 
 }
 
 describe("the step queue", () => {
-  it("lets everything pass until it is told to step", () => {
+  it("passes all messages until step mode is on", () => {
     const { send, told } = room();
     expect(send(1)).toBe(false);
     expect(told).toEqual([]);
   });
-  it("keeps letters until each is let go or dropped, in any order", () => {
+  it("holds messages until each is delivered or dropped, in any order", () => {
     const { room: stepped, send, told, done } = room();
     stepped.setStepping(true);
     for (const index of [7, 8, 9]) expect(send(index)).toBe(true);
@@ -39,7 +39,7 @@ describe("the step queue", () => {
       "2 dropped 8",
     ]);
   });
-  it("sends what waits, in order, when stepping ends", () => {
+  it("sends the held messages in order when step mode ends", () => {
     const { room: stepped, send, done } = room();
     stepped.setStepping(true);
     for (const index of [1, 2]) send(index);
@@ -47,7 +47,7 @@ describe("the step queue", () => {
     expect(done).toEqual(["went 1", "went 2"]);
     expect(send(3)).toBe(false);
   });
-  it("holds so many and no more: the oldest is lost", () => {
+  it("is bounded, and drops the oldest message", () => {
     const { room: stepped, send, done } = room();
     stepped.setStepping(true);
     for (let index = 1; index <= 513; index++) send(index);

@@ -43,8 +43,8 @@ async function leadThrough(clock: ManualClock, telemetry: Telemetry, puts = 1): 
   await clock.advance(100);
 }
 
-describe("what a member tells its lab under load", () => {
-  it("lacks no entry, however many messages there are, and of requests all steps or none", async () => {
+describe("a member's telemetry under load", () => {
+  it("omits no entry however many messages there are, and has all steps of a request or none", async () => {
     const { clock, telemetry, records, dropped } = make();
     await leadThrough(clock, telemetry);
     const of = (kind: ProbeRecord["kind"]): number => records.filter((record) => record.kind === kind).length;
@@ -58,7 +58,7 @@ describe("what a member tells its lab under load", () => {
     expect(steps.size).toBeLessThan(500);
     expect(new Set(steps.values())).toEqual(new Set([3]));
   });
-  it("tells less often in a rush, at the same moments as other members, and all again after it", async () => {
+  it("reports less often under high load, in sync with other members, and fully afterwards", async () => {
     const { clock, telemetry, records, batches } = make();
     await leadThrough(clock, telemetry, 10);
     expect(batches.length).toBeLessThan(15);
@@ -71,7 +71,7 @@ describe("what a member tells its lab under load", () => {
       Array.from({ length: 900 }, (_, at) => 101 + at),
     );
   });
-  it("tells the end of a burst that was too much for a batch once it is over, and not while it goes on", async () => {
+  it("reports the end of a burst that overflowed a batch only once the burst is over", async () => {
     const { clock, telemetry, records } = make();
     const log: Entry[] = [];
     telemetry.start(
@@ -91,7 +91,7 @@ describe("what a member tells its lab under load", () => {
     await clock.advance(5000);
     expect(told()).toHaveLength(8 * 32 + 256);
   });
-  it("says what an entry in the form of 3.4 is about", async () => {
+  it("describes an entry in the format of 3.4", async () => {
     const { clock, telemetry, records } = make();
     telemetry.entries([
       Entry.create({
@@ -105,7 +105,7 @@ describe("what a member tells its lab under load", () => {
     expect(records.find((record) => record.kind === "entry")).toMatchObject({ operation: "v2", key: "/0/version" });
   });
 
-  it("takes the name of a question for the commit index for no entry, and anything else that it cannot read for unknown", async () => {
+  it("does not treat a ReadIndex context as an entry, and reports undecodable entries as unknown", async () => {
     const { clock, telemetry, records } = make();
     const data = Buffer.from("cbb3a29414060e04", "hex");
     for (const type of [MessageType.MsgReadIndex, MessageType.MsgProp])
@@ -117,7 +117,7 @@ describe("what a member tells its lab under load", () => {
     ]);
   });
 
-  it("shows keys as they can be printed, and not endless ones", async () => {
+  it("shows keys in printable form, and truncates long ones", async () => {
     const { clock, telemetry, records } = make();
     const put = (key: string): Buffer =>
       InternalRaftRequest.encode(InternalRaftRequest.create({ put: PutRequest.create({ key: Buffer.from(key) }) }));

@@ -40,7 +40,7 @@ function carrying(data: readonly Buffer[], type: Message["type"] = MessageType.M
   });
 }
 
-describe("a member's attributes and the cluster version on their way to a peer", () => {
+describe("member attribute and cluster version entries sent to a peer", () => {
   it("3.5 gets them as they are in the log", () => {
     const message = carrying([...inV2, ...inV3], MessageType.MsgApp);
     expect(readableBy(message, "3.5.0")).toBe(message);
@@ -50,21 +50,21 @@ describe("a member's attributes and the cluster version on their way to a peer",
     ["3.4.23", inV2],
     ["3.6.17", inV3],
     ["3.7.1", inV3],
-  ])("%s gets the form that it can read, whichever the log has", (version, readable) => {
+  ])("%s gets the format that it can read, whichever the log has", (version, readable) => {
     for (const type of [MessageType.MsgApp, MessageType.MsgProp]) {
       for (const own of [inV2, inV3])
         expect(readableBy(carrying([...own, put], type), version)).toEqual(carrying([...readable, put], type));
     }
   });
 
-  it("wait until it is known who reads them, and all else does not", () => {
+  it("are held until the peer's version is known, unlike other entries", () => {
     for (const own of [inV2, inV3]) expect(readableBy(carrying([put, own[0]!]), undefined)).toBeUndefined();
     const others = carrying([put, request(1n, { authEnable: {} })]);
     expect(readableBy(others, undefined)).toBe(others);
     expect(readableBy(others, "3.4.23")).toBe(others);
   });
 
-  it("are not looked for in the name of a question for the commit index", () => {
+  it("are not searched for in a ReadIndex context", () => {
     const question = carrying(
       [Buffer.from("08a2060000000000", "hex"), Buffer.from("a206ffffffffffff", "hex")],
       MessageType.MsgReadIndex,

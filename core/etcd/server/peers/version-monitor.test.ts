@@ -50,7 +50,7 @@ describe("cluster version", () => {
     expect(cluster).toBe("3.6.0");
     expect(storage).toBe("3.6.0");
   });
-  it("while one does not answer it begins at 3.0 and moves no further", async () => {
+  it("starts at 3.0 and stays there while a member does not respond", async () => {
     servers = new Map([
       ["1", "3.6.14"],
       ["2", undefined],
@@ -62,7 +62,7 @@ describe("cluster version", () => {
     expect(cluster).toBe("3.4.0");
     expect(storage).toBe("3.5.0");
   });
-  it("a follower proposes nothing, and it never falls by itself", async () => {
+  it("is not proposed by a follower, and never decreases on its own", async () => {
     leads = false;
     await clock.advance(8000);
     expect(cluster).toBeUndefined();
@@ -72,7 +72,7 @@ describe("cluster version", () => {
     await clock.advance(8000);
     expect(cluster).toBe("3.6.0");
   });
-  it("falls by one minor when a downgrade is on, which ends when all have that version", async () => {
+  it("drops one minor version during a downgrade, which ends when all members have that version", async () => {
     cluster = "3.6.0";
     storage = "3.6.0";
     downgrade = { enabled: true, target: "3.5.0" };

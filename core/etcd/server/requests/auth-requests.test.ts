@@ -29,7 +29,7 @@ describe("before the cluster's version is decided", () => {
     ["3.4.0", "secret"],
     ["3.7.0", ""],
     [undefined, "secret"],
-  ])("a new user waits for it; with %s the log gets the password %j", async (version, password) => {
+  ])("adding a user waits for it; with %s the log gets the password %j", async (version, password) => {
     const { clock, cluster, proposed, auth } = youngMember();
     const added = auth.userAdd(AuthUserAddRequest.create({ name: "root", password: "secret" }), context);
     await clock.advance(500);
@@ -40,7 +40,7 @@ describe("before the cluster's version is decided", () => {
     expect(proposed).toMatchObject([{ authUserAdd: { password, hashedPassword: btoa("hash") } }]);
   });
 
-  it("nothing goes into the log that would end a member of 3.4", async () => {
+  it("nothing is proposed that would crash a 3.4 member", async () => {
     const { proposed, auth } = youngMember();
     expect(await auth.status({}, context)).toMatchObject({ enabled: false });
     await expect(

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { LeaseRequests } from "./lease-requests.ts";
 import type { MemberParts } from "../member-parts.ts";
 
-describe("a renewal at a leader that is behind with applying", () => {
+describe("a renewal at a leader whose applied index lags", () => {
   const KNOWN = 1n;
   const renew = (id: bigint, FastLeaseKeepAlive: boolean): Promise<number> =>
     new LeaseRequests({
@@ -15,8 +15,9 @@ describe("a renewal at a leader that is behind with applying", () => {
       state: { lessor: { lookup: (one: bigint) => (one === KNOWN ? {} : undefined), renew: async () => 60 } },
     } as unknown as MemberParts).renew(id, { signal: new AbortController().signal, token: undefined });
 
-  it("waits for it, as in 3.6", () => expect(renew(KNOWN, false)).rejects.toThrow("waiting for the applied index"));
-  it("does not with FastLeaseKeepAlive", () => expect(renew(KNOWN, true)).resolves.toBe(60));
-  it("does all the same for a lease that it does not know yet", () =>
+  it("waits for it to catch up, as in 3.6", () =>
+    expect(renew(KNOWN, false)).rejects.toThrow("waiting for the applied index"));
+  it("does not wait with FastLeaseKeepAlive", () => expect(renew(KNOWN, true)).resolves.toBe(60));
+  it("still waits for a lease that the leader does not know yet", () =>
     expect(renew(2n, true)).rejects.toThrow("waiting for the applied index"));
 });

@@ -4,7 +4,7 @@ import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { MaintenanceRequests } from "./maintenance-requests.ts";
 import type { MemberParts } from "../member-parts.ts";
 
-it("tells whose alarm is being disarmed, and where it is nobody's", async () => {
+it("reports which member's alarm is being disarmed, or that it has no member", async () => {
   const told: string[] = [];
   const telemetry = { timelineEvent: (_what: string, _term: number, text: string) => void told.push(text) };
   const proposals = { propose: () => Promise.reject(new Error("no leader")) };

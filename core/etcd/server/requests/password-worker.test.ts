@@ -8,7 +8,7 @@ afterAll(() => passwords.close());
 const matches = (hash: string, password: string): Promise<boolean> => passwords.matches(Buffer.from(hash), password);
 
 describe("bcrypt", () => {
-  // of OpenBSD's and Openwall's implementations
+  // test vectors from OpenBSD's and Openwall's implementations
   it.each([
     ["$2a$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW", "U*U"],
     ["$2a$05$XXXXXXXXXXXXXXXXXXXXXOAcXxm9kjPGEMsLznoKqmqw7tc8WCx4a", "U*U*U"],
@@ -20,7 +20,7 @@ describe("bcrypt", () => {
     ["$2b$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW", "U*U"],
     ["$2y$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW", "U*U"],
     ["$2a$06$fPIsBO8qRqkjj273rfaOI.HtSV9jLDpTbZn782DC6/t7qT67P6FfO", "~!@#$%^&*()      ~!@#$%^&*()PNBFRD"],
-  ])("takes %s", async (hash, password) => {
+  ])("accepts %s", async (hash, password) => {
     expect([await matches(hash, password), await matches(hash, `x${password}`)]).toEqual([true, false]);
   });
 
@@ -33,7 +33,7 @@ describe("bcrypt", () => {
       "012345678901234567890123456789012345678901234567890123456789012345678901",
       "$2a$04$TPaYWTeDY7lbsJCMsnfXb.mXQsqTs56RruFacxlyyCw3jdquHF6NC",
     ],
-  ])("knows the password %s in Go's hash", async (password, hash) => {
+  ])("verifies the password %s against Go's hash", async (password, hash) => {
     expect(await matches(hash, password)).toBe(true);
   });
 
@@ -43,7 +43,7 @@ describe("bcrypt", () => {
     expect([await matches(hash, "secret"), await matches(hash, "Secret")]).toEqual([true, false]);
   });
 
-  it("refuses a new password beyond 72 bytes in Go's words", async () => {
+  it("rejects a new password over 72 bytes with Go's error message", async () => {
     await expect(passwords.hash("ä".repeat(37), 4)).rejects.toThrow("bcrypt: password length exceeds 72 bytes");
   });
 
@@ -53,10 +53,10 @@ describe("bcrypt", () => {
     "$1$05$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW",
     "$2a$03$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW",
     "$2a$32$CCCCCCCCCCCCCCCCCCCCC.E5YPO9kmyuRGyh0XouQYb4YMJKvyOeW",
-  ])("knows no password behind %j", async (text) => expect(await matches(text, "U*U")).toBe(false));
+  ])("matches no password against %j", async (text) => expect(await matches(text, "U*U")).toBe(false));
 });
 
-it("one that was closed says so", async () => {
+it("a closed worker returns an error", async () => {
   const closed = new PasswordWorker();
   await closed.close();
   await expect(closed.hash("a", 4)).rejects.toThrow("server stopped");

@@ -19,7 +19,7 @@ describe("strict reconfiguration check", () => {
     expect(staysHealthyWithOneMore(members, 1n, () => 0, 10_000)).toBe(true);
     expect(staysHealthyWithOneMore(members, 1n, () => 6000, 10_000)).toBe(false);
   });
-  it("a member that is down may be removed, one that is up only while enough others are", () => {
+  it("a member that is down can be removed, and an active one only if enough others are active", () => {
     const members = [member(1), member(2), member(3)];
     const third = (id: bigint): number | undefined => (id === 3n ? undefined : 0);
     expect(staysHealthyWithout(members, 3n, 1n, third, 10_000)).toBe(true);

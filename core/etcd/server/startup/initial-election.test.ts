@@ -34,58 +34,58 @@ async function firstSeconds(
   return told;
 }
 
-describe("the first wait for a leader", () => {
-  it("the smallest id asks as soon as it reaches a quorum", async () => {
+describe("the initial election", () => {
+  it("the member with the smallest ID campaigns as soon as it reaches a quorum", async () => {
     const told = await firstSeconds({ reach: (id, now) => id === 3n && now >= 200, waiting: (now) => now < 250 });
     expect(told).toEqual(["asks@200"]);
   });
 
-  it("asks again after a heartbeat where nobody won, and not for ever", async () => {
+  it("retries after a heartbeat interval if no member won, a limited number of times", async () => {
     const told = await firstSeconds({});
     expect(told.slice(0, 3)).toEqual(["asks@10", "asks@120", "asks@230"]);
     expect(told.at(-1)).toBe("asks@4960");
   });
 
-  it("a member that reaches a smaller id leaves it to that one", async () => {
+  it("a member that reaches a smaller ID does not campaign", async () => {
     expect(await firstSeconds({ localId: 2n })).toEqual([]);
     expect(await firstSeconds({ localId: 3n })).toEqual([]);
   });
 
-  it("it is the smallest of those in reach that asks: one that is down does not keep the others waiting", async () => {
+  it("the smallest reachable ID campaigns, so a member that is down does not delay the others", async () => {
     expect((await firstSeconds({ localId: 2n, reach: (id) => id !== 1n })).length).toBeGreaterThan(0);
     expect(await firstSeconds({ localId: 3n, reach: (id) => id !== 1n })).toEqual([]);
   });
 
-  it("nobody asks without a quorum in reach", async () => {
+  it("no member campaigns without a reachable quorum", async () => {
     expect(await firstSeconds({ reach: () => false })).toEqual([]);
     expect(await firstSeconds({ voters: () => [1n, 2n, 3n, 4n], reach: (id) => id === 2n })).toEqual([]);
     expect((await firstSeconds({ voters: () => [1n, 2n, 3n, 4n], reach: (id) => id <= 3n })).length).toBeGreaterThan(0);
   });
 
-  it("a lone voter, and one that is no voter, have nobody to ask", async () => {
+  it("a sole voter and a non-voter do not campaign early", async () => {
     expect(await firstSeconds({ voters: () => [1n] })).toEqual([]);
     expect(await firstSeconds({ localId: 1n, voters: () => [2n, 3n] })).toEqual([]);
   });
 
-  it("without pre-vote it stays with chance: a vote asked for would cost a living leader its term", async () => {
+  it("without pre-vote the random timeout applies, because a campaign would depose a live leader", async () => {
     expect(await firstSeconds({ preVote: false })).toEqual([]);
   });
 
-  it("whoever comes back listens for a heartbeat first, from when the quorum is in reach", async () => {
+  it("a restarted member first waits for a heartbeat, from when a quorum is reachable", async () => {
     const told = await firstSeconds({ silenceMs: 150, reach: (_, now) => now >= 300, waiting: (now) => now < 500 });
     expect(told).toEqual(["asks@450"]);
   });
 
-  it("a quorum that goes out of reach restarts that wait", async () => {
+  it("losing the quorum restarts that wait", async () => {
     const told = await firstSeconds({ silenceMs: 150, reach: (_, now) => now !== 100, waiting: (now) => now < 300 });
     expect(told).toEqual(["asks@260"]);
   });
 
-  it("who hears of a leader asks nothing any more", async () => {
+  it("a member that learns of a leader stops campaigning", async () => {
     expect(await firstSeconds({ silenceMs: 150, waiting: (now) => now < 160 })).toEqual([]);
   });
 
-  it("with several peers in reach the first election timeout is shortened, once", async () => {
+  it("with several reachable peers the first election timeout is shortened, once", async () => {
     const told = await firstSeconds({ localId: 3n, activePeers: () => 2 });
     expect(told).toEqual(["+8@10"]);
     expect(await firstSeconds({ localId: 3n, activePeers: () => 1 })).toEqual([]);

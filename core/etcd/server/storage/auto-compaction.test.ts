@@ -8,7 +8,7 @@ import { silentLog } from "../log.ts";
 const MINUTE = 60_000;
 
 describe("automatic compaction", () => {
-  it("by time: nothing before a whole period, then what is older than the period", async () => {
+  it("periodic mode waits a full period, then compacts revisions older than the period", async () => {
     const clock = new ManualClock();
     const compacted: number[] = [];
     // one revision a minute
@@ -29,7 +29,7 @@ describe("automatic compaction", () => {
     compactor.stop();
     expect(clock.pending).toBe(0);
   });
-  it("by revision: all but the last ones, every five minutes, and only when there is something new", async () => {
+  it("revision mode keeps the latest revisions, and runs every five minutes if there are new ones", async () => {
     const clock = new ManualClock();
     const compacted: number[] = [];
     let revision = 50;
@@ -42,7 +42,7 @@ describe("automatic compaction", () => {
     await clock.advance(10 * MINUTE);
     expect(compacted).toEqual([50]);
   });
-  it("only a leader compacts; a failure is tried again, and done by somebody else counts as done", async () => {
+  it("only the leader compacts; a failure is retried, and an already compacted revision is a success", async () => {
     const clock = new ManualClock();
     const tried: number[] = [];
     let failure: Error | undefined = new Error("no");

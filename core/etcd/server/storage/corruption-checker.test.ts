@@ -42,13 +42,13 @@ describe("comparing members' hashes", () => {
     );
   });
 
-  it("at the start: another hash for the same history keeps the member from starting, anything else does not", async () => {
+  it("initial check: only a different hash for the same history prevents the start", async () => {
     peers = [peer(1, 1), silent(2), silent(3, new EtcdError("FutureRevision")), peer(4, 99, 3)];
     await checker.initialCheck();
     peers = [peer(1, 99)];
     await expect(checker.initialCheck()).rejects.toThrow("7 found data inconsistency with peers");
   });
-  it("from time to time: another hash, or a follower ahead of its leader, raises one alarm", async () => {
+  it("periodic check: a different hash, or a follower ahead of its leader, raises one alarm", async () => {
     peers = [peer(1, 1), silent(2)];
     await checker.checkNow();
     expect(alarms).toEqual([]);
@@ -60,7 +60,7 @@ describe("comparing members' hashes", () => {
     await checker.checkNow();
     expect(alarms).toEqual([1n, 3n, 4n]);
   });
-  it("after compactions: the minority is at fault, or, without a majority, nobody knows who", async () => {
+  it("compact hash check: blames the minority, or no specific member if there is no majority", async () => {
     peers = [peer(1, 1), peer(2, 99)];
     await checker.checkCompactions();
     expect(alarms).toEqual([2n]);
@@ -71,7 +71,7 @@ describe("comparing members' hashes", () => {
     await checker.checkCompactions();
     expect(alarms).toEqual([2n, 7n, 0n]);
   });
-  it("after compactions: what was compared with everybody is not compared again", async () => {
+  it("compact hash check: a hash that was compared with all members is not compared again", async () => {
     peers = [peer(1, 1)];
     await checker.checkCompactions();
     peers = [peer(1, 99)];

@@ -14,7 +14,7 @@ import { CONSISTENT_INDEX_KEY } from "./meta-bucket.ts";
 import { silentLog } from "../log.ts";
 import { openFiles, openWal } from "./data-directory.ts";
 
-it("a data-dir that cannot be had is told in etcd's words", async () => {
+it("an inaccessible data directory is reported with etcd's error message", async () => {
   const directory = mkdtempSync(join(tmpdir(), "quorum-files-"));
   try {
     const file = join(directory, "file");
@@ -35,7 +35,7 @@ it("a data-dir that cannot be had is told in etcd's words", async () => {
   }
 });
 
-it("a database that a killed member had only just put in place is still there after a power cut", async () => {
+it("a database that a killed member had just moved into place survives a power failure", async () => {
   const key = Buffer.from("which");
   for (let seed = 1; seed <= 8; seed++) {
     const disk = new SimulatedDisk(seededRandom(seed), { strictNames: true });
@@ -62,7 +62,7 @@ it("a database that a killed member had only just put in place is still there af
   }
 });
 
-it("a log in which an earlier release recorded the member's own snapshot behind the leader's is read from the leader's", async () => {
+it("reads from the leader's snapshot if an old release logged the member's own snapshot after it", async () => {
   const disk = new SimulatedDisk(seededRandom(1));
   await disk.makeDirectory("/d/member/snap");
   const backend = await openBackend(disk, nodeClock, "/d/member/snap/db");
