@@ -30,7 +30,7 @@ const ALSO = ["root/.kube", "var/lib/kubelet/pki", "var/spool/cron/crontabs", "r
 
 const WAYS: Readonly<Record<string, (path: string) => void>> = {
   "a file": (path) => writeFileSync(path, "a slip\n"),
-  "a folder": (path) => mkdirSync(path),
+  "a directory": (path) => mkdirSync(path),
   "a link to itself": (path) => symlinkSync(basename(path), path),
 };
 

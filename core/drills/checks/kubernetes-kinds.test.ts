@@ -111,7 +111,7 @@ describe("apiserver and stopped", () => {
     expect(await look(5)).toMatch(/^failed: an API server was started/);
   });
 
-  it("name what is still running", async () => {
+  it("list the components that are still running", async () => {
     const both = { hosts: ["m1", "m2"], programs: ["kube-apiserver", "etcd"] };
     expect(await check("stopped", both, running("/usr/bin/etcd --name a"))).toBe(
       "failed: etcd is running on m1 and m2",

@@ -27,7 +27,7 @@ describe("concealed checks", () => {
       passed.map((one) => check("", one)),
     ).map((one) => (one.hidden ? "hidden" : `${one.passed} ${one.reason}`));
 
-  it("show only what has been fixed, until all pass", () => {
+  it("show only the fixed ones, until all pass", () => {
     expect(visible(false, true)).toEqual(["hidden", "hidden"]);
     expect(visible(true, false)).toEqual(["true so", "hidden"]);
     expect(visible(true, true)).toEqual(["true so", "true so"]);

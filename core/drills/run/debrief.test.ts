@@ -36,7 +36,7 @@ describe("the debrief", () => {
     expect(toMarkdown({ ...report, next })).toContain("Try again with another seed: `quorum-lab drill run a`");
     expect(toMarkdown({ ...report, next, passed: true })).toContain("Drill B: `quorum-lab drill run b`");
   });
-  it("leaves out what an older drill does not have", () => {
+  it("omits the sections that an older drill does not have", () => {
     const text = toMarkdown({ ...report, cause: "", steps: [{ explanation: "", commands: "true" }] });
     expect(text).not.toContain("## Cause");
     expect(text).toContain("## Worked solution\n\n```\ntrue\n```");

@@ -18,7 +18,7 @@ describe("Go's JSON", () => {
     expect(parseGoJson("[-1, 10276657743932975437, 1.5, 1e3]")).toEqual([-1n, 10276657743932975437n, 1.5, 1000]);
   });
 
-  it("escapes what encoding/json escapes", () => {
+  it("escapes the same characters as encoding/json", () => {
     const text = 'a<b>&"\\/\u2028\u2029\n\r\t\b\f\u0001\u007fé😀';
     expect(stringifyGoJson(text)).toBe(
       '"a\\u003cb\\u003e\\u0026\\"\\\\/\\u2028\\u2029\\n\\r\\t\\b\\f\\u0001\u007fé😀"',
@@ -65,7 +65,7 @@ describe("Go's JSON", () => {
     );
   });
 
-  it("reads back what it writes", () => {
+  it("round-trips", () => {
     const { value } = fc.letrec((tie) => ({
       value: fc.oneof(
         fc.constant(null),

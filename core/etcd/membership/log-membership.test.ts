@@ -47,7 +47,7 @@ describe("membership according to the log", () => {
     expect(at(5)).toEqual({ voters: [2n, 3n], learners: [] });
   });
 
-  it("leaves out what was refused when it was applied", () => {
+  it("ignores changes that were rejected when applied", () => {
     const sameUrl = encodeMember({ ...member(2n), peerUrls: ["http://m1"] });
     const log = logOf(
       [ADD, 1n],

@@ -20,7 +20,7 @@ describe("revision", () => {
     expect(encodeRevision(0x1_0000_0001, 3, true).toString("hex")).toBe("00000001000000015f000000000000000374");
   });
 
-  it("reads back what was written, up to 2^53 - 1", () => {
+  it("round-trips up to 2^53 - 1", () => {
     fc.assert(
       fc.property(count, count, fc.boolean(), (main, sub, dead) => {
         const key = encodeRevision(main, sub, dead);

@@ -73,7 +73,7 @@ describe("store", () => {
     expect(store.keyCount()).toBe(3);
   });
 
-  it("lets a transaction read what it wrote, under one revision", async () => {
+  it("lets a transaction read its own writes, under one revision", async () => {
     const store = await newStore();
     const transaction = store.write();
     expect(transaction.revision()).toBe(1);

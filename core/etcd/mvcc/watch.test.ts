@@ -226,7 +226,7 @@ describe("watch", () => {
     expect([stream.progress(0), stream.progressAll(), stream.progress(1)]).toEqual([2, 2, undefined]);
   });
 
-  it("ends its reader when it is closed", async () => {
+  it("stops its reader when it is closed", async () => {
     const { store, clock } = await scene();
     const stream = store.watchStream();
     stream.watch(0, request("a"));

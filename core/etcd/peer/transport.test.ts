@@ -189,7 +189,7 @@ describe("two members", () => {
     expect(released).toBe(3);
   });
 
-  it("drop and report what does not fit the buffer of a slow peer", async () => {
+  it("drop and report messages that overflow a slow peer's buffer", async () => {
     const [one, two] = await start(2);
     const big = append(1n, 2n, 0);
     (big.entries[0] as Entry).data = Buffer.alloc(64 * 1024);

@@ -28,7 +28,7 @@ function termsOf(held: RaftLog): number[] {
 describe("appending to a follower's log", () => {
   test.each([
     {
-      what: "refused where the logs differ before it",
+      what: "is rejected if the previous entry differs",
       prev: [3, 9],
       add: [4],
       commit: 0,
@@ -37,7 +37,7 @@ describe("appending to a follower's log", () => {
       committed: 1,
     },
     {
-      what: "refused behind a hole",
+      what: "is rejected after a gap",
       prev: [5, 3],
       add: [4],
       commit: 0,
@@ -45,9 +45,17 @@ describe("appending to a follower's log", () => {
       terms: [1, 2, 3],
       committed: 1,
     },
-    { what: "taken at the end", prev: [3, 3], add: [4, 4], commit: 4, last: 5, terms: [1, 2, 3, 4, 4], committed: 4 },
     {
-      what: "commits no further than what it brought",
+      what: "is accepted at the end",
+      prev: [3, 3],
+      add: [4, 4],
+      commit: 4,
+      last: 5,
+      terms: [1, 2, 3, 4, 4],
+      committed: 4,
+    },
+    {
+      what: "commits no further than its last entry",
       prev: [2, 2],
       add: [3],
       commit: 9,
@@ -56,7 +64,7 @@ describe("appending to a follower's log", () => {
       committed: 3,
     },
     {
-      what: "keeps what comes after an equal part",
+      what: "keeps the entries after a matching part",
       prev: [1, 1],
       add: [2],
       commit: 2,
@@ -64,9 +72,9 @@ describe("appending to a follower's log", () => {
       terms: [1, 2, 3],
       committed: 2,
     },
-    { what: "replaces what differs", prev: [1, 1], add: [4, 4], commit: 1, last: 3, terms: [1, 4, 4], committed: 1 },
-    { what: "never takes a commit back", prev: [3, 3], add: [], commit: 0, last: 3, terms: [1, 2, 3], committed: 1 },
-  ])("is $what", ({ prev, add, commit, last, terms, committed }) => {
+    { what: "replaces conflicts", prev: [1, 1], add: [4, 4], commit: 1, last: 3, terms: [1, 4, 4], committed: 1 },
+    { what: "never lowers the commit", prev: [3, 3], add: [], commit: 0, last: 3, terms: [1, 2, 3], committed: 1 },
+  ])("$what", ({ prev, add, commit, last, terms, committed }) => {
     for (const stable of [0, 2, 3]) {
       const held = log([1, 2, 3], stable);
       held.committed = 1;
@@ -84,7 +92,7 @@ describe("appending to a follower's log", () => {
     expect(termsOf(held)).toEqual([1, 2, 3]);
   });
 
-  test("leaves a log equal to the leader's up to what it acknowledges, for any two logs", () => {
+  test("leaves a log equal to the leader's up to the acknowledged index, for any two logs", () => {
     const terms = fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 8 }).map((list) => list.sort());
     fc.assert(
       fc.property(

@@ -49,11 +49,11 @@ describe("memory storage", () => {
 
   test.each([
     { what: "nothing", added: [], left: [4, 5, 6] },
-    { what: "what is compacted", added: [entry(2, 9), entry(3, 9)], left: [4, 5, 6] },
-    { what: "a part that is compacted", added: [entry(3, 9), entry(4, 9)], left: [9] },
-    { what: "the same again", added: [entry(5, 5), entry(6, 6)], left: [4, 5, 6] },
+    { what: "compacted entries", added: [entry(2, 9), entry(3, 9)], left: [4, 5, 6] },
+    { what: "partly compacted entries", added: [entry(3, 9), entry(4, 9)], left: [9] },
+    { what: "the same entries", added: [entry(5, 5), entry(6, 6)], left: [4, 5, 6] },
     { what: "a later term in the middle", added: [entry(5, 9)], left: [4, 9] },
-    { what: "the next", added: [entry(7, 9)], left: [4, 5, 6, 9] },
+    { what: "the next entry", added: [entry(7, 9)], left: [4, 5, 6, 9] },
   ])("appending $what leaves terms $left", ({ added, left }) => {
     const held = storage();
     held.append(added);

@@ -53,7 +53,7 @@ describe("a majority", () => {
 });
 
 describe("a joint quorum", () => {
-  test("commits what both commit, in either order", () => {
+  test("commits the index that both halves commit, in either order", () => {
     fc.assert(
       fc.property(ids, ids, acks, (voters, outgoing, acked) => {
         const lookup = (id: bigint): number | undefined => acked.get(id);

@@ -65,7 +65,7 @@ describe("the unstable log", () => {
   });
 
   test.each([
-    { what: "directly behind the end", from: 8, offset: 5, terms: [1, 1, 1, 2], inProgress: 8 },
+    { what: "directly after the end", from: 8, offset: 5, terms: [1, 1, 1, 2], inProgress: 8 },
     { what: "in the middle", from: 6, offset: 5, terms: [1, 2], inProgress: 6 },
     { what: "at the start", from: 5, offset: 5, terms: [2], inProgress: 5 },
     { what: "before the start", from: 3, offset: 3, terms: [2], inProgress: 3 },

@@ -26,7 +26,7 @@ const state = (term: number, vote: bigint, commit: number): HardState => HardSta
 const confState = { voters: [1n], learners: [], votersOutgoing: [], learnersNext: [], autoLeave: false };
 
 describe("a new log", () => {
-  it("begins with etcd's bytes: crc, metadata, empty snapshot, then what is saved", async () => {
+  it("starts with etcd's bytes: CRC, metadata, empty snapshot, then the saved records", async () => {
     const disk = await newDisk();
     const wal = await Wal.create(disk, directory, metadata);
     await wal.save(state(1, 1n, 1), [Entry.create({ term: 1, index: 1 })]);

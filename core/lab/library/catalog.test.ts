@@ -145,7 +145,7 @@ describe("the library", () => {
     ["3.7", 2],
     ["3.6", 1],
   ] as const)(
-    "writes a lab of etcd %s in version %i: earlier releases open only what they can run",
+    "writes a lab of etcd %s in version %i, so earlier releases open only labs that they can run",
     (etcd, version) => {
       const id = catalogue.create("a", { ...shape, etcd });
       catalogue.rename(id, "b");

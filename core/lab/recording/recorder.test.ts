@@ -216,7 +216,7 @@ describe("the recorder", () => {
 });
 
 describe("a recording opened in place of a lab", () => {
-  test("serves the contract without a cluster, and refuses what only a cluster can do", async () => {
+  test("serves the contract without a cluster, and rejects commands that need one", async () => {
     const told = new Told();
     for (let at = 0; at < 300; at++) {
       told.at += 100;
