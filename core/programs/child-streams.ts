@@ -3,7 +3,7 @@ import type { Readable, Writable } from "node:stream";
 import type { ProgramOutput } from "./program.ts";
 
 export async function feed(input: Writable, chunks: AsyncIterable<Buffer> | readonly Buffer[]): Promise<void> {
-  // it need not read all that there is
+  // the child need not read all of its input
   input.on("error", () => undefined);
   for await (const chunk of chunks) {
     if (!input.writable) return;

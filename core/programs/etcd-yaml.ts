@@ -6,11 +6,12 @@ import { isScalar, parseAllDocuments, Scalar, visit } from "yaml";
 import { yamlValue } from "../base/platform/yaml-value.ts";
 
 /**
- * Settings whose values people make up. etcd refuses `name: no` as a boolean; files that our members took stay good.
+ * Settings with free-form values. etcd rejects `name: no` as a boolean, but files that our members accepted must keep
+ * working.
  */
 const TEXTS = /^(name|proxy|.*-(dir|file|id|name|password|token|user))$/;
 
-/** Booleans and numbers that YAML 1.2 reads otherwise; undefined for all else. */
+/** Parses the booleans and numbers that YAML 1.2 reads differently; undefined for anything else. */
 function asGoReads(word: string): boolean | number | undefined {
   if (/^(y|Y|yes|Yes|YES|on|On|ON)$/.test(word)) return true;
   if (/^(n|N|no|No|NO|off|Off|OFF)$/.test(word)) return false;
@@ -21,11 +22,11 @@ function asGoReads(word: string): boolean | number | undefined {
 }
 
 /**
- * The first document; of a key that is given twice the last value, and keys in any case. @throws Error where it is no
- * YAML
+ * Parses the first document. The last value of a duplicate key wins, and keys are case-insensitive. @throws Error for
+ * invalid YAML
  */
 export function parseEtcdYaml(text: string): unknown {
-  // its warnings would go to stderr past the log, and etcd has none
+  // the parser's warnings would bypass the log on stderr, and etcd prints none
   const [document] = parseAllDocuments(text, { logLevel: "error", uniqueKeys: false, merge: true });
   if (document === undefined) return null;
   if (document.errors[0] !== undefined) throw new Error(`yaml: ${document.errors[0].message}`);

@@ -15,7 +15,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 const write = (host: string, text: string): void => writeFileSync(join(folder, host, "etc", "hosts"), text);
 const addressOf = (book: HostAddressBook, host: string): string => book.resolve({ host, port: 0 }).host;
-/** m1's, in a lab that once was at 127.0.9.x */
+/** The address book of m1, in a lab that has moved from 127.0.9.x. */
 const bookOf = (folded = false): HostAddressBook =>
   hostAddressBook({
     self: "m1",
@@ -44,19 +44,19 @@ it.each([
   ["10.0.0.1 etcd1", "etcd1", "127.0.1.1"],
   ["127.0.1.1 m2", "m2", "127.0.1.2"],
   ["", "constructor", "constructor"],
-])("with %j in /etc/hosts, %s leads to %s", (text, name, address) => {
+])("with %j in /etc/hosts, %s resolves to %s", (text, name, address) => {
   const book = bookOf();
   write("m1", text);
   expect(addressOf(book, name)).toBe(address);
 });
 
-it("leads to the ports that stand for a host, where addresses are folded", () => {
+it("resolves to a host's mapped ports when all hosts share one loopback address", () => {
   write("m1", "127.0.1.1 a\n127.0.1.2 b\n");
   expect(bookOf(true).resolve({ host: "b", port: 2380 })).toEqual(mapToLoopback({ host: "127.0.1.2", port: 2380 }));
   expect(bookOf(true).listenAt({ host: "a", port: 2380 })).toEqual(mapToLoopback({ host: "127.0.1.1", port: 2380 }));
 });
 
-it("dials by its own file only, and answers to the names of all", () => {
+it("dials using only its own hosts file, and accepts the names in all hosts' files", () => {
   mkdirSync(join(folder, "m1", "etc", "hosts"));
   write("m2", "127.0.1.1 A\n10.0.0.1 far\n");
   const book = bookOf();

@@ -12,7 +12,7 @@ import { HostNames } from "./host-names.ts";
 import { hostStoredAddresses } from "./host-stored-addresses.ts";
 import { translatorOf } from "../base/platform/confinement/server-process.ts";
 
-/** and "*", by which some mean all addresses */
+/** includes "*", which some programs use for all addresses */
 const ownNames = new Set(["localhost", "127.0.0.1", "::1", "[::1]", "*"]);
 
 /** Resolves as `HostAddresses` says: loopback means the host itself, names are looked up, ports are mapped. */
@@ -22,7 +22,7 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
   const names = new HostNames(host);
   const inLab = (address: Address): Address => {
     const meant = names.meant(address.host);
-    // who dials all addresses means this machine, as the system takes it
+    // dialing a wildcard address connects to the local host, as in the OS
     const name = ownNames.has(meant) || isWildcardHost(meant) ? host.self : meant;
     const port = host.ports[`${name}:${address.port}`] ?? host.ports[`${meant}:${address.port}`] ?? address.port;
     return { host: Object.hasOwn(host.hosts, name) ? host.hosts[name]! : meant, port };
@@ -39,8 +39,8 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
     names,
     listenAt(address) {
       const at = inLab(address);
-      // what is left of 127.0.0.0/8 is a host's own, as anywhere; everything else is somebody else's, or the machine's
-      // that the lab is a guest on
+      // A host may listen on any address in 127.0.0.0/8 that no other host has. All other addresses belong to another
+      // host or to the local computer.
       if (at.host === own || (/^127(\.\d{1,3}){3}$/.test(at.host) && !others.has(at.host))) return onMachine(at);
       throw Object.assign(new Error(`listen EADDRNOTAVAIL: address not available ${address.host}:${address.port}`), {
         code: "EADDRNOTAVAIL",
@@ -49,10 +49,7 @@ export function hostAddressBook(host: HostAddresses): HostAddressBook {
   };
 }
 
-/**
- * @throws Error when the variable holds something else than a lab's host; undefined: this program runs on no host of a
- *   lab
- */
+/** @returns undefined outside a lab host @throws Error if the variable does not describe a lab host */
 export function hostOf(env: Readonly<Record<string, string | undefined>>): HostAddresses | undefined {
   const text = env[HOST_ADDRESSES];
   if (text === undefined || text === "") return undefined;

@@ -9,9 +9,9 @@ const linesBelow = (root: string): HostsLine[] =>
   readHostsFile({ real: (name) => followLinks(name, "/", pathMappingUnder(root)) });
 
 export class HostNames implements LabNames {
-  /** today's addresses by the lab's names, by themselves and by those of earlier days */
+  /** current addresses, keyed by the lab's host names, by the addresses themselves, and by former addresses */
   private readonly given: ReadonlyMap<string, string>;
-  /** by the hosts' own names */
+  /** root directories, by host name */
   private readonly roots: ReadonlyMap<string, string>;
 
   constructor(private readonly host: HostAddresses) {
@@ -22,14 +22,17 @@ export class HostNames implements LabNames {
     this.roots = new Map(Object.entries(host.roots ?? {}));
   }
 
-  /** The address that this host's file has for a name, or else the name. A host's own name (m1) stays what it is. */
+  /**
+   * The address for a name in this host's /etc/hosts, or else the name itself. A host's own name (m1) is returned
+   * unchanged.
+   */
   meant(name: string): string {
     const root = this.roots.get(this.host.self);
     if (root === undefined || name === "" || name === "localhost" || isIP(name) !== 0 || this.roots.has(name))
       return name;
     const address = lineOf(linesBelow(root), name)?.address;
     if (address === undefined) return name;
-    // lines pasted from a guide give etcd1 the address that it has there, which is none here
+    // lines pasted from a guide map etcd1 to the guide's address, which does not exist in the lab
     return this.given.has(name) && (address === "127.0.0.1" || !this.given.has(address)) ? name : address;
   }
 
@@ -41,7 +44,7 @@ export class HostNames implements LabNames {
     return [...this.given.keys(), ...this.written()];
   }
 
-  /** In any host's file: a client's names for a member need not be the member's. */
+  /** The names in every host's file, because a client may know a member by names that the member's file lacks. */
   private written(): string[] {
     const lines = [...this.roots.values()].flatMap(linesBelow);
     return lines.flatMap(({ address, names }) =>

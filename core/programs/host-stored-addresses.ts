@@ -4,12 +4,12 @@ import type { AddressRegister } from "../base/platform/node/address-register.ts"
 import type { StoredAddresses } from "../base/platform/stored-addresses.ts";
 
 /**
- * etcd's client and peer ports, the API server's and the kubelet's. On other ports of a host's address a program of the
- * machine may listen.
+ * etcd's client and peer ports, and those of the API server and kubelet. A program of the local computer may listen on
+ * other ports of a host's address.
  */
 const LAB_PORTS = [2379, 2380, 6443, 10_250];
 
-/** undefined for a Unix socket, and for what is no URL */
+/** Returns undefined for a Unix socket or an invalid URL. */
 function addressIn(url: string): Address | undefined {
   const whole = url.includes("://") || url.startsWith("unix") ? url : `http://${url}`;
   if (!/^https?:/i.test(whole) || !URL.canParse(whole)) return undefined;

@@ -13,16 +13,16 @@ export interface HostsLine {
   readonly names: readonly string[];
 }
 
-/** @returns none where there is no such file, or something else in its place */
+/** @returns empty if the file is missing or is not a regular file */
 export function readHostsFile(tree: { real(name: string): string }): HostsLine[] {
   let text: string;
   try {
     const path = tree.real(HOSTS_FILE);
     const stats = statSync(path);
-    // reading a pipe or gigabytes would hold the program up
+    // reading a pipe or a huge file would block the program
     text = stats.isFile() && stats.size <= BYTES_MAX ? readFileSync(path, "utf8") : "";
   } catch {
-    // as for the C library: names are then asked for elsewhere
+    // as in the C library, resolution continues with other sources
     return [];
   }
   return text.split("\n").flatMap((line) => {
@@ -31,7 +31,7 @@ export function readHostsFile(tree: { real(name: string): string }): HostsLine[]
   });
 }
 
-/** The first line with that name. The lab's hosts have addresses of IPv4 only. */
+/** The first line with that name. Lab hosts have only IPv4 addresses. */
 export function lineOf(lines: readonly HostsLine[], name: string): HostsLine | undefined {
   const wanted = name.toLowerCase();
   return lines.find(

@@ -1,4 +1,4 @@
-/** Tools that walk a whole database give way to the lab's other work, and stop on Ctrl-C. */
+/** Tools that walk a whole database yield to the lab's other work, and stop on Ctrl-C. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished, vi } from "vitest";
@@ -58,7 +58,7 @@ it.each<[string, Program]>([
   ["hash DB", etcdDumpDb],
   ["scan-keys DB 99999999", etcdDumpDb],
 ])("%s pauses whenever its time slice is used up, and stops there on Ctrl-C", async (line, program) => {
-  // Each look at this clock uses up a time slice.
+  // Each read of this clock uses up a time slice.
   let now = performance.now();
   const clock = vi.spyOn(performance, "now").mockImplementation(() => (now += 1000));
   onTestFinished(() => nextTurn().then(() => clock.mockRestore()));

@@ -10,7 +10,7 @@ import type { ProgramIo } from "./program.ts";
 /** A computation that yields wherever it may be paused. */
 export type Steps<T> = Generator<undefined, T>;
 
-/** The exit code of a program that a signal ended. */
+/** The exit code after an interrupt. */
 const ENDED_BY_SIGNAL = 130;
 /** Items that are sorted in one step. */
 const SORTED_RUN = 2048;

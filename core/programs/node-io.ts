@@ -19,11 +19,11 @@ async function* input(): AsyncGenerator<Buffer> {
   for await (const chunk of process.stdin) yield chunk as Buffer;
 }
 
-/** Listened to before anything else of the program is loaded: a signal that comes early ends it in its own way. */
+/** Registered before the rest of the program loads, so that the program handles an early signal too. */
 const abort = new AbortController();
 const CAUGHT = ["SIGINT", "SIGTERM"] as const;
 for (const signal of CAUGHT) process.once(signal, () => abort.abort(signal));
-/** Those that came while this was loaded, where a launcher noted them. */
+/** Signals that a launcher recorded while this module was loading. */
 const noted = (globalThis as { readonly [name: symbol]: readonly string[] | undefined })[
   Symbol.for("quorum-lab.signals")
 ];
@@ -35,14 +35,14 @@ const INTERRUPTED = 130;
 /** Runs `program` on this process's arguments, streams and signals, and exits with its code. */
 export async function runAsProcess(program: Program): Promise<void> {
   nameSources();
-  // a reader that went away (`| head`) ends us quietly, as it ends any program
+  // exit quietly on a closed pipe (`| head`), like any other program
   process.stdout.on("error", (error: NodeJS.ErrnoException) => process.exit(error.code === "EPIPE" ? 0 : 1));
   const io: ProgramIo = {
     argv: process.argv.slice(2),
     env: process.env,
     cwd: process.cwd(),
     stdin: input(),
-    // asked of the file itself: the stream takes longer to make than most commands need
+    // check the file descriptor, because creating the stream takes longer than most commands do
     stdinIsTerminal: isatty(0),
     setEcho: (on) => void (process.stdin.isTTY && process.stdin.setRawMode(!on)),
     stdout: output(process.stdout),
@@ -51,7 +51,7 @@ export async function runAsProcess(program: Program): Promise<void> {
     addressBook: plainAddressBook,
     signal: abort.signal,
     leaveSignals: () => {
-      // one that came before ends it in the program's own time
+      // if a signal has already arrived, the program finishes handling it
       if (!abort.signal.aborted) for (const signal of CAUGHT) process.removeAllListeners(signal);
     },
     spawn: (argv, env) =>
@@ -62,11 +62,11 @@ export async function runAsProcess(program: Program): Promise<void> {
       }),
   };
   const code = await program(io);
-  // what is still in the pipe must reach its reader before the process ends
+  // what is still in the pipe must reach its reader before the process exits
   await new Promise<void>((done) => process.stdout.write("", () => done()));
   const signal = abort.signal.reason as NodeJS.Signals | undefined;
   if (signal !== undefined && code === INTERRUPTED) {
-    // whoever waits sees the signal that ended it, as of any program that does not catch it
+    // let the parent see the terminating signal, as for any program that does not catch it
     process.removeAllListeners(signal);
     process.kill(process.pid, signal);
     return;

@@ -4,9 +4,9 @@ import { setProcessSkew } from "../base/platform/node/process-time.ts";
 
 export interface ParentChannel<Word> {
   send(word: Word): void;
-  /** true while earlier words still wait to be taken */
+  /** true while earlier IPC messages are still queued */
   busy(): boolean;
-  /** Takes what the lab says, and has said so far. A word that stands for a signal becomes that signal. */
+  /** Receives the lab's IPC messages, including queued ones. A message that represents a signal raises that signal. */
   listen(onWord?: (word: unknown) => void): void;
 }
 
@@ -16,8 +16,8 @@ const isSignal = (word: unknown): word is SignalMessage => (word as Partial<Sign
 const isClock = (word: unknown): word is ClockMessage => (word as Partial<ClockMessage> | null)?.type === "clock";
 
 /**
- * undefined: nobody started it as a lab does. @param onGone called when the parent is no more: what a lab started does
- * not outlive it
+ * Returns undefined if no lab started this process. @param onGone called when the parent has exited, so that the
+ * process does not outlive its lab
  */
 export function parentChannel<Word>(onGone: () => void): ParentChannel<Word> | undefined {
   if (process.send === undefined || !process.connected) return undefined;

@@ -5,7 +5,7 @@
 import { Exit, ExitError } from "./cobra/command.ts";
 import type { ProgramIo } from "./program.ts";
 
-/** Lines of stdin, taken one by one; what was read beyond them waits for the next. */
+/** Reads stdin line by line, and buffers the excess for the next call. */
 class StdinLines {
   private readonly input: AsyncIterator<Buffer>;
   private rest = Buffer.alloc(0);
@@ -14,7 +14,7 @@ class StdinLines {
     this.input = stdin[Symbol.asyncIterator]();
   }
 
-  /** Without its end; undefined where there is no more. */
+  /** The next line without its line ending; undefined at the end of input. */
   async next(): Promise<string | undefined> {
     for (;;) {
       const end = this.rest.findIndex((byte) => byte === 0x0a || byte === 0x0d);
@@ -32,13 +32,13 @@ class StdinLines {
         return edited(line);
       }
       this.rest = Buffer.concat([this.rest, chunk.value]);
-      // a terminal without echo hands over what is otherwise its own business
+      // with echo off, the terminal passes Ctrl-C through as a byte
       if (this.rest.includes(0x03)) throw new ExitError(Exit.Interrupted, "interrupted");
     }
   }
 }
 
-/** What is meant by a line in which characters were taken back. */
+/** Applies the backspaces in a line. */
 function edited(line: Buffer): string {
   const characters: string[] = [];
   for (const character of line.toString()) {
@@ -50,14 +50,14 @@ function edited(line: Buffer): string {
 
 const readers = new WeakMap<AsyncIterable<Buffer>, StdinLines>();
 
-/** One line of stdin; who reads on gets the next. */
+/** Reads one line of stdin, and leaves the rest for the next reader. */
 export function readStdinLine(io: ProgramIo): Promise<string | undefined> {
   let lines = readers.get(io.stdin);
   if (lines === undefined) readers.set(io.stdin, (lines = new StdinLines(io.stdin)));
   return lines.next();
 }
 
-/** @throws Error "EOF" where there is no line */
+/** @throws Error "EOF" at the end of input */
 export async function askPassword(io: ProgramIo, prompt: string): Promise<string> {
   io.stdout.write(prompt);
   if (io.stdinIsTerminal) io.setEcho?.(false);

@@ -10,7 +10,7 @@ const PART_BYTES = 64 * 1024;
 /** The pieces of a program's output. Undefined is a step of work that prints nothing. */
 export type Output = Iterable<Buffer | string | undefined>;
 
-/** What came before a failure is printed too. */
+/** Output before a failure is printed too. */
 export async function printAll(io: ProgramIo, texts: Output): Promise<void> {
   let part: Buffer[] = [];
   let bytes = 0;

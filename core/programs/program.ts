@@ -16,55 +16,54 @@ export interface ProgramIo {
   readonly stdout: ProgramOutput;
   readonly stderr: ProgramOutput;
   /**
-   * Switches the terminal's echo off and on again, where stdin is one: typed keys then come as they are, Enter as a
+   * Turns the terminal's echo off or on, if stdin is a terminal. With echo off, keys arrive raw, and Enter as a
    * carriage return.
    */
   setEcho?(on: boolean): void;
-  /** Maps a path as typed (absolute, or relative to `cwd`) to a real path on this machine. */
+  /** Maps a path as typed (absolute, or relative to `cwd`) to a real path on the local computer. */
   path(name: string): string;
-  /** An open file by the number under which a shell handed it over (`flock 9`). Absent where there is no such shell. */
+  /** Looks up a file descriptor that a shell passed (`flock 9`). Absent outside a lab's shell. */
   descriptor?(number: number): OpenDescriptor | undefined;
   readonly addressBook: HostAddressBook;
   /** How many ms the clock of a lab's host is ahead of the true time (see `hostTime`). Absent outside a lab. */
   clockSkewMs?(): number;
-  /** rights that new files do not get; absent: 022 */
+  /** permission bits that new files do not get; defaults to 022 */
   readonly umask?: number;
   /** Aborted on Ctrl-C or SIGTERM, with reason "SIGINT" or "SIGTERM". */
   readonly signal: AbortSignal;
   /**
-   * Signals, for a program that does more than read and write. Absent where the system itself stops and ends the
-   * process.
+   * Job control, for a program that does more than read and write. Absent if the OS itself stops and kills the process.
    */
   readonly job?: {
     onStop(listener: (stopped: boolean) => void): () => void;
     /** undefined while it runs */
     continued(): Promise<void> | undefined;
     /**
-     * For long work: others get their turn, and who reads its output catches up. Rejects where a signal has come, and
-     * from then on its stderr shows no text, only bytes.
+     * For long work: yields to other tasks and lets the output's reader catch up. Rejects after a signal, and from then
+     * on stderr discards text and passes only bytes.
      */
     heed(): Promise<void>;
   };
   /**
-   * Says that signals may end the program on the spot, as they end any that does not catch them. Absent where there is
-   * no process of its own.
+   * Restores the default signal handling, which terminates the program immediately. Absent if the program has no
+   * process of its own.
    */
   leaveSignals?(): void;
   /**
-   * Runs a child command line (`etcdctl watch -- cmd`, `lock`) with `env` added to this program's own and gives its
-   * exit code. Absent where no child can be started.
-   * @param streams in place of this program's own; heeded inside a lab's shell, where such programs run
+   * Runs a child command (`etcdctl watch -- cmd`, `lock`) with `env` added to this program's environment, and returns
+   * its exit code. Absent if no child can be started. @param streams replaces this program's streams; honored in a
+   * lab's shell, where such programs run
    */
   spawn?(argv: readonly string[], env: Readonly<Record<string, string>>, streams?: ChildStreams): Promise<number>;
 }
 
-/** The same object for all who share the open file. */
+/** Shared by all holders of the open file. */
 export interface OpenDescriptor {
-  /** this machine's number of it; a pipe has none */
+  /** the descriptor on the local computer; undefined for a pipe */
   readonly file: number | undefined;
-  /** the input that the login came with, and no file, pipe or here-document */
+  /** whether this is the login session's input, and not a file, pipe or here-document */
   readonly ofLogin: boolean;
-  /** Calls `listener` when the last of those who hold it has closed it. */
+  /** Calls `listener` when the last holder has closed it. */
   onClose(listener: () => void): void;
 }
 
@@ -72,27 +71,27 @@ export interface ChildStreams {
   readonly stdin?: AsyncIterable<Buffer>;
   readonly stdout?: ProgramOutput;
   readonly stderr?: ProgramOutput;
-  /** it inherits no variables but those that are given */
+  /** the child inherits no variables except the given ones */
   readonly bare?: boolean;
-  /** its folder, where that is another than this program's */
+  /** the child's working directory, if it differs from this program's */
   readonly cwd?: string;
-  /** ends the child, beside this program's own; its reason is the signal's name */
+  /** stops the child, in addition to this program's signal; its reason is the signal's name */
   readonly signal?: AbortSignal;
 }
 
 export interface ProgramInput extends AsyncIterable<Buffer> {
-  /** Gives back what was read too far, so that who reads next gets it. Absent where nobody does. */
+  /** Pushes back excess input for the next reader. Absent if there is no next reader. */
   unread?(data: Buffer): void;
 }
 
 export interface ProgramOutput {
   write(data: Buffer | string): void;
-  /** Resolves when who reads it has caught up; for programs that write without end. */
+  /** Resolves when the reader has caught up; for programs with unbounded output. */
   drained?(): Promise<void>;
   readonly isTerminal: boolean;
-  /** width in columns, where it is a terminal */
+  /** the width in columns, for a terminal */
   readonly columns?: number;
 }
 
-/** Resolves with the exit code; it rejects only on a defect. */
+/** Resolves with the exit code; rejects only because of a bug. */
 export type Program = (io: ProgramIo) => Promise<number>;

@@ -4,7 +4,7 @@ import { existsSync } from "../base/platform/permissions/fs.ts";
 
 export const SYSTEM_CA_BUNDLE = "/etc/ssl/certs/ca-certificates.crt";
 
-/** That file as a host sees it; undefined where nobody made it. */
+/** The bundle's path on a host; undefined if it does not exist. */
 export function systemCaBundle(io: ProgramIo): string | undefined {
   return existsSync(io.path(SYSTEM_CA_BUNDLE)) ? SYSTEM_CA_BUNDLE : undefined;
 }

@@ -32,7 +32,7 @@ afterEach(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** @returns what it said and its exit code, when it has ended */
+/** @returns the program's output and exit code, once it has exited */
 function run(
   program: Program,
   argv: readonly string[],
@@ -64,7 +64,7 @@ it.each<[string, Program, readonly string[]]>([
   ["etcd-dump-db hash", etcdDumpDb, ["hash"]],
   ["bbolt check", bbolt, ["check"]],
   ["auger extract", auger, ["extract", "-f"]],
-])("%s waits for the database, and ends without a word when it is interrupted", async (_name, program, words) => {
+])("%s waits for the database lock, and exits silently when interrupted", async (_name, program, words) => {
   const interrupt = new AbortController();
   const given = run(program, [...words, path], interrupt.signal);
   const patient = run(program, [...words, path]);
@@ -88,7 +88,7 @@ it("etcdutl waits no longer than --timeout", async () => {
   }
 });
 
-it("etcd-dump-db waits no longer than it is told to", async () => {
+it("etcd-dump-db waits no longer than its timeout", async () => {
   expect(await run(etcdDumpDb, ["list-bucket", path, "--timeout=150ms"])).toEqual({
     code: 1,
     text: expect.stringMatching(/^[\d/]{10} [\d:]{8} failed to open bolt DB timeout\n$/) as string,

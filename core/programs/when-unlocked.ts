@@ -5,8 +5,8 @@ import { interruption } from "./long-work.ts";
 import type { ProgramIo } from "./program.ts";
 
 /**
- * @throws ExitError when it was interrupted, without a word, as etcd's do not catch the signal; DiskError EWOULDBLOCK
- *   after `limitMs`
+ * @throws ExitError without a message if interrupted, because etcd's tools do not catch the signal; DiskError
+ * EWOULDBLOCK after `limitMs`
  */
 export async function whenUnlocked<T>(
   io: ProgramIo,

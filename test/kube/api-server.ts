@@ -23,16 +23,16 @@ export class ApiServer {
   readonly folder = this.servers.folder;
   private etcdPort = 0;
 
-  /** @param kubectl absent: only `own` is used */
+  /** @param kubectl if absent, only `own` can be used */
   constructor(private readonly kubectl: Pick<RealKubectl, "program"> = { program: "" }) {}
 
-  /** With the lab's own controllers, until its node is ready. */
+  /** Starts with the lab's own controllers, and waits until the node is ready. */
   async start(): Promise<void> {
     await this.serve("--quorum-lab-node", "m1");
     while (!(await this.run("get", "node", "m1").catch(String)).includes(" Ready ")) await pause(300);
   }
 
-  /** Until it can be asked. */
+  /** Starts the server, and waits until it responds. */
   async serve(...flags: string[]): Promise<void> {
     const [etcd, peer, api] = (await freePorts(3)) as [number, number, number];
     this.etcdPort = etcd;
@@ -72,7 +72,7 @@ export class ApiServer {
     while ((await this.own(["get", "--raw", "/readyz"])).stdout !== "ok") await pause(300);
   }
 
-  /** A program that works for this cluster, as its administrator. */
+  /** Runs a control-plane component against this cluster, with the administrator's kubeconfig. */
   employ(program: string, ...args: string[]): void {
     this.servers.run(program, [
       "--kubeconfig",
@@ -87,7 +87,7 @@ export class ApiServer {
     ]);
   }
 
-  /** Their files stay. */
+  /** Keeps their files. */
   stopServers(): Promise<void> {
     return this.servers.stop();
   }
@@ -109,14 +109,14 @@ export class ApiServer {
     return stdout;
   };
 
-  /** what it says where it fails, and it has to */
+  /** Runs a command that must fail, and returns its error output. */
   readonly refused = (...args: string[]): Promise<string> =>
     this.run(...args).then(
       (text) => Promise.reject(new Error(`was not refused: ${text}`)),
       (error: { stderr?: string }) => error.stderr ?? "",
     );
 
-  /** one that does not end by itself. @returns what it has printed so far */
+  /** Runs a command that does not exit by itself. @returns a function that returns the output so far */
   readonly follow = (...args: string[]): (() => string) => {
     const child = spawn(this.kubectl.program, args, {
       env: { ...process.env, KUBECONFIG: join(this.folder, "config"), HOME: this.folder },
@@ -131,22 +131,21 @@ export class ApiServer {
   readonly etcdctl = (...args: string[]): Buffer =>
     execFileSync(ownProgram("etcdctl"), ["--endpoints", `127.0.0.1:${this.etcdPort}`, ...args]);
 
-  /** What the real one says, however it ends. */
+  /** The real kubectl's output, whether it succeeds or fails. */
   readonly real = async (argv: readonly string[]): Promise<KubectlResult> => {
     const { folder } = this;
     const ended = await outcomeOf(this.kubectl.program, argv, {
       cwd: folder,
       env: { ...process.env, KUBECONFIG: join(folder, "config"), HOME: folder },
     });
-    // some builds of kubectl come behind a dispatcher, which reads the line first and has a form of its own for two
-    // sentences
+    // some kubectl builds run behind a dispatcher, which parses the command line first and words two errors differently
     const stderr = ended.stderr
       .replace(/^Error: unknown (command|flag)/, "error: unknown $1")
       .replace(/^E.*"command failed" err=(.*)/, (_, why: string) => `error: ${JSON.parse(why) as string}`);
     return { stdout: ended.stdout, stderr, code: ended.code ?? -1 };
   };
 
-  /** @param until what it has printed when it is interrupted */
+  /** @param until interrupts the command once its output matches */
   readonly own = async (argv: readonly string[], until?: RegExp): Promise<KubectlResult> => {
     const { folder } = this;
     const interrupt = new AbortController();
@@ -173,7 +172,7 @@ export class ApiServer {
     return { ...said, code };
   };
 
-  /** What the real one and our own say, but for ages and what changes from one moment to the next. */
+  /** The output of the real kubectl and of ours, without ages and other volatile values. */
   readonly both = async (argv: string[]): Promise<[real: string, own: string]> => [
     withoutTimes(await this.real(argv)),
     withoutTimes(await this.own(argv)),

@@ -155,7 +155,7 @@ for (const [title, program, isOurs] of [
       await servers.close();
     }, 60_000);
 
-    it.concurrent('the service "kubernetes" comes back', async ({ expect: expectHere }) => {
+    it.concurrent('the "kubernetes" Service is recreated after deletion', async ({ expect: expectHere }) => {
       const path = "/api/v1/namespaces/default/services/kubernetes";
       await expectHere.poll(async () => (await call("DELETE", path)).code, EVENTUALLY).toBe(200);
       await expectHere.poll(() => code(path), EVENTUALLY).toBe(200);
@@ -229,7 +229,7 @@ for (const [title, program, isOurs] of [
       await expect.poll(() => code("/api/v1/namespaces/empty"), EVENTUALLY).toBe(404);
     });
 
-    it("the log says why a client was refused", async () => {
+    it("logs why a client's credentials were rejected", async () => {
       const expired = servers.issue("late", [], [], "client", new Date(Date.UTC(2001, 0, 1)));
       expect((await call("GET", "/api", undefined, expired)).code).toBe(401);
       expect((await call("GET", "/api", undefined, { token: "wrong" })).code).toBe(401);
@@ -264,7 +264,7 @@ for (const [title, program, isOurs] of [
     });
 
     it("after a restore without a revision bump lists are stale until the API server restarts", async () => {
-      // nobody has listed or watched these
+      // these have not been listed or watched yet
       const path = "/apis/networking.k8s.io/v1/namespaces/default/networkpolicies";
       const tool = (name: string, ...args: string[]): Promise<unknown> =>
         run(ownProgram(name), args, { cwd: servers.folder });

@@ -92,7 +92,7 @@ export class BothApiServers {
     return Promise.all([this.ask(this.ports[0], question), this.ask(this.ports[1], question)]);
   }
 
-  /** The resources of which each has objects in the second member. */
+  /** The resources that each server has stored in the second member. */
   async keptAside(): Promise<[own: string[], ours: string[]]> {
     const channel = connect(this.aside);
     const { kvs } = await new Client(channel)
@@ -105,7 +105,7 @@ export class BothApiServers {
     return [of("own"), of("ours")];
   }
 
-  /** As they come, to a program that calls itself so. */
+  /** The raw responses for a client with this User-Agent. */
   texts(path: string, program: string): Promise<string[]> {
     const headers = { "user-agent": program };
     return Promise.all(

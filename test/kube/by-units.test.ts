@@ -11,7 +11,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
   beforeAll(() => hosts.start(2));
   afterAll(() => hosts.close());
 
-  it("puts a pod on its worker, and keeps secrets encrypted", async () => {
+  it("schedules a pod on its worker, and keeps Secrets encrypted", async () => {
     expect(await typed(readFileSync(join(import.meta.dirname, "by-units.sh"), "utf8"))).toBe("");
     await typed("kubectl create deployment web --image nginx; kubectl rollout status deployment web --timeout 120s");
     expect(await typed("kubectl get pods -o jsonpath='{.items[*].spec.nodeName} {.items[*].status.phase}'")).toBe(
@@ -29,7 +29,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     expect(await typed("etcdctl member list")).toMatch(/, started, control-1, /);
   });
 
-  it("says why a scheduler does not start", async () => {
+  it("reports why a scheduler does not start", async () => {
     expect(await typed("kube-scheduler --config none.yaml")).toMatch(
       /open none.yaml: no such file or directory[^]*\(status 1\)$/,
     );
@@ -38,7 +38,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     );
   });
 
-  // as Kubernetes' page on cfssl makes one: OpenSSL takes it for self-signed, and Go's programs do not
+  // the Kubernetes cfssl guide creates such a certificate: OpenSSL treats it as self-signed, but Go does not
   it("trusts a server or client certificate that has the same subject as its CA", async () => {
     const made = await typed(`set -e
       openssl ecparam -name prime256v1 -genkey -noout -out namesake-key.pem
@@ -57,7 +57,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     expect(await typed("cat admin.kubeconfig | KUBECONFIG=/dev/stdin kubectl auth whoami")).toMatch(
       /^Username +admin$/m,
     );
-    // controllers, scheduler and kubelet come back to it
+    // the controllers, scheduler and kubelet reconnect
     expect(
       await typed("kubectl scale deployment web --replicas 2; kubectl rollout status deployment web --timeout 120s"),
     ).toMatch(/successfully rolled out\n$/);
@@ -74,7 +74,7 @@ describe.skipIf(!isBuilt)("a control plane without kubeadm (npm run build)", () 
     expect(said).toBe("secret/edwards created\n");
   });
 
-  it("keeps a client out of etcd whose certificate cfssl has revoked", async () => {
+  it("etcd rejects a client whose certificate cfssl has revoked", async () => {
     const said = await typed(`
       for name in server ann bob; do echo "{\\"CN\\": \\"$name\\"}" | cfssl gencert -ca ca.crt -ca-key ca.key -hostname 127.0.0.1 - | cfssljson -bare $name; done
       cfssl certinfo -cert bob.pem | jq -r .serial_number | cfssl gencrl - ca.crt ca.key | base64 -d > revoked.crl

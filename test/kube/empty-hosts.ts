@@ -21,7 +21,9 @@ export class EmptyHosts {
     this.lab.start();
   }
 
-  /** Closed, and opened when that much time has passed. Nothing is started: its processes would go by the true time. */
+  /**
+   * Closes the lab, and reopens it after that much time. Nothing is started, because processes would use the true time.
+   */
   async openAfter(ms: number): Promise<void> {
     await this.lab.close("discard");
     await this.open(this.lab.hosts.length, ms);
@@ -57,7 +59,7 @@ export class EmptyHosts {
     rmSync(this.folder, { recursive: true, force: true });
   }
 
-  /** @returns what it printed, and where it failed what it said of that, with its status */
+  /** @returns the output, plus the error output and exit status on failure */
   readonly typed = async (script: string, host = "m1"): Promise<string> => {
     const terminal = new CapturingTerminal();
     const status = await runScript(

@@ -107,7 +107,7 @@ it("a 64-bit integer stays exact through every kind of write", async () => {
   );
 }, 60_000);
 
-it("... also in an object that is stored as protobuf", async () => {
+it("a 64-bit integer stays exact in an object that is stored as protobuf", async () => {
   const template = `{metadata: {labels: {a: b}}, spec: {terminationGracePeriodSeconds: ${BIG}, containers: [{name: c, image: nginx}]}}`;
   await kubectl(
     "create -f file",
@@ -161,7 +161,7 @@ it("printed YAML is read back as the same object", () => {
 });
 
 it.skipIf(realKubectls.length === 0)(
-  "... also by a real kubectl",
+  "a real kubectl reads printed YAML back as the same object",
   async () => {
     const file = join(server.folder, "tricky.yaml");
     writeFileSync(file, yamlText(tricky));

@@ -13,7 +13,7 @@ const folder = dirname(process.env["PEER_KUBE_APISERVER"] ?? "/none/none");
 
 for (const name of ["kube-apiserver", "kube-scheduler", "kube-controller-manager", "kubelet"] as const) {
   it.skipIf(!existsSync(join(folder, name)))(
-    `${name} knows the flags of Kubernetes' own (needs it beside PEER_KUBE_APISERVER)`,
+    `${name} accepts the flags of the upstream program (needs it beside PEER_KUBE_APISERVER)`,
     () => {
       const { stdout } = spawnSync(join(folder, name), ["--help"], { encoding: "utf8" });
       const flags = [...stdout.matchAll(/^ {2,6}(?:-\w, )?(--[\w-]+)/gm)]

@@ -25,7 +25,7 @@ kind: JoinConfiguration
 discovery: {bootstrapToken: {apiServerEndpoint: "ADDRESS:6443", token: ${TOKEN}, unsafeSkipCAVerification: true}}
 `;
 
-/** The words after "kubeadm", a command that shows their effect, what both must print, and the host. */
+/** The arguments after "kubeadm", a command that shows their effect, the expected output of both, and the host. */
 type Step = readonly [words: string, effect: string, prints: RegExp, host?: string];
 
 const MANIFESTS = "/etc/kubernetes/manifests";
@@ -149,7 +149,7 @@ describe.skipIf(!isBuilt)("kubeadm's documented examples (npm run build)", { tim
       const real = (...args: string[]): string =>
         spawnSync(program, args, { env: { HOME: hosts.folder }, encoding: "utf8" }).stdout;
 
-      it("every command and flag in its help is there or refused by name, and every example is one of the steps", async () => {
+      it("every command and flag in its help is supported or rejected by name, and every example is one of the steps", async () => {
         const problems: string[] = [];
         const values: Readonly<Record<string, string>> = { "": "true", duration: "1s" };
         const visit = async (path: readonly string[]): Promise<void> => {

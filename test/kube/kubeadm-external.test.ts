@@ -27,7 +27,7 @@ describe.skipIf(!isBuilt)("a control plane with external etcd (npm run build)", 
     );
   });
 
-  it("survives the loss of a member, and of a control plane that is cut off", async () => {
+  it("survives the loss of a member, and a partitioned control-plane node", async () => {
     await hosts.lab.faults.powerOff("m1");
     await hosts.lab.execute("fault.isolate", { host: "m4" });
     await expect

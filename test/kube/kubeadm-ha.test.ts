@@ -25,7 +25,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
   beforeAll(() => hosts.start(5), 60_000);
   afterAll(() => hosts.close(), 60_000);
 
-  it("is refused where no container runtime runs", async () => {
+  it("fails without a running container runtime", async () => {
     const said = await typed(
       "systemctl stop containerd; kubeadm init; code=$?; systemctl start containerd; exit $code",
     );
@@ -33,7 +33,7 @@ describe.skipIf(!isBuilt)("a control plane from empty hosts (npm run build)", { 
     expect(await typed("ls -A /etc/kubernetes/manifests")).toBe("");
   });
 
-  it("warns of swap, as long as it is on", async () => {
+  it("warns while swap is enabled", async () => {
     const said = await typed(
       "swapon /swap.img; kubeadm init phase preflight 2>&1; swapoff -a; kubeadm init phase preflight 2>&1 | grep -c Swap",
       "m4",
@@ -177,7 +177,7 @@ END
     );
   });
 
-  it("has pods that fail as their spec says, and shows what an apply would change", async () => {
+  it("simulates pod failures from their spec, and shows what an apply would change", async () => {
     await typed(`
       kubectl run misspelt --image ngnix; kubectl run exits --image busybox -- sh -c 'exit 1'
       kubectl run lacks --image nginx --dry-run=client -o json | jq '.spec.containers[0].envFrom = [{configMapRef: {name: "gone"}}]' | kubectl create -f -`);
@@ -202,7 +202,7 @@ END
     ]);
   });
 
-  it("has a certificate map that is based on signatures", async () => {
+  it("finds each certificate's CA by its signature", async () => {
     const map = async (): Promise<string[]> =>
       (
         (await hosts.lab.execute("kubernetes.certificates", {
@@ -272,7 +272,7 @@ END
     await expect.poll(() => typed("kubectl get namespace default -o name"), WAIT).toBe("namespace/default\n");
   });
 
-  it("shows an expired certificate where that is the fault", async () => {
+  it("reports an expired certificate after that fault is injected", async () => {
     await hosts.lab.execute("fault.file", { host: "m3", kind: "apiserver-expired" });
     await expect
       .poll(() => typed("kubectl --server https://m3:6443 get nodes"), WAIT)
@@ -301,7 +301,7 @@ END
     const held = hosts.lab.hosts.flatMap(({ name, files }) =>
       certificateMap(files).map((one) => ({ ...one, host: name })),
     );
-    // the one that was damaged above is none, and a kubelet's own is checked by nobody
+    // skip the certificate that was damaged above, and the kubelet's serving certificate, which no client verifies
     const checked = held.filter(({ use, endsAt }) => endsAt !== null && use !== "kubelet-server");
     expect(checked.filter(({ use }) => use === "kubelet").map(({ host }) => host)).toEqual(["m1", "m2", "m3", "m4"]);
     expect(

@@ -37,12 +37,12 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
       const { stdout, stderr, status } = spawnSync(program, args, { env, cwd: hosts.folder, encoding: "utf8" });
       return status === 0 ? stdout : `${stdout}${stderr}(status ${status})`;
     };
-    /** Both are to give the same to this. */
+    /** Expects the same result from both runs. */
     const alike = (take: (run: Run) => unknown): void => expect(take(runs[1])).toEqual(take(runs[0]));
     const file = ({ folder }: Run, name: string): string => readFileSync(join(folder, name), "utf8");
     /**
-     * A dry run's folder has a name by chance, the lab's etcd is of a minor version in which two flags have other
-     * names, and this machine is not called m1.
+     * Normalizes the expected differences: a dry run's directory has a random name, two flags have other names in the
+     * lab's etcd version, and the local computer is not called m1.
      */
     const plain = (text: string): string =>
       text
@@ -96,7 +96,7 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
       "config.yaml",
       "kubeadm-flags.env",
     ])("%s is the same", (name) => {
-      // folders of authorities are mounted where the machine has them, and a resolver is named where it runs
+      // CA directories are mounted only if the local computer has them, and a resolver is configured only if it runs
       const ofMachine = /ca-certificates|etc-pki/;
       alike((run) =>
         JSON.parse(
@@ -170,7 +170,7 @@ describe.skipIf(!existsSync(program) || !isBuilt)(
         "config print join-defaults",
         "config images list --kubernetes-version v1.32.3",
       ]) {
-        // but for the name of the machine
+        // ignore the host name
         const same = (text: string): string => plain(text).replace(/^ {2}name: .*$/m, "");
         expect(same(await hosts.typed(`kubeadm ${words}`)), words).toBe(same(real(...words.split(" "))));
       }

@@ -104,7 +104,7 @@ describe.skipIf(!isBuilt)("a lab of the template kubeadm (npm run build)", { tim
       );
   });
 
-  it("gives a control plane a new etcd member, phase by phase and without a token", async () => {
+  it("gives a control-plane node a new etcd member, phase by phase and without a token", async () => {
     const members = (): Promise<string> =>
       typed(
         "P=/etc/kubernetes/pki/etcd; etcdctl --cacert $P/ca.crt --cert $P/server.crt --key $P/server.key member list | cut -d, -f2,3,6 | sort",

@@ -8,10 +8,10 @@ import { NO_KUBECTL, realKubectls } from "./real-kubectl.ts";
 
 vi.setConfig({ testTimeout: 180_000 });
 
-/** Our own kubectl speaks as this one does. */
+/** The version whose output our kubectl matches. */
 const OUR_MINOR = 32;
 const hasOurs = realKubectls.some(({ minor }) => minor === OUR_MINOR);
-/** Each look is a kubectl, which takes the processor from those whom it waits for. */
+/** Each poll starts a kubectl, which takes CPU time from the processes that it waits for. */
 const WAIT = { timeout: 60_000, interval: 300 };
 const customType = join(import.meta.dirname, "custom-type.yaml");
 const allTypes = join(import.meta.dirname, "all-types.yaml");
@@ -26,7 +26,7 @@ describe
     const { run, refused, follow, etcdctl, both, folder } = server;
     beforeAll(() => server.start());
     afterAll(() => server.close());
-    // not by `wait`: 1.20 has no --for=jsonpath, and fails where what it waits to see deleted is gone already
+    // avoids `wait`: 1.20 has no --for=jsonpath, and its --for=delete fails if the object is already gone
     const comesTo = (value: string, path: string, ...what: string[]): Promise<void> =>
       expect.poll(() => run("-n", "shop", "get", ...what, "-o", `jsonpath={${path}}`), WAIT).toBe(value);
     const file = (name: string, object: object): string => {
@@ -34,10 +34,10 @@ describe
       writeFileSync(path, JSON.stringify(object));
       return path;
     };
-    // not counted as skipped where another one is of that version
+    // not counted as skipped if another kubectl has that version
     const comparison = minor === OUR_MINOR || !hasOurs ? it.skipIf(minor !== OUR_MINOR) : undefined;
 
-    comparison?.("our own kubectl prints what it prints (KUBECTL: one of version 1.32)", async () => {
+    comparison?.("our kubectl prints the same as the real one (KUBECTL: one of version 1.32)", async () => {
       const lines = [
         ...[
           "get nodes",
@@ -141,7 +141,7 @@ describe
       );
     });
 
-    it("has the addresses of a service's pods, in both forms", async () => {
+    it("lists a Service's pod addresses in Endpoints and EndpointSlices", async () => {
       await run("-n", "shop", "rollout", "status", "deploy/web");
       expect(await run("-n", "shop", "get", "endpoints", "web")).toMatch(
         /web +10\.244\.\d+\.\d+:80,10\.244\.\d+\.\d+:80 /,
@@ -202,7 +202,7 @@ describe
       expect(own).toBe(real);
     });
 
-    it("goes back to earlier templates of stateful sets and daemon sets", async () => {
+    it("rolls back StatefulSets and DaemonSets", async () => {
       const image = (kind: string): Promise<string> =>
         run("-n", "shop", "get", "pods", "-l", `app=${kind}`, "-o", "jsonpath={.items[*].spec.containers[0].image}");
       expect(await run("-n", "shop", "rollout", "history", "sts/db")).toMatch(/\n1 +<none>\n2 +<none>\n/);
@@ -248,7 +248,7 @@ describe
       );
     });
 
-    it("keeps an autoscaler's bounds, and says that there are no metrics", async () => {
+    it("enforces an autoscaler's bounds, and reports that there are no metrics", async () => {
       await comesTo("2", ".spec.replicas", "rs/lone");
       await run("-n", "shop", "autoscale", "deploy/web", "--max=5", "--cpu-percent=60");
       await run("-n", "shop", "wait", "--for=condition=ScalingActive=false", "hpa/web", "--timeout=60s");
@@ -299,7 +299,7 @@ describe
       if (minor >= 26) expect(await run("-n", "shop", "events")).toMatch(/Normal +Noted +Pod\/single +written by hand/);
     });
 
-    comparison?.("our own kubectl describes what runs as it does (KUBECTL: one of version 1.32)", async () => {
+    comparison?.("our kubectl describes running objects identically (KUBECTL: one of version 1.32)", async () => {
       for (const what of [
         "pod single",
         "pods web",
@@ -417,7 +417,7 @@ describe
         );
         expect(said).toContain("global timeout reached: 1s");
       }
-      // one went at first, and no other: its successor has no node
+      // only the first pod was evicted, because its replacement cannot be scheduled
       expect(await run(...GET_BUDGETS)).toBe("one-missing 3 2 2 0 InsufficientPods\n");
       await run("uncordon", "m1");
       await expect.poll(() => run(...GET_BUDGETS), WAIT).toBe("one-missing 3 2 3 1 SufficientPods\n");
@@ -436,7 +436,7 @@ describe
         'Error from server (AlreadyExists): namespaces "shop" already exists',
       );
       expect(await refused("delete", "ns", "default")).toContain("is forbidden");
-      // before 1.25 the client looked itself, and went by the server's schema
+      // before 1.25, the client validated by itself, using the server's schema
       const unknown =
         minor >= 25
           ? 'ConfigMap in version "v1" cannot be handled as a ConfigMap: strict decoding error: unknown field "dta"\n'

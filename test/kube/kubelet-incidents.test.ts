@@ -115,7 +115,7 @@ describe.skipIf(!isBuilt)("incidents on kubeadm's hosts (npm run build)", { time
     await eventually("kubectl get pods -A").toMatch(/kube-scheduler-m1 +\d\/1 +Running/);
   });
 
-  it("a worker whose clock is past the end of its certificate loses its kubelet until the fault is healed", async () => {
+  it("a worker whose clock is past its certificate's expiry loses its kubelet until the fault is healed", async () => {
     await run(`fault skew-clock m2 ${400 * DAY_S}`);
     await restartKubelet("m2");
     expect(await run(lastErrors, "m2")).toContain("kubelet.conf is expired");

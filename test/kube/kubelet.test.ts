@@ -77,7 +77,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       rmSync(folder, { recursive: true, force: true });
     }, 60_000);
 
-    it("is a process of the host, which systemd knows", () => {
+    it("runs as a systemd service on the host", () => {
       const { services } = lab.machine("m1");
       const { pid } = services.status("kubelet");
       expect(lab.machine("m1").processes()).toContainEqual(
@@ -163,7 +163,7 @@ describe.skipIf(kubectl === undefined || !existsSync(etcdProgram))(
       },
     );
 
-    it("shows its own pages through the node's proxy", async () => {
+    it("serves its endpoints through the node proxy", async () => {
       expect(await run("get", "--raw", "/api/v1/nodes/m1/proxy/healthz")).toBe("ok");
       expect(JSON.parse(await run("get", "--raw", "/api/v1/nodes/m1/proxy/configz"))).toMatchObject({
         kubeletconfig: { staticPodPath: "/etc/kubernetes/manifests" },

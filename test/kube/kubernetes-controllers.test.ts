@@ -16,7 +16,7 @@ import type { KubeObject } from "../../core/kubernetes/schema/index.ts";
 
 const apiserver = process.env["PEER_KUBE_APISERVER"];
 const WAIT = { timeout: 60_000, interval: 500 };
-/** One that is always there: no kubelet says so again. */
+/** A node that stays registered without a kubelet's heartbeats. */
 const NODE = {
   apiVersion: "v1",
   kind: "Node",
@@ -56,8 +56,8 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
       await run("create", "-f", join(folder, "node.json"));
       await run("apply", "-f", join(import.meta.dirname, "custom-type.yaml"));
       await run("wait", "--for=condition=established", "crd/crontabs.stable.example.com", "--timeout=60s");
-      // A pod made before the manager gives accounts to namespaces is refused, as everywhere, and it can be long in
-      // starting.
+      // A pod is rejected until the controller manager has created its namespace's service account, and the manager can
+      // be slow to start.
       await vi.waitFor(() => run("get", "serviceaccount", "default"), WAIT);
       await run("apply", "-f", join(import.meta.dirname, "all-types.yaml"));
     });
@@ -89,7 +89,7 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
         spec,
       }));
       writeFileSync(join(folder, "waiting.json"), JSON.stringify({ apiVersion: "v1", kind: "List", items }));
-      // a new node has a taint until the manager has looked at it
+      // a new node is tainted until the controller manager has processed it
       await expect.poll(() => run("get", "node", "n1", "-o", "jsonpath={.spec.taints}"), WAIT).toBe("");
       await run("create", "-f", join(folder, "waiting.json"));
       const nodes = (JSON.parse(await run("get", "nodes", "-o", "json")) as { items: KubeObject[] }).items;
@@ -138,7 +138,7 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
       await expect.poll(pods, WAIT).toHaveLength(4);
       const ready = JSON.stringify({ status: { phase: "Running", conditions: [{ type: "Ready", status: "True" }] } });
       for (const pod of await pods()) await run("-n", "budgets", "patch", pod, "--subresource=status", "-p", ready);
-      // for a pod that changes it looks at one of its budgets only
+      // on a pod change, the controller syncs only one of its budgets
       let round = 0;
       const counted = async (): Promise<string> => {
         await run("-n", "budgets", "annotate", "pdb", "--all", "--overwrite", `round=${++round}`);
@@ -148,7 +148,7 @@ describe.skipIf(apiserver === undefined || realKubectls.length === 0)(
     });
 
     it("garbage-collect dependents, and the contents of a deleted namespace", async () => {
-      const force = ["--force", "--grace-period=0"]; // there is no kubelet that would say that they have ended
+      const force = ["--force", "--grace-period=0"]; // no kubelet runs to confirm that the pods have terminated
       await run("-n", "shop", "delete", "deploy", "web");
       await expect.poll(() => inShop("rs", "-o", "name"), WAIT).toBe("replicaset.apps/lone\n");
       await run("delete", "namespace", "shop", "--wait=false");

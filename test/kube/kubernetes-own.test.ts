@@ -63,7 +63,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
     let folder = "";
     let lab: Lab | undefined;
 
-    /** @param without hosts whose API server nobody asks: each takes seconds of the processor to start */
+    /** @param without hosts whose API server is not needed, since each takes seconds of CPU time to start */
     async function open(
       kubeApiserverProgram?: string,
       flavour: LabShape["flavour"] = "systemd",
@@ -118,7 +118,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       );
     };
 
-    /** What nobody wrote again since is the same. @returns the kinds that were compared */
+    /** Expects objects with an unchanged resourceVersion to be equal. @returns the kinds that were compared */
     function compare(before: ReadonlyMap<string, Stored>, after: ReadonlyMap<string, Stored>): Set<string> {
       const same = [...before].filter(
         ([name, item]) => after.get(name)?.metadata.resourceVersion === item.metadata.resourceVersion,
@@ -154,7 +154,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       await lab!.machine("m3").services.start("etcd");
     });
 
-    it("ours reads what it stored", async () => {
+    it("our API server reads the objects that it stored", async () => {
       const before = await everything();
       await open();
       const kinds = compare(before, await everything());
@@ -173,10 +173,10 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       );
     });
 
-    it("it reads what ours stored", async () => {
+    it("reads the objects that our API server stored", async () => {
       const file = join(folder, "second.yaml");
       writeFileSync(file, readFileSync(allTypes, "utf8").replaceAll("shop", "market").replaceAll("disk-", "plate-"));
-      // the controllers work again once the lease of those before them has run out
+      // the controllers resume once the previous leader's lease has expired
       await expect
         .poll(() => at("m1", "get", "nodes", "--no-headers"), WAIT)
         .toMatch(/m1 +Ready .*\nm2 +Ready .*\nm3 +Ready /);
@@ -211,7 +211,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
       await expect
         .poll(() => at("m1", "get", "nodes", "--no-headers"), WAIT)
         .toMatch(/m1 +Ready +control-plane .*\nm2 +Ready +control-plane .*\nm3 +Ready +control-plane /);
-      // its scheduler and controller manager are next to it, and are the pods of these names
+      // its scheduler and controller manager are in the same directory, and run as the pods with these names
       await at("m1", "create", "deployment", "web", "--image=nginx");
       await expect
         .poll(() => at("m1", "get", "deployment", "web", "-o", "jsonpath={.status.readyReplicas}"), WAIT)

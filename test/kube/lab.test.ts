@@ -65,7 +65,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       );
       return stdout;
     };
-    /** what it prints, or what it says where it fails */
+    /** Returns the output, or the error output on failure. */
     const asked = (host: string, ...args: string[]): Promise<string> =>
       at(host, ...args).catch((error: { stderr?: string }) => error.stderr ?? String(error));
     const units = (): string[] => lab.hosts.map((host) => host.services.status("kube-apiserver").activity);
@@ -99,7 +99,7 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
       expect(await at("m3", "rollout", "status", "deploy/web", "--timeout=100s")).toContain("successfully rolled out");
     });
 
-    it("the host sees its process, with its port, and its user's own kubeconfig is the same", () => {
+    it("the host lists the API server's process and port, and its user has the same kubeconfig", () => {
       const row = apiserverOf("m1");
       expect(row).toMatchObject({ user: "root", state: "Ssl", ports: [6443] });
       expect(readFileSync(path("m1", "/root/.kube/config"), "utf8")).toBe(
@@ -162,7 +162,8 @@ describe.skipIf(realKubectls.length === 0 || !existsSync(etcdProgram))(
         journals.flatMap((file) => readFileSync(file, "utf8").match(/leadership transfer starting/g) ?? []).length;
       const [servers, handedOver] = [lab.hosts.map(({ name }) => apiserverOf(name)!.pid), handOvers()];
       const closing = lab.close();
-      // nobody waits for who is gone: API servers end before the first member, and the leader looks for no heir
+      // nothing waits for a stopped process: API servers exit before the first member, and the leader does not transfer
+      // leadership
       await expect
         .poll(() => [...pids].some((pid) => !servers.includes(pid) && !lives(pid)), { ...WAIT, interval: 10 })
         .toBe(true);

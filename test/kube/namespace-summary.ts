@@ -20,10 +20,10 @@ const DAEMONS = {
   updated: "status.updatedNumberScheduled",
 };
 
-/** Which of these a deployment says last depends on whose write came first. */
+/** Which of these reasons a Deployment reports last depends on the order of writes. */
 const UNDER_WAY = /NewReplicaSetCreated|FoundNewReplicaSet|ReplicaSetUpdated/;
 
-/** Without what follows of preemption. */
+/** Omits the part about preemption. */
 const whyUnscheduled = (pod: KubeObject): string =>
   /:[^.]*/.exec(textAt(conditionOf(pod, "PodScheduled"), "message"))?.[0] ?? "";
 const appOf = ({ metadata }: KubeObject): string => metadata.labels?.["app"] ?? "";
@@ -31,7 +31,7 @@ const imageAt = (object: KubeObject, spec: string): string => textAt(listAt(obje
 const addresses = (object: KubeObject, field: string): number =>
   listAt(object, "subsets").flatMap((subset) => listAt(subset, field)).length;
 
-/** By the path of a kind's list: what tells one of them from another, and how it is. */
+/** By the list path of each kind: a line that identifies an object and gives its state. */
 const KINDS: Readonly<Record<string, (object: KubeObject) => [name: string, state: string]>> = {
   "apis/apps/v1 deployments": (one) => [one.metadata.name!, counts(one, UPDATED)],
   "apis/apps/v1 replicasets": (one) => [

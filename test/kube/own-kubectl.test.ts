@@ -17,13 +17,13 @@ const KINDS = "nodes,pods,services,configmaps,secrets,deployments,cronjobs,roleb
 
 const wordsOf = (line: string): string[] => line.match(/(?:'[^']*'|\S)+/g)!.map((word) => word.replaceAll("'", ""));
 
-/** Without what each server has of its own. */
+/** Removes the values that are specific to each server. */
 const steady = (server: ApiServer, said: KubectlResult): string =>
   withoutTimes(said)
-    // the real one writes the fields of what it makes in the order of Go's types
+    // the real kubectl prints the fields of generated objects in the order of their Go types
     .replace(/^\{\n[^]*^\}$|(?<=^ +)\{".*\}$/gm, (json) => JSON.stringify(sorted(JSON.parse(json))))
     .replaceAll('"annotations":{},', "")
-    // a slip of 1.32, and an object in Go's own notation
+    // a typo in 1.32, and an object in Go syntax
     .replaceAll("cannot delete cannot", "cannot")
     .replace(/ Printing more information for debugging[^]*/, "\n")
     .replace(/CLUSTER-IP +/, "CLUSTER-IP ")
@@ -61,7 +61,7 @@ describe.skipIf(kubectl === undefined)(
     afterAll(() => Promise.all(servers.map((server) => server.close())));
 
     it.each(["apply -k .", "get --kustomize=.", "kustomize ."])(
-      "but for %s, where it says what is missing",
+      "except for %s, which reports that it needs the real kubectl",
       async (line) => {
         expect(await own.own(wordsOf(line))).toMatchObject({
           stderr: expect.stringContaining("needs Kubernetes' own kubectl"),
@@ -70,7 +70,7 @@ describe.skipIf(kubectl === undefined)(
       },
     );
 
-    it("get --raw prints a watch as it comes", async () => {
+    it("get --raw streams a watch", async () => {
       const argv = ["get", "--raw", "/api/v1/namespaces?watch=1"];
       const added = /^\{"type":"ADDED".*"name":"default".*\n/m;
       await expect.poll(real.follow(...argv), { timeout: 30_000 }).toMatch(added);
@@ -81,7 +81,7 @@ describe.skipIf(kubectl === undefined)(
     it.each(lines)("%s", async (line) => {
       const [theirs, ours] = await Promise.all([real.real(wordsOf(line)), own.own(wordsOf(line))]);
       const after = await Promise.all(servers.map(left));
-      // only what this line changed, so that one that fails does not fail all behind it
+      // compare only what this line changed, so that one failure does not fail all later lines
       const [wanted, changed] = after.map((objects, side) => [
         ...before[side]!.filter((one) => !objects.includes(one)).map((one) => /^ {4}name: .*/m.exec(one)?.[0]),
         ...objects.filter((one) => !before[side]!.includes(one)),

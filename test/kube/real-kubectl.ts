@@ -8,7 +8,7 @@ import { delimiter } from "node:path";
 export interface RealKubectl {
   readonly name: string;
   readonly program: string;
-  /** 32 of v1.32.4 */
+  /** 32 for v1.32.4 */
   readonly minor: number;
 }
 
@@ -26,12 +26,12 @@ function found(program: string): RealKubectl[] {
 
 export const realKubectls: readonly RealKubectl[] = (named ?? "kubectl").split(delimiter).flatMap(found);
 
-/** What stands in for it where none is there, in tests that are skipped then. */
+/** A placeholder for skipped tests, when no kubectl is installed. */
 export const NO_KUBECTL: RealKubectl = {
   name: "kubectl (apt-get install kubernetes-client)",
   program: "kubectl",
   minor: 0,
 };
 
-/** The first that is there. */
+/** The first available kubectl. */
 export const realKubectl = realKubectls[0] ?? NO_KUBECTL;

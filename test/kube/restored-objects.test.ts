@@ -64,7 +64,7 @@ const envelope = (apiVersion: string, kind: string, ...fields: Buffer[]): Buffer
   ]);
 const stored = async (key: string): Promise<Buffer> => (await store.get(key)).found!.value;
 
-it("a field that the schema lacks survives a patch and a replace, and goes with the part that holds it", async () => {
+it("a field that the schema lacks survives a patch and a replace, and is removed with its parent", async () => {
   const key = "/registry/horizontalpodautoscalers/shop/a";
   const tolerance = field(4, field(1, "50m"));
   const spec = field(
@@ -89,7 +89,7 @@ it("a field that the schema lacks survives a patch and a replace, and goes with 
   expect(unknownFields(await stored(key))).toEqual([]);
 });
 
-it("in a list it stays with its element, when that is changed and moved", async () => {
+it("an unknown field stays with its list element when that is changed and moved", async () => {
   const key = "/registry/controllers/shop/a";
   const container = (name: string, ...more: Buffer[]): Buffer => field(2, field(1, name), field(2, "nginx"), ...more);
   await store.put(

@@ -30,7 +30,7 @@ const objectsOf = (file: string): Manifest[] =>
   );
 const objects = ["custom-type.yaml", "all-types.yaml"].flatMap(objectsOf);
 
-/** What is drawn, counted or read from a clock; and Go's print of a whole structure, which ends some errors. */
+/** Random values, counters and timestamps; and Go's dump of a whole struct at the end of some errors. */
 const CHANCE: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, "UID"],
   [/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g, "TIME"],
@@ -47,7 +47,7 @@ const CHANCE: readonly (readonly [RegExp, string])[] = [
   [/^\d+s$/, "AGE"],
 ];
 const ORDERED: Readonly<Record<string, (value: unknown) => string>> = {
-  // entries of the same second stand in the order of their managers
+  // entries with the same timestamp are ordered by manager
   managedFields: (value) =>
     JSON.stringify(["operation", "manager", "subresource"].map((field) => (value as Record<string, unknown>)[field])),
   causes: (value) => JSON.stringify(value),
@@ -62,19 +62,19 @@ function plain(value: unknown, field = ""): unknown {
   if (Array.isArray(value)) {
     const all = value.map((one) => plain(one));
     const order = ORDERED[field];
-    // what is wrong with metadata is told twice where they are changed
+    // metadata errors are reported twice on an update
     if (order !== undefined)
       return [...new Map(all.map((one) => [order(one), one])).entries()]
         .sort(([a], [b]) => (a < b ? -1 : 1))
         .map(([, one]) => one);
-    // what a column means is said in our own words
+    // our column descriptions have their own wording
     return field === "columnDefinitions" ? all.map((one) => ({ ...(one as object), description: "" })) : all;
   }
   if (typeof value !== "object" || value === null) return value;
   return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, plain(one, name)]));
 }
 
-/** Where they part, and what each has there. */
+/** The paths at which the values differ, with both values. */
 function apart(own: unknown, ours: unknown, path = ""): string[] {
   if (isDeepStrictEqual(own, ours)) return [];
   const both = [own, ours] as const;
@@ -86,7 +86,7 @@ function apart(own: unknown, ours: unknown, path = ""): string[] {
   );
 }
 
-/** Whether it is taken, and if not, which fields are named for which kind of reason. */
+/** Whether the request is accepted, and if not, the reported fields and their reasons. */
 function verdict({ status, body }: Answer): string {
   const causes = (body as { details?: { causes?: { field: string; reason: string }[] } }).details?.causes ?? [];
   return [status, ...new Set(causes.map(({ field, reason }) => `${field} ${reason}`).sort())].join(", ");
@@ -113,7 +113,7 @@ describe.skipIf(program === undefined)(
     }
 
     let slips = 0;
-    /** As dry runs, before the object itself is there. */
+    /** Sends the mutations as dry runs, before the object exists. */
     async function slipsTakenDifferently({ status: _, ...object }: Manifest): Promise<string[]> {
       const found: string[] = [];
       for (const { what, object: body } of mutationsOf(object)) {
@@ -126,7 +126,7 @@ describe.skipIf(program === undefined)(
       return found;
     }
 
-    /** As dry runs, once the object is there: only whether they are taken. */
+    /** Sends the mutations as dry-run updates of the existing object, and compares only whether they are accepted. */
     async function slipsChangedDifferently({ status: _, ...object }: Manifest): Promise<string[]> {
       const found: string[] = [];
       const path = `${collectionPathOf(object)}/${object.metadata.name}?dryRun=All`;
@@ -152,7 +152,7 @@ describe.skipIf(program === undefined)(
         expect.soft(await slipsTakenDifferently(object)).toEqual([]);
         expect(await differences([creationRequest(object)])).toEqual([]);
         expect.soft(await slipsChangedDifferently(object)).toEqual([]);
-        // two refusals would be alike too
+        // check that it exists, because two rejections would also match
         const path = `${collectionPathOf(object)}/${object.metadata.name}`;
         expect((await servers.both({ method: "GET", path })).map(({ status }) => `${status} ${path}`)).toEqual([
           `200 ${path}`,
@@ -185,7 +185,7 @@ describe.skipIf(program === undefined)(
     });
 
     it.each(objects.map((object) => [`${object.kind} ${object.metadata.name}`, object] as const))(
-      "%s is read, changed and refused alike",
+      "%s is read, updated and rejected alike",
       async (_, object) => {
         expect(await differences(commonRequests(object))).toEqual([]);
       },
@@ -200,7 +200,7 @@ describe.skipIf(program === undefined)(
       expect(names[1]).toEqual(names[0]);
     });
 
-    it("watches begin alike", async () => {
+    it("watches start with the same events", async () => {
       expect(await differences(WATCHES)).toEqual([]);
     });
 
@@ -226,7 +226,7 @@ describe.skipIf(program === undefined)(
     });
 
     it("the lowest ports are reserved for explicit requests", async () => {
-      // drawn from the whole range, some of so many would be among its lowest 62 in all but 1 of 10,000 runs
+      // if drawn from the whole range, some of these ports would be among its lowest 62 in all but 1 of 10,000 runs
       const ports = Array.from({ length: 300 }, (_, at) => ({ name: `p${at}`, port: at + 1 }));
       const path = "/api/v1/namespaces/default/services";
       const answers = await servers.both({
@@ -247,7 +247,7 @@ describe.skipIf(program === undefined)(
       expect(await differences(WARNINGS)).toEqual([]);
     });
 
-    it("a finalizer without a path is taken by the same kinds", async () => {
+    it("a finalizer without a path is accepted for the same kinds", async () => {
       for (const object of objects) {
         const body = { ...object, metadata: { ...object.metadata, finalizers: ["resources-finalizer.example.com"] } };
         const [own, ours] = (
@@ -257,7 +257,7 @@ describe.skipIf(program === undefined)(
       }
     });
 
-    it("JSON is indented for the same programs", async () => {
+    it("JSON is indented for the same user agents", async () => {
       const shape = (text: string): string => `${text.slice(0, 4).replace(/".*/s, "")}...${text.slice(-1)}`;
       for (const path of [
         "/version",
@@ -283,7 +283,7 @@ describe.skipIf(program === undefined)(
 
     it("production objects are created, given their status and listed alike", async () => {
       for (const object of objectsOf("described.yaml")) {
-        // admission learns of what was made before, such as a priority class, a moment later
+        // admission sees earlier objects, such as a PriorityClass, after a short delay
         const trial: ApiRequest = { ...creationRequest(object), path: `${collectionPathOf(object)}?dryRun=All` };
         await expect
           .poll(async () => (await servers.both(trial))[0].body, { timeout: 30_000 })

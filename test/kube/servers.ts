@@ -52,7 +52,7 @@ export class Servers {
     };
   }
 
-  /** @returns the flags of a kube-apiserver on 127.0.0.1 that trusts this authority */
+  /** @returns the flags of a kube-apiserver on 127.0.0.1 that trusts this CA */
   secure(port: number): readonly string[] {
     return [
       "--bind-address",
@@ -93,12 +93,12 @@ export class Servers {
     this.keep(spawn(program, args, { stdio: "ignore", cwd: this.folder }));
   }
 
-  /** Ends it with the rest. */
+  /** Stops this process along with the others. */
   keep(child: ChildProcess): void {
     this.running.push(child);
   }
 
-  /** Ends the newest first: an API server before its store. */
+  /** Stops the newest process first, so that an API server stops before its store. */
   async stop(): Promise<void> {
     for (const child of this.running.splice(0).reverse()) {
       if (child.exitCode !== null || child.signalCode !== null) continue;

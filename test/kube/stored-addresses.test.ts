@@ -157,7 +157,7 @@ describe.skipIf(process.platform !== "linux")(
       await says(TRY, "called /own");
     });
 
-    it("... also in a clone of a lab from a release that kept no register", async () => {
+    it("a registered webhook is also called in a clone of a lab from a release without an address register", async () => {
       await lab.close("keep");
       rmSync(join(catalogue.folderOf(id), REGISTER_FILE));
       await open(await catalogue.clone(id, "older"));
@@ -182,7 +182,7 @@ describe.skipIf(process.platform !== "linux")(
       expect(connections).toBe(0);
     });
 
-    it("its nodes are not asked for logs, exec or proxy", async () => {
+    it("restored nodes are not contacted for logs, exec or proxy", async () => {
       for (const line of ["logs web", "exec web -- ls", "get --raw /api/v1/nodes/worker/proxy/healthz"])
         expect(await shell(`kubectl ${line}`)).toContain(REASON);
       expect(connections).toBe(0);
@@ -197,7 +197,7 @@ describe.skipIf(process.platform !== "linux")(
       expect(connections).toBe(0);
     });
 
-    it("nor does saving the lab and opening the saved file", async () => {
+    it("saving and reopening the lab does not allow the restored addresses", async () => {
       await lab.close("keep");
       await open((await catalogue.import((await catalogue.save(id)).path, "imported")).id);
       await says(TRY, REASON);

@@ -66,7 +66,7 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
 
     it("k9s shows a pod that is created while it runs", async () => {
       write(".config/k9s/config.yaml", "k9s:\n  skipLatestRevCheck: true\n  refreshRate: 2\n");
-      // it wants a terminal, which script gives it
+      // k9s needs a terminal, which `script` provides
       const k9s = spawn(
         "script",
         ["-qc", `stty cols 200 rows 40; exec ${join(tools!, "k9s")} --splashless -n default -c pods`, "/dev/null"],

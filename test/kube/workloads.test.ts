@@ -72,7 +72,7 @@ async function play(
   }
 }
 
-/** @param start @returns what ends the things that it has started beside the server */
+/** @param start returns a function that stops whatever it started besides the server */
 function playAll(start: (server: ApiServer) => Promise<(() => Promise<void>) | void>): void {
   let server: ApiServer, client: KubeClient, end: (() => Promise<void>) | void;
   beforeAll(async () => {
@@ -85,7 +85,7 @@ function playAll(start: (server: ApiServer) => Promise<(() => Promise<void>) | v
     client?.close();
     await server.close();
   });
-  // they mostly wait: all at once
+  // the scenarios mostly wait, so they run concurrently
   let played: Promise<PromiseSettledResult<void>[]> | undefined;
   it.for(scenarios.map(({ title }, index) => [title, index] as const))(
     "%s",

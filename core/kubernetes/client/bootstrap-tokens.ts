@@ -7,15 +7,15 @@ import { textAt } from "../server/objects/kube-object.ts";
 
 export const TOKEN_TYPE = "bootstrap.kubernetes.io/token";
 export const TOKEN_FORM = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
-/** In the ConfigMap kube-public/cluster-info, before a token's id. */
+/** Key prefix in the ConfigMap kube-public/cluster-info; the token ID follows it. */
 export const SIGNATURE_KEY = "jws-kubeconfig-";
 
-/** A value of a secret as text. */
+/** Decodes one value of a Secret. */
 export function secretText(secret: unknown, name: string): string {
   return Buffer.from(textAt(secret, `data.${name}`), "base64").toString();
 }
 
-/** A JWS without its content (RFC 7515, appendix F): who has the token can tell that the cluster has it too. */
+/** A detached JWS (RFC 7515, appendix F), with which a token's holder verifies that the cluster knows the token too. */
 export function signatureOf(content: string, id: string, secret: string): string {
   const header = Buffer.from(JSON.stringify({ alg: "HS256", kid: id })).toString("base64url");
   const signed = `${header}.${Buffer.from(content).toString("base64url")}`;

@@ -18,24 +18,24 @@ import type { Access } from "./kubeconfig.ts";
 import { jsonText, jsonValue } from "../schema/json-text.ts";
 
 export const MERGE_PATCH = "application/merge-patch+json";
-/** The code of an ApiError where nobody has answered. */
+/** The code of an ApiError when no response was received. */
 export const NO_RESPONSE = 0;
 const CALL_MS = 10_000;
 
 export interface KubeRequestOptions {
   readonly body?: unknown;
-  /** of the body, where it is not JSON */
+  /** content type of the body, if it is not JSON */
   readonly type?: string;
-  /** somebody else than the kubeconfig says, for this request */
+  /** credentials for this request, instead of the kubeconfig's */
   readonly as?: { readonly token: string; readonly agent: string };
 }
 
 export class KubeClient {
-  /** A connection that has shown a certificate is that certificate's user, whatever token comes over it. */
+  /** A connection with a client certificate authenticates as that certificate's user, even if a request has a token. */
   private readonly agents = new Map<"own" | "plain", Agent>();
   private closed = false;
 
-  /** @param userAgent such as kubelet/v1.32.4 @param now the time of day on the client's host */
+  /** @param userAgent such as kubelet/v1.32.4 @param now the wall-clock time on the client's host */
   constructor(
     readonly access: Access,
     private readonly book: AddressBook,
@@ -69,7 +69,7 @@ export class KubeClient {
     );
   }
 
-  /** @returns undefined where there is no such object @throws ApiError */
+  /** @returns undefined if the object does not exist @throws ApiError */
   find(method: string, path: string, asked: KubeRequestOptions = {}): Promise<KubeObject | undefined> {
     return this.call(method, path, asked).catch((error: unknown) => {
       if (error instanceof ApiError && error.code === 404) return undefined;
@@ -78,8 +78,8 @@ export class KubeClient {
   }
 
   /**
-   * Each event of a watch, until it ends, which `onEnd` is told once. @returns the way to end it, of which nobody is
-   * told
+   * Delivers watch events, and calls `onEnd` once when the watch closes. @returns a function that cancels the watch
+   * without calling `onEnd`
    */
   watch(path: string, onEvent: (type: string, object: KubeObject) => void, onEnd: () => void): () => void {
     let over = false;
@@ -144,7 +144,7 @@ export class KubeClient {
     return { sent, answer };
   }
 
-  /** Keys are read once: node would do it for each connection, also for each try at a server that is down. */
+  /** Parses the keys once. Node would parse them for each connection, including each retry while the server is down. */
   private agent(kind: "own" | "plain"): Agent {
     const { ca, cert, key } = this.access;
     const agent =
@@ -165,7 +165,7 @@ export class KubeClient {
   }
 }
 
-/** The pages about health are text. */
+/** The health endpoints return plain text. */
 function jsonOrText(answer: string): unknown {
   try {
     return jsonValue(answer);
@@ -174,7 +174,7 @@ function jsonOrText(answer: string): unknown {
   }
 }
 
-/** Where objects of a resource lie, or one of them. */
+/** The URL path of a resource collection or of one object. */
 export function pathOf(
   type: { readonly group: string; readonly version: string; readonly plural: string },
   namespace = "",

@@ -7,20 +7,20 @@ import { at, listAt, textAt } from "../server/objects/kube-object.ts";
 export interface Access {
   /** such as https://127.0.1.1:6443 */
   readonly server: string;
-  /** PEM; absent: whoever answers is believed */
+  /** PEM; if absent, the server certificate is not verified */
   readonly ca?: string;
   readonly cert?: string;
   readonly key?: string;
   readonly token?: string;
 }
 
-/** In the words of client-go's clientcmd. */
+/** Uses the messages of client-go's clientcmd. */
 export class KubeconfigError extends Error {
   override readonly name = "KubeconfigError";
   readonly code = "kubernetes.kubeconfig";
 }
 
-/** What its current context says. @param read a file's text, or throws the system's error @throws KubeconfigError */
+/** Reads the current context. @param read returns a file's text, or throws the system error @throws KubeconfigError */
 export function readAccess(file: string, read: (path: string) => string): Access {
   let written: string;
   try {
@@ -83,7 +83,7 @@ export function readAccess(file: string, read: (path: string) => string): Access
   return { server, ...trust, ...Object.fromEntries(Object.entries(parts).filter(([, value]) => value !== "")) };
 }
 
-/** @param files where certificate and key lie; absent: they stand in the file itself */
+/** @param files the paths of the certificate and key; if absent, they are embedded in the kubeconfig */
 export function kubeconfigText(cluster: string, user: string, access: Access, files?: string): string {
   const data = (pem = ""): string => Buffer.from(pem).toString("base64");
   const credentials =

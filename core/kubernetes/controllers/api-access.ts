@@ -11,19 +11,19 @@ export type Kind = Pick<ResourceType, "group" | "version" | "plural" | "kind" | 
   readonly scales: boolean;
 };
 
-/** Only objects that have these values in these fields. */
+/** A field selector: the required value of each field. */
 export type Fields = Readonly<Record<string, string>>;
 
 export interface ApiWatchSink {
-  /** What is there comes as ADDED, and then a BOOKMARK. */
+  /** Existing objects arrive as ADDED events, followed by a BOOKMARK. */
   event(type: string, object: KubeObject): void;
-  /** Nothing more comes. @param why "" where it has just ended */
+  /** The watch has closed. @param why "" if it closed without an error */
   ended(why: string): void;
 }
 
-/** `as` is the controller that acts. All throw ApiError. */
+/** `as` is the controller that makes the request. All methods throw ApiError. */
 export interface ApiAccess {
-  /** One for each place in the store. */
+  /** One kind for each storage prefix. */
   stored(): Promise<readonly Kind[]>;
   /**
    * Group versions, such as "metrics.k8s.io/v1beta1", whose APIService is unavailable: `stored` lacks their resources.
@@ -32,10 +32,10 @@ export interface ApiAccess {
   byKind(apiVersion: string, kind: string): Promise<Kind | undefined>;
   get(group: string, plural: string, namespace: string, name: string, as: string): Promise<KubeObject>;
   list(group: string, plural: string, namespace: string, fields?: Fields): Promise<readonly KubeObject[]>;
-  /** @returns the way to end it */
+  /** @returns a function that cancels the watch */
   watch(group: string, plural: string, fields: Fields, sink: ApiWatchSink): () => void;
   create(group: string, plural: string, object: JsonMap, as: string): Promise<KubeObject>;
-  /** @param object as it was last seen @param make is asked again where it has changed since */
+  /** @param object the last observed version @param make called again after a conflict */
   change(
     group: string,
     plural: string,

@@ -32,7 +32,7 @@ interface Target {
   readonly object: KubeObject;
 }
 
-/** @returns the object whose replicas are changed, or why there is none */
+/** @returns the scale target, or the reason why it was not found */
 async function targetOf(cluster: Cluster, scaler: KubeObject): Promise<Target | string> {
   const reference = at(scaler, "spec.scaleTargetRef");
   const [apiVersion, kind, name] = [

@@ -5,7 +5,7 @@
 import type { JsonMap } from "../server/objects/kube-object.ts";
 
 const words = (text: string): string[] => text.split(" ");
-/** @param groups "core" is the group without a name */
+/** @param groups "core" stands for the core group, whose name is empty */
 const rule = (verbs: string, groups: string, resources: string): JsonMap => ({
   apiGroups: words(groups).map((group) => (group === "core" ? "" : group)),
   resources: words(resources),
@@ -60,7 +60,7 @@ const LEADER = (name: string): JsonMap[] => [
 ];
 const HEALTH = "/healthz /livez /readyz /version /version/";
 
-/** What a node may do whatever it is about; what depends on its pods is the node authorizer's. */
+/** Permissions that every node has. The node authorizer grants those that depend on the node's pods. */
 export const NODE_RULES: readonly JsonMap[] = [
   rule("create", "authentication.k8s.io", "tokenreviews"),
   rule("create", "authorization.k8s.io", "localsubjectaccessreviews subjectaccessreviews"),
@@ -76,9 +76,7 @@ export const NODE_RULES: readonly JsonMap[] = [
   rule(`create ${READ}`, "certificates.k8s.io", "certificatesigningrequests"),
 ];
 
-/**
- * Of a controller that makes things for an object: it reads the object, reports on it, and may hold its deletion up.
- */
+/** The rules for a controller of an owner resource: it reads the owner, and updates its status and finalizers. */
 const tends = (groups: string, resource: string): JsonMap[] => [
   rule(`${READ} update`, groups, resource),
   rule("update", groups, `${resource}/finalizers ${resource}/status`),
@@ -87,7 +85,7 @@ const PODS = rule("create delete list patch watch", "core", "pods");
 const ALL_OF = `create delete ${READ} patch update`;
 const CSR = "certificatesigningrequests";
 
-/** What each controller may do as the service account of its name in kube-system, beside writing events. */
+/** The permissions of each controller's service account in kube-system, in addition to writing events. */
 const CONTROLLERS: Readonly<Record<string, readonly JsonMap[]>> = {
   "certificate-controller": [
     rule(`delete ${READ}`, "certificates.k8s.io", CSR),
@@ -234,7 +232,7 @@ const group = (name: string): JsonMap => ({ apiGroup: "rbac.authorization.k8s.io
 const user = (name: string): JsonMap => ({ apiGroup: "rbac.authorization.k8s.io", kind: "User", name });
 const account = (name: string): JsonMap => ({ kind: "ServiceAccount", name, namespace: "kube-system" });
 
-/** Roles of single namespaces, each with a binding of its name. */
+/** Namespaced roles, each with a RoleBinding of the same name. */
 export const ROLES = [
   ["kube-system", "bootstrap-signer", rule(READ, "core", "secrets")] as const,
   [

@@ -9,11 +9,11 @@ import type { Cluster } from "./cluster.ts";
 import { registerLocalApiServices } from "./local-api-services.ts";
 
 export interface ApiAddress {
-  /** roles that exist get the permissions that they lack */
+  /** add missing permissions to existing roles */
   readonly updatesRoles: boolean;
   readonly port: number;
   readonly serviceAddress: string;
-  /** what extension servers need to know of ours: --client-ca-file and --requestheader-*; "" for what is not given */
+  /** settings for extension API servers: --client-ca-file and --requestheader-*; "" if unset */
   readonly authentication: Readonly<Record<string, string>>;
 }
 
@@ -25,7 +25,7 @@ const LABELS = { "kubernetes.io/bootstrapping": "rbac-defaults" };
 const AUTOUPDATE = "rbac.authorization.kubernetes.io/autoupdate";
 const ANNOTATIONS = { [AUTOUPDATE]: "true" };
 
-/** Makes what is missing. @throws ApiError */
+/** Creates the missing objects. @throws ApiError */
 export async function bootstrap(cluster: Cluster, own: ApiAddress): Promise<void> {
   for (const name of NAMESPACES)
     if ((await cluster.read("", "namespaces", "", name, NAME)) === undefined)
@@ -84,7 +84,7 @@ function covers(
   const [field, ...rest] = fields;
   if (field === undefined) return rules.length > 0;
   const values = listAt(wanted, field);
-  // no names means all names
+  // an empty list matches all names
   const unnamed = field === "resourceNames" ? rules.filter((rule) => listAt(rule, field).length === 0) : undefined;
   if (values.length === 0) return covers(unnamed ?? rules, wanted, rest);
   const grants = (rule: unknown, value: unknown): boolean =>
@@ -98,10 +98,7 @@ function covers(
   );
 }
 
-/**
- * A role that is there gets the rules that it lacks, unless its annotation forbids that: an earlier release may have
- * made it.
- */
+/** Adds missing rules to existing roles, which an earlier release may have created, unless an annotation forbids it. */
 async function bootstrapRoles(cluster: Cluster, updates: boolean): Promise<void> {
   const reconcile = async (
     kind: string,

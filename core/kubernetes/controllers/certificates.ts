@@ -20,7 +20,7 @@ const NAME = "certificate-controller";
 const GROUP = "certificates.k8s.io";
 const PLURAL = "certificatesigningrequests";
 const KUBELET_CLIENT = "kubernetes.io/kube-apiserver-client-kubelet";
-/** The signers that a controller manager is, and the use that each signs for. */
+/** The controller manager's signers, and the key usage that each signs for. */
 const SIGNERS: Readonly<Record<string, "client" | "server">> = {
   "kubernetes.io/kube-apiserver-client": "client",
   [KUBELET_CLIENT]: "client",

@@ -12,7 +12,7 @@ import type { ApiAccess, Fields } from "./api-access.ts";
 import { type Labels, ObjectCache } from "./object-cache.ts";
 import { SyncLoop } from "./sync-loop.ts";
 
-/** Those that some controller looks at; of some only the objects with certain fields. */
+/** The resources that controllers watch, some with a field selector. */
 export const CACHED_RESOURCES = {
   namespaces: {},
   nodes: {},
@@ -47,19 +47,19 @@ export interface ClusterOptions {
   readonly door: ApiAccess;
   readonly mirrored: Partial<Readonly<Record<CachedResource, Fields>>>;
   readonly clock: Clock;
-  /** from 0 up to 1 */
+  /** a random number from 0 up to 1 */
   readonly draw: () => number;
-  /** of what has failed */
+  /** logs a failure */
   readonly log: (text: string) => void;
 }
 
 const AGAIN_MS = 1000;
 const SETTLE_MS = 3000;
-/** A refusal that lasts is told so often. */
+/** The interval at which a persistent rejection is reported again. */
 const REFUSAL_MS = 60_000;
 
 class WatchedMirror extends ObjectCache {
-  /** it has been filled, and its watch goes on */
+  /** the cache is filled and its watch is running */
   live = false;
   revision = 0;
   /** the newest revision that this process wrote */
@@ -78,13 +78,13 @@ class WatchedMirror extends ObjectCache {
 export class Cluster {
   readonly door: ApiAccess;
   readonly clock: Clock;
-  /** counts objects that went, or began to go */
+  /** counts objects that were deleted or marked for deletion */
   deletions = 0;
   private readonly mirrors: ReadonlyMap<string, WatchedMirror>;
   private readonly waiting = new Set<() => void>();
   private readonly timers = new Set<Timer>();
   private readonly rounds: SyncLoop[] = [];
-  /** when an owner was last told that what it wants is refused, by its uid */
+  /** when a rejection was last reported, by the owner's UID */
   private readonly refused = new Map<string, number>();
   private closed = false;
   private events = 0;
@@ -100,7 +100,7 @@ export class Cluster {
     for (const [plural, mirror] of this.mirrors) this.follow(plural, mirror);
   }
 
-  /** Resolves when no look is under way any more. */
+  /** Resolves when no sync is running. */
   async close(): Promise<void> {
     this.closed = true;
     const ended = this.rounds.map((one) => one.close());
@@ -147,7 +147,7 @@ export class Cluster {
     return this.mirrors.get(plural)!.get(namespace, name);
   }
 
-  /** Those that it controls. */
+  /** The objects whose controller is `owner`. */
   ownedBy(plural: CachedResource, owner: KubeObject): KubeObject[] {
     return this.mirrors.get(plural)!.ownedBy(owner);
   }
@@ -164,7 +164,7 @@ export class Cluster {
     return namespace === "" ? mirror.all() : mirror.labelled(namespace, {});
   }
 
-  /** Of what is not mirrored. @returns undefined where there is none */
+  /** Reads an object of an uncached resource. @returns undefined if it does not exist */
   read(
     group: string,
     plural: string,
@@ -187,7 +187,9 @@ export class Cluster {
     while (behind() && !this.closed && this.clock.monotonic() < until) await this.pause(until - this.clock.monotonic());
   }
 
-  /** @returns undefined where it is there already, or is refused, which its owner is told */
+  /**
+   * @returns undefined if the object already exists or is rejected; a rejection is recorded as an event on its owner
+   */
   async create(
     group: string,
     plural: string,
@@ -216,7 +218,7 @@ export class Cluster {
     }
   }
 
-  /** Now and then, as long as it lasts. */
+  /** Records a rejection as an event, at most once per REFUSAL_MS. */
   async tellRefusal(about: KubeObject, message: string, component: string): Promise<void> {
     const now = this.clock.monotonic();
     for (const [uid, at] of this.refused) if (now - at > REFUSAL_MS) this.refused.delete(uid);
@@ -255,7 +257,7 @@ export class Cluster {
     this.wrote(plural, await unless(["NotFound", "Conflict"], this.door.remove(group, plural, object, manager, how)));
   }
 
-  /** An Event about an object, as its component would record it. */
+  /** Records an Event about an object on behalf of a component. */
   async tell(
     about: KubeObject,
     type: "Normal" | "Warning",
@@ -345,7 +347,7 @@ export class Cluster {
 
 const groupOf = (plural: string): string => RESOURCES.find((one) => one.plural === plural)!.group;
 
-/** By the rules of its kind, or by a webhook: other objects may fare better. */
+/** Whether validation or a webhook rejected this object, so that other objects may still succeed. */
 function isRefusal({ code, message }: ApiError): boolean {
   return code === 400 || code === 422 || message.includes("webhook");
 }

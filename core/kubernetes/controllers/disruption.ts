@@ -12,7 +12,7 @@ import { controllerOf } from "./pods.ts";
 import { share } from "./workloads/counts.ts";
 
 const NAME = "disruption-controller";
-/** A pod whose eviction was granted and that is still there after so long was not evicted. */
+/** An evicted pod that still exists after this time no longer counts as disrupted. */
 const DELETION_MS = 120_000;
 const SCALED: Readonly<Record<string, CachedResource>> = {
   Deployment: "deployments",
@@ -21,7 +21,7 @@ const SCALED: Readonly<Record<string, CachedResource>> = {
   StatefulSet: "statefulsets",
 };
 
-/** What says how many there are to be of such a pod: a replica set's deployment, where it has one. */
+/** The owner that sets the pod's replica count: the Deployment if the ReplicaSet has one. */
 function scaledOwner(cluster: Cluster, object: KubeObject): KubeObject | undefined {
   const { kind = "", name = "" } = controllerOf(object) ?? {};
   const plural = SCALED[kind];
@@ -29,7 +29,7 @@ function scaledOwner(cluster: Cluster, object: KubeObject): KubeObject | undefin
   return owner !== undefined && kind === "ReplicaSet" ? (scaledOwner(cluster, owner) ?? owner) : owner;
 }
 
-/** @returns how many pods there are to be, and how many of them must be healthy; or why nobody can tell */
+/** @returns the expected and the desired healthy pod counts, or the reason why they cannot be computed */
 function demandOf(
   cluster: Cluster,
   budget: KubeObject,
@@ -83,7 +83,7 @@ export async function syncBudgets(cluster: Cluster): Promise<void> {
   for (const budget of cluster.all("poddisruptionbudgets")) {
     const next = observed(cluster, budget);
     if (sameJson(next["status"], budget["status"])) continue;
-    // an eviction that was granted meanwhile is not in this count: it must not be handed out again
+    // this count omits evictions that were granted in the meantime, so writing it would allow them twice
     const unlessChanged = (found: KubeObject): KubeObject =>
       found.metadata.resourceVersion === budget.metadata.resourceVersion ? next : found;
     await cluster.change("policy", "poddisruptionbudgets", budget, "status", NAME, unlessChanged);

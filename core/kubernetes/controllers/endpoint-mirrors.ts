@@ -7,7 +7,7 @@ import { at, isPlainObject, type JsonMap, listAt, sameJson } from "../server/obj
 import type { Cluster } from "./cluster.ts";
 import { ownerOf } from "./pods.ts";
 
-/** Its rights are those that are needed. */
+/** This controller's service account has the required permissions. */
 const NAME = "endpointslice-controller";
 
 function contentOf(subset: unknown): { readonly endpoints: JsonMap[]; readonly ports: JsonMap[] } {

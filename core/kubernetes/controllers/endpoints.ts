@@ -9,7 +9,7 @@ import { isPodTerminal, ownerOf } from "./pods.ts";
 const NAME = "endpoint-controller";
 const SLICES = "endpointslice-controller";
 
-/** A port by the number or the name that stands in the service. */
+/** Resolves a Service's targetPort, which is a number or a name. */
 function targetPort(pod: KubeObject, port: JsonMap): number | undefined {
   const target = port["targetPort"] ?? port["port"];
   if (typeof target === "number") return target;
@@ -54,7 +54,7 @@ const publishesAll = (service: KubeObject): boolean => at(service, "spec.publish
 const isServed = (service: KubeObject, pod: KubeObject): boolean =>
   publishesAll(service) || (isReady(pod) && !isGoing(pod));
 
-/** The pods of a stateful set have names of their own below their service's. */
+/** The pods of a StatefulSet have their own DNS names under the Service's name. */
 function hostnameOf(service: KubeObject, pod: KubeObject): JsonMap {
   const hostname = textAt(pod, "spec.hostname");
   return hostname !== "" && textAt(pod, "spec.subdomain") === service.metadata.name ? { hostname } : {};
@@ -89,8 +89,8 @@ function subsetsOf({ service, pods: all, ports }: Behind): JsonMap[] {
 }
 
 /**
- * The same as clients of today read it (kubernetes pkg/controller/endpointslice): one slice, since nobody here has a
- * hundred pods behind a service.
+ * Writes the EndpointSlice (kubernetes pkg/controller/endpointslice). One slice is enough, because no Service in a lab
+ * has a hundred pods.
  */
 async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Promise<void> {
   const { name = "", namespace = "" } = service.metadata;
@@ -129,7 +129,7 @@ async function syncSlice(cluster: Cluster, { service, pods, ports }: Behind): Pr
   }
 }
 
-/** @param served the uids of endpoints that were seen with a service: they go with it, whoever wrote them */
+/** @param served the UIDs of Endpoints that had a Service; they are deleted with it, regardless of who created them */
 export async function syncEndpoints(cluster: Cluster, served: Set<string>): Promise<void> {
   for (const service of cluster.all("services")) {
     const selector = at(service, "spec.selector");

@@ -40,16 +40,16 @@ async function left(
   ]);
 }
 
-it("what belongs to something that is deleted goes after it", async () => {
+it("deletes dependents after their owner in background deletion", async () => {
   expect(await left("Background")).toEqual([]);
 });
-it("or before it, in the foreground", async () => {
+it("deletes dependents before their owner in foreground deletion", async () => {
   expect(await left("Foreground")).toEqual([]);
 });
-it("what an owner lets go stays, and forgets it", async () => {
+it("keeps orphaned dependents and removes their owner reference", async () => {
   expect(await left("Orphan")).toEqual([["b-owned", 0]]);
 });
-it("what mirrors show is not listed again, and an owner of another namespace is none", async () => {
+it("does not list cached resources again, and treats an owner in another namespace as missing", async () => {
   const secrets = api.named("", "secrets")!;
   await api.named("", "namespaces")!.writes.create("", { metadata: { name: "other" } }, TESTER);
   const owner = await secrets.writes.create("default", { metadata: { name: "owner" } }, TESTER);

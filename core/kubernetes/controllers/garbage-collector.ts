@@ -12,7 +12,7 @@ import { withOwners } from "./workloads/ownership.ts";
 const NAME = "garbage-collector";
 const FOREGROUND = "foregroundDeletion";
 const ORPHAN = "orphan";
-/** Of those the objects come and go by the thousand, and own nothing. */
+/** These objects are created and deleted in large numbers, and own nothing. */
 const SKIPPED = new Set(["events", "leases.coordination.k8s.io", "nodes", "namespaces"]);
 
 interface Found {
@@ -28,7 +28,7 @@ const placeOf = (
 const waitsForDependents = (object: KubeObject | undefined): boolean =>
   object?.metadata.deletionTimestamp !== undefined && object.metadata.finalizers?.includes(FOREGROUND) === true;
 
-/** Looks at everything once. */
+/** Makes one pass over all objects. */
 export async function collectGarbage(cluster: Cluster): Promise<void> {
   const everything = new Map<string, Found>();
   for (const type of await cluster.door.stored()) {
@@ -43,7 +43,7 @@ export async function collectGarbage(cluster: Cluster): Promise<void> {
   const seen = (owner: OwnerReference, namespace: string): KubeObject | undefined =>
     (everything.get(placeOf(owner.kind, { ...owner, namespace })) ?? everything.get(placeOf(owner.kind, owner)))
       ?.object;
-  // an owner that was not seen may be younger than the look at its kind: the API server is asked
+  // an owner that was not listed may have been created after the list, so check with the API server
   const asked = new Map<string, Promise<boolean>>();
   const exists = (owner: OwnerReference, namespace: string): Promise<boolean> => {
     if (seen(owner, namespace) !== undefined) return Promise.resolve(true);
@@ -76,7 +76,7 @@ export async function collectGarbage(cluster: Cluster): Promise<void> {
     const lost = ownerReferences.filter(
       (owner, index) => there[index] !== true || waitsForDependents(seen(owner, namespace)),
     );
-    // who has another owner stays, and forgets those that are gone or wait for it
+    // a dependent with another owner is kept, and loses its references to deleted or terminating owners
     if (lost.length > 0 && lost.length < ownerReferences.length)
       await disown(
         cluster,
@@ -87,7 +87,7 @@ export async function collectGarbage(cluster: Cluster): Promise<void> {
   }
 }
 
-/** Since the list was made an owner may have let it go, also in this very round: what it is now decides. */
+/** Checks the current object, because an owner may have orphaned it since the list, even in this pass. */
 async function removeIfStillOwned(cluster: Cluster, { type, object }: Found): Promise<void> {
   const { namespace = "", name = "", uid, ownerReferences } = object.metadata;
   const now = await cluster.read(type.group, type.plural, namespace, name, NAME);
@@ -112,7 +112,7 @@ async function release(cluster: Cluster, type: Kind, object: KubeObject, finaliz
 
 async function isThere(cluster: Cluster, owner: OwnerReference, namespace: string): Promise<boolean> {
   const type = await cluster.door.byKind(owner.apiVersion, owner.kind);
-  // a kind that is not served cannot be judged
+  // an owner of a kind that is not served cannot be checked
   if (type === undefined) return true;
   return (
     (await cluster.read(type.group, type.plural, type.namespaced ? namespace : "", owner.name, NAME))?.metadata.uid ===

@@ -82,7 +82,7 @@ export class InProcessApiAccess implements ApiAccess {
   }
 
   create(group: string, plural: string, object: JsonMap, as: string): Promise<KubeObject> {
-    // as over the wire: what is undefined is left out, and not refused
+    // as over HTTP, undefined values are omitted instead of rejected
     const body = jsonValue(jsonText(object)) as JsonMap;
     return this.traced("create", group, plural, object, "", as, ({ writes }, namespace) =>
       writes.create(namespace, body, context(as)),
@@ -136,7 +136,7 @@ export class InProcessApiAccess implements ApiAccess {
     return this.api.trace.during(start, async () => write(this.resource(group, resource), namespace, name));
   }
 
-  /** A custom resource's definition may have gone since it was listed. */
+  /** A CRD may have been deleted since its resource was listed. */
   private resource(group: string, plural: string): Resource {
     const found = this.api.named(group, plural);
     if (found === undefined) throw noSuchResource();

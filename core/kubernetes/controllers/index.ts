@@ -18,20 +18,20 @@ import type { KeyObject } from "node:crypto";
 export interface ControllersOptions extends ApiAddress {
   readonly api: Api;
   readonly clock: Clock;
-  /** from 0 up to 1 */
+  /** a random number from 0 up to 1 */
   readonly draw: () => number;
-  /** who holds a lease */
+  /** the holder identity for leader election */
   readonly identity: string;
   readonly node: string;
   /** of this API server */
   readonly address: string;
-  /** what pods verify the API server by; "": not known */
+  /** the CA with which pods verify the API server; "" if unknown */
   readonly rootCa: string;
   /** signs the tokens in Secrets */
   readonly accountKey: KeyObject | undefined;
-  /** --quorum-lab-controllers; without them this only makes what every cluster has */
+  /** --quorum-lab-controllers; if false, only the initial objects are created */
   readonly work: boolean;
-  /** told once what every cluster has is there */
+  /** called once, when the initial objects exist */
   readonly onBootstrapped: () => void;
   readonly log: (text: string) => void;
 }
@@ -92,7 +92,7 @@ export class Controllers {
     cluster.repeat(async () => (schedules() ? scheduler.sync() : IDLE_MS));
   }
 
-  /** @returns tells whether this one leads */
+  /** @returns a function that reports whether this process is the leader */
   private elect(name: string): () => boolean {
     const { clock, identity, log } = this.options;
     const onChange = (leads: boolean): void => {

@@ -15,7 +15,7 @@ export interface LeaderOptions {
   readonly name: string;
   readonly identity: string;
   readonly onChange: (leads: boolean) => void;
-  /** told once of each new reason why the lease cannot be read or written */
+  /** called once for each new reason why the lease cannot be read or written */
   readonly onFailure?: (why: string) => void;
 }
 
@@ -24,7 +24,7 @@ const NAMESPACE = "kube-system";
 const LEASE_S = 15;
 const RENEW_DEADLINE_MS = 10_000;
 const RETRY_MS = 2000;
-/** An API server that starts at the same time is looked for more often. */
+/** Retry sooner at first, because the API server may be starting at the same time. */
 const FIRST_RETRY_MS = 400;
 const FIRST_RETRIES = 25;
 
@@ -47,13 +47,13 @@ export class Leader {
     this.running = this.round();
   }
 
-  /** As a process that is killed: the others wait for the lease to run out. */
+  /** Stops without releasing the lease, like a killed process: the other candidates wait for it to expire. */
   abandon(): void {
     this.over = true;
     this.timer?.cancel();
   }
 
-  /** Gives the lease back, so that another one need not wait. */
+  /** Releases the lease, so that other candidates need not wait. */
   async close(): Promise<void> {
     this.abandon();
     await this.running;
@@ -70,14 +70,14 @@ export class Leader {
       ignoreApi(error);
       if (error.message !== this.failure && !this.over) onFailure?.(error.message);
       this.failure = error.message;
-      // the store is away: who cannot renew must stop before another one may begin
+      // the store is unavailable: a leader that cannot renew must stop before another candidate takes over
       if (clock.monotonic() - this.renewedAt > RENEW_DEADLINE_MS) this.turn(undefined);
     }
     const soon = this.failure !== "" && ++this.rounds < FIRST_RETRIES;
     if (!this.over) this.timer = clock.after(soon ? FIRST_RETRY_MS : RETRY_MS, () => this.start());
   }
 
-  /** @returns the lease, where it is ours */
+  /** @returns the lease, if this candidate holds it */
   private async attempt(): Promise<KubeObject | undefined> {
     const { door, clock, name, identity } = this.options;
     const now = microTimeText(clock.now());
@@ -97,8 +97,8 @@ export class Leader {
     }
     const holder = textAt(lease, "spec.holderIdentity");
     if (holder === identity) return this.write(lease, ours);
-    // Leases have the true time on every host, whatever its skew, so the time in the lease can be believed: a lab that
-    // is opened again has its leader at once.
+    // Leases use the true time on every host, regardless of clock skew, so renewTime is reliable and a reopened lab has
+    // a leader immediately.
     const age = clock.now() - Date.parse(textAt(lease, "spec.renewTime"));
     if (holder !== "" && Math.abs(age) <= numberAt(lease, "spec.leaseDurationSeconds", LEASE_S) * 1000)
       return undefined;

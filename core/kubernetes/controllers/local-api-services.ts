@@ -29,10 +29,7 @@ const GROUP_PRIORITIES: Readonly<Record<string, number>> = {
   discovery: 16_200,
 };
 
-/**
- * Creates those that are missing. A refusal, as by a full database or a webhook, does not keep the server from becoming
- * ready.
- */
+/** Creates the missing APIServices. A rejection, such as by a full database or a webhook, does not block readiness. */
 export async function registerLocalApiServices(cluster: Cluster): Promise<void> {
   const versions = new Map(RESOURCES.map(({ group, version }) => [`${version}.${group}`, { group, version }]));
   try {

@@ -25,15 +25,15 @@ import type { KeyObject } from "node:crypto";
 import { fillAccountSecrets } from "./account-secrets.ts";
 
 export interface ManagerOptions {
-  /** what pods verify the API server by; "": not known */
+  /** the CA with which pods verify the API server; "" if unknown */
   readonly rootCa: string;
-  /** the host's time of day, for certificates and tokens; absent: the cluster's clock */
+  /** the host's wall-clock time, for certificates and tokens; defaults to the cluster's clock */
   readonly hostTime?: () => number;
-  /** absent: no certificate request is approved or signed */
+  /** if absent, no CSR is approved or signed */
   readonly signing?: Signing;
-  /** --service-account-private-key-file; absent: no Secret is given a token */
+  /** --service-account-private-key-file; if absent, no token Secret is populated */
   readonly accountKey?: KeyObject | undefined;
-  /** --cluster-cidr, where nodes are to get a part of it */
+  /** --cluster-cidr, if pod CIDRs are allocated to nodes */
   readonly podRange?: string;
   /** --node-monitor-grace-period */
   readonly nodeGraceMs?: number;
@@ -41,20 +41,20 @@ export interface ManagerOptions {
   readonly isOn: (controller: string) => boolean;
 }
 
-/** Nothing has changed: nodes may have fallen silent all the same. */
+/** The sync interval without changes, needed to detect missed node heartbeats. */
 export const IDLE_MS = 5000;
-/** The collector reads everything: at once where something went, otherwise so often. */
+/** The garbage collector lists everything, so it runs only after a deletion or at this interval. */
 const GARBAGE_MS = 15_000;
 const AGAIN_MS = 1000;
 
-/** @param leads nothing is done while it says no */
+/** @param leads the controllers run only while this returns true */
 export function manage(cluster: Cluster, options: ManagerOptions, leads: () => boolean = () => true): void {
   const { rootCa, signing, podRange, accountKey, isOn, hostTime = () => cluster.clock.now() } = options;
   const [claims, leftOut, served] = [new Map<string, string>(), new Map<string, number>(), new Set<string>()];
   const nodes = new NodeLifecycle(cluster, options.nodeGraceMs);
   const signer = new ClusterInfoSigner(cluster);
   let garbage = { at: -Infinity, deletions: 0 };
-  /** Some say how many ms may pass until they look again. */
+  /** Some controllers return the ms until their next sync. */
   const controllers: Readonly<Record<string, (cluster: Cluster) => Promise<unknown> | undefined>> = {
     bootstrapsigner: () => signer.sync(hostTime()),
     tokencleaner: () => cleanTokens(cluster, hostTime()),
@@ -92,7 +92,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
         const ms = isOn(name) ? await sync(cluster) : undefined;
         if (typeof ms === "number") next = Math.min(next, ms);
       } catch (error) {
-        // one that is refused something does not hold up the others
+        // a rejected request of one controller does not block the others
         if (!(error instanceof ApiError) || error.code === NO_RESPONSE || error.code > 500) throw error;
         failure ??= error;
       }
@@ -101,7 +101,7 @@ export function manage(cluster: Cluster, options: ManagerOptions, leads: () => b
     if (failure !== undefined) throw failure;
     return next;
   });
-  // beside the others: a pod that they make waits for its new namespace's service account
+  // runs in its own loop, because a pod that another controller creates waits for its namespace's service account
   cluster.repeat(async () => {
     if (leads() && isOn("serviceaccount")) await ensureNamespaceDefaults(cluster, rootCa);
     return IDLE_MS;

@@ -13,7 +13,7 @@ import type { Kind } from "./api-access.ts";
 const NAME = "namespace-controller";
 const FINALIZER = "kubernetes";
 
-/** What keeps a namespace, each as its condition lists it. */
+/** What blocks the deletion of a namespace, in the form that its conditions report. */
 interface Obstacles {
   /** group versions whose discovery fails */
   readonly undiscovered: readonly string[];
@@ -22,7 +22,7 @@ interface Obstacles {
   readonly finalizers: readonly string[];
 }
 
-/** @returns whether something is still on its way out */
+/** @returns whether any object is still being deleted */
 export async function emptyNamespaces(cluster: Cluster): Promise<boolean> {
   let busy = false;
   for (const namespace of cluster.all("namespaces")) {
@@ -127,7 +127,7 @@ function conditionsOf({ undiscovered, errors, resources, finalizers }: Obstacles
   ];
 }
 
-/** @returns the namespace with these conditions; undefined where it is gone */
+/** @returns the namespace with these conditions, or undefined if it no longer exists */
 async function report(
   cluster: Cluster,
   namespace: KubeObject,

@@ -8,7 +8,7 @@ const ROOT_CA_ANNOTATIONS = {
     "Contains a CA bundle that can be used to verify the kube-apiserver when using internal endpoints such as the internal service IP or kubernetes.default.svc. No other usage is guaranteed across distributions of Kubernetes clusters.",
 };
 
-/** @param rootCa what pods verify the API server by; "": not known */
+/** @param rootCa the CA with which pods verify the API server; "" if unknown */
 export async function ensureNamespaceDefaults(cluster: Cluster, rootCa: string): Promise<void> {
   for (const { metadata } of cluster.all("namespaces")) {
     if (metadata.deletionTimestamp !== undefined) continue;

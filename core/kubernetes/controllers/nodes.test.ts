@@ -13,7 +13,7 @@ import { NodeLifecycle } from "./nodes.ts";
 import { taintsOf } from "./taints.ts";
 
 let ahead: number;
-/** Timers are real; what is read from it can be put forward. */
+/** Timers are real, but the reported time can be advanced. */
 const clock: Clock = {
   now: () => nodeClock.now() + ahead,
   monotonic: () => nodeClock.monotonic() + ahead,
@@ -96,7 +96,7 @@ afterEach(() => cluster.close());
 
 const states = (): string[] => ["usual", "hasty", "staying"].map(state);
 
-it("the pods of a silent node are not ready at once, and are deleted when their tolerations end; they are gone with the node", async () => {
+it("marks the pods of an unreachable node not ready, evicts them when tolerations expire, and removes them with the node", async () => {
   expect([taints("m2"), states()]).toEqual([[], ["ready", "ready", "ready"]]);
   await pass(60, "m1");
   expect([taints("m2"), states()]).toEqual([
@@ -112,25 +112,25 @@ it("the pods of a silent node are not ready at once, and are deleted when their 
   expect(states()).toEqual(["gone", "gone", "gone"]);
 });
 
-it("a node that comes back in time loses its taints, and keeps the pods that had waited", async () => {
+it("removes the taints of a node that recovers in time, and keeps its pods", async () => {
   await pass(200, "m1");
   await pass(200, "m1", "m2");
   expect([taints("m2"), states()]).toEqual([[], ["ready", "gone", "ready"]]);
 });
 
-it("nothing is evicted while no node at all is heard", async () => {
+it("evicts nothing while all nodes are unreachable", async () => {
   await pass(400);
   expect([taints("m2"), states()]).toEqual([["unreachable:NoSchedule"], ["not ready", "not ready", "not ready"]]);
 });
 
-it("a taint that somebody sets sends away at once who does not put up with it", async () => {
+it("immediately evicts pods that do not tolerate a user's taint", async () => {
   const spec = { taints: [{ key: "maintenance", effect: "NoExecute" }] };
   await cluster.change("", "nodes", cluster.get("nodes", "", "m2")!, "", "test", (found) => ({ ...found, spec }));
   await pass(20, "m1", "m2");
   expect([taints("m2"), states()]).toEqual([["maintenance:NoExecute"], ["gone", "gone", "ready"]]);
 });
 
-it("every condition of a silent node is Unknown, and is reported again when its kubelet returns", async () => {
+it("sets all conditions of an unreachable node to Unknown, and restores them when its kubelet returns", async () => {
   const statuses = (): unknown[] =>
     ["Ready", "MemoryPressure", "DiskPressure", "PIDPressure"].map(
       (type) => conditionOf(cluster.get("nodes", "", "m2")!, type)?.["status"],
@@ -141,7 +141,7 @@ it("every condition of a silent node is Unknown, and is reported again when its 
   expect(statuses()).toEqual(["True", "False", "False", "False"]);
 });
 
-it("of two pods that are bound at once and do not fit together, one runs and the other fails", async () => {
+it("runs one pod and fails the other when two are bound at once and do not both fit", async () => {
   const containers = [{ name: "c", image: "nginx", resources: { requests: { cpu: "1500m" } } }];
   for (const name of ["one", "two"])
     await make("pods", "default", { metadata: { name }, spec: { nodeName: "m1", containers } });

@@ -12,7 +12,7 @@ import { isActive } from "./pods.ts";
 import { toleratedMs, taintsOf } from "./taints.ts";
 
 export const NODE_LEASES = "kube-node-lease";
-/** kubelet's own default. */
+/** The kubelet's default. */
 export const NODE_LEASE_S = 40;
 /** How long the pods of a deleted node are kept, because it may be about to register again. */
 const ORPHANED_MS = 40_000;
@@ -32,8 +32,8 @@ const UNSCHEDULABLE: JsonMap = { key: "node.kubernetes.io/unschedulable", effect
 export const isNodeUnreachable = (node: KubeObject): boolean => conditionOf(node, "Ready")?.["status"] === "Unknown";
 
 /**
- * The taints that follow from a node's state, behind those that somebody else has set. @param evicts pods are to leave
- * a node that is not ready
+ * The taints for a node's conditions, after the taints set by others. @param evicts whether to evict pods from a node
+ * that is not ready
  */
 function wantedTaints(node: KubeObject, evicts: boolean, now: string): JsonMap[] {
   const taints = taintsOf(node);
@@ -52,10 +52,10 @@ function wantedTaints(node: KubeObject, evicts: boolean, now: string): JsonMap[]
   return at(node, "spec.unschedulable") === true ? [...wanted, UNSCHEDULABLE] : wanted;
 }
 
-/** Times are those of its own clock, from when it first saw a thing: the clocks of hosts differ. */
+/** Measures time on its own clock from the first observation, because host clocks differ. */
 export class NodeLifecycle {
   private readonly heard = new Map<string, { readonly renewed: string; readonly at: number }>();
-  /** pods that have to leave, by uid */
+  /** pods to evict, by UID */
   private doomed = new Map<string, number>();
 
   constructor(
@@ -63,10 +63,10 @@ export class NodeLifecycle {
     private readonly graceMs = NODE_LEASE_S * 1000,
   ) {}
 
-  /** @returns ms until a pod has to leave */
+  /** @returns ms until the next eviction */
   async sync(): Promise<number> {
     const { cluster } = this;
-    // where no node is heard the fault is more likely here than with all of them, and there is nowhere to go
+    // if no node is ready, the fault is more likely in the control plane, and evicted pods could not be rescheduled
     const evicts = cluster.all("nodes").some(isReady);
     for (const node of cluster.all("nodes")) {
       await this.listenTo(node);
@@ -104,7 +104,7 @@ export class NodeLifecycle {
     }
   }
 
-  /** @param since when it was first seen that it has to leave @returns ms until it does */
+  /** @param since when the pod was first marked for eviction @returns ms until it is evicted */
   private async lookAt(pod: KubeObject, since = this.cluster.clock.monotonic()): Promise<number> {
     const { cluster } = this;
     const node = cluster.get("nodes", "", textAt(pod, "spec.nodeName"));

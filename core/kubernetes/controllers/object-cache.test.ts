@@ -21,7 +21,7 @@ function mirrorOf(...objects: KubeObject[]): ObjectCache {
   return mirror;
 }
 
-it("finds those of a namespace that have all labels, and all of it by none", () => {
+it("finds objects by namespace and labels, and the whole namespace for an empty selector", () => {
   const mirror = mirrorOf(
     pod("a", { app: "web", tier: "front" }),
     pod("b", { app: "web" }),
@@ -34,14 +34,14 @@ it("finds those of a namespace that have all labels, and all of it by none", () 
   expect(names(mirror.labelled("shop", {}))).toBe("a b c");
 });
 
-it("finds each as it is now, in the order in which they came", () => {
+it("returns the latest version of each object in insertion order", () => {
   const mirror = mirrorOf(pod("a", { app: "web" }), pod("b", { app: "web" }), pod("c", { app: "web" }));
   const changed = pod("a", { app: "web", new: "yes" });
   mirror.set(changed);
   mirror.set(pod("b", { app: "quarantine" }, { controller: false }));
   expect(mirror.ownedBy(owner)).toEqual([changed, mirror.get("shop", "c")]);
   expect(names(mirror.labelled("shop", { app: "web" }))).toBe("a c");
-  // a deletion may come with other labels than were last seen
+  // a delete event may have different labels than the cached object
   mirror.delete(pod("c", {}));
   expect(names(mirror.labelled("shop", { app: "web" }))).toBe("a");
   expect(names(mirror.all())).toBe("a b");

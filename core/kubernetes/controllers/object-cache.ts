@@ -7,7 +7,7 @@ const keyOf = ({ metadata }: KubeObject): string => `${metadata.namespace ?? ""}
 const labelTerms = (namespace: string, labels: Labels): string[] =>
   Object.entries(labels).map(([name, value]) => `${namespace}/${name}=${value}`);
 
-/** What an object is found by: the uid of its controller, its namespace, and each of its labels there. */
+/** An object's index keys: its controller's UID, its namespace, and each label within that namespace. */
 function termsOf({ metadata: { namespace = "", labels = {}, ownerReferences = [] } }: KubeObject): string[] {
   return [
     ...ownerReferences.filter(({ controller }) => controller === true).map(({ uid }) => `uid ${uid}`),
@@ -32,7 +32,7 @@ export class ObjectCache {
     return this.found(`uid ${owner.metadata.uid ?? ""}`);
   }
 
-  /** Those of a namespace that have all these labels. */
+  /** The objects in a namespace that have all these labels. */
   labelled(namespace: string, labels: Labels): KubeObject[] {
     const size = (term: string): number => this.byTerm.get(term)?.size ?? 0;
     const [rarest = `${namespace}/`] = labelTerms(namespace, labels).sort((a, b) => size(a) - size(b));
@@ -43,7 +43,7 @@ export class ObjectCache {
 
   set(object: KubeObject): void {
     const [key, terms] = [keyOf(object), termsOf(object)];
-    // under the terms that stay it keeps its place
+    // the object keeps its position under unchanged index keys
     this.unlist(key, terms);
     this.objects.set(key, object);
     for (const term of terms)

@@ -18,12 +18,12 @@ export function ownerOf(object: KubeObject): OwnerReference {
 export const controllerOf = (object: KubeObject): OwnerReference | undefined =>
   object.metadata.ownerReferences?.find(({ controller }) => controller === true);
 
-/** Its containers have ended, and will not be started again. */
+/** Whether its containers have terminated and will not be restarted. */
 export function isPodTerminal(pod: KubeObject): boolean {
   return ["Succeeded", "Failed"].includes(textAt(pod, "status.phase"));
 }
 
-/** Neither ended nor on its way out. */
+/** Neither terminated nor being deleted. */
 export function isActive(pod: KubeObject): boolean {
   return pod.metadata.deletionTimestamp === undefined && !isPodTerminal(pod);
 }
@@ -49,7 +49,7 @@ export function podFrom(
   };
 }
 
-/** Which pods go first when there are too many: those that serve least. */
+/** Chooses the pods to delete on a scale-down, least ready first. */
 export function podsToDelete(pods: readonly KubeObject[], count: number): KubeObject[] {
   const rank = (pod: KubeObject): number =>
     textAt(pod, "spec.nodeName") === "" ? 0 : textAt(pod, "status.phase") !== "Running" ? 1 : isReady(pod) ? 3 : 2;
@@ -57,7 +57,7 @@ export function podsToDelete(pods: readonly KubeObject[], count: number): KubeOb
   return [...pods].sort((a, b) => rank(a) - rank(b) || born(b) - born(a)).slice(0, Math.max(0, count));
 }
 
-/** A hash of a template as it stands in names: FNV-1a over its JSON, in letters that make no words. */
+/** The template hash used in names: FNV-1a over the JSON, in an alphabet that cannot spell words. */
 export function templateHash(template: unknown): string {
   let hash = 0x811c9dc5;
   for (const byte of Buffer.from(jsonText(sorted(template)))) hash = Math.imul(hash ^ byte, 0x01000193) >>> 0;

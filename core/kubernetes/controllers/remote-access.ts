@@ -18,7 +18,7 @@ interface List {
   readonly items: readonly KubeObject[];
 }
 
-/** Where a controller's account has another name than its events; "": it acts as the program itself. */
+/** Service account names that differ from the controller's event source; "" means the program's own credentials. */
 const ACCOUNTS: Readonly<Record<string, string>> = {
   "daemonset-controller": "daemon-set-controller",
   "garbage-collector": "generic-garbage-collector",
@@ -141,7 +141,7 @@ export class RemoteApiAccess implements ApiAccess {
           tries === CHANGE_TRIES
         )
           throw error;
-        // by a list: not everybody who may change an object may get it
+        // use list, because a controller that may update an object may lack permission to get it
         const [now] = await this.list(group, plural, namespace, { "metadata.name": name });
         if (now === undefined || now.metadata.uid !== uid) throw error;
         before = now;
@@ -169,7 +169,7 @@ export class RemoteApiAccess implements ApiAccess {
     });
   }
 
-  /** @returns undefined where its APIService is unavailable */
+  /** @returns undefined if its APIService is unavailable */
   private async resourcesOf(groupVersion: string): Promise<readonly unknown[] | undefined> {
     try {
       return listAt(await this.client.find("GET", `/apis/${groupVersion}`), "resources");
@@ -179,7 +179,7 @@ export class RemoteApiAccess implements ApiAccess {
     }
   }
 
-  /** The items of a list do not say what they are. */
+  /** The items of a list have no apiVersion or kind. */
   private async listed(path: string): Promise<List> {
     const list = await this.client.call<List>("GET", path);
     const { apiVersion } = list;
@@ -209,7 +209,7 @@ export class RemoteApiAccess implements ApiAccess {
     try {
       return await send();
     } catch (error) {
-      // the token has run out, or its account was deleted
+      // the token has expired, or its account was deleted
       if (!(error instanceof ApiError) || error.code !== 401) throw error;
       this.tokens.delete(account);
       return send();
@@ -289,7 +289,7 @@ function requestFor(
   ];
 }
 
-/** The merge patch (RFC 7386) that makes one of the other. */
+/** The merge patch (RFC 7386) from `before` to `after`. */
 function difference(before: JsonMap, after: JsonMap): JsonMap {
   const patch: JsonMap = {};
   for (const key of new Set([...Object.keys(before), ...Object.keys(after)])) {

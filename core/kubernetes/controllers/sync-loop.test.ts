@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { ManualClock } from "../../etcd/mvcc/testing/manual-clock.ts";
 import { SyncLoop } from "./sync-loop.ts";
 
-it("a steady stream of changes does not put the look off", async () => {
+it("does not postpone the sync during a steady stream of changes", async () => {
   const clock = new ManualClock();
   const looks: number[] = [];
   const rounds = new SyncLoop(clock, async () => {
@@ -22,7 +22,7 @@ it("a steady stream of changes does not put the look off", async () => {
   expect(clock.pending).toBe(0);
 });
 
-it("looks once more after a change that came during a look", async () => {
+it("syncs again after a change that arrived during a sync", async () => {
   const clock = new ManualClock();
   let looks = 0;
   const rounds = new SyncLoop(clock, async () => {

@@ -5,8 +5,8 @@
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 
 /**
- * Changes that come within this time are looked at together. The first of them counts: a steady stream must not put the
- * look off.
+ * Changes within this time are batched. It counts from the first change, so that a steady stream cannot postpone the
+ * sync.
  */
 const GATHER_MS = 40;
 
@@ -17,19 +17,19 @@ export class SyncLoop {
   private again = false;
   private over = false;
 
-  /** @param look returns the ms until the next look */
+  /** @param look returns the ms until the next sync */
   constructor(
     private readonly clock: Clock,
     private readonly look: () => Promise<number>,
   ) {}
 
-  /** Something has changed. */
+  /** Schedules a sync after a change. */
   wake(): void {
     if (this.running === undefined) this.after(GATHER_MS);
     else this.again = true;
   }
 
-  /** Ends with the look that is under way. */
+  /** Resolves when the running sync has finished. */
   async close(): Promise<void> {
     this.over = true;
     this.timer?.cancel();

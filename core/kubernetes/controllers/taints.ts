@@ -4,7 +4,7 @@ import { isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../server
 
 export const taintsOf = (node: KubeObject): JsonMap[] => listAt(node, "spec.taints").filter(isPlainObject);
 
-/** The first of a pod's tolerations that is about this taint. */
+/** The pod's first toleration that matches this taint. */
 export function tolerationOf(pod: KubeObject, taint: JsonMap): JsonMap | undefined {
   return listAt(pod, "spec.tolerations")
     .filter(isPlainObject)
@@ -17,7 +17,7 @@ export function tolerationOf(pod: KubeObject, taint: JsonMap): JsonMap | undefin
     });
 }
 
-/** How long a pod may stay on a node with its taints of the effect NoExecute, ms; Infinity: for ever. */
+/** How many ms a pod tolerates the node's NoExecute taints; Infinity for no limit. */
 export function toleratedMs(pod: KubeObject, node: KubeObject): number {
   const limits = taintsOf(node)
     .filter(({ effect }) => effect === "NoExecute")

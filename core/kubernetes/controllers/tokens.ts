@@ -10,7 +10,7 @@ import type { Cluster } from "./cluster.ts";
 const SIGNER = "bootstrap-signer";
 /** The ConfigMap is not cached, so manual edits are found only by checking it periodically. */
 const LOOK_MS = 30_000;
-/** kubeadm makes the map right after the first token. */
+/** kubeadm creates the ConfigMap right after the first token. */
 const MISSING_MS = 500;
 
 const tokensOf = (cluster: Cluster): KubeObject[] =>
@@ -27,7 +27,7 @@ export class ClusterInfoSigner {
 
   constructor(private readonly cluster: Cluster) {}
 
-  /** @returns ms until it has to look again */
+  /** @returns ms until the next sync */
   async sync(hostTime: number): Promise<number> {
     const { cluster } = this;
     const pairs = tokensOf(cluster)

@@ -23,14 +23,14 @@ const claim = (spec: object = {}): KubeObject => ({
 const chosen = (spec: object, ...volumes: KubeObject[]): string | undefined =>
   volumeFor(claim(spec), volumes)?.metadata.name;
 
-it("a claim gets the smallest volume that is enough", () => {
+it("binds a claim to the smallest sufficient volume", () => {
   expect(chosen({}, volume("big", "100Gi"), volume("small", "1Gi"), volume("right", "6Gi"))).toBe("right");
   expect(chosen({}, volume("small", "4999Mi"))).toBeUndefined();
   expect(chosen({}, volume("other", "9Gi", { storageClassName: "fast" }))).toBeUndefined();
   expect(chosen({ accessModes: ["ReadWriteMany"] }, volume("once", "9Gi"))).toBeUndefined();
 });
 
-it("a volume that is kept for it comes first, and none that is somebody else's", () => {
+it("prefers a volume reserved for the claim, and skips volumes of other claims", () => {
   const reference = { namespace: "shop", name: "data" };
   expect(chosen({}, volume("right", "6Gi"), volume("kept", "50Gi", { claimRef: reference }))).toBe("kept");
   expect(chosen({}, volume("taken", "6Gi", { claimRef: { ...reference, uid: "an older one" } }))).toBeUndefined();

@@ -19,7 +19,7 @@ const sizeOf = (object: KubeObject, path: string): bigint =>
   parseQuantity(textAt(at(object, path), "storage"))?.nanos ?? 0n;
 const phaseOf = (object: KubeObject): string => textAt(object, "status.phase");
 
-/** The volume says that it is this claim's, or that it waits for one of this name. */
+/** Whether the volume's claimRef names this claim, either bound or reserved by name. */
 function isFor(volume: KubeObject, claim: KubeObject): boolean {
   const reference = at(volume, "spec.claimRef");
   if (
@@ -44,7 +44,7 @@ function suits(volume: KubeObject, claim: KubeObject): boolean {
   );
 }
 
-/** What a claim gets: the volume that it names, else one that was kept for it, else the smallest that is free. Pure. */
+/** Chooses a claim's volume: the one that it names, else one reserved for it, else the smallest available one. Pure. */
 export function volumeFor(claim: KubeObject, volumes: readonly KubeObject[]): KubeObject | undefined {
   const named = textAt(claim, "spec.volumeName");
   if (named !== "")
@@ -65,7 +65,7 @@ export function volumeFor(claim: KubeObject, volumes: readonly KubeObject[]): Ku
   );
 }
 
-/** @param told what was said of each claim last, so that it is said once */
+/** @param told the last event of each claim, to avoid duplicates */
 export async function syncVolumes(cluster: Cluster, told: Map<string, string>): Promise<void> {
   const used = new Set(
     cluster
@@ -168,7 +168,7 @@ async function syncClaim(
   );
 }
 
-/** The volume first, so that nobody else takes it, then the claim. */
+/** Updates the volume first, so that no other claim takes it, then the claim. */
 async function bind(cluster: Cluster, claim: KubeObject, volume: KubeObject): Promise<void> {
   const { name, namespace, uid, resourceVersion } = claim.metadata;
   const note = (object: KubeObject, chosen: boolean, more: Record<string, string>): KubeObject["metadata"] => ({

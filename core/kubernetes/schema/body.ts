@@ -24,7 +24,7 @@ function prune(schema: Json, value: unknown, path: string, unknown: string[], to
     const known = properties[name];
     const ours =
       (top || schema["x-kubernetes-embedded-resource"] === true) && ["apiVersion", "kind", "metadata"].includes(name);
-    // a null where none is allowed is taken for nothing
+    // a null in a non-nullable field is treated as absent
     if (one === null && isPlainObject(known) && known["nullable"] !== true) continue;
     if (isPlainObject(known) && !ours) result[name] = prune(known, one, inner, unknown, false);
     else if (ours || schema["x-kubernetes-preserve-unknown-fields"] === true || rest === true) result[name] = one;
@@ -35,9 +35,9 @@ function prune(schema: Json, value: unknown, path: string, unknown: string[], to
 }
 
 /**
- * An object as typed Go code reads it: unknown fields named and dropped, always-present fields filled in.
- * @param schema of a custom resource; built-in types need none
- * @throws ShapeError with Go's words; the caller says which kind could not be read
+ * Decodes an object as typed Go code does: reports and drops unknown fields, and fills in always-present ones. @param
+ * schema the schema of a custom resource; built-in types need none @throws ShapeError with Go's message; the caller
+ * adds the kind
  */
 export function readObject(json: Json, schema?: Schema): { object: KubeObject; unknown: string[] } {
   const { apiVersion, kind } = json;

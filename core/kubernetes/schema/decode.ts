@@ -106,7 +106,7 @@ const WIRE_NAMES: readonly string[] = [
   "wire type 7",
 ];
 
-/** Calls `visit` for each field up to `end`; `visit` answers false for a number it does not know. */
+/** Calls `visit` for each field up to `end`; `visit` returns false for an unknown field number. */
 function eachField(source: Source, end: number, path: string, visit: (no: number, wire: number) => boolean): void {
   while (source.position < end) {
     const start = source.position;
@@ -302,7 +302,7 @@ function collect(source: Source, field: Field, wire: number, end: number, path: 
   }
 }
 
-/** Go also writes the zero values of most fields, and nothing is lost with those. */
+/** Go also writes the zero values of most fields, and skipping those loses nothing. */
 function skipUnknown(source: Source, no: number, wire: number, end: number, path: string): void {
   const start = source.position;
   source.skip(wire, end, path);

@@ -42,8 +42,8 @@ function ifThere(object: Json, name: string, values: Json): void {
 }
 
 /**
- * `registry:5000/app:1.2@sha256:...`: the tag, "latest" where there is none; "" of a digest, and of what names no
- * image, as `$IMAGE`
+ * The tag of an image such as `registry:5000/app:1.2@sha256:...`. It defaults to "latest", and is "" for a digest or an
+ * invalid reference such as `$IMAGE`.
  */
 function tagOf(image: string): string {
   if (!/^[\w.:/-]+$/.test(image)) return "";
@@ -69,7 +69,7 @@ function podSpec(object: Json): void {
     securityContext: {},
     schedulerName: "default-scheduler",
   });
-  // the second is the older name of the first
+  // serviceAccount is the deprecated name of serviceAccountName
   const account = object["serviceAccountName"] ?? object["serviceAccount"];
   if (account !== undefined) Object.assign(object, { serviceAccountName: account, serviceAccount: account });
 }
@@ -100,7 +100,7 @@ function templateLabels(spec: Json): Json | undefined {
 function labelsFromTemplate(object: Json, spec: Json): void {
   const labels = templateLabels(spec);
   const own = inner(object, "metadata");
-  // the very same, as in Go: the labels that a new job's template is given later become the job's too
+  // share the map, as Go does: labels that are later added to a new Job's template also appear on the Job
   if (labels !== undefined && own["labels"] === undefined) own["labels"] = labels;
 }
 
@@ -122,7 +122,7 @@ function serviceSpec(object: Json): void {
   set(object, { type: "ClusterIP", sessionAffinity: "None" });
   const { type } = object;
   for (const port of objects(object["ports"])) {
-    // a number that was not given arrives as 0
+    // an unset number is decoded as 0
     if (port["targetPort"] === 0) delete port["targetPort"];
     set(port, { protocol: "TCP", targetPort: port["port"] });
   }
@@ -147,7 +147,7 @@ function roleRef(object: Json): void {
   }
 }
 
-/** How busy the CPU should be where an autoscaler does not say, %. */
+/** An autoscaler's default target CPU utilization, in percent. */
 const BUSY = 80;
 const probe = { timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 };
 const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
@@ -217,7 +217,7 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
   "apps.StatefulSetSpec": (spec) => {
     set(spec, { replicas: 1, revisionHistoryLimit: 10, podManagementPolicy: "OrderedReady" });
     const strategy = inner(spec, "updateStrategy");
-    // who names the type and no more has no partition
+    // a strategy that sets only its type gets no partition
     if ((strategy["type"] ?? "") === "") set(strategy, { type: "RollingUpdate", rollingUpdate: {} });
     if (strategy["type"] === "RollingUpdate") ifThere(strategy, "rollingUpdate", { partition: 0 });
     set(inner(spec, "persistentVolumeClaimRetentionPolicy"), { whenDeleted: "Retain", whenScaled: "Retain" });
@@ -249,7 +249,7 @@ const DEFAULTS: Readonly<Record<string, (object: Json) => void>> = {
     if (!Array.isArray(spec["policyTypes"]) || spec["policyTypes"].length === 0)
       spec["policyTypes"] = ["Ingress", ...(objects(spec["egress"]).length > 0 ? ["Egress"] : [])];
   },
-  // not of the template that a cron job has: that one gets them when a job is made of it
+  // not applied to a CronJob's template, which gets these defaults when a Job is created from it
   "batch.Job": (job) => {
     const spec = inner(job, "spec");
     if (spec["completions"] === undefined && spec["parallelism"] === undefined)
@@ -309,7 +309,7 @@ function descend(type: FieldType, value: unknown): void {
   else if (type.kind === "map" && isPlainObject(value)) for (const one of Object.values(value)) descend(type.of, one);
 }
 
-/** The owner first, so that what it adds gets its own defaults too. */
+/** Defaults the parent first, so that the fields it adds get their own defaults too. */
 function defaultMessage(message: Message, object: Json): void {
   DEFAULTS[message.name]?.(object);
   for (const [name, field] of fieldsOf(message)) if (object[name] !== undefined) descend(field.type, object[name]);
@@ -332,7 +332,7 @@ function defaultFromSchema(schema: Json, value: unknown): void {
   }
 }
 
-/** Fills in what Kubernetes would. @param schema of a custom resource, for its own defaults */
+/** Applies the Kubernetes defaults. @param schema the schema of a custom resource, which has its defaults */
 export function applyDefaults(object: KubeObject, schema?: Schema): void {
   const message = messageOf(object.apiVersion, object.kind);
   if (message !== undefined) defaultMessage(message, object);

@@ -116,7 +116,7 @@ function writeSchema(out: BackWriter, no: number, value: unknown, path: string):
   out.close(no, before);
 }
 
-/** One value with its length where it has one; the wire type for its tag. */
+/** Writes one value, with its length if it has one. Returns the wire type for its tag. */
 function writeValue(out: BackWriter, type: FieldType, value: unknown, path: string): number {
   if (type.kind === "scalar") return writeScalar(out, type.scalar, value, path);
   const before = out.length;
@@ -133,7 +133,7 @@ function writeValue(out: BackWriter, type: FieldType, value: unknown, path: stri
 
 const ZERO: Readonly<Record<Scalar, unknown>> = { string: "", bool: false, int32: 0, int64: 0, double: 0, bytes: "" };
 
-/** Go's zero of what is not a pointer, list, map or bytes; those are simply not written */
+/** Go's zero value. Unset pointers, lists, maps and bytes have none here, because they are not written. */
 function zeroOf(field: Field): unknown {
   if (field.pointer) return undefined;
   if (field.type.kind === "scalar") return field.type.scalar === "bytes" ? undefined : ZERO[field.type.scalar];

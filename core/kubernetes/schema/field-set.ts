@@ -1,7 +1,7 @@
 /**
  * Sets of field paths in Kubernetes' FieldsV1 form: `{"f:spec":{"f:ports":{"k:{\"port\":80}":{".":{},"f:port":{}}}}}`.
- * A step is `f:name` of an object or map, `k:{keys}` of a keyed list, `v:value` of a set; "." says that the path itself
- * is a member.
+ * A step is `f:name` of an object or map, `k:{keys}` of a keyed list, `v:value` of a set; "." means that the path
+ * itself is a member.
  */
 import { byBytes } from "./encode.ts";
 import { isPlainObject } from "../../base/proto/plain-object.ts";
@@ -51,9 +51,7 @@ function canonical(value: unknown): string {
   return `{${parts.map((key) => `${JSON.stringify(key)}:${canonical(value[key])}`).join(",")}}`;
 }
 
-/**
- * The step to an element of a keyed list or a set; undefined where a key is missing, so that the element has no name.
- */
+/** The path step to an element of a keyed list or a set; undefined if the element lacks a key. */
 export function stepTo(element: unknown, schema: ListSchema): string | undefined {
   if (schema.list === "set") return `v:${canonical(element)}`;
   if (!isPlainObject(element)) return undefined;
@@ -66,8 +64,8 @@ export function stepTo(element: unknown, schema: ListSchema): string | undefined
 }
 
 /**
- * All paths of a value: leaves, atomic wholes, the elements of keyed lists and sets. What holds others is a member only
- * if `holders` says so, as it does for updates (which own a map that they brought into being) and not for appliers.
+ * All paths of a value: leaves, atomic values, and the elements of keyed lists and sets. Containers are included only
+ * if `holders` is set: an update owns a map that it created, but an apply does not.
  */
 export function fieldsIn(value: unknown, schema: Schema | undefined, holders: boolean): FieldSet {
   const into = new Set<string>();
@@ -105,7 +103,7 @@ function collect(value: unknown, schema: Schema | undefined, holders: boolean, p
   }
 }
 
-/** The value at a path: undefined where nothing is. */
+/** The value at a path, or undefined. */
 export function valueAt(value: unknown, schema: Schema | undefined, steps: readonly string[]): unknown {
   let at = value;
   let node = schema;
@@ -118,7 +116,7 @@ export function valueAt(value: unknown, schema: Schema | undefined, steps: reado
   return at;
 }
 
-/** One step down; undefined where nothing is. */
+/** The child at one path step, or undefined. */
 export function child(
   value: unknown,
   schema: Schema | undefined,
@@ -145,7 +143,7 @@ export function toFieldsV1(set: FieldSet): Json {
   return tidy(root);
 }
 
-/** By bytes; but elements by the values of their keys, so that port 80 comes before 443. */
+/** Orders by bytes, but list elements by their key values, so that port 80 comes before 443. */
 function byStep(a: string, b: string): number {
   if (!a.startsWith("k:") || !b.startsWith("k:")) return byBytes(a, b);
   const [ours, theirs] = [a, b].map((step) => Object.entries(jsonValue(step.slice(2)) as Json).flat()) as [
@@ -158,7 +156,7 @@ function byStep(a: string, b: string): number {
   return isNumeric(x) && isNumeric(y) ? Number(x > y) - Number(x < y) : byBytes(String(x), String(y));
 }
 
-/** As conflicts are listed: on each level what ends there, then what lies below it. */
+/** The order in which conflicts are listed: on each level, leaves come before nested paths. */
 export function byPath(a: string, b: string): number {
   const [ours, theirs] = [stepsOf(a), stepsOf(b)];
   const at = ours.findIndex((step, index) => step !== theirs[index]);
@@ -166,7 +164,7 @@ export function byPath(a: string, b: string): number {
   return Number(theirs.length === at + 1) - Number(ours.length === at + 1) || byStep(ours[at]!, theirs[at]!);
 }
 
-/** Sorted, and without "." where nothing is below: `{}` alone says the same. */
+/** Sorts the keys, and omits "." from a node without children, where `{}` means the same. */
 function tidy(node: Json): Json {
   const names = Object.keys(node).sort(byStep);
   if (names.length === 1 && names[0] === ".") return {};

@@ -187,7 +187,7 @@ function pathItem(out: BackWriter, no: number, value: unknown): void {
   });
 }
 
-/** An openapi.v2.Document of what openapiV2Json made. */
+/** Encodes the result of openapiV2Json as an openapi.v2.Document. */
 export function encodeSwagger(document: Json): Buffer {
   const out = new BackWriter();
   const info = isPlainObject(document["info"]) ? document["info"] : {};

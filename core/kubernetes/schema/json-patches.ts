@@ -66,7 +66,7 @@ function change(document: unknown, kind: Change, pointer: unknown, value: unknow
     if (kind === "add") holder.splice(last === "-" ? holder.length : indexIn(last, holder.length, operation), 0, value);
     else holder.splice(indexIn(last, holder.length - 1, operation), 1, ...(kind === "replace" ? [value] : []));
   } else if (isPlainObject(holder)) {
-    // what is replaced need not be there: so does the library that Kubernetes uses
+    // the replaced value need not exist, as in the library that Kubernetes uses
     if (kind === "remove" && !Object.hasOwn(holder, last)) throw missing(operation, String(pointer));
     if (kind === "remove") delete holder[last];
     else holder[last] = value;

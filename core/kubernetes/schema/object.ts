@@ -3,7 +3,7 @@
  * messages follow Kubernetes' apimachinery (meta/v1, util/validation/field).
  */
 
-/** Who wrote which fields: one entry of `metadata.managedFields`. */
+/** One entry of `metadata.managedFields`: a manager and the fields that it owns. */
 export interface ManagedFieldsEntry {
   manager?: string;
   operation?: "Apply" | "Update";
@@ -62,18 +62,18 @@ export type FieldErrorType =
   | "FieldValueTypeInvalid"
   | "FieldValueNotFound";
 
-/** One thing wrong with an object; `type` is the `reason` of a Status cause. */
+/** One validation error; `type` is the `reason` of a Status cause. */
 export interface FieldError {
   /** path such as `spec.containers[0].name` */
   readonly field: string;
   readonly type: FieldErrorType;
   readonly detail: string;
-  /** what stood there; undefined where Kubernetes shows none */
+  /** the invalid value; undefined if Kubernetes does not print it */
   readonly value?: unknown;
 }
 
 /**
- * Bytes or JSON that are no object of the type they claim. `offset` counts bytes from the start of the value (0 for
+ * Bytes or JSON that do not decode as their declared type. `offset` counts bytes from the start of the value (0 for
  * JSON).
  */
 export class DecodeError extends Error {
@@ -90,10 +90,7 @@ export class DecodeError extends Error {
   }
 }
 
-/**
- * A path below an object that has its own meaning: `status`, `log`, ... `kind` names what is sent there if it is not
- * the object.
- */
+/** A subresource such as `status` or `log`. `kind` is set if its requests use a different kind than the object. */
 export interface Subresource {
   readonly name:
     | "status"
@@ -115,7 +112,7 @@ export interface Subresource {
   readonly verbs: readonly string[];
 }
 
-/** One row of discovery, and where its objects are kept. */
+/** A resource's discovery entry and storage location. */
 export interface ResourceType {
   /** "" for the core group */
   readonly group: string;
@@ -127,21 +124,23 @@ export interface ResourceType {
   readonly shortNames: readonly string[];
   readonly categories: readonly string[];
   readonly namespaced: boolean;
-  /** below `/registry/`: "deployments", "services/specs", "minions"; "" for what is never stored (reviews) */
+  /**
+   * below `/registry/`: "deployments", "services/specs", "minions"; "" for resources that are never stored (reviews)
+   */
   readonly storagePrefix: string;
   readonly verbs: readonly string[];
   readonly subresources: readonly Subresource[];
 }
 
-/** A JSON body that does not fit its type; the message is what Go's decoder says. */
+/** A JSON body that does not match its type, with the message of Go's decoder. */
 export class ShapeError extends Error {
   override readonly name = "ShapeError";
   readonly code = "kube/shape";
   constructor(
     message: string,
-    /** `spec.replicas`; undefined where a value is of the right type and wrong in itself */
+    /** such as `spec.replicas`; undefined if the value has the right type but is invalid */
     readonly field?: string,
-    /** as a schema names types: "string", "map" */
+    /** a schema type name, such as "string" or "map" */
     readonly expected?: string,
     readonly value?: unknown,
   ) {
@@ -149,7 +148,7 @@ export class ShapeError extends Error {
   }
 }
 
-/** A patch that cannot be applied; `status` is the HTTP code that Kubernetes answers with. */
+/** A patch that cannot be applied; `status` is the HTTP code that Kubernetes returns. */
 export class PatchError extends Error {
   override readonly name = "PatchError";
   readonly code = "kube/patch";
@@ -161,10 +160,10 @@ export class PatchError extends Error {
   }
 }
 
-/** The annotation of a pod that shows what a kubelet runs by itself, from a file of its host. */
+/** The annotation of a mirror pod, which represents a kubelet's static pod. */
 export const MIRROR = "kubernetes.io/config.mirror";
 
-/** By which a job knows its pods. */
+/** The labels by which a Job selects its pods. */
 export function jobLabels(name: string, uid: string): Record<string, string> {
   return {
     "controller-uid": uid,

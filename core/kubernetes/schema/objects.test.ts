@@ -28,13 +28,13 @@ const pod = (spec: Record<string, unknown>): Record<string, unknown> => ({
 const problems = (object: KubeObject): string[] => validate(object).map(fieldErrorText);
 
 describe("reading a body", () => {
-  it("names unknown fields and drops them", () => {
+  it("reports and drops unknown fields", () => {
     const { object, unknown } = readObject(pod({ containers: [{ name: "c", imagee: "x" }] }));
     expect(unknown).toEqual(['unknown field "spec.containers[0].imagee"']);
     expect(object["spec"]).toEqual({ containers: [{ name: "c", resources: {} }] });
   });
 
-  it("refuses a wrong type with Go's words", () => {
+  it("rejects a wrong type with Go's error message", () => {
     const json = { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "a" }, spec: { replicas: "three" } };
     expect(() => readObject(json)).toThrow(
       "json: cannot unmarshal string into Go struct field DeploymentSpec.spec.replicas of type int32",
@@ -82,7 +82,7 @@ describe("reading a body", () => {
 });
 
 describe("defaults", () => {
-  it("send a service's port on to the same port of its pods", () => {
+  it("set a Service's targetPort to its port", () => {
     const object = read({
       apiVersion: "v1",
       kind: "Service",
@@ -98,7 +98,7 @@ describe("defaults", () => {
       },
     });
   });
-  it("are those of Kubernetes for a deployment", () => {
+  it("match Kubernetes for a Deployment", () => {
     const object = read({
       apiVersion: "apps/v1",
       kind: "Deployment",
@@ -121,13 +121,13 @@ describe("defaults", () => {
   });
 });
 
-describe("rules", () => {
-  it("miss what is required", () => {
+describe("validation rules", () => {
+  it("report missing required fields", () => {
     expect(problems(read(pod({ containers: [{ name: "c" }] })))).toEqual(["spec.containers[0].image: Required value"]);
     expect(problems(read(pod({})))).toEqual(["spec.containers: Required value"]);
   });
 
-  it("refuse a selector that does not match the template", () => {
+  it("reject a selector that does not match the template", () => {
     const object = read({
       apiVersion: "apps/v1",
       kind: "ReplicaSet",
@@ -142,14 +142,14 @@ describe("rules", () => {
     ]);
   });
 
-  it("refuse a name that is none", () => {
+  it("reject an invalid name", () => {
     const object = read({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "A_b", namespace: "d" } });
     expect(problems(object)[0]).toMatch(
       /^metadata\.name: Invalid value: "A_b": a lowercase RFC 1123 subdomain must consist of/,
     );
   });
 
-  it("hold fast what may not change", () => {
+  it("reject changes to immutable fields", () => {
     const object = read({ apiVersion: "v1", kind: "Secret", metadata: { name: "a", namespace: "d" } });
     const changed = { ...object, type: "other" };
     expect(validateUpdate(changed, object).map(fieldErrorText)).toEqual([
@@ -178,7 +178,7 @@ describe("OpenAPI", () => {
     },
   });
 
-  it("defines every kind that is served, and nothing refers to what is not there", () => {
+  it("defines every served kind, with no dangling references", () => {
     const document = openapiV2Json([crd]);
     const text = JSON.stringify(document);
     const definitions = document["definitions"] as Record<
@@ -194,7 +194,7 @@ describe("OpenAPI", () => {
     expect(openapiV2([crd]).subarray(0, 5).toString("latin1")).toBe("\n\u00032.0");
   });
 
-  it("has a document of version 3 for each group version, which takes fieldValidation", () => {
+  it("has a v3 document for each group version that supports fieldValidation", () => {
     const { paths } = openapiV3Index([crd]) as { paths: Record<string, unknown> };
     expect(Object.keys(paths)).toEqual(expect.arrayContaining(["api/v1", "apis/apps/v1", "apis/e.com/v1"]));
     const text = JSON.stringify(openapiV3("apis/apps/v1", []));

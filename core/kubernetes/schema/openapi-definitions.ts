@@ -8,7 +8,7 @@ import type { Field, FieldType, Special } from "./table/define.ts";
 
 export type Json = Record<string, unknown>;
 
-/** Which OpenAPI: where references point, and whether siblings of a reference count. */
+/** The differences between OpenAPI versions: the reference prefix, and whether a reference may have siblings. */
 export interface Dialect {
   readonly prefix: "#/definitions/" | "#/components/schemas/";
   readonly three: boolean;
@@ -63,7 +63,7 @@ const SCALARS: Readonly<Record<string, Json>> = {
   bytes: { type: "string", format: "byte" },
 };
 
-/** Makes definitions on demand, following references. */
+/** Builds definitions on demand, following references. */
 export class Definitions {
   readonly made: Record<string, Json> = {};
   constructor(readonly dialect: Dialect) {}
@@ -103,7 +103,7 @@ export class Definitions {
     return schema;
   }
 
-  /** The definition's name; it and all that it needs are made. */
+  /** Builds the definition and its dependencies, and returns its name. */
   message(name: string): string {
     const full = definitionName(name);
     if (this.made[full] !== undefined) return full;
@@ -151,7 +151,7 @@ export class Definitions {
     return name;
   }
 
-  /** OpenAPI 2 knows less than a definition may say: what it lacks is left out, so that nothing valid is refused. */
+  /** Removes the parts of a CRD schema that OpenAPI v2 cannot express, so that clients reject nothing valid. */
   private plain(value: unknown): unknown {
     if (this.dialect.three || !isPlainObject(value)) return value;
     const result: Json = {};
@@ -197,7 +197,7 @@ export function apiVersionOf(gv: { group: string; version: string }): string {
   return gv.group === "" ? gv.version : `${gv.group}/${gv.version}`;
 }
 
-/** The name in the table of a built-in kind. */
+/** The type table's name for a built-in kind. */
 export function messageNameOf(apiVersion: string, kind: string): string | undefined {
   return messageOf(apiVersion, kind)?.name;
 }
@@ -208,7 +208,7 @@ export interface CustomKind extends Gvk {
   readonly schema: unknown;
 }
 
-/** The served versions of the definitions given. */
+/** The served versions of these CRDs. */
 export function customKinds(crds: readonly KubeObject[]): CustomKind[] {
   return crds.flatMap((crd) => {
     const spec = isPlainObject(crd["spec"]) ? crd["spec"] : {};

@@ -52,7 +52,7 @@ const PATCHES = [
   "application/apply-patch+yaml",
 ];
 
-/** kubectl sends what is offered, and nobody knows how the lists of a custom resource merge. */
+/** kubectl uses any patch type that is offered, and custom resources do not support strategic merge. */
 const patchesOf = ({ group, plural }: Served): readonly string[] =>
   RESOURCES.some((one) => one.group === group && one.plural === plural)
     ? PATCHES
@@ -127,7 +127,7 @@ class Paths {
 
 const INFO = { title: "Kubernetes", version: "v1" };
 
-/** Swagger 2 of everything that is served. */
+/** The Swagger 2 document for all served resources. */
 export function openapiV2Json(crds: readonly KubeObject[]): Json {
   const definitions = new Definitions({ prefix: "#/definitions/", three: false });
   const paths = new Paths(false);
@@ -142,7 +142,9 @@ export function openapiV2(crds: readonly KubeObject[]): Buffer {
   return encodeSwagger(openapiV2Json(crds));
 }
 
-/** @param path of the index: "api/v1", "apis/apps/v1"; undefined where there is no such group version */
+/**
+ * @param path a path from the index, such as "api/v1" or "apis/apps/v1" @returns undefined for an unknown group version
+ */
 export function openapiV3(path: string, crds: readonly KubeObject[]): Json | undefined {
   const definitions = new Definitions({ prefix: "#/components/schemas/", three: true });
   const paths = new Paths(true);

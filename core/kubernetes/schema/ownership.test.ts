@@ -11,7 +11,7 @@ function fields(object: KubeObject, manager: string): unknown {
 }
 
 describe("server-side apply", () => {
-  it("owns what was applied, lists by their keys", () => {
+  it("owns the applied fields, and list elements by key", () => {
     const wish = deployment({
       replicas: 2,
       template: { spec: { containers: [{ name: "c", ports: [{ containerPort: 80 }] }] } },
@@ -35,7 +35,7 @@ describe("server-side apply", () => {
     });
   });
 
-  it("names the manager and the field of a conflict, and takes over by force", () => {
+  it("reports the manager and field of a conflict, and takes ownership with force", () => {
     const { object } = serverSideApply(undefined, deployment({ replicas: 2 }), "a", false, NOW);
     const refused = serverSideApply(object, deployment({ replicas: 3 }), "b", false, NOW);
     expect(refused.conflicts).toMatchObject([{ owner: { manager: "a" }, field: ".spec.replicas" }]);
@@ -45,28 +45,28 @@ describe("server-side apply", () => {
     expect(fields(forced.object, "a")).toBeUndefined();
   });
 
-  it("shares a field that two apply alike", () => {
+  it("shares a field that two managers apply with the same value", () => {
     const { object } = serverSideApply(undefined, deployment({ replicas: 2 }), "a", false, NOW);
     const both = serverSideApply(object, deployment({ replicas: 2 }), "b", false, NOW);
     expect(both.conflicts).toEqual([]);
     expect(both.object.metadata.managedFields).toHaveLength(2);
   });
 
-  it("removes what it no longer applies, unless somebody else owns it", () => {
+  it("removes a field that is no longer applied, unless another manager owns it", () => {
     const first = serverSideApply(undefined, deployment({ replicas: 2, paused: true }), "a", false, NOW).object;
     const shared = serverSideApply(first, deployment({ paused: true }), "b", false, NOW).object;
     const { object } = serverSideApply(shared, deployment({ minReadySeconds: 1 }), "a", false, NOW);
     expect(object["spec"]).toEqual({ paused: true, minReadySeconds: 1 });
   });
 
-  it("keeps its time when nothing changed", () => {
+  it("keeps the timestamp when nothing changed", () => {
     const { object } = serverSideApply(undefined, deployment({ replicas: 2 }), "a", false, NOW);
     expect(serverSideApply(object, deployment({ replicas: 2 }), "a", false, "2027-01-01T00:00:00Z").object).toEqual(
       object,
     );
   });
 
-  it("follows the list types of a definition", () => {
+  it("follows the list types of a CRD", () => {
     const schema = schemaOfCrd({
       type: "object",
       properties: { set: { type: "array", items: { type: "string" }, "x-kubernetes-list-type": "set" } },
@@ -80,7 +80,7 @@ describe("server-side apply", () => {
 });
 
 describe("tracking other writes", () => {
-  it("gives a changed field to who changed it", () => {
+  it("assigns a changed field to the manager that changed it", () => {
     const { object } = serverSideApply(undefined, deployment({ replicas: 2, paused: true }), "a", false, NOW);
     const after = { ...object, spec: { replicas: 5, paused: true } };
     after.metadata = {
@@ -96,7 +96,7 @@ describe("tracking other writes", () => {
     });
   });
 
-  it("gives a created object to its creator, without the server's own fields", () => {
+  it("assigns a new object's fields to its creator, except server-owned fields", () => {
     const { object } = readObject({
       apiVersion: "v1",
       kind: "ConfigMap",

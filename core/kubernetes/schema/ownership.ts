@@ -29,7 +29,7 @@ export interface ApplyConflict {
   readonly field: string;
 }
 
-/** Whoever wrote what was there when an untracked object is first applied. */
+/** The manager that owns the existing fields when an untracked object is first applied. */
 const BEFORE_FIRST_APPLY = "before-first-apply";
 
 interface Owner {
@@ -37,7 +37,7 @@ interface Owner {
   set: FieldSet;
 }
 
-/** Nobody owns these: they are the server's. */
+/** The server sets these fields, so no manager owns them. */
 const SERVER_OWNED = [
   "f:apiVersion",
   "f:kind",
@@ -56,7 +56,7 @@ const SERVER_OWNED = [
 ];
 
 function ownable(set: FieldSet, { kind }: KubeObject): FieldSet {
-  // what was asked for stays as it is
+  // the spec of a CSR is immutable
   const fixed = kind === "CertificateSigningRequest" ? [...SERVER_OWNED, "f:spec"] : SERVER_OWNED;
   return set.filter(
     (path) => path !== "f:metadata" && !fixed.some((owned) => path === owned || path.startsWith(`${owned}\u0001`)),
@@ -113,16 +113,14 @@ function entries(owners: readonly Owner[]): ManagedFieldsEntry[] {
 }
 
 /**
- * Paths of either whose value is not the same in both; a path that holds others counts as changed only by coming or
- * going.
+ * The paths whose values differ between the two objects. A container counts as changed only if it was added or removed.
  */
 function changed(
   before: KubeObject | undefined,
   after: KubeObject,
   schema: Schema | undefined,
 ): { now: FieldSet; gone: FieldSet } {
-  // what Kubernetes compares a new object with is an empty one of its type, in which what has no omitempty is already
-  // there
+  // Kubernetes compares a new object with an empty one of its type, which already has the fields without omitempty
   const base =
     before ?? (schema?.kind === "object" && schema.message !== undefined ? complete(schema.message, {}) : {});
   const old = fieldsIn(base, schema, true);
@@ -154,8 +152,7 @@ export function trackUpdate(
   schema: Schema | undefined = schemaOf(after.apiVersion, after.kind),
 ): ManagedFieldsEntry[] {
   const owners = ownersOf(before);
-  // an object that nobody is known to own anything of is not tracked until somebody applies it (managedfields,
-  // skipNonAppliedManager)
+  // an object without managedFields is not tracked until it is applied (managedfields, skipNonAppliedManager)
   if (before !== undefined && owners.length === 0) return [];
   const change = changed(before, after, schema);
   let mine = owners.find((owner) => isThe(owner.entry, manager, operation, subresource, after.apiVersion));
@@ -177,7 +174,7 @@ export function trackUpdate(
   return entries(owners);
 }
 
-/** Lays what was applied over what is there; keyed lists and sets by element, in the order of the applied ones. */
+/** Merges the applied value into the live one. Keyed lists and sets merge by element, in the applied order. */
 function overlay(live: unknown, applied: unknown, schema: Schema | undefined): unknown {
   if (applied === undefined) return live;
   if (
@@ -199,10 +196,7 @@ function overlay(live: unknown, applied: unknown, schema: Schema | undefined): u
   return applied;
 }
 
-/**
- * Both orders are kept where they agree; where they do not, that of the applied list counts. Elements of one side alone
- * come in turn.
- */
+/** Keeps both orders where they agree; otherwise the applied order wins. Elements in only one list are interleaved. */
 function overlayList(
   live: readonly unknown[],
   applied: readonly unknown[],
@@ -230,7 +224,7 @@ function overlayList(
   return result;
 }
 
-/** Removes a path from a plain value, in place; containers that it leaves empty stay only if somebody owns them. */
+/** Removes a path from a plain value, in place. Containers that become empty are kept only if a manager owns them. */
 function removeAt(value: unknown, schema: Schema | undefined, steps: readonly string[]): void {
   const last = steps.at(-1);
   if (last === undefined) return;
@@ -282,7 +276,7 @@ export function serverSideApply(
   const wanted = ownable(fieldsIn(wish, schema, false), applied);
   const leaves = wanted.filter((path) => !isContainer(path, wanted));
   const object = structuredClone(overlay(live, wish, schema)) as KubeObject;
-  // by what comes of it: `strategy: {}` changes nothing of a strategy that is there
+  // compare with the merged result: `strategy: {}` does not change an existing strategy
   const differing = leaves.filter((path) => {
     const steps = stepsOf(path);
     return !isDeepStrictEqual(valueAt(live, schema, steps), valueAt(object, schema, steps));
@@ -299,14 +293,14 @@ export function serverSideApply(
   const others = owners.filter((owner) => owner !== mine);
   const longestFirst = [...dropped.paths].sort((a, b) => stepsOf(b).length - stepsOf(a).length);
   for (const path of longestFirst) {
-    // somebody else's, or the home of somebody else's
+    // another manager owns this field or a field inside it
     if (others.some((owner) => owner.set.has(path) || isContainer(path, owner.set)) || isContainer(path, wanted))
       continue;
     removeAt(object, schema, stepsOf(path));
   }
   const all = fieldsIn(object, schema, true);
   for (const owner of others) owner.set = owner.set.minus(differing).within(all);
-  // its time is that of the last change, and to own more is none
+  // the timestamp is that of the last change, and gaining ownership is not a change
   const entry = entryOf(
     manager,
     "Apply",

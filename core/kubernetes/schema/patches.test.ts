@@ -53,7 +53,7 @@ describe("a strategic merge patch", () => {
     });
   });
 
-  it("takes values out of a list of words", () => {
+  it("deletes values from a list of strings", () => {
     const live = { metadata: { finalizers: ["a", "b", "c"] } };
     const patch = {
       metadata: { "$deleteFromPrimitiveList/finalizers": ["b"], "$setElementOrder/finalizers": ["c", "a"] },
@@ -69,7 +69,7 @@ describe("a strategic merge patch", () => {
     });
   });
 
-  it("is refused without its merge key", () => {
+  it("is rejected without its merge key", () => {
     expect(() => strategicMerge(pod, {}, { spec: { containers: [{ image: "x" }] } })).toThrow(
       "does not contain declared merge key: name",
     );
@@ -84,7 +84,7 @@ describe("JSON patches", () => {
     });
   });
 
-  it("carry out operations in order", () => {
+  it("apply operations in order", () => {
     const operations = [
       { op: "test", path: "/a/0", value: 1 },
       { op: "add", path: "/a/-", value: 3 },
@@ -94,7 +94,7 @@ describe("JSON patches", () => {
     expect(jsonPatch({ a: [1, 2], b: 5 }, operations)).toEqual({ a: [1, 3], "c/d": 5 });
   });
 
-  it("leave the original alone when a test fails", () => {
+  it("leave the original unchanged when a test operation fails", () => {
     const original = { a: 1 };
     expect(() =>
       jsonPatch(original, [

@@ -14,7 +14,7 @@ export interface Quantity {
   readonly format: "decimal" | "binary" | "exponent";
 }
 
-/** undefined for text that is no quantity */
+/** Returns undefined for an invalid quantity. */
 export function parseQuantity(text: string): Quantity | undefined {
   const match = /^([+-]?)(\d*)(?:\.(\d*))?(Ki|Mi|Gi|Ti|Pi|Ei|[numkMGTPE]?|[eE][+-]?\d+)$/.exec(text);
   if (match === null) return undefined;
@@ -37,7 +37,7 @@ export function parseQuantity(text: string): Quantity | undefined {
     else denominator *= 10n ** BigInt(-power);
   }
   numerator *= NANO;
-  // away from zero: a request is never rounded to less than was asked
+  // round away from zero, so that a request never shrinks
   let nanos = (numerator + denominator - 1n) / denominator;
   if (nanos > MAX) nanos = MAX;
   return { nanos: sign === "-" ? -nanos : nanos, format };
@@ -68,7 +68,7 @@ export function printQuantity({ nanos, format }: Quantity): string {
   return step === 3 ? `${minus}${units}` : `${minus}${units}e${(step - 3) * 3}`;
 }
 
-/** Canonical text of a quantity; numbers are read as their decimal text. undefined if it is none. */
+/** Canonical text of a quantity; numbers are read as their decimal text. undefined if it is invalid. */
 export function canonicalQuantity(value: unknown): string | undefined {
   if (typeof value !== "string" && !isNumeric(value)) return undefined;
   const parsed = parseQuantity(String(value).trim());

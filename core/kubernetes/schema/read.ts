@@ -71,8 +71,8 @@ function fill(message: Message, value: Json, into: Json, table: TypeTable): void
 }
 
 /**
- * The value as Go's JSON encoder would print it: what may be left out if empty is, what may not is there. Makes a new
- * object.
+ * A copy of the value as Go's JSON encoder would print it: empty omitempty fields are dropped, and the others are
+ * always present.
  */
 export function complete(message: Message, value: Json, table: TypeTable = messageNamed): Json {
   const into: Json = {};
@@ -125,10 +125,10 @@ function jsonType(value: unknown): string {
         : typeof value;
 }
 
-/** Whole objects also where they stand in others, as a stateful set's claims do. */
+/** Types that are complete objects even when embedded, such as the claim templates of a StatefulSet. */
 const WHOLE_OBJECTS: ReadonlySet<string> = new Set(["core.PersistentVolumeClaim"]);
 
-/** One reading: where it is, for messages, and the unknown fields that it met. */
+/** The state of one decode: the current path, for error messages, and the unknown fields found. */
 class Reading {
   readonly unknown: string[] = [];
 
@@ -163,7 +163,7 @@ class Reading {
   }
 
   private wrong(owner: string, type: FieldType, value: unknown, path: string): ShapeError {
-    // Go names struct fields: no indices, no keys of maps
+    // Go's messages name struct fields, without indices or map keys
     const where = `Go struct field ${owner}.${path.replace(/\[[^\]]*\]/g, "")}`;
     return new ShapeError(
       `json: cannot unmarshal ${jsonType(value)} into ${where} of type ${goType(type)}`,
@@ -204,7 +204,7 @@ class Reading {
       case "Quantity": {
         const text = canonicalQuantity(value);
         if (text === undefined) {
-          // 64mi: Go's letters of suffixes, in an order that means nothing
+          // such as 64mi: valid suffix letters that form no valid suffix
           if (/^[+-]?\d+\.?\d*[eEinumkKMGTP]+$/.test(String(value)))
             throw new ShapeError("unable to parse quantity's suffix");
           throw new ShapeError(

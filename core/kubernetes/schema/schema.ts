@@ -26,15 +26,12 @@ export interface ListSchema {
   readonly kind: "list";
   readonly list: "atomic" | "set" | "map";
   readonly keys: readonly string[];
-  /** what a key that an element leaves out counts as, such as the protocol of a port */
+  /** the default for a key that an element omits, such as the protocol of a port */
   readonly keyDefault: (key: string) => unknown;
   readonly element: () => Schema;
 }
 export type Node = ObjectSchema | MapSchema | ListSchema | { readonly kind: "scalar" } | { readonly kind: "any" };
-/**
- * A node, with what a strategic merge patch may do to the field that holds it, and the JSON schema of a custom resource
- * at the top.
- */
+/** A schema node with its field's patch strategy, and at the root the JSON schema of a custom resource. */
 export type Schema = Node & { readonly patch?: Patch | undefined; readonly openapi?: Json };
 
 const SCALAR: Schema = { kind: "scalar" };
@@ -100,7 +97,7 @@ function fromMessage(message: Message, atomic = false): Schema {
   return schema;
 }
 
-/** Adds the two fields that every object has and no message does. */
+/** Adds apiVersion and kind, which every object has but no message declares. */
 function withType(schema: Schema, meta?: Schema): Schema {
   if (schema.kind !== "object") return schema;
   const { field } = schema;
@@ -115,7 +112,7 @@ function withType(schema: Schema, meta?: Schema): Schema {
   };
 }
 
-/** The schema of a built-in type; undefined for a type that nobody declared. */
+/** The schema of a built-in type; undefined for an undeclared type. */
 export function schemaOf(apiVersion: string, kind: string): Schema | undefined {
   const message = messageOf(apiVersion, kind);
   return message === undefined ? undefined : withType(fromMessage(message));

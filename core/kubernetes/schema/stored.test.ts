@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { decodeStored, DecodeError, encodeProtobuf, encodeStored, readObject, type KubeObject } from "./index.ts";
 
-/** Made by k8s.io/api's own types (v0.37) from the objects beside them. */
+/** Generated from the accompanying objects with the types of k8s.io/api v0.37. */
 const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
   {
     object: {
@@ -293,22 +293,22 @@ const GOLDEN: readonly { object: KubeObject; hex: string }[] = [
   },
 ];
 
-describe("objects as etcd keeps them", () => {
+describe("objects as stored in etcd", () => {
   for (const { object, hex } of GOLDEN) {
-    it(`${object.apiVersion} ${object.kind} becomes Kubernetes' own bytes`, () => {
+    it(`${object.apiVersion} ${object.kind} encodes to the same bytes as in Kubernetes`, () => {
       expect(encodeProtobuf(readObject(object).object).toString("hex")).toBe(hex);
     });
-    it(`${object.apiVersion} ${object.kind} is read back from Kubernetes' own bytes`, () => {
+    it(`${object.apiVersion} ${object.kind} decodes from the bytes that Kubernetes writes`, () => {
       expect(decodeStored(Buffer.from(hex, "hex"))).toEqual(readObject(object).object);
     });
   }
 
-  it("keeps no resource version: that is the key's revision", () => {
+  it("omits resourceVersion, which is the key's revision", () => {
     const object: KubeObject = { apiVersion: "v1", kind: "ConfigMap", metadata: { name: "a", resourceVersion: "7" } };
     expect(decodeStored(encodeStored(object)).metadata.resourceVersion).toBeUndefined();
   });
 
-  it("keeps custom resources as JSON", () => {
+  it("stores custom resources as JSON", () => {
     const object: KubeObject = {
       apiVersion: "example.com/v1",
       kind: "Crontab",
@@ -321,7 +321,7 @@ describe("objects as etcd keeps them", () => {
     expect(decodeStored(encodeStored(object))).toEqual(object);
   });
 
-  it("names every truncation with an offset, and accepts none", () => {
+  it("rejects every truncated value and reports the offset", () => {
     const whole = encodeStored(readObject(GOLDEN[0]?.object ?? {}).object);
     for (let length = 0; length < whole.length - 4; length++) {
       let error: unknown;
@@ -330,13 +330,13 @@ describe("objects as etcd keeps them", () => {
       } catch (thrown) {
         error = thrown;
       }
-      // cut between two fields of the envelope, a value is only shorter: an object without its message
+      // a value truncated between two envelope fields still decodes, as an object without its message
       if (error !== undefined) expect(error).toBeInstanceOf(DecodeError);
     }
     expect(() => decodeStored(whole.subarray(0, 40))).toThrow(/byte \d+: expected/);
   });
 
-  it("says what stands where the magic should be", () => {
+  it("reports the bytes found instead of the magic prefix", () => {
     expect(() => decodeStored(Buffer.from("k9s\0x"))).toThrow("byte 0: expected 6b 38 73 00, found 6b 39 73 00");
   });
 });

@@ -146,11 +146,11 @@ export function decodeProtobuf(body: Buffer): KubeObject {
   return object as unknown as KubeObject;
 }
 
-/** What etcd keeps for the object. `resourceVersion` is left out: it is the key's mod revision. */
+/** The value to store in etcd. `resourceVersion` is omitted, because it is the key's mod revision. */
 export function encodeStored(object: KubeObject): Buffer {
   const { resourceVersion: _, selfLink: __, ...metadata } = object.metadata;
   const stored = { ...object, metadata };
-  // Kubernetes' aggregator has a store of its own making, which writes JSON
+  // the Kubernetes aggregator has its own storage configuration, which writes JSON
   if (messageOf(object.apiVersion, object.kind) !== undefined && object.kind !== "APIService")
     return encodeProtobuf(stored);
   return Buffer.from(`${jsonText(stored)}\n`);
@@ -180,7 +180,7 @@ export function keepUnknownFields(stored: Buffer, written: Buffer): Buffer {
   return raw === after.raw ? written : inEnvelope(after.apiVersion, after.kind, raw);
 }
 
-/** Either form that a value under /registry may have. @throws DecodeError */
+/** Decodes a value under /registry, in protobuf or JSON. @throws DecodeError */
 export function decodeStored(value: Buffer): KubeObject {
   if (value[0] !== 0x7b) return decodeProtobuf(value);
   let parsed: unknown;

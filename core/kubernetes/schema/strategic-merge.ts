@@ -128,10 +128,9 @@ function mergeList(
 }
 
 /**
- * The order that the patch asks for, or that of its own elements. Elements that only the server has keep their place:
- * each stands before the first ordered one that followed it there; ordered ones that are new come as soon as it is
- * their turn.
- * @param live the list before the patch
+ * Sorts by the patch's $setElementOrder, or else by the order of its elements. An element that is only in the live list
+ * stays before the first ordered element that followed it there; new ordered elements are placed as early as their
+ * order allows. @param live the list before the patch
  */
 function sort(
   list: readonly unknown[],

@@ -31,7 +31,9 @@ function innerOf(field: Field): Message | undefined {
   return type.kind === "map" && type.of.kind === "message" ? entryOf(field, type.of) : undefined;
 }
 
-/** Those that are set, as in `spec.behavior.scaleUp.#4`. Go also writes the zero values of most fields. */
+/**
+ * The unknown fields that are set, such as `spec.behavior.scaleUp.#4`. Go also writes the zero values of most fields.
+ */
 export function unknownIn(message: Message, bytes: Buffer, path = ""): string[] {
   const counts = new Map<number, number>();
   return wireFields(bytes).flatMap(({ no, wire, value }) => {
@@ -47,8 +49,8 @@ export function unknownIn(message: Message, bytes: Buffer, path = ""): string[] 
 }
 
 /**
- * For each new element of a list or map, the stored element that it continues: one that is unchanged, else the one with
- * its key, else, in a list without keys that has kept its length, the one at its index.
+ * Matches each new element of a list or map to a stored element: an unchanged one, else the one with the same key,
+ * else, in an unkeyed list of unchanged length, the one at the same index.
  */
 function predecessors(
   field: Field,
@@ -100,8 +102,7 @@ function hasUnknown(message: Message, bytes: Buffer): boolean {
 }
 
 /**
- * `written` with the unknown fields of `stored`. Those within a part that the write removes go with it. @throws
- * DecodeError
+ * `written` with the unknown fields of `stored`. Unknown fields inside a removed part are dropped. @throws DecodeError
  */
 export function withUnknown(message: Message, stored: Buffer, written: Buffer): Buffer {
   if (!hasUnknown(message, stored)) return written;

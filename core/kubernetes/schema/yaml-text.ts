@@ -7,7 +7,7 @@ import { isPlainObject } from "../../base/proto/plain-object.ts";
 const WIDTH = 80;
 const SIMPLE_KEY_MAX = 128;
 
-/** The order of goyaml's keyList: digits by value, letters before what is no letter. */
+/** The order of goyaml's keyList: digits by value, letters before non-letters. */
 function compareKeys(a: string, b: string): number {
   const [left, right] = [[...a], [...b]];
   const letter = (char: string): boolean => /\p{L}/u.test(char);
@@ -64,7 +64,7 @@ const WORDS = new Set([
 for (const word of ["y", "yes", "true", "on", "n", "no", "false", "off"])
   for (const form of [word, word[0]!.toUpperCase() + word.slice(1), word.toUpperCase()]) WORDS.add(form);
 
-/** Whether plain text would be read as something that is no text. */
+/** Whether a plain scalar would be parsed as something other than a string. */
 function resolves(text: string): boolean {
   if (WORDS.has(text)) return true;
   if (!/^[-+.\d]/.test(text)) return false;
@@ -167,7 +167,7 @@ function escaped(char: string): string {
       : `\\U${hex.padStart(8, "0")}`;
 }
 
-/** In characters: some take two units of a string. */
+/** Counts code points, some of which take two UTF-16 units. */
 const widthOf = (text: string): number => (/[\ud800-\udbff]/.test(text) ? [...text].length : text.length);
 
 class Writer {
@@ -188,13 +188,13 @@ class Writer {
     this.put(`\n${" ".repeat(indent)}`);
   }
 
-  /** @param indent of the collection that it stands in. @param key text that may not be folded */
+  /** @param indent the indentation of the enclosing collection @param key a key, which must not be folded */
   scalar(value: unknown, indent: number, key = false): void {
     if (typeof value !== "string") {
       this.put(value === null || value === undefined ? "null" : String(value));
       return;
     }
-    // most texts, and the longest, such as a secret's: no character of them needs a look
+    // fast path: most strings, including long ones such as Secret data, need no per-character analysis
     if (!/^\W|[^\w+/=.-]/.test(value) && !resolves(value)) return this.put(value);
     const chars = [...value];
     const looks = looksOf(chars);
@@ -247,7 +247,7 @@ class Writer {
     for (const line of lines) this.put(line === "" ? "\n" : `\n${" ".repeat(indent)}${line}`);
   }
 
-  /** @param indent where the names of a map stand. @param inline the first one stands where the cursor is */
+  /** @param indent the column of a map's keys @param inline the first entry starts on the current line */
   node(value: unknown, indent: number, inline: boolean): void {
     if (Array.isArray(value)) {
       if (value.length === 0) this.put("[]");

@@ -3,7 +3,7 @@
  * throws an ApiError, whose status is sent unchanged.
  */
 
-/** Which object an error is about. */
+/** The object that an error refers to. */
 export interface Subject {
   readonly group: string;
   readonly plural: string;
@@ -46,7 +46,7 @@ export class ApiError extends Error {
     message: string,
     readonly details?: StatusDetails,
     options?: ErrorOptions,
-    /** where a list that expired can go on, inconsistently */
+    /** the token with which an expired list can continue, inconsistently */
     private readonly continueFrom = "",
   ) {
     super(message, options);
@@ -107,7 +107,7 @@ export function invalid(subject: Subject, name: string, causes: readonly Cause[]
   });
 }
 
-/** What was asked beside the object. @param kind such as "PatchOptions" */
+/** Invalid request options. @param kind such as "PatchOptions" */
 export function invalidOptions(kind: string, causes: readonly Cause[]): ApiError {
   return invalid({ group: "meta.k8s.io", plural: "", kind }, "", causes);
 }
@@ -153,7 +153,7 @@ export function tooLarge(): ApiError {
   return new ApiError(413, "RequestEntityTooLarge", "Request entity too large: limit is 3145728");
 }
 
-/** A resourceVersion that the store or the cache has not come to yet (apiserver pkg/storage/errors.go). */
+/** A resourceVersion that the store or the cache has not reached yet (apiserver pkg/storage/errors.go). */
 export function tooLargeResourceVersion(asked: number, current: number): ApiError {
   return new ApiError(504, "Timeout", `Timeout: Too large resource version: ${asked}, current: ${current}`, {
     causes: [{ reason: "ResourceVersionTooLarge", message: "Too large resource version" }],
@@ -171,12 +171,12 @@ export function writeTimeout(options?: ErrorOptions): ApiError {
   );
 }
 
-/** What has no name in Kubernetes: the text of what went wrong, code 500. */
+/** An error without a Kubernetes reason: the plain message, with code 500. */
 export function internal(message: string, options?: ErrorOptions): ApiError {
   return new ApiError(500, "", message, undefined, options);
 }
 
-/** What Kubernetes itself calls an internal error. */
+/** An error with the reason InternalError. */
 export function internalError(message: string, options?: ErrorOptions): ApiError {
   return new ApiError(500, "InternalError", `Internal error occurred: ${message}`, { causes: [{ message }] }, options);
 }

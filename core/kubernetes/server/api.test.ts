@@ -73,7 +73,7 @@ async function watched(
 }
 
 describe("objects in the store", () => {
-  it("lie under the keys that Kubernetes has, without a resourceVersion", async () => {
+  it("are stored under the same keys as in Kubernetes, without a resourceVersion", async () => {
     await maps.writes.create("default", map("a"), context);
     const { found } = await store.get("/registry/configmaps/default/a");
     expect((JSON.parse(found!.value.toString()) as KubeObject).metadata).not.toHaveProperty("resourceVersion");
@@ -82,7 +82,7 @@ describe("objects in the store", () => {
     expect((await store.get("/registry/minions/m1")).found).toBeDefined();
   });
 
-  it("are made once", async () => {
+  it("cannot be created twice", async () => {
     await maps.writes.create("default", map("a"), context);
     expect((await refusal(maps.writes.create("default", map("a"), context))).status).toMatchObject({
       reason: "AlreadyExists",
@@ -96,7 +96,7 @@ describe("objects in the store", () => {
     expect(made.metadata.name).toMatch(/^x-[a-z0-9]{5}$/);
   });
 
-  it("need a namespace that is there and not going", async () => {
+  it("require a namespace that exists and is not terminating", async () => {
     expect((await refusal(maps.writes.create("nowhere", map("a"), context))).message).toBe(
       'namespaces "nowhere" not found',
     );
@@ -117,7 +117,7 @@ describe("objects in the store", () => {
     expect(store.writes).toBe(writes);
   });
 
-  it("are changed only at the resourceVersion that was named", async () => {
+  it("are updated only at the given resourceVersion", async () => {
     const first = await maps.writes.create("default", map("a", { x: "1" }), context);
     await maps.writes.update("default", "a", "", map("a", { x: "2" }), context);
     const late = { ...first, data: { x: "3" } };
@@ -129,7 +129,7 @@ describe("objects in the store", () => {
     });
   });
 
-  it("survive two writers of different fields", async () => {
+  it("keep concurrent updates to different fields", async () => {
     await maps.writes.create("default", map("a", {}), context);
     const patch = (data: Record<string, string>): Promise<unknown> =>
       maps.writes.patch("default", "a", "", "application/merge-patch+json", { data }, false, context);
@@ -137,7 +137,7 @@ describe("objects in the store", () => {
     expect((await maps.reads.get("default", "a"))["data"]).toEqual({ x: "1", y: "2", z: "3" });
   });
 
-  it("stay while a finalizer holds them, and go with the last one", async () => {
+  it("remain until their last finalizer is removed", async () => {
     await maps.writes.create("default", { metadata: { name: "a", finalizers: ["lab/held"] } }, context);
     const marked = (await maps.writes.delete("default", "a", PLAIN_DELETE)) as KubeObject;
     expect(marked.metadata.deletionTimestamp).toBeDefined();
@@ -153,7 +153,7 @@ describe("objects in the store", () => {
     expect((await refusal(maps.reads.get("default", "a"))).code).toBe(404);
   });
 
-  it("are deleted only as what they were meant to be", async () => {
+  it("are deleted only if the preconditions match", async () => {
     await maps.writes.create("default", map("a"), context);
     const wrong: DeleteOptions = { ...PLAIN_DELETE, uid: "other" };
     expect((await refusal(maps.writes.delete("default", "a", wrong))).message).toContain(
@@ -166,7 +166,7 @@ describe("objects in the store", () => {
     });
   });
 
-  it("count generations of their spec, and keep their status apart", async () => {
+  it("increment generation on spec changes, and update status separately", async () => {
     const { writes } = of("deployments", "apps");
     await writes.create(
       "default",
@@ -196,7 +196,7 @@ describe("objects in the store", () => {
     expect(after).toMatchObject({ metadata: { generation: 2 }, spec: { replicas: 2 }, status: { replicas: 1 } });
   });
 
-  it("services have addresses of their own", async () => {
+  it("allocates a distinct cluster IP to each Service", async () => {
     const { writes } = of("services");
     const service = (name: string, spec: object): Promise<KubeObject> =>
       writes.create("default", { metadata: { name }, spec: { ports: [{ port: 80 }], ...spec } }, context);
@@ -217,7 +217,7 @@ describe("lists", () => {
       await maps.writes.create("default", map(name, {}, { odd: String("ace".includes(name)) }), context);
   });
 
-  it("come in pages of one revision", async () => {
+  it("are paginated at a single revision", async () => {
     const first = await maps.reads.list("default", { ...EVERYTHING, limit: 2 });
     expect([names(first.items), first.remaining]).toEqual([["a", "b"], 3]);
     await maps.writes.delete("default", "c", PLAIN_DELETE);
@@ -227,7 +227,7 @@ describe("lists", () => {
     expect(second.resourceVersion).toBe(first.resourceVersion);
   });
 
-  it("end with 410 and a way to go on when their revision was compacted", async () => {
+  it("fail with 410 and a continue token when their revision was compacted", async () => {
     const first = await maps.reads.list("default", { ...EVERYTHING, limit: 2 });
     await maps.writes.delete("default", "e", PLAIN_DELETE);
     store.compact(store.revision);
@@ -243,14 +243,14 @@ describe("lists", () => {
     expect(names(rest.items)).toEqual(["c", "d"]);
   });
 
-  it("fill a page with what is selected", async () => {
+  it("fill each page with matching objects", async () => {
     const { parseLabelSelector } = await import("./objects/selector-text.ts");
     const page = await maps.reads.list("default", { ...EVERYTHING, limit: 2, labels: parseLabelSelector("odd=true") });
     expect(names(page.items)).toEqual(["a", "c"]);
     expect(page.remaining).toBeUndefined();
   });
 
-  it("from the cache need not ask the store", async () => {
+  it("are served from the cache without reading the store", async () => {
     await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" });
     store.failure = new StoreError("unavailable", "etcdserver: request timed out");
     expect((await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" })).items).toHaveLength(5);
@@ -260,7 +260,7 @@ describe("lists", () => {
     });
   });
 
-  it("that must be fresh ask how far etcd is until it says so", async () => {
+  it("repeat the progress request until etcd responds, when they must be consistent", async () => {
     await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" });
     await of("nodes").writes.create("", { metadata: { name: "m1" } }, context);
     store.questionsLost = 2;
@@ -269,7 +269,7 @@ describe("lists", () => {
     ).toBe(String(store.revision));
   });
 
-  it("refuse a revision that is not there yet", async () => {
+  it("reject a future revision", async () => {
     expect(
       (await refusal(maps.reads.list("default", { ...EVERYTHING, resourceVersion: "9999", match: "Exact" }))).status,
     ).toMatchObject({
@@ -280,7 +280,7 @@ describe("lists", () => {
 });
 
 describe("watches", () => {
-  it("tell what comes into a selection and goes out of it", async () => {
+  it("report objects that enter and leave the selection", async () => {
     const { parseLabelSelector } = await import("./objects/selector-text.ts");
     await maps.writes.create("default", map("a", {}, { on: "yes" }), context);
     const { seen, end } = await watched({ resourceVersion: "0", labels: parseLabelSelector("on=yes") });
@@ -301,9 +301,9 @@ describe("watches", () => {
     end();
   });
 
-  it("begin where they are told to", async () => {
+  it("start at the requested resourceVersion", async () => {
     const first = await maps.writes.create("default", map("a"), context);
-    // the cache has been filled before the rest
+    // fill the cache before the remaining writes
     await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" });
     await maps.writes.create("default", map("b"), context);
     const { seen, end } = await watched({ resourceVersion: first.metadata.resourceVersion! });
@@ -311,7 +311,7 @@ describe("watches", () => {
     end();
   });
 
-  it("hear what was written after the client's list, the first one of a resource too", async () => {
+  it("deliver writes made after the client's list, including a resource's first write", async () => {
     const { resourceVersion } = await maps.reads.list("default", EVERYTHING);
     await maps.writes.create("default", map("between"), context);
     const { seen, errors, end } = await watched({ resourceVersion });
@@ -321,7 +321,7 @@ describe("watches", () => {
     end();
   });
 
-  it("from before what the cache knows end with 410", async () => {
+  it("fail with 410 when they start before the cache's window", async () => {
     await maps.writes.create("default", map("a"), context);
     const { resourceVersion } = await maps.reads.list("default", EVERYTHING);
     await maps.writes.create("default", map("b"), context);
@@ -331,7 +331,7 @@ describe("watches", () => {
     expect((await watched({ resourceVersion: "1" })).errors).toEqual([410]);
   });
 
-  it("of a client ahead of the store are deaf until it is there", async () => {
+  it("deliver nothing until the store reaches the client's revision", async () => {
     await maps.reads.list("default", { ...EVERYTHING, resourceVersion: "0" });
     const { seen, end } = await watched({ resourceVersion: String(store.revision + 1) });
     await maps.writes.create("default", map("lost"), context);
@@ -340,14 +340,14 @@ describe("watches", () => {
     end();
   });
 
-  it("give the state first and mark its end", async () => {
+  it("send the initial events, followed by a bookmark", async () => {
     await maps.writes.create("default", map("a"), context);
     const { seen, end } = await watched({ initialEvents: true, bookmarks: true });
     expect(seen).toEqual(["ADDED a", "BOOKMARK "]);
     end();
   });
 
-  it("end when the store's watch ends, and the cache is filled again", async () => {
+  it("close when the store's watch closes, and the cache is refilled", async () => {
     const { errors } = await watched({ resourceVersion: "0" });
     store.breakWatches(new StoreError("compacted", "etcdserver: mvcc: required revision has been compacted"));
     expect(errors).toEqual([410]);
@@ -358,7 +358,7 @@ describe("watches", () => {
   });
 });
 
-describe("services that are made at the same moment", () => {
+describe("concurrently created Services", () => {
   const service = (name: string, port: object = {}) => ({
     metadata: { name },
     spec: { type: "NodePort", ports: [{ port: 80, ...port }] },
@@ -372,7 +372,7 @@ describe("services that are made at the same moment", () => {
     };
   });
 
-  it("get addresses and ports of their own", async () => {
+  it("get distinct addresses and ports", async () => {
     const made = await Promise.all(
       Array.from({ length: 120 }, (_, at) => of("services").writes.create("default", service(`s${at}`), context)),
     );
@@ -381,7 +381,7 @@ describe("services that are made at the same moment", () => {
     expect(new Set(specs.map((spec) => spec.ports[0]!.nodePort)).size).toBe(120);
   });
 
-  it("do not both get the port that they name, and one that fails keeps none", async () => {
+  it("do not both get the same requested port, and a failed create releases its ports", async () => {
     const make = (name: string, nodePort: number) =>
       of("services").writes.create("default", service(name, { nodePort }), context);
     const [, second] = await Promise.all([make("a", 30001), refusal(make("b", 30001))]);

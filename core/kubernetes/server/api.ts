@@ -27,7 +27,7 @@ import type { StoredAddresses } from "../../base/platform/stored-addresses.ts";
 import { registerExisting, registerWritten } from "./registry/object-addresses.ts";
 
 export interface ApiOptions {
-  /** the same for all, unless --etcd-servers-overrides says otherwise */
+  /** the same for all types, unless --etcd-servers-overrides is set */
   readonly storeFor: (type: ServedType) => KeyValueStore;
   /** --etcd-prefix */
   readonly root: string;
@@ -40,15 +40,15 @@ export interface ApiOptions {
   readonly ips: ClusterIps;
   readonly nodePorts?: NodePorts;
   readonly clock: Clock;
-  /** from 0 up to 1 */
+  /** a random number from 0 up to 1 */
   readonly draw: () => number;
   readonly newUid: () => string;
   readonly log: (text: string, severity?: "E") => void;
-  /** absent: nobody can look */
+  /** if absent, requests are not traced */
   readonly trace?: Trace;
-  /** admission plugins that are on; absent: the usual ones */
+  /** the enabled admission plugins; defaults to DEFAULT_PLUGINS */
   readonly plugins?: ReadonlySet<string>;
-  /** absent: no webhook can be reached */
+  /** if absent, no webhook can be reached */
   readonly post?: AdmissionDependencies["post"];
   /** absent outside a lab */
   readonly stored?: StoredAddresses | undefined;
@@ -65,13 +65,13 @@ export interface Resource {
   readonly writes: Writes;
 }
 
-/** Letters of generated names: no vowels, nothing that looks like another (apimachinery util/rand). */
+/** The alphabet of generated names: no vowels or look-alike characters (apimachinery util/rand). */
 const ALPHABET = "bcdfghjklmnpqrstvwxz2456789";
 const CRDS = "customresourcedefinitions.apiextensions.k8s.io";
 const AGAIN_MS = 1000;
 
 export class Api {
-  /** counts changes of what is served */
+  /** counts changes to the set of served resources */
   revision = 1;
   readonly trace: Trace;
   readonly meters: StorageMeters;
@@ -101,7 +101,7 @@ export class Api {
       changed: (plugin) => this.trace.current?.admitted.push(plugin),
       find: (group, plural, namespace, name) =>
         this.named(group, plural)!.reads.get(namespace, name, "").catch(orUndefined),
-      // Kubernetes' plugins ask through a client of their own: that is no step of the request's way
+      // Kubernetes' plugins use their own client, so their lookups are not part of the request's trace
       list: (group, plural, namespace) => this.trace.outside(() => this.named(group, plural)!.reads.stored(namespace)),
       cached: async (group, plural) =>
         (
@@ -159,7 +159,7 @@ export class Api {
     return [...BUILT_IN, ...this.custom];
   }
 
-  /** One for each place in the store, whatever versions and groups its objects are served in. */
+  /** One type for each storage prefix, regardless of the versions and groups in which it is served. */
   get stored(): readonly ServedType[] {
     const seen = new Set<string>([""]);
     return this.types.filter(({ storagePrefix }) => !seen.has(storagePrefix) && seen.add(storagePrefix));
@@ -174,7 +174,7 @@ export class Api {
     return this.resources.get(`${group}/${version}/${plural}`);
   }
 
-  /** Whatever version it has. */
+  /** Finds a resource in any version. */
   named(group: string, plural: string): Resource | undefined {
     return [...this.resources.values()].find(({ type }) => type.group === group && type.plural === plural);
   }
@@ -186,7 +186,7 @@ export class Api {
     );
   }
 
-  /** What an object belongs to, or an Event is about, for whoever follows a change through the controllers. */
+  /** An object's owners, or an Event's involved object, for tracing a change through the controllers. */
   ownersOf(object: JsonMap): ObjectName[] {
     const { namespace = "", ownerReferences = [] } = (object["metadata"] ?? {}) as KubeObject["metadata"];
     return [...ownerReferences, at(object, "involvedObject")]
@@ -301,7 +301,7 @@ export class Api {
     );
   }
 
-  /** Every API server sees the definition and may be the one to say it; the others find it said. */
+  /** Every API server tries to set the conditions; the others then find them already set. */
   private async establish(writes: Writes, name: string): Promise<void> {
     const context = {
       manager: "kube-apiserver",

@@ -4,7 +4,7 @@
  */
 import type { FieldError, KubeObject, ManagedFieldsEntry } from "../schema/index.ts";
 
-/** How the objects of one type are built; what it is made of is the table's business. */
+/** The schema of one type, opaque to the server. */
 export type KindSchema = object;
 
 export interface ApplyConflict {
@@ -17,7 +17,7 @@ type Json = Record<string, unknown>;
 export interface Kinds {
   /** Value for etcd: `k8s\0` and protobuf for built-in types, JSON for custom resources. */
   encodeStored(object: KubeObject): Buffer;
-  /** @throws Error where the bytes are no object */
+  /** @throws Error if the bytes are not an object */
   decodeStored(value: Buffer): KubeObject;
   /** `written`, with the fields of `stored` that the schema lacks */
   keepUnknownFields(stored: Buffer, written: Buffer): Buffer;
@@ -28,8 +28,8 @@ export interface Kinds {
   /** One event of a watch in protobuf, with its length before it. */
   encodeWatchEvent(type: string, object: Json): Buffer;
   /**
-   * An object as typed Go code reads it: unknown fields told of as Go tells them (`unknown field "spec.x"`), wrong
-   * types refused. @throws Error
+   * Decodes an object as typed Go code does: reports unknown fields (`unknown field "spec.x"`) and rejects wrong types.
+   * @throws Error
    */
   readObject(json: Json, schema?: KindSchema): { readonly object: KubeObject; readonly unknown: readonly string[] };
   applyDefaults(object: KubeObject, schema?: KindSchema): void;

@@ -9,14 +9,14 @@ import type { Kinds, KindSchema } from "./kinds.ts";
 import { at, isPlainObject, type JsonMap, listAt, textAt } from "./objects/kube-object.ts";
 
 export interface ServedType extends ResourceType {
-  /** made by a CustomResourceDefinition, stored as JSON */
+  /** defined by a CustomResourceDefinition, stored as JSON */
   readonly custom: boolean;
   readonly schema?: KindSchema;
   /** additionalPrinterColumns of a custom resource */
   readonly columns?: readonly JsonMap[];
   /** selectableFields of a custom resource, as in "spec.color" */
   readonly selectable?: readonly string[];
-  /** where it is stored in another form than it is served in */
+  /** set if the stored form differs from the served form */
   readonly form?: StoredForm;
 }
 
@@ -42,7 +42,7 @@ export const BUILT_IN: readonly ServedType[] = RESOURCES.map((type) => {
   return { ...type, custom: false, ...(form === undefined ? {} : { form }) };
 });
 
-/** Of either group: they are kept for a while only, and never cached. */
+/** Events of either group. They have a TTL and are never cached. */
 export function isEvent(type: Pick<Subject, "group" | "plural">): boolean {
   return type.plural === "events" && (type.group === "" || type.group === "events.k8s.io");
 }
@@ -59,8 +59,7 @@ function versionForm(served: string, stored: string): StoredForm {
 }
 
 /**
- * What a CustomResourceDefinition that is established serves, one for each version; all versions have the same fields
- * (conversion None).
+ * The types that an established CRD serves, one for each version. All versions have the same fields (conversion None).
  */
 export function customTypes(crd: KubeObject, kinds: Pick<Kinds, "schemaOfCrd">): ServedType[] {
   const group = textAt(crd, "spec.group");
@@ -70,7 +69,7 @@ export function customTypes(crd: KubeObject, kinds: Pick<Kinds, "schemaOfCrd">):
     listAt(crd, "spec.versions").find((version) => at(version, "storage") === true),
     "name",
   );
-  // conversion webhooks are never called: such objects keep the version in which they were written, and say so
+  // conversion webhooks are never called: such objects keep the version in which they were written as their apiVersion
   const convertsByName = textAt(crd, "spec.conversion.strategy") !== "Webhook" && storage !== "";
   return listAt(crd, "spec.versions")
     .filter((version): version is JsonMap => isPlainObject(version) && version["served"] === true)

@@ -11,7 +11,10 @@ export interface ClusterApis {
   readonly release: number;
 }
 
-/** @param apiServices names such as "v1.apps" @returns undefined if the API server has not registered its own */
+/**
+ * @param apiServices names such as "v1.apps" @returns undefined if the API server has not registered its built-in
+ * groups
+ */
 export function clusterApis(apiServices: readonly string[]): ClusterApis | undefined {
   const apiVersions = new Set(
     apiServices.map((name) => {

@@ -17,7 +17,7 @@ const stored = (apiVersion: string, kind: string, ...fields: Buffer[]): Buffer =
 const NAME = field(1, field(1, "a"));
 
 describe("protobuf", () => {
-  it("names the unknown fields that are set, by path and number", () => {
+  it("reports the unknown fields that are set, by path and number", () => {
     const container = field(2, field(1, "c"), field(900, "later"), field(901, 0));
     const { object, undecoded } = decodeUpstream(stored("v1", "Pod", NAME, field(2, container), field(99, 7)));
     expect(object["spec"]).toEqual({ containers: [{ name: "c", resources: {} }] });
@@ -52,7 +52,7 @@ describe("protobuf", () => {
     expect(metadata("v1.resource.k8s.io")).toEqual({});
   });
 
-  it("reads the metadata of an unknown kind, and names the rest", () => {
+  it("reads the metadata of an unknown kind, and reports the other fields", () => {
     expect(decodeUpstream(stored("route.openshift.io/v1", "Route", NAME, field(2, field(1, "host"))))).toEqual({
       object: { apiVersion: "route.openshift.io/v1", kind: "Route", metadata: { name: "a" } },
       undecoded: ["#2"],
@@ -110,7 +110,7 @@ describe("a damaged value", () => {
     ["truncated CBOR", cbor(Buffer.from("\x49hunter2")), "CBOR"],
     ["deeply nested JSON", json(`"data":${"[".repeat(9000)}${"]".repeat(9000)}}`), "at most 500 levels of nesting"],
     ["deeply nested CBOR", cbor(Buffer.alloc(100_000, 0x81)), "CBOR"],
-  ])("says what was expected, without quoting it: %s", (_, value, expected) => {
+  ])("reports what was expected, without quoting the value: %s", (_, value, expected) => {
     expect(errorOf(value)?.expected).toBe(expected);
   });
 

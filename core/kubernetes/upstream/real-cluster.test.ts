@@ -1,4 +1,4 @@
-/** Compares what is decoded from a real cluster's snapshot with what its API server answered. */
+/** Compares what is decoded from a real cluster's snapshot with its API server's responses. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -18,7 +18,7 @@ it("reads every object of a Kubernetes 1.34 cluster as its API server returned i
   const text = gunzipSync(readFileSync(join(FIXTURES, "truth-plain.json.gz"))).toString();
   const answers = new Map((jsonValue(text) as { items: KubeObject[] }).items.map((one) => [identity(one), one]));
   const { objects } = await backups.open(backups.fixture("plain"));
-  // The API server renewed its Lease between the answers and the snapshot.
+  // The API server renewed its Lease between the responses and the snapshot.
   const revision = Math.max(...[...answers.values()].map(({ metadata }) => Number(metadata.resourceVersion)));
   const read: string[] = [];
   for (const { name, apiVersions } of objects.resources()) {

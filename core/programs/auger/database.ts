@@ -19,7 +19,7 @@ import { jsonText } from "../../kubernetes/schema/json-text.ts";
 /** Of each list that `analyze` prints. */
 const TOP = 12;
 
-/** What a command does with the buckets of the file that `--file` names. It waits for a member that has it. */
+/** Runs a command on the buckets of the `--file` database. Waits if a member holds the file lock. */
 export function inDatabase(read: (root: Bucket, flags: FlagSet, io: ProgramIo) => Output) {
   return async (flags: FlagSet, io: ProgramIo): Promise<void> => {
     const name = flags.string("file");
@@ -48,14 +48,14 @@ function compactedAt(root: Bucket): number {
   return mark === undefined ? 0 : mainOf(mark);
 }
 
-/** --revision; 0: now. What a compaction left of an earlier revision is not the state at that revision. */
+/** --revision, or 0 for the latest. The data that remains of a compacted revision is not the state at that revision. */
 function revisionOf(root: Bucket, flags: FlagSet): number {
   const until = flags.int("revision");
   if (until > 0 && until < compactedAt(root)) throw failure("required revision has been compacted");
   return until;
 }
 
-/** Oldest first. @param until 0: all */
+/** Oldest first. @param until 0 for all */
 function* changes(root: Bucket, until = 0): Iterable<{ readonly revision: Buffer; readonly pair: KeyValue }> {
   for (const { key, value } of bucketOf(root, "key").entries()) {
     if (until > 0 && mainOf(key) > until) return;
@@ -66,7 +66,9 @@ function* changes(root: Bucket, until = 0): Iterable<{ readonly revision: Buffer
 interface Key {
   /** a binary string, which sorts in byte order */
   readonly id: string;
-  /** where its last value is, as a binary string: a buffer that is kept would hold its whole page */
+  /**
+   * the revision of its last value, as a binary string, because a retained buffer would keep its whole page in memory
+   */
   readonly revision: string;
   readonly bytes: number;
   readonly versions: number;
@@ -78,7 +80,7 @@ interface Key {
 const bytesOf = (binary: string): Buffer => Buffer.from(binary, "latin1");
 const nameOf = ({ id }: Key): string => bytesOf(id).toString();
 
-/** Those that are not deleted, in order. */
+/** The keys that are not deleted, in order. */
 function* keysAt(root: Bucket, until: number, typeOf?: (value: Buffer) => string | undefined): Steps<Key[]> {
   const keys = new Map<string, Key>();
   for (const { revision, pair } of changes(root, until)) {
@@ -132,7 +134,7 @@ function* listed(root: Bucket, flags: FlagSet): Output {
       : undefined;
 }
 
-/** Also of a key that was deleted, until a compaction. */
+/** Includes the versions of deleted keys until they are compacted. */
 function* versioned(root: Bucket, flags: FlagSet, io: ProgramIo): Output {
   const key = flags.string("key");
   const pairs: KeyValue[] = [];

@@ -13,7 +13,7 @@ import { analyze, checksum, extract, FIELD_NAMES, inDatabase } from "./database.
 import { failure, objectIn, formatStoredValue } from "./values.ts";
 import { parseObjectYaml } from "../../kubernetes/server/objects/yaml-object.ts";
 
-/** @param names "file f": with its one letter */
+/** @param names the long name and the shorthand, such as "file f" */
 function flag(
   names: string,
   usage: string,
@@ -57,7 +57,7 @@ async function decode(flags: FlagSet, io: ProgramIo): Promise<void> {
 }
 
 async function encode(flags: FlagSet, io: ProgramIo): Promise<void> {
-  // ours was released with -f for the file
+  // our released version uses -f for the file
   const format = flags.string("format");
   const text = (await inputOf(io, /^(yaml|json)$/.test(format) ? flags.string("file") : format)).toString();
   const { object, unknown } = readObject(parseObjectYaml(`${text}\n`) as Parameters<typeof readObject>[0]);
@@ -77,7 +77,7 @@ function command(
       await work(given, io);
       return Exit.Success;
     } catch (error) {
-      // what is no object, no database or no file says so itself
+      // errors for an invalid object, an invalid database or a missing file already have a clear message
       if (error instanceof ExitError || !(error instanceof Error) || error instanceof TypeError || io.signal.aborted)
         throw error;
       throw failure(goFileError(error) ?? error.message);

@@ -11,7 +11,7 @@ export const failure = (message: string): ExitError => new ExitError(Exit.Error,
 /** The first bytes of protobuf, an encrypted value, JSON and CBOR. */
 const START = /k8s\0|k8s:enc:\w+:v\d:[^:]*|\{|\xd9\xd9\xf7/;
 
-/** Something may stand before it, as the key's line does in what `etcdctl get` prints. @throws ExitError */
+/** Skips any leading text, such as the key line that `etcdctl get` prints. @throws ExitError */
 function storedIn(data: Buffer): Buffer {
   const start = START.exec(data.toString("latin1"));
   if (start === null) throw failure("error reading input, does not appear to contain valid JSON or binary data");
@@ -37,7 +37,7 @@ function decode(data: Buffer): DecodedValue {
 /** @throws ExitError, DecodeError */
 export const objectIn = (data: Buffer): KubeObject => decode(data).object;
 
-/** Names on stderr the fields that the output lacks. @throws ExitError, DecodeError */
+/** Lists on stderr the fields that the output lacks. @throws ExitError, DecodeError */
 export function formatStoredValue(data: Buffer, format: string, io: ProgramIo): string {
   const { object, undecoded } = decode(data);
   if (format === "proto") throw failure("the lab's auger writes yaml and json only");

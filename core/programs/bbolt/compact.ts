@@ -9,7 +9,7 @@ import { whenUnlocked } from "../when-unlocked.ts";
 import { failure, withReadTransaction } from "./source.ts";
 
 interface Item {
-  /** the buckets that it is in */
+  /** the path of enclosing buckets */
   readonly within: readonly Buffer[];
   readonly key: Buffer;
   readonly content: Buffer | Bucket;
@@ -24,7 +24,7 @@ function* itemsOf(bucket: Bucket, within: readonly Buffer[] = []): Iterable<Item
   }
 }
 
-/** @param commitBytes 0: all in one commit */
+/** @param commitBytes 0 for a single commit */
 async function copy(root: Bucket, target: Database, commitBytes: number, io: ProgramIo): Promise<void> {
   let transaction = target.beginWrite();
   let bytes = 0;

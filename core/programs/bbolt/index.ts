@@ -26,7 +26,7 @@ const tree: Command = {
       use: "version",
       short: "Prints the version of bbolt",
       run(_flags, io) {
-        // what 1.5.0 says of itself
+        // the version that bbolt 1.5.0 prints
         io.stdout.write("bbolt Version: 1.4.0-alpha.0\n");
         return Promise.resolve(Exit.Success);
       },

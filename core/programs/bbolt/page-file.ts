@@ -10,7 +10,7 @@ import { failure } from "./source.ts";
 export class PageFile {
   private constructor(
     readonly file: DiskFile,
-    /** the newer of those that are sound */
+    /** the newest valid meta page */
     readonly meta: Meta,
   ) {}
 

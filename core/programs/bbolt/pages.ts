@@ -39,7 +39,7 @@ function* tableOf({ diskFile, meta }: Database, isFree: (id: number) => boolean)
   }
 }
 
-/** As it stands there, sound or not. */
+/** Prints the meta page as stored, even if it is invalid. */
 function metaText(page: Buffer): string {
   const body = page.subarray(PAGE_HEADER_BYTES);
   const hex = (value: number | bigint, digits: number): string => value.toString(16).padStart(digits, "0");
@@ -58,7 +58,7 @@ function metaText(page: Buffer): string {
     .join("");
 }
 
-/** @param name of the file, as it was typed */
+/** @param name the file name as the user gave it */
 function* pageText(pages: PageFile, name: string, id: number, format: string): Generator<Text, number> {
   const bytes = pages.read(id);
   const { flags, overflow } = readPageHeader(bytes);
@@ -87,7 +87,7 @@ function* pageText(pages: PageFile, name: string, id: number, format: string): G
   return overflow;
 }
 
-/** One that cannot be read does not keep the others from being shown. @param ids none: all */
+/** An unreadable page does not prevent printing the others. @param ids empty for all pages */
 function* pagesText(pages: PageFile, name: string, ids: readonly number[], format: string): Iterable<Text> {
   const all = ids.length === 0;
   for (let at = 0; at < (all ? pages.meta.hwm : ids.length); at++) {
@@ -98,7 +98,7 @@ function* pagesText(pages: PageFile, name: string, ids: readonly number[], forma
       if (all) at += overflow;
     } catch (error) {
       if (!(error instanceof ExitError || error instanceof BboltError)) throw error;
-      // spelt as the real one spells it
+      // the typo is upstream's
       yield `Prining page ${id} failed: ${error.message}. Continuing...\n`;
     }
   }

@@ -13,7 +13,7 @@ import { whenUnlocked } from "../when-unlocked.ts";
 
 export const failure = (message: string): ExitError => new ExitError(Exit.Error, message);
 
-/** A command that the real tool has. */
+/** A command of upstream bbolt that is not implemented here. */
 export function unsupportedBboltCommand(name: string): Command {
   return {
     use: name,
@@ -23,7 +23,7 @@ export function unsupportedBboltCommand(name: string): Command {
   };
 }
 
-/** What a command does with the file that is its first argument; `path` is the real one. */
+/** Runs a command on the file named by its first argument; `path` is the resolved path. */
 export function onFile(
   act: (path: string, flags: FlagSet, io: ProgramIo) => Promise<void>,
 ): NonNullable<Command["run"]> {
@@ -43,7 +43,7 @@ export function onFile(
   };
 }
 
-/** The same with its last commit. It waits for a member that has the file. */
+/** Like onFile, but reads the last commit. Waits if a member holds the file lock. */
 export function withReadTransaction(
   read: (transaction: Transaction, flags: FlagSet, io: ProgramIo, database: Database) => Promise<void> | void,
 ): NonNullable<Command["run"]> {

@@ -13,7 +13,7 @@ function usedBytes(page: Page): number {
     : page.keyStartAt(last) + page.keySizeAt(last) + (page.leaf ? page.valueSizeAt(last) : 0);
 }
 
-/** In single precision, as the real one's. */
+/** In single precision, as in upstream bbolt. */
 const withShare = (part: number, whole: number): string =>
   `${part} (${whole === 0 ? 0 : Math.trunc(Math.fround(Math.fround(Math.fround(part) * 100) / Math.fround(whole)))}%)`;
 

@@ -14,7 +14,7 @@ import { PageFile } from "./page-file.ts";
 import { failure, unsupportedBboltCommand, onFile } from "./source.ts";
 
 interface Outcome {
-  /** each goes where its header says */
+  /** each is written at the page ID in its header */
   readonly pages: readonly Buffer[];
   readonly said: string;
   readonly finish?: (output: string) => Promise<void>;
@@ -23,7 +23,7 @@ interface Outcome {
 const ADVICE = "Please consider executing `./bbolt surgery freelist abandon ...`\n";
 const pageFlag = (name: string, usage: string): FlagDefinition => ({ name, kind: "uint", default: "0", usage });
 
-/** What cannot be done is found out before there is a copy. @param own flags, all required */
+/** Validates the operation before it creates the copy. @param own the operation's flags, all required */
 function operation(
   name: string,
   short: string,
@@ -77,7 +77,7 @@ function soundMeta(pages: PageFile, id: number): Meta {
 }
 
 const revertMetaPage = operation("revert-meta-page", "Reverts to the previous commit", [], (pages) => {
-  // one that is damaged is the one to go
+  // a damaged meta page is the one to replace
   const txids = [0, 1].map((id) => {
     const meta = decodeMetaPage(pages.read(id));
     return isBadMeta(meta) ? Number.POSITIVE_INFINITY : meta.txid;

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { ProgramIo } from "../program.ts";
 import { type Command, runCommand } from "./command.ts";
 
-/** Runs a small tree on `argv`; what was run is the command's name and its arguments. */
+/** Runs a small command tree on `argv`, and returns the name and arguments of the command that ran. */
 async function ran(argv: readonly string[]): Promise<string | undefined> {
   let seen: string | undefined;
   const leaf = (use: string, flags: Command["flags"] = []): Command => ({
@@ -41,19 +41,19 @@ async function ran(argv: readonly string[]): Promise<string | undefined> {
 }
 
 describe("finding the command among its flags", () => {
-  test("a flag of the command may stand before its name, with its value", async () => {
+  test("accepts a command's flag and its value before the command name", async () => {
     expect(await ran(["--consistency", "s", "get", "a"])).toBe("get a");
     expect(await ran(["--consistency=s", "get", "a"])).toBe("get a");
   });
-  test("a switch of the root takes no value", async () => {
+  test("does not consume a value after a boolean root flag", async () => {
     expect(await ran(["--hex", "version"])).toBe("version");
     expect(await ran(["-w", "json", "version"])).toBe("version");
     expect(await ran(["-wjson", "version"])).toBe("version");
   });
-  test("a name may be cut short where only one command begins so", async () => {
+  test("accepts an unambiguous prefix of a command name", async () => {
     expect(await ran(["sn"])).toBe("snapshot");
   });
-  test("words after the command are its arguments, a lone dash too", async () => {
+  test("treats what follows the command as its arguments, including a lone dash", async () => {
     expect(await ran(["get", "-", "b"])).toBe("get - b");
   });
 });

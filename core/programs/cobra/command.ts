@@ -12,28 +12,26 @@ export interface Command {
   readonly long?: string;
   readonly aliases?: readonly string[];
   readonly flags?: readonly FlagDefinition[];
-  /** also of all commands below */
+  /** flags that subcommands inherit */
   readonly inherited?: readonly FlagDefinition[];
   readonly required?: readonly string[];
   readonly commands?: readonly Command[];
   readonly hidden?: boolean;
-  /** of a root: the beginning of a name does not stand for its command, as it does in etcd's programs */
+  /** on a root command: disables the prefix matching that etcd's programs use */
   readonly wholeNames?: boolean;
-  /** true where the usage line does not mention flags */
+  /** true if the usage line does not mention flags */
   readonly plainUse?: boolean;
   /** lines shown by help, ready to be typed */
   readonly example?: string;
-  /** What is wrong with the positional arguments, told with the usage; undefined: nothing. */
+  /** Validates the positional arguments. A returned error is printed with the usage. */
   refuses?(args: readonly string[]): string | undefined;
   run?(flags: FlagSet, io: ProgramIo): Promise<number>;
 }
 
-/** Prints help for a command; `path` is the way to it, root first. */
+/** Prints help for a command; `path` lists the commands from the root to it. */
 export type HelpPrinter = (path: readonly Command[]) => string;
 
-/**
- * A failure with an exit code: `Error: <message>` on stderr (etcd pkg/cobrautl); nothing where the message is empty.
- */
+/** A failure with an exit code: `Error: <message>` on stderr (etcd pkg/cobrautl); nothing if the message is empty. */
 export class ExitError extends Error {
   override readonly name = "ExitError";
   constructor(
@@ -61,7 +59,7 @@ export function commandName(command: Command): string {
   return command.use.split(" ")[0]!;
 }
 
-/** Distance of two words by single edits, for suggestions. */
+/** The edit distance of two strings, for suggestions. */
 function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i++) {
@@ -93,7 +91,7 @@ function findChild(command: Command, word: string, wholeNames: boolean): Command
   return matches.length === 1 ? matches[0] : undefined;
 }
 
-/** Splits argv into the way to a command and the arguments left for it, as cobra's Find: flags may stand in between. */
+/** Splits argv into the command path and the remaining arguments, like cobra's Find. Flags may appear in between. */
 export function findCommand(root: Command, argv: readonly string[]): { path: Command[]; rest: string[] } {
   const path = [root];
   let rest = [...argv];
@@ -114,9 +112,9 @@ export function findCommand(root: Command, argv: readonly string[]): { path: Com
 }
 
 /**
- * Index of the first argument that is neither a flag nor a flag's value; -1 where there is none before `--`. A flag
- * that is not known here (of a command that still has to be found) is taken to have a value, as cobra takes it:
- * `etcdctl --consistency s get a`.
+ * The index of the first argument that is neither a flag nor a flag's value; -1 if there is none before `--`. As in
+ * cobra, an unknown flag (of a subcommand that has not been found yet) is assumed to take a value: `etcdctl
+ * --consistency s get a`.
  */
 export function firstPositionalIndex(argv: readonly string[], flags: readonly FlagDefinition[]): number {
   for (let index = 0; index < argv.length; index++) {
@@ -134,13 +132,13 @@ export function firstPositionalIndex(argv: readonly string[], flags: readonly Fl
 
 export interface RunOptions {
   readonly help: HelpPrinter;
-  /** what follows an error in the command line */
+  /** printed after a command-line error */
   readonly usage: HelpPrinter;
   /** as etcdctl did before 3.7; cobra writes it to stderr */
   readonly usageToStdout?: boolean;
-  /** the program tells an error once more that cobra has told, as etcdutl does */
+  /** print an error again after cobra has printed it, as etcdutl does */
   readonly repeatsErrors?: boolean;
-  /** the usage follows whatever goes wrong, as where a program leaves its errors to cobra */
+  /** print the usage after every error, like a program that leaves error handling to cobra */
   readonly usageAfterFailures?: boolean;
 }
 
@@ -219,7 +217,7 @@ export async function runCommand(tree: Command, io: ProgramIo, options: RunOptio
   }
 }
 
-/** The refusal of a command that takes one argument (cobra.ExactArgs(1)). */
+/** Requires exactly one argument (cobra.ExactArgs(1)). */
 export function exactlyOne(args: readonly string[]): string | undefined {
   return args.length === 1 ? undefined : `accepts 1 arg(s), received ${args.length}`;
 }

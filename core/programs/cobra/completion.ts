@@ -7,9 +7,9 @@ const SHELLS = ["bash", "zsh", "fish", "powershell"] as const;
 type Shell = (typeof SHELLS)[number];
 
 interface Place {
-  /** " member add"; "" at the root: the words so far, each after a space */
+  /** the command path, with a space before each name: " member add"; "" at the root */
   readonly way: string;
-  /** what may come here, with a word about it */
+  /** the completions at this point, each with a description */
   readonly offers: readonly (readonly [string, string])[];
 }
 
@@ -39,7 +39,7 @@ function placesOf(root: Command): Place[] {
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
-/** A `case` over the ways, for the shells that have Bourne's syntax. */
+/** A `case` statement over the command paths, for Bourne-style shells. */
 function cases(places: readonly Place[], name: string): string {
   const ways = places.filter(({ way }) => way !== "").map(({ way }) => quoted(way));
   const words = places
@@ -108,7 +108,7 @@ export function completionScript(root: Command, shell: string): string | undefin
   return isShell(shell) ? writers[shell](commandName(root), placesOf(root)) : undefined;
 }
 
-/** @param root the tree that the script completes; asked when it runs, since the command stands in it */
+/** @param root returns the tree to complete; a function, because this command is part of that tree */
 export function completionCommand(root: () => Command): Command {
   const name = (): string => commandName(root());
   return {

@@ -15,7 +15,7 @@ export interface FlagDefinition {
   readonly default: string;
   readonly usage: string;
   readonly hidden?: boolean;
-  /** of strings: a comma is a part of the value (pflag's StringArray) */
+  /** for string lists: do not split at commas (pflag's StringArray) */
   readonly whole?: boolean;
 }
 
@@ -41,9 +41,7 @@ export function parseGoInt(text: string, call = "ParseInt"): bigint {
 
 type Value = boolean | string | readonly string[] | bigint | number;
 
-/**
- * pflag reads a list as a line of CSV, so that the quotes which an environment file leaves around a value do no harm.
- */
+/** pflag parses a list as CSV, so quotes that an environment file leaves around a value are harmless. */
 function fieldsOf(text: string): string[] {
   return [...`${text},`.matchAll(/"((?:[^"]|"")*)",|([^,]*),/g)].map(
     ([, quoted, bare]) => quoted?.replaceAll('""', '"') ?? bare!,
@@ -75,14 +73,14 @@ function parseValue(kind: FlagKind, text: string): Value {
   }
 }
 
-/** The flags one command line has: definitions, what was given, and the positional arguments. */
+/** The flags of one command line: their definitions and values, and the positional arguments. */
 export class FlagSet {
   private readonly byName = new Map<string, FlagDefinition>();
   private readonly byShorthand = new Map<string, FlagDefinition>();
   private readonly values = new Map<string, Value>();
   private readonly given = new Set<string>();
   readonly args: string[] = [];
-  /** index into `args` of the first one after `--`; -1 where there was none */
+  /** the index in `args` of the first argument after `--`; -1 if there was no `--` */
   dashIndex = -1;
 
   constructor(definitions: Iterable<FlagDefinition>) {
@@ -101,7 +99,7 @@ export class FlagSet {
     return this.byName.has(name);
   }
 
-  /** True where the flag stood on the command line (or was set). */
+  /** Whether the flag was given on the command line or with `set`. */
   changed(name: string): boolean {
     return this.given.has(name);
   }
@@ -119,7 +117,7 @@ export class FlagSet {
         cause: error,
       });
     }
-    // a repeated list flag adds to what stands there, the first one replaces the default
+    // a repeated list flag appends; its first occurrence replaces the default
     if (flag.kind === "strings" && this.given.has(name))
       value = [...(this.values.get(name) as readonly string[]), ...(value as readonly string[])];
     this.values.set(name, value);
@@ -155,7 +153,7 @@ export class FlagSet {
     return this.get<number>(name) / 1e6;
   }
 
-  /** @throws FlagError with pflag's text; `help` where --help or -h stood */
+  /** Returns `help` if --help or -h was given. @throws FlagError with pflag's message */
   parse(argv: readonly string[]): { readonly help: boolean } {
     let index = 0;
     const next = (): string | undefined => argv[index++];

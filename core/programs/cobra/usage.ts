@@ -21,17 +21,17 @@ export function flagLines(flags: readonly FlagDefinition[]): string {
 }
 
 export interface UsageStyle {
-  /** the commands of the root under titles, by their names */
+  /** the root's command names, grouped under titles */
   readonly groups?: Readonly<Record<string, readonly string[]>>;
-  /** what the root hands down is not listed, nor its own --help */
+  /** omit the root's inherited flags and its --help */
   readonly hidesRootFlags?: boolean;
-  /** what stands beside a command in a list; default: its short text */
+  /** a command's description in a list; defaults to its short text */
   readonly summary?: (command: Command) => string;
 }
 
 function commandLists(path: readonly Command[], { groups, summary = ({ short }) => short }: UsageStyle): string[] {
   const own = path.at(-1)!.commands ?? [];
-  // the tree gets its `help` only when it is run
+  // the `help` command is added only when the tree is run
   const listed =
     path.length === 1 && !own.some(({ use }) => use.startsWith("help"))
       ? [...own, { use: "help", short: "Help about any command" }]
@@ -73,7 +73,7 @@ export function cobraUsage(path: readonly Command[], style: UsageStyle = {}): st
   ].join("\n");
 }
 
-/** The usage under what the command says of itself. */
+/** The command's description, followed by its usage. */
 export function cobraHelp(path: readonly Command[]): string {
   const { long, short } = path.at(-1)!;
   return `${long ?? short}\n\n${cobraUsage(path)}`;

@@ -26,7 +26,7 @@ import { whenUnlocked } from "../when-unlocked.ts";
 import { runToExitCode, withFatalErrors, fatal } from "./fatal.ts";
 import { pairLine } from "./pairs.ts";
 
-/** The database that the first argument names, itself or by its data-dir. */
+/** The database that the first argument names, either directly or by its data directory. */
 function fileOf({ args }: FlagSet, io: ProgramIo): string {
   const [place] = args;
   if (place === undefined) throw fatal("Must provide at least 1 argument (got [])");
@@ -40,7 +40,7 @@ function secondOf({ args }: FlagSet): string {
   return args[1]!;
 }
 
-/** @param timeoutMs how long a member that has it is waited for; 0: for ever */
+/** @param timeoutMs how long to wait for a member's file lock; 0 for no limit */
 async function reading(
   io: ProgramIo,
   name: string,
@@ -64,7 +64,7 @@ async function reading(
   }
 }
 
-/** @param limit 0: all */
+/** @param limit 0 for all */
 function* lastFirst(bucket: Bucket, limit: number, readAs: string | undefined): Iterable<string> {
   const cursor = bucket.cursor();
   for (let more = cursor.last(), left = limit || -1; more && left !== 0; more = cursor.previous(), left--)
@@ -83,7 +83,7 @@ function* hashOf(root: Bucket): Steps<number> {
   return hash;
 }
 
-/** Page by page, whether a tree leads there or not: free pages still have what was deleted. */
+/** Scans every page, reachable or not, because free pages still contain deleted data. */
 function* scanned(pages: PageFile, name: string, from: number, io: ProgramIo): Output {
   for (let id = 2; id < pages.meta.hwm; id++) {
     yield;
@@ -148,7 +148,7 @@ const tree: Command = {
       [
         { name: "limit", kind: "uint", default: "0", usage: "Maximum number of pairs to print (0: all)" },
         { name: "decode", kind: "bool", default: "false", usage: "Decode keys and values" },
-        // released with ours; etcd's has none
+        // in our released version; upstream has no such flag
         { name: "bucket", kind: "string", default: "", usage: "", hidden: true },
       ],
     ),
@@ -163,7 +163,7 @@ const tree: Command = {
     ),
     command("hash FILE", "Prints the hash of all buckets, as the Hash RPC returns it", (flags, io) => {
       const name = fileOf(flags, io);
-      // it does not heed --timeout
+      // this command ignores --timeout
       return reading(io, name, 0, async (root) =>
         io.stdout.write(`db path: ${name}\nHash: ${await runSteps(io, hashOf(root))}\n`),
       );

@@ -19,7 +19,7 @@ const REQUESTS = {
   IRRLeaseCheckpoint: "leaseCheckpoint",
 } as const;
 
-/** What -entry-type takes. */
+/** The values of -entry-type. */
 export const ENTRY_TYPES: readonly string[] = [
   "ConfigChange",
   "Normal",
@@ -50,7 +50,7 @@ function v2Text({ method, path, val }: Request): string {
   return `method=${method} path=${excerpt(path, 64, 64)}${method === "QGET" || method === "DELETE" ? "" : ` val=${excerpt(val, 128, 0)}`}`;
 }
 
-/** @returns the types under which -entry-type finds it, and what follows its term and index */
+/** @returns the -entry-type values that match the entry, and the text after its term and index */
 export function describeEntry({ type, data = NOTHING }: Entry): {
   readonly types: readonly string[];
   readonly text: string;
@@ -66,7 +66,7 @@ export function describeEntry({ type, data = NOTHING }: Entry): {
   }
   const request = readAs(InternalRaftRequest, data);
   if (request !== undefined) {
-    // no log shows a password
+    // never print a password
     if (request.authUserChangePassword?.password) request.authUserChangePassword.password = "<value removed>";
     const kinds = Object.entries(REQUESTS).flatMap(([name, field]) => (request[field] === undefined ? [] : [name]));
     return {
@@ -80,7 +80,7 @@ export function describeEntry({ type, data = NOTHING }: Entry): {
     : { types: ["Normal", "Request"], text: `norm\t${v2Text(old)}` };
 }
 
-/** @returns "" for one from before the index `from`. @throws WireError */
+/** @returns "" for an entry before the index `from` @throws WireError */
 export function recordLine({ type, crc, data = NOTHING }: WalRecord, from: number): string {
   const line = <T>(title: string, codec: Codec<T>, indexOf: (message: T) => number): string => {
     const message = codec.decode(data);

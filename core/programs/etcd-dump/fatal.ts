@@ -13,7 +13,7 @@ export function log(io: ProgramIo, message: string): void {
   io.stderr.write(`${new Date().toISOString().slice(0, 19).replaceAll("-", "/").replace("T", " ")} ${message}\n`);
 }
 
-/** @param lead stands before what is wrong with a file. @throws ExitError */
+/** @param lead the prefix for file error messages @throws ExitError */
 export async function withFatalErrors<T>(lead: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();

@@ -35,7 +35,8 @@ const USAGE = `Usage of etcd-dump-logs:\n${[...FLAGS].map(([name, [kind, usage]]
 type Flags = ReadonlyMap<string, string>;
 
 /**
- * As Go reads flags, but they may follow the data-dir too. @returns a text for what is wrong; "" when help is asked for
+ * Parses flags as Go does, but also after the data directory. @returns an error message on failure; "" if help was
+ * requested
  */
 function readArguments(argv: readonly string[]): { readonly flags: Flags; readonly words: readonly string[] } | string {
   const flags = new Map<string, string>();
@@ -61,16 +62,16 @@ function confStateJson({ voters, learners, votersOutgoing, learnersNext, autoLea
   return `{${lists.map(([name, ids]) => (ids.length === 0 ? "" : `"${name}":[${ids.join(",")}],`)).join("")}"auto_leave":${autoLeave}}`;
 }
 
-/** @param name of its file; undefined: the newest */
+/** @param name the snapshot's file name; undefined for the newest */
 async function snapshotIn(folder: string, name: string | undefined, io: ProgramIo): Promise<Snapshot | undefined> {
   const file = name ?? (await programDisk.list(io.path(folder))).toSorted().findLast((one) => one.endsWith(".snap"));
-  // `load` would set a damaged one aside
+  // `load` would rename a damaged snapshot file
   return file === undefined
     ? undefined
     : new Snapshotter(programDisk, io.path(folder)).read(io.path(posix.join(folder, file)));
 }
 
-/** Says where the entries begin. @returns what lies before the first */
+/** Prints where the entries start. @returns the position before the first entry */
 async function beginning(
   dataDir: string,
   wal: string,
@@ -81,7 +82,7 @@ async function beginning(
   if (start !== undefined) {
     io.stdout.write(`Start dumping log entries from index ${start}.\n`);
     const index = Math.max(0, Number(start) - 1);
-    // the log refuses another term where it knows of a snapshot there
+    // the WAL rejects a different term if it has a snapshot record at that index
     const recorded = await withFatalErrors("Failed reading WAL: ", () => validSnapshotEntries(programDisk, wal));
     return recorded.find((one) => one.index === index) ?? { index, term: 0 };
   }
@@ -138,7 +139,7 @@ async function dumpEntries(dataDir: string, wal: string, flags: Flags, io: Progr
   );
 }
 
-/** Up to the first damage, which it names. */
+/** Prints the records up to the first corruption, and reports that. */
 async function dumpRecords(wal: string, from: number, io: ProgramIo): Promise<void> {
   const lines: string[] = [];
   try {

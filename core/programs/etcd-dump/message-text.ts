@@ -19,7 +19,7 @@ function isZero(value: unknown): boolean {
 
 const ESCAPES: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r", "\t": "\\t", '"': '\\"', "\\": "\\\\" };
 
-/** Byte by byte, in octal where it is not ASCII. */
+/** Non-ASCII bytes are escaped in octal. */
 function quoted(value: Buffer | string): string {
   const bytes = Buffer.from(value).toString("latin1");
   return `"${bytes.replace(/["\\]|[^ -~]/g, (char) => ESCAPES[char] ?? `\\${char.charCodeAt(0).toString(8).padStart(3, "0")}`)}"`;

@@ -6,7 +6,7 @@ import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { goQuote } from "../go/quote.ts";
 import { messageText } from "./message-text.ts";
 
-/** @returns undefined where there is nothing to read. @throws WireError */
+/** @returns undefined if there is nothing to decode @throws WireError */
 type Decoder = (key: Buffer, value: Buffer) => string | undefined;
 
 const pair = (key: Buffer, shown: string | bigint): string => `key=${goQuote(key)}, value=${shown}`;
@@ -46,7 +46,7 @@ const DECODERS = new Map<string, Decoder>(
   } satisfies Record<string, Decoder>),
 );
 
-/** @param bucket whose pairs it is read as; undefined: as it is */
+/** @param bucket selects the decoder; undefined prints the raw pair */
 export function pairLine(key: Buffer, value: Buffer, bucket: string | undefined): string {
   return `${DECODERS.get(bucket ?? "")?.(key, value) ?? pair(key, goQuote(value))}\n`;
 }

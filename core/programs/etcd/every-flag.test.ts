@@ -14,7 +14,7 @@ import { logSettings } from "./log-settings.ts";
 import { FlagValues, settingsOf } from "./settings.ts";
 import { readConfigFile } from "./sources.ts";
 
-/** They do not reach the settings. */
+/** Flags that do not affect the settings. */
 const WITHOUT_SETTING: Readonly<Record<string, string>> = {
   version: "prints the version instead of starting a member",
   "config-file": "selects where the values come from",
@@ -118,7 +118,7 @@ describe("in a config file", () => {
   const directory = mkdtempSync(join(tmpdir(), "quorum-every-flag-"));
   afterAll(() => rmSync(directory, { recursive: true }));
 
-  /** The value as the file has it. */
+  /** The value as written in a config file. */
   function typed(spec: FlagSpec): unknown {
     const text = otherValue(spec);
     if (/^(log-outputs|cipher-suites|.*-allowed-.*)$/.test(spec.name)) return [text];

@@ -4,7 +4,7 @@ import { featureGates, gateFlags } from "./flag-table.ts";
 import { ValueError, parseBool } from "./values.ts";
 import { isSince37 } from "../../base/platform/etcd-versions.ts";
 
-/** @throws ValueError in etcd's words */
+/** @throws ValueError with etcd's message */
 export function parseGates(text: string): ReadonlyMap<string, boolean> {
   const given = new Map<string, boolean>();
   for (const item of text.split(",")) {
@@ -35,7 +35,7 @@ interface Values {
   isSet(name: string): boolean;
 }
 
-/** All gates as they are to be. @throws ValueError in etcd's words */
+/** The effective values of all gates. @throws ValueError with etcd's message */
 export function gatesOf(values: Values, version: string): Record<string, boolean> {
   const gates: Record<string, boolean> = { ...featureGates, ...(!isSince37(version) && { FastLeaseKeepAlive: false }) };
   const given = parseGates(values.text("feature-gates"));
@@ -44,7 +44,7 @@ export function gatesOf(values: Values, version: string): Record<string, boolean
     ["AllBeta", BETA_GATES],
   ] as const) {
     const value = given.get(group);
-    // what is named by itself is not touched by its group
+    // a gate that is set explicitly overrides its group
     if (value !== undefined) for (const name of members) if (!given.has(name)) gates[name] = value;
   }
   for (const [name, value] of given) if (name in gates) gates[name] = value;

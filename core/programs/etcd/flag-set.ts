@@ -78,7 +78,7 @@ export function checkValue(spec: FlagSpec, value: string): void {
 export interface ParsedFlags {
   /** last value of each flag given */
   readonly values: ReadonlyMap<string, string>;
-  /** what stands behind the flags */
+  /** the arguments after the flags */
   readonly rest: readonly string[];
 }
 

@@ -27,18 +27,18 @@ export interface FlagSpec {
   readonly initial: string;
   readonly help: string;
   readonly section: string;
-  /** Why this program cannot honour the flag: a value other than those in `harmless` is refused with this. */
+  /** Why the flag is unsupported. Any value outside `harmless` is rejected with this reason. */
   readonly refused?: string;
   /**
    * Why the flag has no effect. Released command lines have it, so a value other than the initial one is accepted with
    * a warning.
    */
   readonly noEffect?: string;
-  /** values that ask for nothing, beside the initial one */
+  /** values that enable nothing, besides the default */
   readonly harmless?: readonly string[];
-  /** What is told when the flag is used. */
+  /** The warning that is logged when the flag is used. */
   readonly deprecated?: string;
-  /** For experimental-*: the flag that it means now. */
+  /** For experimental-* flags: the current name. */
   readonly means?: string;
 }
 
@@ -286,7 +286,7 @@ const general: readonly Row[] = [
 const section = (title: string, rows: readonly Row[], extra: Partial<FlagSpec> = {}): FlagSpec[] =>
   rows.map(([name, kind, initial, help]) => ({ name, kind, initial, help, section: title, ...extra }));
 
-/** Old spellings, with today's name; the two must not come together. */
+/** Old flag names and their current ones. Setting both is an error. */
 export const experimental: Readonly<Record<string, string>> = Object.fromEntries(
   [
     "compact-hash-check-time",
@@ -311,9 +311,9 @@ export const experimental: Readonly<Record<string, string>> = Object.fromEntries
   ].map((name) => [`experimental-${name}`, name]),
 );
 
-/** etcd's words, which are not quite the same for all. */
+/** etcd's deprecation warning, whose wording varies by flag. */
 function deprecation(name: string, means: string): string | undefined {
-  // these two go without a word
+  // etcd prints no warning for these two
   if (name === "experimental-peer-skip-client-san-verification" || name === "experimental-backend-bbolt-freelist-type")
     return undefined;
   if (name === "experimental-compact-hash-check-time")
@@ -335,7 +335,7 @@ export const gateFlags: Readonly<Record<string, string>> = {
   "experimental-set-member-localaddr": "SetMemberLocalAddr",
 };
 
-/** The two of them that etcd warns about. */
+/** The two of these flags that etcd warns about. */
 const gateDeprecations: Readonly<Record<string, string>> = {
   "experimental-compact-hash-check-enabled":
     "--experimental-compact-hash-check-enabled is deprecated in 3.6 and will be decommissioned in 3.7. Use '--feature-gates=CompactHashCheck=true' instead.",
@@ -352,7 +352,7 @@ export const featureGates: Readonly<Record<string, boolean>> = {
   LeaseCheckpointPersist: false,
   SetMemberLocalAddr: false,
   TxnModeWriteWithSharedBuffer: true,
-  // of 3.7: a 3.6 does neither unless it is asked to
+  // new in 3.7; as 3.6, both are off unless enabled
   FastLeaseKeepAlive: true,
   PriorityRequest: false,
 };
@@ -376,7 +376,7 @@ const ignored = [
   "test.outputdir",
 ];
 
-/** What this program cannot do, with the reason; asked for, it is refused. */
+/** Unsupported flags, with the reason for rejecting them. */
 const beyond: readonly (readonly [
   name: string,
   kind: FlagKind,
@@ -402,7 +402,7 @@ const ineffective: readonly Row[] = [
   ["proxy-read-timeout", "uint", "0", NO_V2_PROXY],
 ];
 
-/** of node: net's option `reusePort` */
+/** The first Node.js version with the `reusePort` option in net. */
 const REUSE_PORT_SINCE = [23, 1] as const;
 
 /** @param version of Node.js, "20.19.0" */

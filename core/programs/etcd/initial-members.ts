@@ -17,13 +17,13 @@ import { V3Discovery } from "./v3-discovery.ts";
 import { ValueError, parseInitialCluster } from "./values.ts";
 import { readdirSync } from "../../base/platform/permissions/fs.ts";
 
-/** A log stands there: who the members are is in it. */
+/** Whether a WAL exists, which then defines the membership. */
 function isInitialized({ dataDir, walDir }: MemberOptions): boolean {
   try {
     return readdirSync(walDir ?? join(dataDir, "member", "wal")).some((name) => name.endsWith(".wal"));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    // what it may not read is told of when the member opens its files
+    // a permission error is reported when the member opens its files
     if (code === "ENOENT" || code === "EACCES") return code === "EACCES";
     throw error;
   }
@@ -31,12 +31,12 @@ function isInitialized({ dataDir, walDir }: MemberOptions): boolean {
 
 type Names = ReadonlyMap<string, readonly string[]>;
 
-/** @returns empty for a member that has been here before. @throws BootstrapError */
+/** @returns empty for a member that is already initialized @throws BootstrapError */
 export async function initialMembersIfNew(settings: Settings, resolver: SrvResolver, log: ZapLog): Promise<Names> {
   return isInitialized(settings.member) ? new Map() : resolveInitialMembers(settings, resolver, log);
 }
 
-/** The same, whatever stands in the data folder. @throws BootstrapError */
+/** Like initialMembersIfNew, but ignores the data directory. @throws BootstrapError */
 export async function resolveInitialMembers(
   { member, initialCluster, discovery }: Settings,
   resolver: SrvResolver,
@@ -61,7 +61,7 @@ export async function resolveInitialMembers(
   }
 }
 
-/** Asks the discovery service of the settings; undefined where there is none. */
+/** Queries the configured discovery service; undefined if there is none. */
 export function discoverWith(
   { discovery }: Settings,
   addressBook: AddressBook,

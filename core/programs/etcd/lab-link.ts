@@ -2,7 +2,7 @@
 import type { LabChannel, LabMessage, MemberMessage } from "../../base/probe/channel.ts";
 import { parentChannel } from "../parent-channel.ts";
 
-/** every kind of word there is: the compiler asks for a new one here too */
+/** every IPC message type; the compiler requires new ones to be added here */
 const labWords: Readonly<Record<LabMessage["type"], true>> = {
   faults: true,
   watch: true,
@@ -19,7 +19,7 @@ function isLabWord(word: unknown): word is LabMessage {
   return typeof type === "string" && Object.hasOwn(labWords, type);
 }
 
-/** @param onGone called when the parent is no more: a member of a lab does not outlive it */
+/** @param onGone called when the parent has exited, so that a member does not outlive its lab */
 export function labChannel(onGone: () => void): LabChannel | undefined {
   const parent = parentChannel<MemberMessage>(onGone);
   return (

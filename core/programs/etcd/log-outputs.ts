@@ -13,11 +13,11 @@ export class LogOutputError extends Error {
 
 /** `--log-rotation-config-json`. */
 export interface RotationSettings {
-  /** MB */
+  /** in MB */
   readonly maxSize: number;
-  /** days; 0: for ever */
+  /** in days; 0 for no limit */
   readonly maxAge: number;
-  /** 0: all */
+  /** 0 keeps all */
   readonly maxBackups: number;
   readonly localTime: boolean;
   readonly compress: boolean;
@@ -27,7 +27,7 @@ type LogWriter = (line: string, level: string) => void;
 
 const JOURNAL_SOCKET = "/run/systemd/journal/socket";
 
-/** sd-daemon(3): what a line's level is for the journal. */
+/** The journal priority of each log level (sd-daemon(3)). */
 const priorities: Readonly<Record<string, number>> = {
   debug: 7,
   info: 6,
@@ -38,10 +38,7 @@ const priorities: Readonly<Record<string, number>> = {
   fatal: 2,
 };
 
-/**
- * One writer for each output named; what is named twice is written once, and /dev/null swallows all. @throws
- * LogOutputError
- */
+/** One writer for each distinct output; /dev/null discards everything. @throws LogOutputError */
 export function openOutputs(outputs: readonly string[], rotation: RotationSettings | undefined): readonly LogWriter[] {
   if (outputs.includes("/dev/null")) return [];
   const names = new Set(outputs.map((output) => (output === "default" ? "stderr" : output)));
@@ -69,8 +66,8 @@ function rotating(name: string, rotation: RotationSettings): LogWriter {
 }
 
 /**
- * The journal takes lines from a unit's standard error, each with its priority in front. Where standard error is no
- * such stream, systemd's own program makes one.
+ * The journal reads lines with a priority prefix from a unit's stderr. If stderr is not such a stream, systemd-cat
+ * provides one.
  */
 function journal(): LogWriter {
   // A lab host's journal takes standard error. The computer's journal is outside the host.
@@ -85,7 +82,7 @@ function journal(): LogWriter {
     stdio: ["pipe", "ignore", "inherit"],
   });
   let gone = false;
-  // what cannot be told to the journal is told to whoever started the program
+  // if the journal is unavailable, fall back to stderr
   child.on("error", () => {
     gone = true;
   });

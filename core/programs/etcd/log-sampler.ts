@@ -6,7 +6,7 @@
 const FIRST = 100;
 const THEN = 100;
 const SECOND_MS = 1000;
-/** Messages counted apart; more than etcd has. Those beyond share one count. */
+/** The number of messages counted separately, which is more than etcd has. Any others share one counter. */
 const MESSAGES_MAX = 4096;
 
 interface Count {

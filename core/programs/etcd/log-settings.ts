@@ -4,14 +4,14 @@ import { type LogSettings, type ZapLevel, logLevels } from "./log.ts";
 import type { RotationSettings } from "./log-outputs.ts";
 import { ValueError } from "./values.ts";
 
-/** etcd's Go program panics here, and ends with exit code 2. */
+/** etcd's Go program panics here, and exits with code 2. */
 export class LevelPanic extends Error {
   override readonly name = "LevelPanic";
 }
 
 const streams = ["default", "stderr", "stdout"];
 
-/** @throws ValueError in etcd's words; LevelPanic */
+/** @throws ValueError with etcd's message; LevelPanic */
 export function logSettings(values: FlagValues): LogSettings {
   const logger = values.text("logger");
   if (logger === "capnslog") throw new ValueError("--logger=capnslog is removed in v3.5");
@@ -55,7 +55,7 @@ const kinds: Readonly<Record<string, "int" | "bool" | "string">> = {
   filename: "string",
 };
 
-/** One file rotates, and no more. */
+/** Rotation requires exactly one file output. */
 function rotationSettings(outputs: readonly string[], text: string): RotationSettings {
   const files = outputs.filter((output) => !streams.includes(output)).length;
   if ((outputs.length === 1 && files === 0) || files > 1)

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { type LogSettings, createLog, timestamp } from "./log.ts";
 import { RotatingFile } from "./rotating-file.ts";
 
-describe("log lines as zap writes them", () => {
+describe("zap log format", () => {
   let folder: string;
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), "etcd-log-"));
@@ -17,7 +17,7 @@ describe("log lines as zap writes them", () => {
     return readFileSync(file, "utf8");
   };
 
-  it("one JSON object a line, ids as exact numbers, nothing below the level", () => {
+  it("writes one JSON object per line, with exact IDs, and nothing below the level", () => {
     const text = written({}, (log) => {
       log.debug("unseen");
       log.info("ready", { id: 13455796455940752355n, urls: ["http://a:1"], error: new Error("no"), absent: undefined });
@@ -26,12 +26,12 @@ describe("log lines as zap writes them", () => {
     expect(text).toContain('"msg":"ready","id":13455796455940752355,"urls":["http://a:1"],"error":"no"}');
     expect(Object.keys(JSON.parse(text) as object).slice(0, 4)).toEqual(["level", "ts", "caller", "msg"]);
   });
-  it("the console form has tabs", () => {
+  it("separates fields with tabs in the console format", () => {
     expect(written({ format: "console" }, (log) => log.warn("careful", { a: 1 }))).toMatch(
       /^\S+\twarn\t\S+\tcareful\t\{"a": 1\}\n$/,
     );
   });
-  it("the message's place in etcd's source is the caller, and raft has a logger of its own", () => {
+  it("uses the location in etcd's source as the caller, and a separate logger for raft", () => {
     const [ready, raft] = written({}, (log) => {
       log.info("ready to serve client requests");
       log.info("8e9e05c52164694d became leader at term 2", { logger: "raft" });
@@ -41,7 +41,7 @@ describe("log lines as zap writes them", () => {
       /,"logger":"raft","caller":"v3@v3\.6\.0\/raft\.go:970","msg":"8e9e05c52164694d became leader at term 2"\}$/,
     );
   });
-  it("errors say where they come from", () => {
+  it("adds a stack trace to errors", () => {
     expect(JSON.parse(written({}, (log) => log.error("no"))) as object).toHaveProperty("stacktrace");
     expect(
       JSON.parse(
@@ -51,7 +51,7 @@ describe("log lines as zap writes them", () => {
       ) as object,
     ).not.toHaveProperty("stacktrace");
   });
-  it("a message that comes too often is sampled: a hundred in a second, then each hundredth", () => {
+  it("samples a frequent message: the first 100 per second, then every 100th", () => {
     const text = written({}, (log) => {
       for (let count = 0; count < 1000; count++) log.info("again");
       log.info("other");
@@ -62,7 +62,7 @@ describe("log lines as zap writes them", () => {
     expect(lines.length).toBeGreaterThanOrEqual(110);
     expect(lines.length).toBeLessThan(400);
   });
-  it("the level can be set while it runs", () => {
+  it("allows changing the level at run time", () => {
     const text = written({ level: "warn" }, (log) => {
       log.info("before");
       log.setLevel("debug");
@@ -71,14 +71,14 @@ describe("log lines as zap writes them", () => {
     expect(text).not.toContain("before");
     expect(text).toContain("after");
   });
-  it("an output that cannot be opened is told in Go's words; /dev/null swallows all", () => {
+  it("reports an output that cannot be opened with Go's message, and discards writes to /dev/null", () => {
     expect(() => createLog({ level: "info", format: "json", outputs: [join(folder, "none", "log")] })).toThrow(
       /^open sink ".*": open .*: no such file or directory$/,
     );
     createLog({ level: "info", format: "json", outputs: ["/dev/null", join(folder, "unused")] }).info("x");
     expect(existsSync(join(folder, "unused"))).toBe(false);
   });
-  it("a file that rotates is put aside at its size, and only as many as wanted stay", () => {
+  it("rotates a file at its maximum size, and keeps the configured number of backups", () => {
     const path = join(folder, "etcd.log");
     let now = Date.parse("2026-11-24T09:30:00.000Z");
     const file = new RotatingFile(
@@ -94,7 +94,7 @@ describe("log lines as zap writes them", () => {
     for (const name of aside) expect(name).toMatch(/^etcd-2026-11-24T09-30-\d\d\.000\.log$/);
     expect(statSync(path).size).toBeLessThan(1024 * 1024);
   });
-  it("times have microseconds and a zone", () => {
+  it("writes timestamps with microseconds and a time zone", () => {
     expect(timestamp(new Date())).toMatch(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}(Z|[+-]\d{4})$/);
   });
 });

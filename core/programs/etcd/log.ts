@@ -16,12 +16,12 @@ export interface LogSettings {
   readonly format: "json" | "console";
   /** default, stderr, stdout, systemd/journal, or file names */
   readonly outputs: readonly string[];
-  /** --enable-log-rotation: of the one file among the outputs */
+  /** --enable-log-rotation, for the single file output */
   readonly rotation?: RotationSettings;
 }
 
 export interface ZapLog extends Log {
-  /** Writes the line; ending the process is the caller's part. */
+  /** Writes the line; the caller must exit the process. */
   fatal(message: string, fields?: LogFields): void;
   panic(message: string, fields?: LogFields): void;
   /** From now on lines of `level` and above are written. */
@@ -30,7 +30,7 @@ export interface ZapLog extends Log {
 
 const clock = { ms: 0, since: 0 };
 
-/** Microseconds within the millisecond that `now` is: as many as have gone by since it was first seen. */
+/** The microseconds within the millisecond `now`, measured from when that millisecond was first seen. */
 function micros(now: Date): number {
   if (now.getTime() !== clock.ms) {
     clock.ms = now.getTime();
@@ -39,7 +39,7 @@ function micros(now: Date): number {
   return Math.min(999, Math.floor((performance.now() - clock.since) * 1000));
 }
 
-/** "2006-01-02T15:04:05.000000Z0700" in Go's words: microseconds, and the zone as Z or +0100. */
+/** Go's layout "2006-01-02T15:04:05.000000Z0700": microseconds, and the zone as Z or +0100. */
 export function timestamp(now: Date): string {
   const two = (value: number): string => String(value).padStart(2, "0");
   const three = (value: number): string => String(value).padStart(3, "0");
@@ -51,8 +51,8 @@ export function timestamp(now: Date): string {
 }
 
 /**
- * bigints as JSON numbers, errors as their message; what JSON has no word for as text. @param space behind colons and
- * commas
+ * Writes bigints as JSON numbers, errors as their message, and other non-JSON values as strings. @param space written
+ * after colons and commas
  */
 function toJson(value: unknown, space: string): string {
   switch (typeof value) {
@@ -81,11 +81,11 @@ function pairs(fields: object, space: string): string {
     .join(`,${space}`);
 }
 
-/** `logger` among the fields is the name of a part's own logger, as zap's Named gives it. */
+/** The field `logger` is the name of a component's logger, as set by zap's Named. */
 function render(settings: LogSettings, level: ZapLevel, message: string, allFields: LogFields, now: Date): string {
   const { logger, ...fields } = allFields;
   const caller = callerOf(message, typeof logger === "string" ? logger : "");
-  // zap adds a stack from error on
+  // zap adds a stack trace at level error and above
   const stack = logLevels.indexOf(level) >= logLevels.indexOf("error") ? stackOf() : undefined;
   if (settings.format === "console") {
     const names = typeof logger === "string" ? `${logger}\t` : "";
@@ -102,7 +102,7 @@ function render(settings: LogSettings, level: ZapLevel, message: string, allFiel
   return `{${pairs({ ...head, ...fields, stacktrace: stack }, "")}}\n`;
 }
 
-/** Where this program stood, without its own logging. */
+/** The current stack trace, without the logger's own frames. */
 function stackOf(): string | undefined {
   const lines = (new Error().stack ?? "")
     .split("\n")
@@ -112,7 +112,7 @@ function stackOf(): string | undefined {
   return sourceStack(lines.slice(first + 1).join("\n")) || undefined;
 }
 
-/** @throws LogOutputError where an output cannot be opened */
+/** @throws LogOutputError if an output cannot be opened */
 export function createLog(settings: LogSettings): ZapLog {
   const writers = openOutputs(settings.outputs, settings.rotation);
   const sampler = new LogSampler();

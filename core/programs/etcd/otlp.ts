@@ -8,13 +8,13 @@ import type { Span } from "../../etcd/rpc/tracing.ts";
 
 export interface SpanSource {
   readonly serviceName: string;
-  /** "": none */
+  /** "" if unset */
   readonly instanceId: string;
-  /** of this program */
+  /** this program's version */
   readonly version: string;
 }
 
-/** The attribute names of spans and resource are those of this edition. */
+/** Span and resource attribute names follow this schema version. */
 const SCHEMA_URL = "https://opentelemetry.io/schemas/1.17.0";
 const SPAN_KIND_SERVER = 2;
 const STATUS_CODE_ERROR = 2;
@@ -39,7 +39,7 @@ function bytes(field: number, value: Buffer): Buffer {
   return Buffer.concat([varint(field * 8 + WIRE.delimited), varint(value.length), value]);
 }
 
-/** Left out where it is empty. */
+/** Omitted if empty. */
 function text(field: number, value: string): Buffer {
   return value === "" ? Buffer.alloc(0) : bytes(field, Buffer.from(value));
 }
@@ -58,7 +58,7 @@ function flags(field: number, value: number): Buffer {
 
 /** common.v1.KeyValue with an AnyValue */
 function attribute(name: string, value: string | number): Buffer {
-  // a value that is set is written even where it is empty or 0: it is a member of a oneof
+  // a oneof member is written even if it is empty or 0
   const any = typeof value === "string" ? bytes(1, Buffer.from(value)) : number(3, value);
   return Buffer.concat([text(1, name), bytes(2, any)]);
 }
@@ -100,7 +100,7 @@ export function exportRequest({ serviceName, instanceId, version }: SpanSource, 
   return bytes(1, resourceSpans);
 }
 
-/** A message that is its bytes. */
+/** A codec that passes bytes through unchanged. */
 function bytesCodec(name: string): Codec<Buffer> {
   const none = Buffer.alloc(0);
   return {

@@ -10,7 +10,7 @@ const OTHERS: Readonly<Record<string, string>> = {
   "experimental-warning-unary-request-duration": "--warning-unary-request-duration",
 };
 
-/** Today's form of each such flag that was given, by its old name. */
+/** The current form of each removed flag that was given, by its old name. */
 export function removedFlags(values: FlagValues): Record<string, string> {
   const today: Record<string, string> = {};
   for (const name of values.names()) {

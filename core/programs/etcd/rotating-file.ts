@@ -33,7 +33,7 @@ export class RotatingFile {
     private readonly now: () => Date = () => new Date(),
   ) {}
 
-  /** @throws the system's error where the file cannot be written */
+  /** @throws the system error if the file cannot be written */
   write(line: string): void {
     const bytes = Buffer.from(line);
     const max = (this.settings.maxSize || DEFAULT_MB) * MB;
@@ -77,7 +77,7 @@ export class RotatingFile {
     return shifted.toISOString().replace(/:/g, "-").replace("Z", "");
   }
 
-  /** Removes and compresses what was put aside. */
+  /** Deletes and compresses rotated files. */
   private tidy(): void {
     const { maxBackups, maxAge, compress } = this.settings;
     const folder = dirname(this.path);
@@ -98,7 +98,7 @@ export class RotatingFile {
         rmSync(path, { force: true });
       else if (compress && !name.endsWith(".gz")) {
         gzip(readFileSync(path), (error, packed) => {
-          // what could not be compressed stays as it is: nothing is lost
+          // if compression fails, keep the original file
           if (error !== null) return;
           writeFileSync(`${path}.gz`, packed, { mode: 0o600 });
           rmSync(path, { force: true });

@@ -42,12 +42,12 @@ function printVersion(version: string): void {
   );
 }
 
-/** Runs the program; the process ends with its exit code, or by the signal that stopped it. */
+/** Runs the program. The process exits with its exit code, or by the signal that stopped it. */
 export async function run(argv: readonly string[], env: Environment): Promise<void> {
   enterRoot(env);
   Owners.inherit(env);
   if (argv[0] === "gateway" || argv[0] === "grpc-proxy") {
-    // a signal ends a proxy as it is, as in etcd
+    // a signal terminates a proxy without a graceful shutdown, as in etcd
     const { runProxy } = await import("./proxy/run-proxy.ts");
     process.exit(await runProxy(argv, env));
   }
@@ -80,7 +80,7 @@ function tell(log: ZapLog, notes: readonly DeferredLogEntry[]): void {
   for (const { level, message, fields } of notes) log[level](message, fields);
 }
 
-/** Everything up to a checked configuration; ends the process where there is none. */
+/** Builds and validates the configuration; exits the process on failure. */
 async function configure(
   argv: readonly string[],
   env: Environment,
@@ -95,7 +95,7 @@ async function configure(
     if (file !== "") source = await readConfigFile(file);
     else {
       source = addEnvironment(flags.values, env);
-      // what a flag's value decides about logging is not known before, so these go the default way, as in etcd
+      // the logging flags are not parsed yet, so these messages use the default logger, as in etcd
       if (source.notes.length > 0) tell(fallbackLog(), source.notes);
     }
     const values = new FlagValues(source.values, file !== "");
@@ -140,14 +140,14 @@ async function configure(
   }
 }
 
-/** etcd's peers have at least five seconds. */
+/** etcd's peer timeouts are at least five seconds. */
 function tellShortTimeouts(values: FlagValues): void {
   for (const name of ["raft-read-timeout", "raft-write-timeout"]) {
     if (values.duration(name) < 5000) fallbackLog().info(`${name} increased to minimum value: 5s`);
   }
 }
 
-/** What etcd remarks of settings that are well. */
+/** Logs etcd's notes about valid settings. */
 function tellChecked(log: ZapLog, settings: Settings): void {
   if (settings.service.listenClientHttpUrls.length === 0)
     log.warn("Running http and grpc server on single port. This is not recommended for production.");
@@ -164,7 +164,7 @@ function tellChecked(log: ZapLog, settings: Settings): void {
   }
 }
 
-/** What stands in the data folder decides nothing but a line in the log; a folder of the old v2 proxy is refused. */
+/** Logs what the data directory contains, which affects nothing else, and rejects a directory of the old v2 proxy. */
 function lookAtDataDir(log: ZapLog, dataDir: string): void {
   let names: string[];
   try {
@@ -216,7 +216,7 @@ async function start(settings: Settings, log: ZapLog, env: Environment): Promise
     log.warn("stopped while starting", { error: (error as Error).message });
   }
   if (stopped.signal !== undefined) {
-    // the default action of the signal ends the process, so that whoever waits sees what ended it
+    // let the signal's default action terminate the process, so that the parent sees the signal
     process.removeAllListeners(stopped.signal);
     process.kill(process.pid, stopped.signal);
     return;
@@ -224,7 +224,7 @@ async function start(settings: Settings, log: ZapLog, env: Environment): Promise
   process.exit(0);
 }
 
-/** A member that could not start, or could not go on. */
+/** Reports a failure at startup or at run time. */
 function failStart(log: ZapLog, error: Error, settings: Settings): never {
   if (error instanceof SelfSignedError) fatal(log, `failed to get ${error.side} self-signed certs`, { error });
   if (error.name === "UnknownMember")
@@ -245,7 +245,7 @@ function failStart(log: ZapLog, error: Error, settings: Settings): never {
   process.exit(1);
 }
 
-/** The data folder holds another cluster's database. */
+/** The data directory holds another cluster's database. */
 function panicAsUnknown(
   log: ZapLog,
   { message, memberId, clusterId }: { readonly message: string; readonly memberId: bigint; readonly clusterId: bigint },
@@ -269,7 +269,7 @@ function panicAsLearner({ message }: Error, { member }: Settings): never {
   process.exit(2);
 }
 
-/** What to do about a discovery service that did not take this member. */
+/** Logs advice after the discovery service rejected this member. */
 function tellDiscoveryFailure(log: ZapLog, error: Error, { member, discovery }: Settings): void {
   const token = { "discovery-token": discovery?.kind === "v2" ? discovery.plan.url : "" };
   const { code, message } = error.cause as Error & { readonly code?: unknown };

@@ -8,7 +8,7 @@ import { TlsError } from "../../base/tls/tls-info.ts";
 import { type ZapLog, timestamp } from "./log.ts";
 import { existsSync, mkdirSync, writeFileSync } from "../../base/platform/permissions/fs.ts";
 
-/** There is no certificate, and none could be made. */
+/** No certificate exists, and generating one failed. */
 export class SelfSignedError extends TlsError {
   constructor(
     readonly side: "peer" | "client" | "proxy",

@@ -32,14 +32,11 @@ export interface ServeEnvironment {
   readonly log: ZapLog;
   readonly addressBook: HostAddressBook;
   readonly channel: LabChannel | undefined;
-  /** aborted to stop the member in order */
+  /** aborted to stop the member gracefully */
   readonly stop: AbortSignal;
 }
 
-/**
- * Runs the member until it is stopped or removed.
- * @throws what kept it from starting; MemberFailure when it could not go on
- */
+/** Runs the member until it is stopped or removed. @throws the startup error; MemberFailure for a later failure */
 export async function serve(settings: Settings, environment: ServeEnvironment): Promise<void> {
   const { log, addressBook, channel, stop } = environment;
   const peerPort = new PeerPort();
@@ -102,7 +99,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
         },
       );
     const { member, server, status: standing, handlePeer } = running;
-    // not before the member listens to its lab: words wait for the first who does
+    // only after the member listens to its lab, because queued IPC messages go to the first listener
     let allEnd = false;
     const hurried = new Promise<void>((resolve) =>
       channel?.onWord((word) => {
@@ -163,8 +160,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
       "advertise-client-urls": options.advertiseClientUrls,
     });
     if (end === undefined) {
-      // clients that have begun something, watchers too, are served for as long as a request may take (embed/etcd.go,
-      // Close)
+      // requests in progress, including watches, are served for up to the request timeout (embed/etcd.go, Close)
       const patience = standing.pause(requestTimeoutMs(options));
       end = await Promise.race([
         Promise.race([clients.drain(), hurried, patience]).then(() => undefined),
@@ -187,7 +183,7 @@ export async function serve(settings: Settings, environment: ServeEnvironment): 
   }
 }
 
-/** Spans of clients' calls and who sends them away; undefined: nobody asked for it. */
+/** The tracer for client requests and its exporter; undefined if tracing is off. */
 function tracesOf(
   { member, service }: Settings,
   { log, addressBook }: ServeEnvironment,
@@ -207,8 +203,8 @@ function tracesOf(
 }
 
 /**
- * The gate SetMemberLocalAddr: peers see this member under the first address that it advertises and that is not
- * loopback.
+ * The gate SetMemberLocalAddr: connections to peers use this member's first advertised non-loopback address as their
+ * source.
  */
 function localAddress({ member, gates }: Settings, log: ZapLog): { readonly localAddress?: string } {
   if (gates.SetMemberLocalAddr !== true) return {};
@@ -225,7 +221,7 @@ function localAddress({ member, gates }: Settings, log: ZapLog): { readonly loca
   return { localAddress: address };
 }
 
-/** A lab's member lets pages of other sites in only where its flags say so; etcd's own defaults let everybody in. */
+/** A lab's member allows cross-origin requests only if its flags say so; etcd's defaults allow all origins. */
 function visitorsOf({ service }: Settings, { names }: HostAddressBook): Pick<ServeOptions, "visitors"> {
   if (names === undefined) return {};
   return {
@@ -264,7 +260,7 @@ function serviceOptions({
   };
 }
 
-/** The line in which etcd tells what it runs with; tools read some of its fields. */
+/** Logs etcd's startup line with its settings. Tools read some of its fields. */
 function tellSettings({ member, service, gates }: Settings, log: ZapLog): void {
   log.info("starting an etcd server", {
     "etcd-version": member.version,

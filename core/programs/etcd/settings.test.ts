@@ -11,8 +11,8 @@ import { durationFlagMs, printDuration } from "./values.ts";
 
 const settings = (...argv: string[]): Settings => settingsOf(new FlagValues(parseFlags(argv).values));
 
-describe("flags as Go's flag package takes them", () => {
-  it("one dash or two, value behind = or as the next word, booleans without a value", () => {
+describe("flag parsing compatible with Go's flag package", () => {
+  it("accepts one or two dashes, a value after = or as the next argument, and booleans without a value", () => {
     const { values, rest } = parseFlags([
       "-name",
       "m1",
@@ -51,19 +51,19 @@ describe("flags as Go's flag package takes them", () => {
       ["--max-concurrent-streams=4294967296"],
       'invalid value "4294967296" for flag -max-concurrent-streams: strconv.ParseUint: parsing "4294967296": value out of range',
     ],
-    // 3.5's default: 3.6 decides
+    // the default of 3.5, which 3.6 rejects
     [["--v2-deprecation=not-yet"], 'invalid value "not-yet" for flag -v2-deprecation: invalid value "not-yet"'],
     [["--v2-deprecation=x"], 'invalid value "x" for flag -v2-deprecation: invalid value "x"'],
-  ])("%j is refused", (argv, text) => {
+  ])("rejects %j", (argv, text) => {
     expect(() => parseFlags(argv)).toThrow(new FlagError(text));
   });
-  it("help is asked for in three ways", () => {
+  it("recognizes the three forms of the help flag", () => {
     for (const word of ["-h", "--help", "-help"]) expect(() => parseFlags([word])).toThrow(HelpRequested);
   });
 });
 
 describe("environment", () => {
-  it("fills in what the command line leaves open", () => {
+  it("sets flags that the command line does not", () => {
     const { values, notes } = addEnvironment(new Map([["name", "m1"]]), {
       ETCD_DATA_DIR: "/data",
       ETCD_NONSENSE: "1",
@@ -78,10 +78,10 @@ describe("environment", () => {
       "unrecognized environment variable",
     ]);
   });
-  it("the same setting in both is fatal", () => {
+  it("fails if a flag and its variable are both set", () => {
     expect(() => addEnvironment(new Map([["name", "m1"]]), { ETCD_NAME: "m2" })).toThrow(ConflictError);
   });
-  it("a value that the flag does not take is refused", () => {
+  it("rejects an invalid value", () => {
     expect(() => addEnvironment(new Map(), { ETCD_SNAPSHOT_COUNT: "x" })).toThrow(
       'invalid value "x" for ETCD_SNAPSHOT_COUNT: parse error',
     );
@@ -108,7 +108,7 @@ describe("configuration file", () => {
     expect((await read(bytes)).member.name).toBe("grün");
   });
 
-  it("has the flags' names as keys, durations in nanoseconds, lists of log outputs", async () => {
+  it("uses flag names as keys, durations in nanoseconds, and lists of log outputs", async () => {
     const { member } = await read(
       "name: m1\ndata-dir: /var/lib/etcd\nlisten-client-urls: http://10.0.0.1:2379,http://127.0.0.1:2379\nadvertise-client-urls: http://10.0.0.1:2379\n" +
         "initial-cluster: m1=http://localhost:2380\ninitial-cluster-state: new\nsnapshot-count: 500\nbackend-batch-interval: 50000000\nlog-outputs: [stderr]\nstrict-reconfig-check: false\n",
@@ -122,7 +122,7 @@ describe("configuration file", () => {
     });
     expect(member.listenClientUrls).toEqual(["http://10.0.0.1:2379", "http://127.0.0.1:2379"]);
   });
-  it("the etcd that it is to be needs no quotes, and decides the gates", async () => {
+  it("accepts an unquoted compatibility version, which selects the feature gates", async () => {
     expect((await read("name: m1\n")).member).toMatchObject({ version: "3.7.4", gates: { FastLeaseKeepAlive: true } });
     expect((await read("compatible-with: 3.6\n")).member).toMatchObject({
       version: "3.6.14",
@@ -130,14 +130,14 @@ describe("configuration file", () => {
     });
     await expect(read("compatible-with: 3.5\n")).rejects.toThrow("must be 3.7 or 3.6");
   });
-  it("a name is a text also where YAML 1.1 sees something else, and a quoted word is no boolean", async () => {
+  it("reads a name as a string even if YAML 1.1 would not, and a quoted value is not a boolean", async () => {
     expect((await read("name: no\ninitial-cluster-token: 1_0\n")).member).toMatchObject({
       name: "no",
       initialClusterToken: "1_0",
     });
     await expect(read("pre-vote: 'yes'\n")).rejects.toThrow("cannot unmarshal string");
   });
-  it("discovery stands in a block", async () => {
+  it("reads discovery settings from their block", async () => {
     const { discovery } = await read(
       "discovery-config:\n  token: t\n  client:\n    endpoints: [h1:1, h2:1]\n    auth: {username: u, password: p}\n",
     );
@@ -146,7 +146,7 @@ describe("configuration file", () => {
       plan: { token: "t", endpoints: ["h1:1", "h2:1"], user: "u", password: "p" },
     });
   });
-  it("TLS stands in its two blocks and nowhere else", async () => {
+  it("reads TLS settings only from the two transport security blocks", async () => {
     const { tls } = await read(
       "client-transport-security:\n  cert-file: /a.crt\n  key-file: /a.key\n  allowed-hostname: [h]\npeer-transport-security:\n  client-cert-auth: true\n  auto-tls: true\n  allowed-cn: [a, b]\n  skip-client-san-verification: true\n",
     );
@@ -180,13 +180,13 @@ describe("configuration file", () => {
       "listen-client-urls: foo\n",
       "unexpected error setting up listen-client-urls: URL scheme must be http, https, unix, or unixs: foo",
     ],
-  ])("%j is refused in etcd's words", async (text, words) => {
+  ])("rejects %j with etcd's message", async (text, words) => {
     await expect(read(text)).rejects.toThrow(words);
   });
-  it("etcd's own sample file names a fallback that only the flag could refuse", async () => {
+  it("accepts the discovery-fallback of etcd's sample file, which the flag would reject", async () => {
     await expect(read("discovery-fallback: 'proxy'\n")).resolves.toBeDefined();
   });
-  it("a missing or broken file is refused", async () => {
+  it("rejects a missing or malformed file", async () => {
     await expect(readConfigFile(join(folder, "none"))).rejects.toThrow("no such file or directory");
     await expect(read("name: [")).rejects.toThrow(SettingsError);
     await expect(read("name: *a")).rejects.toThrow(
@@ -197,10 +197,10 @@ describe("configuration file", () => {
 });
 
 describe("settings", () => {
-  it("a name alone is a cluster of one under that name", () => {
+  it("derives a single-member cluster from --name alone", () => {
     expect(settings("--name=abc").initialCluster).toBe("abc=http://localhost:2380");
   });
-  it("where a discovery service names the members the command line names none, and its token is the cluster's", () => {
+  it("uses no initial cluster with a discovery service, and takes the cluster token from it", () => {
     const { initialCluster, discovery, member } = settings(
       "--discovery-endpoints=h2:1,h1:1",
       "--discovery-token=t",
@@ -285,10 +285,10 @@ describe("settings", () => {
       "cipher suites cannot be configured when only TLS1.3 is enabled",
     ],
     [["--experimental-initial-corrupt-check", "--feature-gates=InitialCorruptCheck=true"], "cannot specify both flags"],
-  ])("%j is refused", (argv, text) => {
+  ])("rejects %j", (argv, text) => {
     expect(() => settings(...argv)).toThrow(text);
   });
-  it("flags that ask for nothing are taken, whatever they are about", () => {
+  it("accepts unsupported flags with values that enable nothing", () => {
     expect(() =>
       settings(
         "--proxy=off",
@@ -303,7 +303,7 @@ describe("settings", () => {
       ),
     ).not.toThrow();
   });
-  it("tracing goes where it is told to, under old names too", () => {
+  it("configures the tracing address, also with the old flag names", () => {
     expect(settings().service.tracing).toBeUndefined();
     expect(settings("--enable-distributed-tracing").service.tracing).toEqual({
       address: "localhost:4317",
@@ -319,7 +319,7 @@ describe("settings", () => {
       ).service.tracing,
     ).toMatchObject({ address: "h:1", instanceId: "i" });
   });
-  it("a port is shared where Node.js can do that, and refused with its version where it cannot", () => {
+  it("enables port reuse if Node.js supports it, and otherwise rejects it with the Node.js version", () => {
     expect(["20.19.0", "22.21.1", "23.0.0", "23.1.0", "24.0.0"].map(canReusePort)).toEqual([
       false,
       false,
@@ -333,18 +333,18 @@ describe("settings", () => {
         `--socket-reuse-port is not supported by this program: SO_REUSEPORT requires Node.js 23.1 or later, but this is ${process.versions.node}`,
       );
   });
-  it("peers get the patience that is asked for, and five seconds at least", () => {
+  it("uses the configured peer timeouts, with a minimum of five seconds", () => {
     expect(settings("--raft-read-timeout=1m", "--raft-write-timeout=1s").member).toMatchObject({
       raftReadMs: 60_000,
       raftWriteMs: 5000,
     });
   });
-  it("a retention that is none is told when the member starts, as etcd does it", () => {
+  it("reports an invalid retention at member startup, as etcd does", () => {
     expect(settings("--auto-compaction-retention=x").failure?.message).toBe(
       'error parsing CompactionRetention: time: invalid duration "x"',
     );
   });
-  it("old spellings mean what they meant", () => {
+  it("accepts the old flag names", () => {
     expect(settings("--experimental-snapshot-catchup-entries=7").member.snapshotCatchupEntries).toBe(7);
     expect(settings("--experimental-initial-corrupt-check").member.initialCorruptCheck).toBe(true);
     expect(settings("--experimental-compact-hash-check-enabled").member.compactHashCheckMs).toBe(60_000);
@@ -360,7 +360,7 @@ describe("settings", () => {
       retention: 1000,
     });
   });
-  it("logging is checked by itself, before everything else", () => {
+  it("validates the logging flags separately, before all others", () => {
     const log = (...argv: string[]): unknown => logSettings(new FlagValues(parseFlags(argv).values));
     expect(log("--log-level=debug", "--log-format=console", "--log-outputs=stdout,stderr")).toEqual({
       level: "debug",

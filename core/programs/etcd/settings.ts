@@ -14,20 +14,20 @@ import type { V3DiscoveryPlan } from "./v3-discovery.ts";
 import { ValueError, addressOf, parseBool, durationFlagMs, parseInteger, parseUrls } from "./values.ts";
 import { ETCD_RELEASES, ETCD_VERSION, isEtcdMinor, minorOf } from "../../base/platform/etcd-versions.ts";
 
-/** A setting that cannot be, in etcd's words. Exit 1 after `failed to verify flags`. */
+/** An invalid setting, with etcd's message. The process exits with 1 after `failed to verify flags`. */
 export class SettingsError extends Error {
   override readonly name = "SettingsError";
 }
 
 export const UNSET_ADVERTISE = "--advertise-client-urls is required when --listen-client-urls is set explicitly";
 
-/** What the client side needs beyond the member's options. */
+/** The settings of the client-facing services, beyond the member's options. */
 interface ServiceSettings {
   readonly listenClientHttpUrls: readonly string[];
   readonly listenMetricsUrls: readonly string[];
   readonly cors: readonly string[];
   readonly hostWhitelist: readonly string[];
-  /** which of the two were given */
+  /** which of the two flags were set */
   readonly said: { readonly cors: boolean; readonly hostWhitelist: boolean };
   readonly gateway: boolean;
   readonly pprof: boolean;
@@ -44,14 +44,14 @@ interface ServiceSettings {
   readonly tracing: TracePlan | undefined;
 }
 
-/** `--discovery-*`: where the first members are named, if not on the command line. */
+/** `--discovery-*`: the source of the initial members, if they are not on the command line. */
 type DiscoverySettings =
   | { readonly kind: "srv"; readonly domain: string; readonly serviceName: string }
   | { readonly kind: "v2"; readonly plan: V2DiscoveryPlan }
   | {
       readonly kind: "v3";
       readonly plan: V3DiscoveryPlan;
-      /** undefined: without TLS where the endpoint is no https one */
+      /** if undefined, only https endpoints use TLS */
       readonly tls: TlsInfo | undefined;
       readonly dialTimeoutMs: number;
       readonly keepaliveTimeMs: number;
@@ -59,14 +59,14 @@ type DiscoverySettings =
     };
 
 export interface Settings {
-  /** its `initialCluster` follows from `initialCluster` or `discovery` when it starts for the first time */
+  /** its `initialCluster` is derived from `initialCluster` or `discovery` at the first start */
   readonly member: MemberOptions;
-  /** `--initial-cluster` as text; "": discovery names the members */
+  /** the text of `--initial-cluster`; "" if discovery supplies the members */
   readonly initialCluster: string;
   readonly discovery: DiscoverySettings | undefined;
   readonly service: ServiceSettings;
   readonly tls: TlsSettings;
-  /** why the member cannot start, although its flags are well */
+  /** an error that is reported at startup, after the flags have passed validation */
   readonly failure: RetentionError | undefined;
   readonly gates: Readonly<Record<string, boolean>>;
 }
@@ -83,7 +83,7 @@ export class FlagValues {
     return this.given.has(name);
   }
 
-  /** of this very flag, not of an old name of it */
+  /** The value of exactly this flag, ignoring its old name. */
   own(name: string): string {
     return this.given.get(name) ?? flagTable.get(name)!.initial;
   }
@@ -128,7 +128,7 @@ function checkHosts(flag: string, urls: readonly string[]): void {
   }
 }
 
-/** @throws SettingsError for the mode; a retention that is none is told when the member starts, as etcd does it */
+/** @throws SettingsError for an invalid mode; an invalid retention is reported at member startup, as in etcd */
 function autoCompaction(values: FlagValues): AutoCompaction | RetentionError | undefined {
   const mode = values.text("auto-compaction-mode");
   const retention = values.text("auto-compaction-retention") || "0";
@@ -148,17 +148,17 @@ function autoCompaction(values: FlagValues): AutoCompaction | RetentionError | u
     throw error;
   }
   if (ms <= 0) return undefined;
-  // a duration counts its nanoseconds as revisions: that is what etcd makes of it
+  // in revision mode, etcd reads a duration's nanoseconds as a revision count
   return mode === "periodic" ? { mode, retentionMs: ms } : { mode, retention: plain ?? ms * 1e6 };
 }
 
-/** `--auto-compaction-retention` is no number and no duration. */
+/** `--auto-compaction-retention` is neither a number nor a duration. */
 class RetentionError extends Error {
   override readonly name = "RetentionError";
   readonly code = "etcd.retention";
 }
 
-/** @throws SettingsError for what is asked twice */
+/** @throws SettingsError if a flag is given under both its old and its new name */
 function refuseTwice(values: FlagValues): void {
   for (const [old, name] of Object.entries(experimental)) {
     if (values.isSet(old) && values.isSet(name))
@@ -171,7 +171,7 @@ function refuseTwice(values: FlagValues): void {
   }
 }
 
-/** @throws SettingsError for what this program cannot do */
+/** @throws SettingsError for an unsupported flag */
 function refuseBeyond(values: FlagValues): void {
   for (const name of values.names()) {
     const { refused, initial, harmless = [], kind } = flagTable.get(name)!;
@@ -181,7 +181,7 @@ function refuseBeyond(values: FlagValues): void {
   }
 }
 
-/** @throws SettingsError a share below none or above all */
+/** @throws SettingsError if the sampling rate is out of range */
 function tracing(values: FlagValues): TracePlan | undefined {
   if (!values.bool("enable-distributed-tracing")) return undefined;
   const samplingPerMillion = values.number("distributed-tracing-sampling-rate");
@@ -199,10 +199,10 @@ function tracing(values: FlagValues): TracePlan | undefined {
   return { address: address!, serviceName: serviceName!, instanceId: instanceId!, samplingPerMillion };
 }
 
-/** etcd's least. */
+/** etcd's minimum. */
 const PEER_TIMEOUT_MS = 5000;
 
-/** @throws SettingsError more than one way to find the members, or half of one */
+/** @throws SettingsError for conflicting or incomplete discovery flags */
 function discoverySettings(values: FlagValues): DiscoverySettings | undefined {
   const text = (name: string): string => values.text(`discovery-${name}`);
   const endpoints = values.list("discovery-endpoints");
@@ -269,9 +269,8 @@ export function versionOf(compatibleWith: string, programVersion: string): strin
 }
 
 /**
- * Checks the values and makes the settings of them.
- * @param programVersion the etcd that it is unless the values say otherwise
- * @throws SettingsError, ValueError
+ * Validates the values and builds the settings. @param programVersion the etcd version to act as, unless the values
+ * override it @throws SettingsError, ValueError
  */
 export function settingsOf(values: FlagValues, programVersion = ETCD_VERSION): Settings {
   const version = versionOf(values.text("compatible-with"), programVersion);

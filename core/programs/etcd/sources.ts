@@ -11,7 +11,7 @@ import { readFileSync } from "../../base/platform/permissions/fs.ts";
 import { readErrorText } from "../../base/platform/errno-text.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
-/** Something to tell once a logger stands. */
+/** A message to log once the logger exists. */
 export interface DeferredLogEntry {
   readonly level: "info" | "warn";
   readonly message: string;
@@ -87,12 +87,12 @@ export function addEnvironment(
   return { values, notes };
 }
 
-/** etcd's program prints this and exits with 1, without its log. */
+/** etcd prints this without its logger, and exits with 1. */
 export class ConfigFileExit extends Error {
   override readonly name = "ConfigFileExit";
 }
 
-/** Settings that are lists in the file; all other texts with commas are texts there too. */
+/** Settings that are lists in the file. All other comma-separated values are strings there too. */
 const lists = new Set([
   "log-outputs",
   "cipher-suites",
@@ -101,7 +101,7 @@ const lists = new Set([
   "client-cert-allowed-hostname",
 ]);
 
-/** Kinds of which an empty text means the default: a template leaves it where a variable is not set. */
+/** Flag kinds for which an empty string means the default, because templates produce it for unset variables. */
 const emptyIsDefault = new Set(["urls", "origins", "cluster-state", "v2-stage"]);
 
 const goTypes: Readonly<Record<string, string>> = {
@@ -112,9 +112,9 @@ const goTypes: Readonly<Record<string, string>> = {
   duration: "time.Duration",
 };
 
-/** A YAML value in the form that the flag would take on a command line. Durations stand in nanoseconds there. */
+/** Converts a YAML value to its command-line form. Durations in the file are in nanoseconds. */
 function textOf(spec: FlagSpec, value: unknown): string {
-  // nobody quotes a version
+  // versions are usually written without quotes
   if (spec.kind === "minor" && typeof value === "number") return String(value);
   const list = lists.has(spec.name);
   const wanted = list ? "[]string" : (goTypes[spec.kind] ?? "string");
@@ -138,7 +138,7 @@ function textOf(spec: FlagSpec, value: unknown): string {
   return spec.kind === "duration" ? `${String(value)}ns` : String(value);
 }
 
-/** Names of the keys in `client-transport-security` and `peer-transport-security`, by the flag that they are. */
+/** Maps the keys in `client-transport-security` and `peer-transport-security` to their flags. */
 export const securityKeys: Readonly<Record<string, string>> = {
   "cert-file": "cert-file",
   "key-file": "key-file",
@@ -152,7 +152,7 @@ export const securityKeys: Readonly<Record<string, string>> = {
   "skip-client-san-verification": "skip-client-san-verification",
 };
 
-/** Flags that stand in other blocks, by their paths. */
+/** Flags that are nested in other blocks, by path. */
 export const nestedKeys: Readonly<Record<string, string>> = {
   "socket-options.reuse-port": "socket-reuse-port",
   "socket-options.reuse-address": "socket-reuse-address",
@@ -169,7 +169,7 @@ export const nestedKeys: Readonly<Record<string, string>> = {
   ]),
 };
 
-/** Flags that are no keys of the file: TLS stands in its blocks. */
+/** Flags that are not top-level keys of the file. TLS settings have their own blocks. */
 const notInFile = new Set([
   ...Object.values(securityKeys)
     .flatMap((name) => [name, `peer-${name}`])
@@ -183,17 +183,17 @@ const notInFile = new Set([
     "raft-read-timeout",
     "raft-write-timeout",
   ],
-  // only a flag: etcd's own sample file says "proxy" there, and nobody reads it
+  // only a flag: etcd's sample file sets it to "proxy", but etcd ignores that key
   "discovery-fallback",
 ]);
 
-/** YAML, of which JSON is a part. */
+/** Parses YAML, which includes JSON. */
 async function readYaml(text: string): Promise<unknown> {
   if (text.startsWith("{")) {
     try {
       return JSON.parse(text) as unknown;
     } catch {
-      // YAML's own braces, or a mistake that YAML's parser puts in etcd's words
+      // YAML flow syntax, or an error that the YAML parser reports with etcd's message
     }
   }
   // the parser is big, and most members start without a file
@@ -205,7 +205,7 @@ async function readYaml(text: string): Promise<unknown> {
   }
 }
 
-/** @throws SettingsError when the file cannot be read or says what cannot be; ConfigFileExit */
+/** @throws SettingsError if the file is unreadable or invalid; ConfigFileExit */
 export async function readConfigFile(path: string): Promise<Source> {
   let text: string;
   try {

@@ -10,7 +10,7 @@ const silent = Object.fromEntries(
   ["debug", "info", "warn", "error", "fatal", "panic"].map((level) => [level, () => undefined]),
 ) as unknown as ZapLog;
 
-describe("members named by DNS", () => {
+describe("DNS SRV discovery", () => {
   const zone: Record<string, readonly SrvRecord[]> = {};
   let socket: Socket;
   let resolver: SrvResolver;
@@ -39,7 +39,7 @@ describe("members named by DNS", () => {
   const ask = (name: string, advertised: string, serviceName = ""): Promise<string[]> =>
     clusterFromSrv({ domain: "example.com", serviceName, name, advertisePeerUrls: [advertised] }, resolver, silent);
 
-  it("the record with this member's address has its name, the others are counted", async () => {
+  it("gives this member's record its name, and numbers the others", async () => {
     zone["_etcd-server._tcp.example.com"] = [
       record("m1.example.com", 2380),
       record("m2.example.com", 2380),
@@ -53,7 +53,7 @@ describe("members named by DNS", () => {
     expect(await ask("second", "http://m2.example.com:2380")).toContain("second=http://m2.example.com:2380");
   });
 
-  it("both kinds of records count, under the service's own name too", async () => {
+  it("uses both record types, also with a service name suffix", async () => {
     zone["_etcd-server-ssl-lab._tcp.example.com"] = [record("m1.example.com", 2380)];
     zone["_etcd-server-lab._tcp.example.com"] = [record("m2.example.com", 2380)];
     expect(await ask("a", "http://10.0.0.2:2380", "lab")).toEqual([
@@ -62,7 +62,7 @@ describe("members named by DNS", () => {
     ]);
   });
 
-  it("a member of the other scheme is left out", async () => {
+  it("skips a member with a different scheme", async () => {
     zone["_etcd-server-ssl._tcp.example.com"] = [record("m1.example.com", 2380), record("m2.example.com", 2380)];
     expect(await ask("a", "http://10.0.0.1:2380")).toEqual(["0=https://m2.example.com:2380"]);
     zone["_etcd-server-ssl._tcp.example.com"] = [record("m1.example.com", 2380)];
@@ -71,7 +71,7 @@ describe("members named by DNS", () => {
     );
   });
 
-  it("no records, and names that nobody knows, are told as Go tells them", async () => {
+  it("reports missing records and unknown hosts with Go's messages", async () => {
     await expect(ask("a", "http://10.0.0.1:2380")).rejects.toThrow(
       new SrvError(
         ["etcd-server-ssl", "etcd-server"]

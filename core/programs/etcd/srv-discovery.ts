@@ -15,7 +15,7 @@ export interface SrvRecord {
   readonly weight: number;
 }
 
-/** Both reject where there is no such name. */
+/** Both methods reject if the name does not exist. */
 export interface SrvResolver {
   srv(name: string): Promise<readonly SrvRecord[]>;
   /** @returns one address, IPv4 before IPv6 */
@@ -36,14 +36,14 @@ export function systemResolver(book: AddressBook): SrvResolver {
 
 export interface SrvPeerQuery {
   readonly domain: string;
-  /** `--discovery-srv-name`; "": none */
+  /** `--discovery-srv-name`; "" if unset */
   readonly serviceName: string;
-  /** of this member */
+  /** this member's name */
   readonly name: string;
   readonly advertisePeerUrls: readonly string[];
 }
 
-/** Neither kind of record names any member. */
+/** Neither record type lists any member. */
 export class SrvError extends Error {
   override readonly name = "SrvError";
 }
@@ -134,7 +134,7 @@ async function addressText(resolver: SrvResolver, host: string, port: number): P
   }
 }
 
-/** Go's words. */
+/** Go's error message. */
 function lookupFailure(name: string, error: NodeJS.ErrnoException): string {
   const reasons: Readonly<Record<string, string>> = {
     ENOTFOUND: "no such host",

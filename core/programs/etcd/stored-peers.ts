@@ -17,7 +17,7 @@ export function registerOwnUrls(options: MemberOptions, book: HostAddressBook): 
   );
   for (const url of [...options.listenPeerUrls, ...options.listenClientUrls, ...advertised]) {
     stored.register(url);
-    // on another host "localhost" and "0.0.0.0" mean that host
+    // on another host, "localhost" and "0.0.0.0" refer to that host
     if (!stored.isOnHost(url)) continue;
     const named = new URL(url);
     named.hostname = book.resolve({ host: named.hostname.replace(/^\[|\]$/g, ""), port: 0 }).host;

@@ -16,7 +16,7 @@ export interface TlsSettings {
   readonly cipherSuites: readonly string[];
 }
 
-/** What the flags are read with. */
+/** Access to the flag values. */
 interface Values {
   text(name: string): string;
   bool(name: string): boolean;
@@ -29,7 +29,7 @@ const versions: Readonly<Record<string, SecureVersion | undefined>> = {
   "TLS1.3": "TLSv1.3",
 };
 
-/** @throws ValueError with etcd's words */
+/** @throws ValueError with etcd's message */
 export function tlsSettings(values: Values): TlsSettings {
   const list = (name: string): string[] => (values.text(name) === "" ? [] : values.text(name).split(","));
   const cipherSuites = list("cipher-suites");
@@ -38,7 +38,7 @@ export function tlsSettings(values: Values): TlsSettings {
     if (!(text in versions))
       throw new ValueError(`unexpected TLS version ${JSON.stringify(text)} (must be one of: TLS1.2, TLS1.3)`);
   const [min, max] = [versions[minText], versions[maxText]];
-  // an empty minimum is Go's own, which is 1.2
+  // an empty minimum means Go's default, 1.2
   if (max !== undefined && min !== undefined && min > max)
     throw new ValueError(`min version (${minText}) is greater than max version (${maxText})`);
   if (min === "TLSv1.3" && cipherSuites.length > 0)
@@ -78,7 +78,7 @@ function checkCiphers(names: readonly string[]): void {
   if (problem !== undefined) throw new TlsError(problem);
 }
 
-/** TLS of the peer listeners, with a certificate made where one is asked for. @throws TlsError */
+/** The TLS settings of the peer listeners. Generates a certificate for --peer-auto-tls. @throws TlsError */
 export function preparePeerTls(
   settings: TlsSettings,
   listenUrls: readonly string[],
@@ -124,7 +124,7 @@ function prepare(
   const hosts = listenUrls.map((url) => (url.startsWith("unix") ? "" : addressOf(url).host));
   const made = makeSelfSigned(dataDir, side, hosts, years, log);
   const { certFile, keyFile } = made;
-  // what was said about clients' certificates does not count with a certificate made on the spot, as in etcd
+  // client certificate settings are ignored with a generated certificate, as in etcd
   const { cipherSuites, minVersion, maxVersion } = info;
   return {
     ...noTls,

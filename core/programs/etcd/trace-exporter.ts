@@ -52,7 +52,7 @@ export class TraceExporter {
     else if (this.sending === undefined) this.timer ??= this.clock.after(PAUSE_MS, () => this.send());
   }
 
-  /** Sends what is left. */
+  /** Flushes the remaining spans. */
   async close(): Promise<void> {
     for (;;) {
       this.send();

@@ -14,12 +14,12 @@ interface Line {
   readonly fields: Readonly<Record<string, unknown>>;
 }
 
-/** A key space of one folder, "/v2/keys/token", as far as members that meet there ask for it. */
+/** A mock key space with the single directory "/v2/keys/token", covering the requests that discovery makes. */
 class Service {
   readonly asked: string[] = [];
   readonly values = new Map<string, { value: string; createdIndex: number }>();
   index = 1;
-  /** what answers in place of the service, once each */
+  /** handlers that replace the service, each for one request */
   readonly instead: ((request: IncomingMessage, response: ServerResponse) => void)[] = [];
   private readonly server: Server = createServer((asked, response) => void this.serve(asked, response));
   private readonly waiting = new Set<() => void>();
@@ -114,7 +114,7 @@ describe("v2 discovery", () => {
       (message: string, fields: Line["fields"] = {}) => void lines.push({ level, message, fields }),
     ]),
   ) as unknown as ZapLog;
-  /** waits are over at once, and noted */
+  /** waits are recorded and return immediately */
   const clock: Clock = {
     now: () => 0,
     monotonic: () => 0,
@@ -137,7 +137,7 @@ describe("v2 discovery", () => {
   });
   afterEach(() => service.close());
 
-  it("three members meet, whoever comes first", async () => {
+  it("forms a cluster of three members in any order of arrival", async () => {
     service.put("_config/size", "3");
     const joined = await Promise.all([
       join(1, "a=http://h:1"),
@@ -155,7 +155,7 @@ describe("v2 discovery", () => {
     expect(said().filter((message) => message === "found all needed peers from discovery server")).toHaveLength(3);
   });
 
-  it("asks as etcd does, request by request", async () => {
+  it("sends the same requests as etcd", async () => {
     service.put("_config/size", "1");
     expect(await join(7, "a=http://h:1")).toBe("a=http://h:1");
     const look = [
@@ -182,7 +182,7 @@ describe("v2 discovery", () => {
     ]);
   });
 
-  it("one too many is told so and leaves nothing behind; one who is in comes back to the same answer as an id that is taken", async () => {
+  it("rejects an extra member without registering it, and rejects a registered member as a duplicate ID", async () => {
     service.put("_config/size", "1");
     await join(1, "a=http://h:1");
     await expect(join(2, "b=http://h:2")).rejects.toMatchObject({
@@ -200,12 +200,12 @@ describe("v2 discovery", () => {
     ["x", "discovery.size_bad", "discovery: size key is bad"],
     ["-1", "discovery.size_bad", "discovery: size key is bad"],
     ["18446744073709551616", "discovery.size_bad", "discovery: size key is bad"],
-  ])("a size of %s is refused", async (size, code, message) => {
+  ])("rejects a size of %s", async (size, code, message) => {
     service.put("_config/size", size);
     await expect(join(1, "a=http://h:1")).rejects.toMatchObject({ code, message });
   });
 
-  it("names and URLs that make no cluster are refused", async () => {
+  it("rejects names and URLs that do not form a valid cluster", async () => {
     service.put("_config/size", "2");
     service.put("9", "a=http://h:9");
     await expect(join(1, "a=http://h:1")).rejects.toMatchObject({
@@ -221,7 +221,7 @@ describe("v2 discovery", () => {
     });
   });
 
-  it("without a size, and where nobody is at home, the service's words are the reason", async () => {
+  it("reports a missing size, an endpoint that is not etcd, and an invalid URL", async () => {
     await expect(join(1, "a=http://h:1")).rejects.toMatchObject({
       message: "100: Key not found (/token/_config/size) [1]",
     });
@@ -233,7 +233,7 @@ describe("v2 discovery", () => {
     expect(() => discovery("", "nowhere")).toThrow('parse "nowhere"');
   });
 
-  it("a service without a leader is asked again, later and later", async () => {
+  it("retries with back-off while the service has no leader", async () => {
     service.put("_config/size", "1");
     for (let times = 0; times < 10; times++)
       service.instead.push((_request, response) => response.writeHead(503).end("{}"));
@@ -268,7 +268,7 @@ describe("v2 discovery", () => {
     ]);
   });
 
-  it("a wait that breaks off, or ends with nothing, goes on", async () => {
+  it("resumes a wait that is interrupted or returns nothing", async () => {
     service.put("_config/size", "2");
     const joining = join(1, "a=http://h:1");
     while (!said().includes("found peers from discovery server; waiting for more"))
@@ -277,12 +277,12 @@ describe("v2 discovery", () => {
       (_request, response) => response.writeHead(200).end(),
       (request) => request.socket.destroy(),
     );
-    // the wait that is under way is answered with somebody who is no member: a second look puts it right
+    // the pending wait returns a node that is not a member; listing again corrects that
     service.put("2", "b=http://h:2");
     expect(await joining).toBe("a=http://h:1,b=http://h:2");
   });
 
-  it("follows redirects, ten of them", async () => {
+  it("follows up to ten redirects", async () => {
     service.put("_config/size", "1");
     for (let times = 0; times < 10; times++)
       service.instead.push((request, response) => response.writeHead(307, { Location: request.url }).end());
@@ -290,7 +290,7 @@ describe("v2 discovery", () => {
     expect(waits).toEqual([]);
   });
 
-  it("goes through a proxy, with a name and a password where its address has them", async () => {
+  it("uses a proxy, with the credentials in its URL", async () => {
     service.put("_config/size", "1");
     const seen: string[] = [];
     const proxy = createServer((incoming, response) => {

@@ -24,11 +24,11 @@ import { printDuration } from "./values.ts";
 export interface V2DiscoveryPlan {
   /** `--discovery` */
   readonly url: string;
-  /** `--discovery-proxy`; "": none */
+  /** `--discovery-proxy`; "" if unset */
   readonly proxy: string;
 }
 
-/** What the service says that ends it, in etcd's words. */
+/** A permanent discovery failure, with etcd's message. */
 class V2DiscoveryRefused extends Error {
   override readonly name = "V2DiscoveryRefused";
   constructor(
@@ -54,18 +54,18 @@ const SIZE_MAX = 2n ** 64n - 1n;
 interface Seen {
   readonly nodes: readonly V2Node[];
   readonly size: bigint;
-  /** of the store, when it was looked at */
+  /** the store's index at the time of the read */
   readonly index: number;
 }
 
 export class V2Discovery {
   private readonly endpoint: URL;
-  /** the URL's path, under which the members meet */
+  /** the URL's path, under which the members register */
   private readonly token: string;
   private readonly keys: V2KeysClient;
   private retries = 0;
 
-  /** @throws V2DiscoveryRefused the proxy's address is none */
+  /** @throws V2DiscoveryRefused if the proxy address is invalid */
   constructor(
     plan: V2DiscoveryPlan,
     addressBook: AddressBook,
@@ -86,13 +86,12 @@ export class V2Discovery {
   }
 
   /**
-   * @param self `name=url,...`
-   * @returns the members in the form of `--initial-cluster`
-   * @throws V2DiscoveryRefused, V2KeyError, V2Unreachable while the member itself is written down
+   * @param self `name=url,...` @returns the members in the form of `--initial-cluster` @throws V2DiscoveryRefused,
+   * V2KeyError, V2Unreachable while registering this member
    */
   async join(id: bigint, self: string): Promise<string> {
     const own = posix.join("/", this.token, idHex(id));
-    // a full cluster is not registered with at all
+    // do not register with a full cluster
     await this.look(own);
     await this.register(own, self);
     const seen = await this.look(own);
@@ -106,7 +105,7 @@ export class V2Discovery {
   private async register(own: string, self: string): Promise<void> {
     try {
       const { node } = await this.keys.create(own, self);
-      // the service that was written to shall know of it
+      // wait until the service reports the new key
       await this.keys.next(own, node.createdIndex - 1, false);
     } catch (error) {
       if (error instanceof V2KeyError && error.code === NODE_EXISTS)
@@ -115,7 +114,7 @@ export class V2Discovery {
     }
   }
 
-  /** How many there shall be and who is there. @throws V2DiscoveryRefused */
+  /** Reads the cluster size and the registered members. @throws V2DiscoveryRefused */
   private async look(own: string): Promise<Seen> {
     const config = posix.join("/", this.token, "_config");
     for (;;) {
@@ -144,7 +143,7 @@ export class V2Discovery {
     }
   }
 
-  /** Waits until there are enough. */
+  /** Waits until enough members have registered. */
   private async gather(own: string, first: Seen): Promise<readonly V2Node[]> {
     let { nodes, size, index } = first;
     for (;;) {
@@ -233,7 +232,7 @@ function clusterOf(nodes: readonly V2Node[], size: bigint): string {
   return cluster;
 }
 
-/** "host:port" is meant as http. @throws V2DiscoveryRefused */
+/** "host:port" implies http. @throws V2DiscoveryRefused */
 function proxyOf(text: string, log: ZapLog): URL | undefined {
   if (text === "") return undefined;
   const written = /^https?:/i.test(text) ? text : `http://${text}`;

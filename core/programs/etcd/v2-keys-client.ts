@@ -32,15 +32,15 @@ export interface V2Node {
 
 export interface V2KeysResponse {
   readonly node: V2Node;
-  /** X-Etcd-Index; 0: none */
+  /** X-Etcd-Index; 0 if absent */
   readonly index: number;
 }
 
-/** The service could not be asked, or has no leader: worth another try. */
+/** The service is unreachable or has no leader, so a retry may succeed. */
 export class V2Unreachable extends Error {
   override readonly name = "V2Unreachable";
   readonly code = "discovery.unreachable";
-  /** a line for the endpoint, as logs have it */
+  /** the endpoint's error, as it appears in logs */
   readonly detail: string;
 
   constructor(reason: string) {
@@ -49,7 +49,7 @@ export class V2Unreachable extends Error {
   }
 }
 
-/** The service's own answer: "100: Key not found (/_config) [3]". */
+/** An error response of the service, such as "100: Key not found (/_config) [3]". */
 export class V2KeyError extends Error {
   override readonly name = "V2KeyError";
   constructor(
@@ -60,7 +60,7 @@ export class V2KeyError extends Error {
   }
 }
 
-/** What answers is no etcd with the v2 API. */
+/** The endpoint is not an etcd server with the v2 API. */
 export class V2NotEtcd extends Error {
   override readonly name = "V2NotEtcd";
   readonly code = "discovery.not_etcd";
@@ -86,7 +86,7 @@ interface RawAnswer {
 export interface V2KeysOptions {
   /** scheme, host and port */
   readonly endpoint: URL;
-  /** undefined: asked directly */
+  /** undefined for a direct connection */
   readonly proxy: URL | undefined;
   readonly addressBook: AddressBook;
   readonly stop: AbortSignal;
@@ -106,7 +106,7 @@ export class V2KeysClient {
     return read(leading(answer, this.options.endpoint));
   }
 
-  /** Made once: what fails is not tried again. @throws V2KeyError with NODE_EXISTS where it is there already */
+  /** Not retried on failure. @throws V2KeyError with NODE_EXISTS if the key exists */
   async create(key: string, value: string): Promise<V2KeysResponse> {
     const body = new URLSearchParams({ value }).toString();
     const answer = await this.inTime((signal) => this.ask("PUT", key, { prevExist: "false" }, body, signal));
@@ -114,7 +114,7 @@ export class V2KeysClient {
     return read(answer);
   }
 
-  /** Waits for a change, however long that takes. @param after an index; changes behind it count. 0: from now on */
+  /** Waits for a change, without a timeout. @param after only changes after this index count; 0 starts from now */
   async next(key: string, after: number, recursive: boolean): Promise<V2KeysResponse> {
     const parameters = { recursive: String(recursive), wait: "true", waitIndex: String(after > 0 ? after + 1 : 0) };
     for (;;) {
@@ -122,7 +122,7 @@ export class V2KeysClient {
         await this.ask("GET", key, parameters, undefined, this.options.stop).catch(unreachable),
         this.options.endpoint,
       );
-      // a service that has waited long enough answers with nothing
+      // the service sends an empty response when its wait times out
       if (answer.body !== "" || answer.status > 201) return read(answer);
     }
   }
@@ -185,7 +185,7 @@ export class V2KeysClient {
         );
       }
       const through = secure ? await this.tunnel(url, proxy, signal) : await this.dial(proxy, signal);
-      // node pools nothing here: the one connection is this request's
+      // no connection pooling: the connection belongs to this request
       const options = {
         method,
         headers: secure ? headers : { ...headers, ...credentialsOf(proxy) },
@@ -219,7 +219,7 @@ export class V2KeysClient {
     return proxy.protocol === "https:" ? this.dialer.handshake(socket, bare(proxy.hostname)) : socket;
   }
 
-  /** A TLS connection to the service by way of the proxy's CONNECT (RFC 9110 9.3.6). */
+  /** A TLS connection to the service through the proxy's CONNECT method (RFC 9110 9.3.6). */
   private async tunnel(url: URL, proxy: URL, signal: AbortSignal): Promise<Duplex> {
     const through = await this.dial(proxy, signal);
     const authority = `${url.hostname}:${url.port === "" ? 443 : url.port}`;
@@ -245,7 +245,7 @@ export class V2KeysClient {
   }
 }
 
-/** Go's text for a deadline of one's own that has passed. */
+/** Go's error for an expired context deadline. */
 class DeadlineExceeded extends Error {
   override readonly name = "DeadlineExceeded";
   readonly code = "discovery.deadline";
@@ -255,7 +255,7 @@ class DeadlineExceeded extends Error {
   }
 }
 
-/** One request and its whole answer. */
+/** Sends one request and reads the whole response. */
 function exchange(
   target: RequestOptions & SecureTarget,
   body: string | undefined,
@@ -284,13 +284,13 @@ function exchange(
   });
 }
 
-/** A connection that failed; what a deadline or the member's end has cut off goes on as it is. */
+/** Wraps a connection failure. Errors from a deadline or the member's shutdown are rethrown unchanged. */
 function unreachable(error: unknown): never {
   if (error instanceof DeadlineExceeded || (error as Error).name === "AbortError") throw error;
   throw new V2Unreachable((error as Error).message);
 }
 
-/** @throws V2Unreachable the service has nobody who leads it */
+/** @throws V2Unreachable if the service has no leader */
 function leading(answer: RawAnswer, endpoint: URL): RawAnswer {
   if (answer.status >= 500) throw new V2Unreachable(serverErrorText(answer.status, endpoint));
   return answer;

@@ -24,12 +24,12 @@ export interface V3DiscoveryPlan {
   readonly token: string;
   readonly endpoints: readonly string[];
   readonly requestTimeoutMs: number;
-  /** "", or no password: without authentication */
+  /** authentication is skipped if this or the password is empty */
   readonly user: string;
   readonly password: string;
 }
 
-/** etcd's words; what is not one of these is tried again. */
+/** A permanent discovery failure, with etcd's message. Other errors are retried. */
 class DiscoveryRefused extends Error {
   override readonly name = "DiscoveryRefused";
 }
@@ -149,7 +149,7 @@ export class V3Discovery {
     this.log.info("waiting for peers from discovery service", { clusterSize: size, "found-peers": peers.length });
     let from = revision + 1;
     while (peers.length < size) {
-      // a watch ends with the member that serves it; the next one goes on where it ended
+      // a watch fails when its member stops; the next one resumes from the same revision
       const watch = this.client.watch({ metadata: this.metadata, signal: this.stop });
       try {
         from = await this.follow(watch, peers, size, from);
@@ -215,7 +215,7 @@ export class V3Discovery {
       return await request();
     } catch (error) {
       this.log.warn(failure, { ...fields, error: (error as Error).message });
-      // a token may have run out
+      // the token may have expired
       this.metadata = {};
       throw error;
     }
@@ -231,7 +231,7 @@ export class V3Discovery {
     this.metadata = { token };
   }
 
-  /** Until the service answers, however long that takes. */
+  /** Retries until the service responds, without a time limit. */
   private async retrying<T>(step: string, action: () => Promise<T>): Promise<T> {
     for (;;) {
       try {

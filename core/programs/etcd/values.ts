@@ -6,7 +6,7 @@ import {
 } from "../../etcd/membership/initial-cluster.ts";
 import { parseDurationNs } from "../go/duration.ts";
 
-/** A value that a flag does not take. The message is what Go or etcd says about it. */
+/** An invalid flag value, with the message of Go or etcd. */
 export class ValueError extends Error {
   override readonly name = "ValueError";
 }
@@ -67,7 +67,7 @@ function inGoWords<T>(parse: () => T): T {
   }
 }
 
-/** Host and port of a URL that `checkUrl` took. */
+/** Host and port of a URL that `checkUrl` accepted. */
 export function addressOf(url: string): { readonly host: string; readonly port: number } {
   const parts = /^[a-z]+:\/\/(.*):(\d*)$/.exec(url);
   if (parts === null) throw new ValueError(`URL address does not have the form "host:port": ${url}`);

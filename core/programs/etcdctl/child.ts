@@ -2,7 +2,7 @@
 import { Exit, ExitError } from "../cobra/command.ts";
 import type { ProgramIo } from "../program.ts";
 
-/** @returns its exit code. @throws ExitError 1 where it cannot be started */
+/** @returns its exit code. @throws ExitError 1 if it cannot be started */
 export async function runChild(
   io: ProgramIo,
   command: readonly string[],

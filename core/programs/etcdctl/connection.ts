@@ -20,10 +20,10 @@ import { applyEnvironment, checkGlobals, logLine } from "./globals.ts";
 import { discoveredEndpoints } from "./srv-endpoints.ts";
 import { tlsDialer } from "./tls-flags.ts";
 
-/** What a connection asks of the flags. */
+/** The flag accessors that a connection needs. */
 export type ConnectionFlags = Pick<FlagSet, "string" | "bool" | "int" | "strings" | "durationMs" | "changed">;
 
-/** grpc-go pings no more often, whatever it is told, ms. */
+/** grpc-go's minimum ping interval, in ms. */
 const PING_MIN_MS = 10_000;
 
 export class Connection {
@@ -63,8 +63,7 @@ export class Connection {
   }
 
   /**
-   * A token for the user, before anything else is asked: within --dial-timeout, as in etcd's client. @throws ExitError
-   * 2
+   * Gets the user's token before any other request, within --dial-timeout, as etcd's client does. @throws ExitError 2
    */
   async authenticate(): Promise<void> {
     if (!this.credentials.known) return;
@@ -82,12 +81,12 @@ export class Connection {
     return client;
   }
 
-  /** Options of a short command: its timeout (dial and command together) and Ctrl-C. */
+  /** Call options for a short command: its timeout (dial plus command) and Ctrl-C. */
   brief(): CallOptions {
     return { timeoutMs: this.flags.durationMs("command-timeout"), signal: this.io.signal };
   }
 
-  /** Options of a command that may last: Ctrl-C only. */
+  /** Call options for a long-running command: Ctrl-C only. */
   lasting(): CallOptions {
     return { signal: this.io.signal };
   }
@@ -97,7 +96,7 @@ export class Connection {
     return connectWaitForReady(endpoints, this.options, (failed) => this.tell(logger, target, failed));
   }
 
-  /** The line that etcd's client logs of a call that failed. */
+  /** Logs a failed call as etcd's client does. */
   private tell(logger: string, target: string, { method, attempt, error }: FailedAttempt): void {
     if (!this.io.signal.aborted)
       logLine(
@@ -109,7 +108,7 @@ export class Connection {
       );
   }
 
-  /** One short request. @throws ExitError with the server's words */
+  /** One short request. @throws ExitError with the server's message */
   readonly ask = async <T>(
     request: (options: CallOptions) => Promise<T>,
     exitCode: number = Exit.Error,
@@ -122,7 +121,7 @@ export class Connection {
     }
   };
 
-  /** One request without a timeout, such as those that hash a password. @throws ExitError with the server's words */
+  /** One request without a timeout, such as those that hash a password. @throws ExitError with the server's message */
   readonly askLong = async <T>(
     request: (options: CallOptions) => Promise<T>,
     exitCode: number = Exit.Error,
@@ -135,7 +134,7 @@ export class Connection {
     }
   };
 
-  /** Runs `action` with another connection beside this one, made with flags of its own. */
+  /** Runs `action` with a second connection that has its own flags. */
   beside(
     flags: ConnectionFlags,
     passwordPrompt: string,
@@ -149,7 +148,10 @@ export class Connection {
   }
 }
 
-/** A failed call as etcd's client logs it: of one that waited for a member in vain, why none was reached. */
+/**
+ * The text that etcd's client logs for a failed call. After a connection timeout, it includes why no member was
+ * reached.
+ */
 export function clientLogText(error: StatusError): string {
   const { code, cause } = error;
   if (code !== Code.DeadlineExceeded || !(cause instanceof Error)) return goStatusText(error);
@@ -158,7 +160,7 @@ export function clientLogText(error: StatusError): string {
   );
 }
 
-/** The end of the time and failures to connect are told in words of their own. */
+/** Timeouts and connection failures have their own messages. */
 function textOf(error: StatusError): string {
   const own =
     error instanceof ConnectionError ||
@@ -168,7 +170,7 @@ function textOf(error: StatusError): string {
   return own ? error.message : goErrorText(error);
 }
 
-/** `--user name[:password]` and `--password`; a password that is not given is asked for. */
+/** `--user name[:password]` and `--password`; prompts for a missing password. */
 async function userOf(flags: ConnectionFlags, io: ProgramIo, prompt: string): Promise<User | undefined> {
   const user = flags.string("user");
   const password = flags.string("password");
@@ -204,17 +206,17 @@ async function opened(
   }
 }
 
-/** Exit code of a program that a signal ended. */
+/** The exit code after an interrupt. */
 const INTERRUPTED = 130;
 
 export interface CommandTraits {
-  /** it ends in its own way when it is told to stop; all others end at once, as by the signal itself */
+  /** the command handles stop signals itself; all others are terminated immediately by the signal */
   readonly ownSignals?: boolean;
 }
 
 /**
- * What every command does that talks to a member: environment, checks of the global flags, and a connection that is
- * closed whatever happens.
+ * The setup for every command that talks to a member: applies the environment, validates the global flags, and opens a
+ * connection that is always closed afterward.
  */
 export async function connected(
   flags: FlagSet,
@@ -224,7 +226,7 @@ export async function connected(
 ): Promise<number> {
   applyEnvironment(flags, io);
   checkGlobals(flags, io);
-  // whoever sends the signal need not wait for us: the member sees the connection end at once
+  // let a signal terminate the process, so that the member sees the connection close immediately
   if (traits.ownSignals !== true) io.leaveSignals?.();
   try {
     return await opened(flags, io, "Password: ", action);

@@ -76,12 +76,10 @@ export const globalFlags: readonly FlagDefinition[] = [
 
 const globalNames: ReadonlySet<string> = new Set(globalFlags.map(({ name }) => name));
 const FORMATS = new Set(["fields", "json", "protobuf", "simple", "table"]);
-/** Read by `watch` alone. */
+/** Read only by `watch`. */
 const WATCH_VARIABLES: ReadonlySet<string> = new Set(["ETCDCTL_WATCH_KEY", "ETCDCTL_WATCH_RANGE_END"]);
 
-/**
- * One line of zap's JSON log, as etcd's tools write it to stderr. @param logger of whom it is, where that has a name
- */
+/** One line of zap's JSON log, as etcd's tools write it to stderr. @param logger the logger's name, if it has one */
 export function logLine(
   io: ProgramIo,
   level: "info" | "warn" | "error" | "fatal",
@@ -96,9 +94,9 @@ export function logLine(
 }
 
 /**
- * Fills flags that were not given from ETCDCTL_* variables. The same setting in both places is fatal, even with equal
- * values; a bad value is dropped without a word; an unknown variable is told. ETCDCTL_API is what scripts for 3.4 and
- * 3.5 set, and passes.
+ * Sets unset flags from ETCDCTL_* variables. Setting both is fatal, even with equal values. An invalid value is
+ * silently ignored, and an unknown variable causes a warning. ETCDCTL_API is allowed, because scripts for 3.4 and 3.5
+ * set it.
  */
 export function applyEnvironment(flags: FlagSet, io: ProgramIo): void {
   const known = new Set<string>(["ETCDCTL_API"]);
@@ -126,7 +124,7 @@ export function applyEnvironment(flags: FlagSet, io: ProgramIo): void {
       logLine(io, "warn", "unrecognized environment variable", { "environment-variable": `${name}=${value}` });
 }
 
-/** Checks what every command checks before it does anything. */
+/** Validates the global flags before any command runs. */
 export function checkGlobals(flags: FlagSet, io: ProgramIo): void {
   if (flags.bool("debug")) {
     for (const { name, kind } of globalFlags) {

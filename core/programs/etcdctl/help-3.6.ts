@@ -19,7 +19,7 @@ function options(title: string, flags: readonly FlagDefinition[]): string {
   return shown.length === 0 ? "" : `\n${title}:\n${shown.map(option).join("")}`;
 }
 
-/** Runnable commands below one, by their way from it. */
+/** The runnable subcommands of a command, by relative path. */
 function leaves(command: Command, way: readonly string[] = []): (readonly [string, string])[] {
   return (command.commands ?? [])
     .filter((child) => child.hidden !== true)

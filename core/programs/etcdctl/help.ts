@@ -15,7 +15,7 @@ const style: UsageStyle = {
     "Utility commands": ["check", "completion", "help", "make-mirror", "options", "version"],
   },
   hidesRootFlags: true,
-  // those with examples of their own get no hint
+  // commands with their own examples get no hint
   summary: (command) =>
     command.commands === undefined || command.example !== undefined
       ? command.short

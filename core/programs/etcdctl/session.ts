@@ -13,7 +13,7 @@ import type { Connection, ConnectionFlags } from "./connection.ts";
 const canceled = (): ExitError => new ExitError(Exit.Error, "context canceled");
 
 export class Session {
-  /** resolves when the lease is no longer kept: expired, revoked, or its stream lost for good */
+  /** resolves when the lease has expired or was revoked, or its keep-alive stream is permanently lost */
   readonly done: Promise<void>;
   private readonly stop = new AbortController();
 
@@ -43,17 +43,17 @@ export class Session {
     while ((await renewals.next()).done !== true) await this.connection.io.job?.continued();
   }
 
-  /** Keeps the lease no longer; what it holds goes when its time is over. */
+  /** Stops the keep-alive. The lease's keys are deleted when it expires. */
   orphan(): void {
     this.stop.abort();
   }
 }
 
-/** A place in the queue under a prefix. */
+/** An entry in the wait queue under a prefix. */
 export class QueueEntry {
   readonly key: Buffer;
   private readonly prefix: Buffer;
-  /** when the key was created; 0: not queued */
+  /** the key's create revision; 0 if not queued */
   revision = 0;
 
   constructor(
@@ -65,15 +65,15 @@ export class QueueEntry {
   }
 
   /**
-   * Queues with a value and waits until nobody stands before. @returns the revision of the answer that said so
-   * @throws ExitError "context canceled" when told to stop; the place is given up then
+   * Joins the queue with a value and waits until it is first. @returns the revision of the response that confirmed it
+   * @throws ExitError "context canceled" on a stop signal, after leaving the queue
    */
   async take(value: string, options: CallOptions): Promise<number> {
     const { connection, lease, client } = this.session;
     const put = pb.RequestOp.create({
       requestPut: pb.PutRequest.create({ key: this.key, value: Buffer.from(value), lease }),
     });
-    // who holds is asked in the same step, so that a free place is taken with one question
+    // read the current owner in the same transaction, so that a free lock takes one request
     const first = pb.RequestOp.create({
       requestRange: pb.RangeRequest.create({
         key: this.prefix,
@@ -102,7 +102,7 @@ export class QueueEntry {
     );
     const response = await asking.catch(async (error: unknown) => {
       if (options.signal?.aborted !== true) throw error;
-      // told to stop before the answer came: the place may have been taken all the same
+      // stopped before the response arrived, but the key may have been created
       await this.remove();
       throw canceled();
     });
@@ -120,7 +120,7 @@ export class QueueEntry {
     }
   }
 
-  /** The last one before us goes, then the last one before us again, until there is none. */
+  /** Waits for the deletion of the preceding key, repeatedly, until none is left. */
   private async waitForEarlier(options: CallOptions): Promise<number> {
     for (;;) {
       const { kvs, header } = await this.session.connection.askLong((lasting) =>
@@ -144,7 +144,7 @@ export class QueueEntry {
     }
   }
 
-  /** Gives the place up. */
+  /** Leaves the queue. */
   async leave(): Promise<void> {
     if (this.revision === 0) return;
     this.revision = 0;
@@ -159,14 +159,14 @@ export class QueueEntry {
   }
 }
 
-/** How long the first answer to a keep-alive may take, as in etcd's client. */
+/** The timeout for the first keep-alive response, as in etcd's client. */
 export function firstKeepAliveTimeoutMs(flags: ConnectionFlags): number {
   return flags.durationMs("dial-timeout") + 1000;
 }
 
 /**
- * Events of a key or, with `rangeEnd`, of a range, over as many connections as it takes; ends when told to stop.
- * @throws ExitError
+ * Yields the events of a key or, with `rangeEnd`, of a range. Reconnects as needed until a stop signal. @throws
+ * ExitError
  */
 export async function* watchKey(
   client: Client,

@@ -13,7 +13,7 @@ async function download(bytes: Buffer, blobBytes: number): Promise<{ flaw: strin
   onTestFinished(() => rm(folder, { recursive: true }));
   const file = await open(join(folder, "db"), "w");
   const download = new SnapshotDownload(file);
-  // as in a stream, the next message is there before this one is taken
+  // as in a stream, the next message arrives before this one is consumed
   const waiting: Buffer[] = [];
   for (let at = 0; at < bytes.length; at += blobBytes) {
     const blob = download.memory(Math.min(blobBytes, bytes.length - at));
@@ -26,13 +26,13 @@ async function download(bytes: Buffer, blobBytes: number): Promise<{ flaw: strin
   return { flaw: download.flaw(), stored: await readFile(join(folder, "db")) };
 }
 
-describe("a snapshot that is downloaded", () => {
-  it.each([3, 31, 1000, 32_768, 102_410])("is stored whole from blobs of %i bytes", async (blobBytes) => {
+describe("snapshot download", () => {
+  it.each([3, 31, 1000, 32_768, 102_410])("stores the whole snapshot from blobs of %i bytes", async (blobBytes) => {
     const { flaw, stored } = await download(snapshot, blobBytes);
     expect([flaw, stored.equals(snapshot)]).toEqual([undefined, true]);
   });
 
-  it("is refused with a changed byte, or without its digest", async () => {
+  it("rejects a snapshot with a changed byte or without its digest", async () => {
     const changed = Buffer.from(snapshot);
     changed[70_000]! ^= 1;
     expect((await download(changed, 32_768)).flaw).toMatch(/^expected sha256 \[[\d ]+\], got \[[\d ]+\]$/);

@@ -9,15 +9,15 @@ import { DIGEST_BYTES, hasDigest } from "../../base/platform/snapshot-digest.ts"
 
 /** Holds a message with etcd's blob of 32 KiB. */
 const MESSAGE_BYTES = 33 * 1024;
-/** So many blobs go into one write. */
+/** The number of blobs per write. */
 const BLOBS_A_WRITE = 8;
-/** Handed to the disk while more comes: the last sync has little left to do. */
+/** Sync after this many bytes during the download, so that the final sync is short. */
 const SYNC_BYTES = 8 * 1024 * 1024;
 
 export class SnapshotDownload {
   bytes = 0;
   private readonly digest = createHash("sha256");
-  /** the last ones so far, which are neither in the file nor in the digest: the trailer is among them */
+  /** the latest blobs, not yet written or hashed, which may contain the trailer */
   private readonly held: Buffer[] = [];
   private readonly lent = new Set<ArrayBufferLike>();
   private readonly spare: ArrayBufferLike[] = [];
@@ -26,7 +26,7 @@ export class SnapshotDownload {
 
   constructor(private readonly file: FileHandle) {}
 
-  /** For the messages of the stream: it serves again once a blob in it was written. */
+  /** Allocates buffers for stream messages. A buffer is reused once its blob has been written. */
   readonly memory = (bytes: number): Buffer => {
     if (bytes > MESSAGE_BYTES) return Buffer.allocUnsafe(bytes);
     const memory = this.spare.pop() ?? new ArrayBuffer(MESSAGE_BYTES);
@@ -34,17 +34,15 @@ export class SnapshotDownload {
     return Buffer.from(memory, 0, bytes);
   };
 
-  /**
-   * Writes on the spot: copying so little to the kernel takes less than handing it to a thread. @throws
-   * NodeJS.ErrnoException
-   */
+  /** Writes synchronously, which is faster than a thread handoff for so little data. @throws NodeJS.ErrnoException */
   add(blob: Buffer): void {
     this.bytes += blob.length;
     if (this.held.push(blob) > BLOBS_A_WRITE) this.writeAllButTrailer();
   }
 
   /**
-   * After the last blob. @throws NodeJS.ErrnoException of an early sync too: the kernel tells of a failure only once
+   * Call after the last blob. @throws NodeJS.ErrnoException, also from an earlier sync, because the kernel reports a
+   * failure only once
    */
   async durable(): Promise<void> {
     this.write(this.held);
@@ -52,7 +50,7 @@ export class SnapshotDownload {
     await this.file.sync();
   }
 
-  /** What is wrong with all that was added, in etcd's words. */
+  /** Verifies the downloaded data, and returns etcd's error message on failure. */
   flaw(): string | undefined {
     if (!hasDigest(this.bytes)) return `sha256 checksum not found [bytes: ${this.bytes}]`;
     const rest = Buffer.concat(this.held);
@@ -78,14 +76,14 @@ export class SnapshotDownload {
   private write(blobs: Buffer[]): void {
     const bytes = blobs.reduce((sum, { length }) => sum + length, 0);
     let written = writevSync(this.file.fd, blobs);
-    // a short write is how a nearly full disk answers: the rest tells why
+    // a nearly full disk causes a short write; writing the rest returns the error
     while (written < bytes) written += writeSync(this.file.fd, Buffer.concat(blobs), written);
   }
 
   private syncEarly(): void {
     this.syncedAt = this.bytes;
     this.syncing = this.file.datasync();
-    // one that failed stays, for `durable`
+    // a failed sync is kept, so that `durable` reports it
     this.syncing.then(
       () => (this.syncing = undefined),
       () => undefined,

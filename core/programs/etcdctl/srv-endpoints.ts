@@ -10,7 +10,7 @@ interface DiscoveryFlags {
   bool(name: string): boolean;
 }
 
-/** @returns undefined where no domain is given, or it names none that may be used. @throws ExitError with Go's words */
+/** @returns undefined if no domain is given or it has no usable endpoint @throws ExitError with Go's message */
 export async function discoveredEndpoints(
   flags: DiscoveryFlags,
   io: Pick<ProgramIo, "stderr">,
@@ -29,7 +29,7 @@ export async function discoveredEndpoints(
     const name = `_${service}._tcp.${domain}`;
     try {
       const records = await ask(name);
-      // as Go sorts them, without the draw among equal priorities: an order that can be told again
+      // Go's order, but deterministic: no random choice among equal priorities
       records.sort((a, b) => a.priority - b.priority || b.weight - a.weight);
       endpoints.push(...records.map((record) => `${scheme}://${record.name.replace(/\.$/, "")}:${record.port}`));
     } catch (error) {

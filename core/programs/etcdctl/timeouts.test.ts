@@ -22,14 +22,14 @@ afterEach(async () => {
 
 interface Running {
   readonly code: Promise<number>;
-  /** what it has printed so far */
+  /** the output so far */
   readonly out: () => string;
   readonly err: () => string;
   /** resolves when `out` or `err` has the text */
   until(text: string): Promise<void>;
   type(line: string): void;
   stop(): void;
-  /** whether signals may end it on the spot */
+  /** whether signals terminate it immediately */
   readonly hasLeftSignals: () => boolean;
 }
 
@@ -103,7 +103,7 @@ const put = (value: string): Promise<pb.PutResponse> =>
   server.put(pb.PutRequest.create({ key: Buffer.from("a"), value: Buffer.from(value) }));
 
 describe("etcdctl watch", () => {
-  it("goes on when its member was away", async () => {
+  it("resumes after its member was unavailable", async () => {
     await put("before");
     const watch = start(["--endpoints", address, "watch", "a", "--rev", "2"]);
     await watch.until("before\n");
@@ -117,7 +117,7 @@ describe("etcdctl watch", () => {
     expect(await watch.code).toBe(130);
   });
 
-  it("says that what it wants is gone", async () => {
+  it("reports a compacted revision", async () => {
     await put("1");
     await put("2");
     await server.compact(pb.CompactionRequest.create({ revision: 3 }));
@@ -129,7 +129,7 @@ describe("etcdctl watch", () => {
     expect(watch.out()).toContain('"CompactRevision":3,"Canceled":true,"Created":false}');
   });
 
-  it("-i tells progress for each of its watches, and does not end with one of them", async () => {
+  it("-i reports progress for each watch, and keeps running when one closes", async () => {
     await put("1");
     await put("2");
     await server.compact(pb.CompactionRequest.create({ revision: 3 }));
@@ -143,7 +143,7 @@ describe("etcdctl watch", () => {
     expect(await watch.code).toBe(130);
   });
 
-  it("says which command failed, and how", async () => {
+  it("reports which command failed, and how", async () => {
     await put("1");
     const args = (...command: string[]): string[] => [
       "--endpoints",
@@ -168,7 +168,7 @@ describe("etcdctl watch", () => {
 });
 
 describe("etcdctl without a member", () => {
-  it("logs like etcd's client why nobody could be reached", async () => {
+  it("logs why no endpoint was reachable, as etcd's client does", async () => {
     const dead = await deadPort();
     const failed = start(["--endpoints", dead, "--command-timeout", "500ms", "put", "a", "b"]);
     expect(await failed.code).toBe(1);
@@ -185,7 +185,7 @@ describe("etcdctl without a member", () => {
     expect(last).toBe("Error: context deadline exceeded");
   });
 
-  it("ends with the signal itself, unless it has a lock to give back", async () => {
+  it("is terminated by a signal, unless it must release a lock", async () => {
     const endpoints = ["--endpoints", await deadPort()];
     const [watch, lock] = [start([...endpoints, "watch", "a"]), start([...endpoints, "lock", "a"])];
     for (const running of [watch, lock]) running.stop();
@@ -193,7 +193,7 @@ describe("etcdctl without a member", () => {
     expect([watch.hasLeftSignals(), lock.hasLeftSignals()]).toEqual([true, false]);
   });
 
-  it("logs in no longer than --dial-timeout", async () => {
+  it("limits authentication to --dial-timeout", async () => {
     const failed = start([
       "--endpoints",
       await deadPort(),
@@ -210,14 +210,14 @@ describe("etcdctl without a member", () => {
     expect(failed.err()).toContain("/etcdserverpb.Auth/Authenticate");
   });
 
-  it("waits for one with lists that have no timeout in etcdctl", async () => {
+  it("waits for a member in list commands that have no timeout in etcdctl", async () => {
     await service.close();
     const list = start(["--endpoints", address, "--command-timeout", "1ms", "lease", "list"]);
     service = await serveClients(server, { listenUrls: [`http://${address}`] });
     expect([await list.code, list.out()]).toEqual([0, "found 0 leases\n"]);
   });
 
-  it("gives a place in the queue for a lock up when it is told to stop", async () => {
+  it("leaves a lock's queue on a stop signal", async () => {
     const holder = start(["--endpoints", address, "lock", "l"]);
     await holder.until("l/");
     const waiter = start(["--endpoints", address, "lock", "l"]);

@@ -10,10 +10,7 @@ interface TlsFlags {
   bool(name: string): boolean;
 }
 
-/**
- * @returns undefined where nothing asks for TLS: then only an https endpoint has it
- * @throws ExitError 128 with Go's words
- */
+/** @returns undefined without TLS flags; then only https endpoints use TLS @throws ExitError 128 with Go's message */
 export function tlsDialer(flags: TlsFlags, io: Pick<ProgramIo, "path" | "clockSkewMs">): TlsDialer | undefined {
   const serverName = flags.bool("insecure-discovery") ? "" : flags.string("discovery-srv");
   const info: TlsInfo = {
@@ -39,7 +36,7 @@ export function tlsDialer(flags: TlsFlags, io: Pick<ProgramIo, "path" | "clockSk
   }
 }
 
-/** A lab's shell keeps its files elsewhere than their names say; errors go by the names. */
+/** A lab's shell maps file names to other paths. Errors use the original names. */
 function readMapped(name: string, io: Pick<ProgramIo, "path">): Buffer {
   const real = io.path(name);
   try {

@@ -19,10 +19,10 @@ import { migrateCommand } from "./migrate.ts";
 import { databaseOf, existing } from "./paths.ts";
 import { consoleLog, lockTimeoutOf } from "./globals.ts";
 
-/** How long a lock is waited for before it is told, ms. */
+/** How long to wait for a lock before reporting the wait, in ms. */
 const TOLD_AFTER_MS = 1000;
 
-/** Opens a data-dir's database, waiting for a running member to let it go. */
+/** Opens a data directory's database, waiting for a running member to release its lock. */
 async function openWaiting(io: ProgramIo, dataDir: string, shown: string, flags: FlagSet): Promise<Backend> {
   await existing(databaseOf(dataDir), shown);
   const tell = (): void =>
@@ -104,7 +104,7 @@ const hashkv: Command = {
         try {
           return await store.hashKv(flags.int("rev"));
         } catch (error) {
-          // in the words of the store, without the server's name before them
+          // the store's message, without the "etcdserver:" prefix
           if (error instanceof EtcdError)
             throw new ExitError(Exit.Error, error.message.replace(/^etcdserver: /, ""), { cause: error });
           throw error;

@@ -35,7 +35,7 @@ export async function withExitErrors<T>(action: () => Promise<T>, prefix?: (mess
   }
 }
 
-/** A file that is not there, is in use, or is a directory, in etcd's words. */
+/** etcd's message for a file that is missing, locked or a directory. */
 function goText(error: Error): string {
   if (error instanceof DiskError && error.code === "EWOULDBLOCK")
     return `failed to open database ${error.path}: timeout`;

@@ -39,13 +39,13 @@ const writeOut: FlagDefinition = {
   usage: "set the output format (fields, json, protobuf, simple, table)",
 };
 
-/** `--timeout` is of 3.7; a 3.6 waits for ever unless it is given. */
+/** `--timeout` is new in 3.7; as 3.6, the default is to wait indefinitely. */
 export function inheritedFlags(version: string): readonly FlagDefinition[] {
   const usage = "time to wait to obtain a file lock on db file, 0 to block indefinitely";
   return [writeOut, { name: "timeout", kind: "duration", default: isSince37(version) ? "10s" : "0", usage }];
 }
 
-/** How long a database that another program has is waited for. */
+/** How long to wait for a locked database. */
 export function lockTimeoutOf(flags: FlagSet): { readonly limitMs: number } {
   return { limitMs: flags.durationMs("timeout") || Number.POSITIVE_INFINITY };
 }

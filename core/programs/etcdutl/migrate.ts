@@ -52,7 +52,7 @@ function targetOf(text: string): Version {
   return target;
 }
 
-/** @throws ExitError a database older than 3.5's */
+/** @throws ExitError for a database older than 3.5 */
 function detect(backend: Backend, io: ProgramIo): Version {
   const stored = readStorageVersion(backend);
   if (stored !== undefined) return versionOf(stored);
@@ -65,7 +65,7 @@ function detect(backend: Backend, io: ProgramIo): Version {
   throw new ExitError(Exit.Error, "missing term information");
 }
 
-/** The version that the log behind the last snapshot needs; undefined: any. */
+/** The minimum version that the WAL after the last snapshot requires; undefined if any will do. */
 async function neededByLog(dataDir: string): Promise<Version | undefined> {
   const recorded = await withExitErrors(
     () => validSnapshotEntries(programDisk, walOf(dataDir)),
@@ -85,7 +85,7 @@ async function neededByLog(dataDir: string): Promise<Version | undefined> {
   return needed;
 }
 
-/** Why the schema cannot go from one to the other; undefined: it can. */
+/** Why the schema cannot be migrated between these versions; undefined if it can. */
 function obstacle(current: Version, target: Version, needed: Version | undefined, own: string): string | undefined {
   if (current.major !== target.major)
     return "cannot create migration plan: changing major storage version is not supported";

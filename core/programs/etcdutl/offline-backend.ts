@@ -9,8 +9,8 @@ import { parseSegmentName } from "../../etcd/wal/segment-name.ts";
 import { databaseOf, walOf } from "./paths.ts";
 
 /**
- * A real etcd that defragments itself lets its database go for a moment. Its log it keeps: so that is asked too.
- * @throws DiskError EWOULDBLOCK when a member runs
+ * Upstream etcd briefly unlocks its database while it defragments, but keeps its WAL locked, so that lock is checked
+ * too. @throws DiskError EWOULDBLOCK if a member is running
  */
 export async function openOfflineBackend(dataDir: string, disk: Disk = programDisk): Promise<Backend> {
   const backend = await openBackend(disk, nodeClock, databaseOf(dataDir));

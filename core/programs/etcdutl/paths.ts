@@ -10,7 +10,7 @@ export const databaseOf = (dataDir: string): string => join(dataDir, "member", "
 export const snapOf = (dataDir: string): string => join(dataDir, "member", "snap");
 export const walOf = (dataDir: string): string => join(dataDir, "member", "wal");
 
-/** @param shown as it was typed. @throws DiskError in the words of os.Stat */
+/** @param shown the path as the user gave it @throws DiskError with the message of os.Stat */
 export async function existing(path: string, shown: string): Promise<void> {
   if (!(await programDisk.exists(path)))
     throw new DiskError("stat", path, "ENOENT", `stat ${shown}: no such file or directory`);

@@ -14,7 +14,7 @@ import { nodeClock } from "../../base/platform/node/clock.ts";
 import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { restoreMember, type RestorePlan } from "./restore-member.ts";
 
-/** It looks at what it is to write only when reading has had time to run ahead. */
+/** Delays each write, so that reading runs ahead before the buffer is used. */
 const lateWriter: Disk = {
   ...nodeDisk,
   async open(path, mode) {
@@ -41,7 +41,7 @@ async function snapshotOfManyChunks(): Promise<{ plan: RestorePlan; values: Buff
   return { plan: { snapshot, snapDir, walDir, members, self: members[0]!, skipHashCheck: false, bump: 0 }, values };
 }
 
-it("restores every byte of a snapshot of many chunks, where writing is slower than reading", async () => {
+it("restores every byte of a multi-chunk snapshot when writing is slower than reading", async () => {
   const { plan, values } = await snapshotOfManyChunks();
   await restoreMember(lateWriter, nodeClock, plan, () => undefined);
 
@@ -51,7 +51,7 @@ it("restores every byte of a snapshot of many chunks, where writing is slower th
   expect(equal).toEqual(values.map(() => true));
 });
 
-it("leaves no database that opens where the disk is full halfway", async () => {
+it("leaves no usable database when the disk fills up halfway", async () => {
   const { plan } = await snapshotOfManyChunks();
   const full: Disk = {
     ...nodeDisk,

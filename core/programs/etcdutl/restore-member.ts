@@ -23,33 +23,33 @@ import { Snapshotter } from "../../etcd/snap/snapshotter.ts";
 import { Snapshot as WalSnapshot } from "../../base/proto/gen/walpb.ts";
 import { Wal } from "../../etcd/wal/wal.ts";
 
-/** So little is written on the spot, into a file that has the room. */
+/** Small enough to write synchronously into a preallocated file. */
 const COPY_BYTES = 64 * 1024;
 /**
- * Both meta pages, of the largest size. They are written last: the copy has its whole length from the start, and is not
- * to open with holes.
+ * Both meta pages at the largest page size. They are written last, because the copy has its full length from the start
+ * and must not open while it has holes.
  */
 const HEAD_BYTES = 2 * 64 * 1024;
-/** Handed to the disk while the next so many come. */
+/** A sync starts after this many bytes, and runs while the next ones are copied. */
 const SYNC_BYTES = 8 * 1024 * 1024;
 
-/** The snapshot is damaged, or no snapshot. */
+/** The file is a damaged snapshot or not a snapshot. */
 export class SnapshotError extends Error {}
 
 export interface RestorePlan {
   readonly snapshot: string;
   readonly snapDir: string;
   readonly walDir: string;
-  /** of the new cluster */
+  /** the members of the new cluster */
   readonly members: readonly Member[];
-  /** whose data-dir it is */
+  /** the member that owns the data directory */
   readonly self: Member;
   readonly skipHashCheck: boolean;
-  /** how much the last revision grows */
+  /** the amount to add to the latest revision */
   readonly bump: number;
 }
 
-/** Told what is done, as it is done. */
+/** Receives progress messages. */
 export type ProgressLog = (message: string, fields?: Readonly<Record<string, unknown>>) => void;
 
 const number64 = (value: number): Buffer => {
@@ -59,8 +59,8 @@ const number64 = (value: number): Buffer => {
 };
 
 /**
- * The SHA-256 of the first `length` bytes, which are copied. Only the syncs go to other threads: with reads and writes
- * there it is no quicker, and on a busy machine slower by half.
+ * Copies the first `length` bytes and returns their SHA-256. Only syncs run on other threads: moving reads and writes
+ * there is no faster, and half again as slow on a busy machine.
  */
 async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Promise<Buffer> {
   const digest = createHash("sha256");
@@ -79,7 +79,7 @@ async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Pr
     if (offset === 0 || offset % SYNC_BYTES !== 0) continue;
     await syncing;
     syncing = copy.datasync();
-    // a failure is told where it is awaited
+    // a failure is reported where the promise is awaited
     syncing.catch(() => undefined);
   }
   await syncing;
@@ -87,7 +87,7 @@ async function copyHashing(source: DiskFile, copy: DiskFile, length: number): Pr
   return digest.digest();
 }
 
-/** Copies the file without its digest, checking it on the way. */
+/** Copies the file without its digest, and verifies the digest. */
 async function copyDatabase(disk: Disk, plan: RestorePlan, target: string): Promise<void> {
   const source = await disk.open(plan.snapshot, "read");
   const copy = await disk.open(target, "create");
@@ -104,7 +104,7 @@ async function copyDatabase(disk: Disk, plan: RestorePlan, target: string): Prom
       if (!got.equals(expected))
         throw new SnapshotError(`expected sha256 [${[...expected].join(" ")}], got [${[...got].join(" ")}]`);
     }
-    // what is not durable yet becomes so with the commit that makes it another cluster's
+    // the remaining data becomes durable with the commit that writes the new membership
   } finally {
     await source.close();
     await copy.close();
@@ -129,7 +129,7 @@ export async function lastRevision(disk: Disk, path: string): Promise<number> {
   }
 }
 
-/** New members in the database, and the marks of a log of n entries. */
+/** Writes the new members to the database, and the index and term for a log of n entries. */
 async function rewriteDatabase(
   disk: Disk,
   clock: Clock,
@@ -185,7 +185,7 @@ async function writeLog(disk: Disk, plan: RestorePlan): Promise<void> {
     );
     await wal.save(raftpb.HardState.create({ term: 1, vote: ids[0]!, commit: count }), entries);
     const confState = raftpb.ConfState.create({ voters: ids });
-    // no cluster version, as etcd writes it: the new cluster decides its own, and an older member may be in it
+    // no cluster version, as in etcd: the new cluster determines its own, and may include an older member
     const data = encodeV2Snapshot({
       members: new Map(plan.members.map((member) => [member.id, member])),
       removed: new Set(),

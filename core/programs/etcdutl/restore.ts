@@ -21,7 +21,7 @@ import { snapOf, walOf } from "./paths.ts";
 import { consoleLog } from "./globals.ts";
 import { restoreMember, type RestorePlan } from "./restore-member.ts";
 
-/** etcd maps so much of a database at first; told in the log, nothing is mapped here. */
+/** etcd's initial mmap size. It only appears in the log; nothing is mapped here. */
 const MAP_BYTES = 10 * 1024 ** 3;
 
 interface RestoreCall extends RestorePlan {
@@ -29,7 +29,7 @@ interface RestoreCall extends RestorePlan {
   readonly dataDir: string;
 }
 
-/** The checks a member makes of its --initial-cluster before it forms one. */
+/** Validates --initial-cluster as a member does before bootstrapping. */
 function planMembers(
   name: string,
   initialCluster: string,
@@ -102,7 +102,7 @@ async function mustBeAbsentOrEmpty(path: string, shown: string): Promise<void> {
     throw new ExitError(Exit.Error, `data-dir ${JSON.stringify(shown)} not empty or could not be read`);
 }
 
-/** Before anything is made: what a failed restore leaves is in the way of the next. */
+/** Checked before anything is created, because the leftovers of a failed restore would block the next one. */
 function mustBeFile(path: string, shown: string): void {
   let stats: Stats;
   try {

@@ -19,7 +19,7 @@ export interface SnapshotStatus {
   /** live distinct keys */
   readonly totalKey: number;
   readonly totalSize: number;
-  /** storage version; "" where the file is older than 3.6 */
+  /** the storage version; "" for a file older than 3.6 */
   readonly version: string;
 }
 
@@ -38,8 +38,9 @@ function* statusOf(database: Database, transaction: Transaction): Steps<Snapshot
 }
 
 /**
- * @param path real path. @param shared keeps out who writes. @param io the program that may be interrupted
- * @throws BboltError, DiskError (EWOULDBLOCK: somebody writes), ExitError when the file is not sound
+ * @param path the resolved path @param shared takes a shared lock, which excludes writers @param io the program that
+ * may be interrupted @throws BboltError, DiskError (EWOULDBLOCK if a writer has the lock), ExitError if the file is
+ * corrupt
  */
 export async function snapshotStatus(path: string, shared = false, io?: ProgramIo): Promise<SnapshotStatus> {
   const database = await Database.open(programDisk, path, { readOnly: true, shared });

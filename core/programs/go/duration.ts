@@ -11,7 +11,7 @@ const UNITS: Readonly<Record<string, number>> = {
   h: 3600e9,
 };
 
-/** @throws Error with Go's text: `time: invalid duration "x"` and its kin */
+/** @throws Error with Go's message, such as `time: invalid duration "x"` */
 export function parseDurationNs(text: string): number {
   const match = /^([+-]?)(.*)$/.exec(text)!;
   let rest = match[2]!;

@@ -21,13 +21,13 @@ describe("durations", () => {
     ["", 'time: invalid duration ""'],
     ["5", 'time: missing unit in duration "5"'],
     ["5x", 'time: unknown unit "x" in duration "5x"'],
-  ])("%j is refused in Go's words", (text, message) => {
+  ])("rejects %j with Go's message", (text, message) => {
     expect(() => parseDurationNs(text)).toThrow(message);
   });
 });
 
 describe("quoting", () => {
-  test("bytes come back from their literal", () => {
+  test("round-trips bytes through a quoted literal", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         expect(goUnquote(goQuote(bytes)).equals(Buffer.from(bytes))).toBe(true);
@@ -40,7 +40,7 @@ describe("quoting", () => {
     ["é世", '"é世"'],
     ["\u0001\u007f", '"\\x01\\x7f"'],
   ])("%j", (text, literal) => expect(goQuote(text)).toBe(literal));
-  test.each(["a", '"a', '"\\q"', '"a"b"'])("%s is no literal", (text) =>
+  test.each(["a", '"a', '"\\q"', '"a"b"'])("rejects the invalid literal %s", (text) =>
     expect(() => goUnquote(text)).toThrow("invalid syntax"),
   );
 });
@@ -52,13 +52,13 @@ describe("text", () => {
     [20480, "20 kB"],
     [1500000, "1.5 MB"],
     [2147483648, "2.1 GB"],
-  ])("%i bytes are %s", (bytes, text) => expect(humanBytes(bytes)).toBe(text));
-  test("a table has etcdctl's borders", () => {
+  ])("formats %i bytes as %s", (bytes, text) => expect(humanBytes(bytes)).toBe(text));
+  test("draws a table with etcdctl's borders", () => {
     expect(asciiTable(["id", "is learner"], [["8e9e", "false"]])).toBe(
       "+------+------------+\n|  ID  | IS LEARNER |\n+------+------------+\n| 8e9e |      false |\n+------+------------+\n",
     );
   });
-  test("tabs line up cells of neighbouring lines", () => {
+  test("aligns the cells of adjacent lines with tabs", () => {
     expect(tabwrite("\ta\tb\n\tlonger than eight\tc")).toBe("\ta\t\t\tb\n\tlonger than eight\tc");
   });
 });

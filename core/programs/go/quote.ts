@@ -14,7 +14,7 @@ const SHORT: Readonly<Record<number, string>> = {
 };
 const PRINTABLE = /^[\p{L}\p{M}\p{N}\p{P}\p{S} ]$/u;
 
-/** UTF-8 of which unicode.IsPrint says so throughout. */
+/** Whether the bytes are valid UTF-8 and every character passes unicode.IsPrint. */
 export function isGoPrintable(bytes: Buffer): boolean {
   return isUtf8(bytes) && !/[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.test(bytes.toString());
 }

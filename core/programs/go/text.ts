@@ -13,7 +13,7 @@ export function humanBytes(bytes: number): string {
   return `${whole} ${units[exponent]}`;
 }
 
-/** The bordered table of `-w table`: upper-case header in the middle, cells to the right. */
+/** The bordered table of `-w table`: a centered uppercase header, and right-aligned cells. */
 export function asciiTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
   const widths = header.map((name, column) =>
     largest(

@@ -5,12 +5,12 @@
 import { JsonSplitter } from "../../base/proto/exact-json.ts";
 import { goQuote } from "./quote.ts";
 
-/** A text that Go does not read, with Go's reason. */
+/** JSON that Go rejects, with Go's error message. */
 export class UnmarshalError extends Error {
   override readonly name = "UnmarshalError";
 }
 
-/** The innermost struct, and the fields that lead here. */
+/** The innermost struct, and the field path to this value. */
 interface Place {
   readonly struct: string;
   readonly path: readonly string[];
@@ -19,7 +19,7 @@ interface Place {
 export interface GoType<T> {
   /** as Go prints it: `[]csr.Name` */
   readonly name: string;
-  /** what is there without a value */
+  /** the zero value */
   readonly zero: T;
   /** @param value never null */
   read(value: unknown, place: Place): T;
@@ -36,7 +36,7 @@ function wrong(kind: string, type: string, { struct, path }: Place): UnmarshalEr
   );
 }
 
-/** A type that takes one kind of JSON. */
+/** A type that accepts one kind of JSON value. */
 function taking<From, T>(kind: string, name: string, zero: T, read: (value: From, place: Place) => T): GoType<T> {
   return {
     name,
@@ -69,7 +69,7 @@ export const time: GoType<Date | undefined> = {
     const at = new Date(value);
     if (/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/.test(value) && !Number.isNaN(at.getTime()))
       return at;
-    // Go names the part that it could not read; of these, the one that people leave out
+    // Go names the part that it could not parse; only the common case of a missing time is reproduced
     const part = /^\d{4}-\d\d-\d\d$/.test(value) ? ': cannot parse "" as "T"' : "";
     throw new UnmarshalError(`parsing time ${goQuote(value)} as "${RFC_3339}"${part}`);
   },
@@ -96,7 +96,7 @@ export const pointerTo = <T>(type: GoType<T>): GoType<T | undefined> => ({
 
 type Fields<F> = { readonly [Name in keyof F]: ValueOf<F[Name]> };
 
-/** @param name with its package. @param fields by their names in JSON */
+/** @param name qualified with its package @param fields by JSON name */
 export function struct<F extends Record<string, GoType<unknown>>>(name: string, fields: F): GoType<Fields<F>> {
   const zero = Object.fromEntries(Object.entries(fields).map(([field, type]) => [field, type.zero])) as Fields<F>;
   return taking("object", name, zero, (values: object, { path }) => {
@@ -110,7 +110,7 @@ export function struct<F extends Record<string, GoType<unknown>>>(name: string, 
   });
 }
 
-/** Why a text is no JSON. */
+/** The syntax error of invalid JSON. */
 function syntaxProblem(text: string): string {
   try {
     for (const value of new JsonSplitter(text.length).push(text)) {

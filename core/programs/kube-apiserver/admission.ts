@@ -16,12 +16,12 @@ import {
 import { FlagError, type FlagValues } from "./flags.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
 
-/** Their work is done here whatever is said. */
+/** Plugins that are always in effect here, regardless of the flags. */
 const FIXED =
   "DefaultStorageClass DefaultTolerationSeconds NamespaceLifecycle NodeRestriction StorageObjectInUseProtection TaintNodesByCondition".split(
     " ",
   );
-/** Kubernetes has them, and here they do nothing. */
+/** Upstream plugins that have no effect here. */
 const IDLE = (
   "AlwaysAdmit CertificateApproval CertificateSigning ClusterTrustBundleAttest DefaultIngressClass DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration " +
   "ImagePolicyWebhook LimitPodHardAntiAffinityTopology MutatingAdmissionPolicy NamespaceAutoProvision NamespaceExists OwnerReferencesPermissionEnforcement " +

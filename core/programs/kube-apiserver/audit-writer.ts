@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import type { Log } from "./log.ts";
 import { createWriteStream, mkdirSync } from "../../base/platform/confinement/fs.ts";
 
-/** Bytes that may wait for a slow disk; lines beyond are dropped and counted. */
+/** The buffer limit for a slow disk, in bytes; further lines are dropped and counted. */
 const WAITING_MAX = 4 * 1024 * 1024;
 const MODE = 0o600;
 
@@ -12,7 +12,7 @@ export interface AuditWriter {
   close(): void;
 }
 
-/** @param stdout takes lines where the path is "-" */
+/** @param stdout receives the lines if the path is "-" */
 export function auditWriter(
   { path, policy }: { readonly path: string; readonly policy: object | undefined },
   log: Log,

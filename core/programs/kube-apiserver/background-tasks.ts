@@ -1,4 +1,4 @@
-/** What an API server does besides answering requests. */
+/** The background tasks of an API server. */
 import { randomUUID } from "node:crypto";
 import { nodeClock as clock } from "../../base/platform/node/clock.ts";
 import { Controllers } from "../../kubernetes/controllers/index.ts";

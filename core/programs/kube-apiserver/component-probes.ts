@@ -13,7 +13,7 @@ import type { AddressBook } from "../../base/platform/address-book.ts";
 const TIMEOUT_MS = 20_000;
 const FINE: ComponentHealth = { status: "True", message: "ok" };
 
-/** Its certificate is its own and not looked at, as Kubernetes does not. */
+/** As in Kubernetes, the component's self-signed certificate is not verified. */
 function page(port: number, book: AddressBook): Promise<ComponentHealth> {
   const url = `https://127.0.0.1:${port}/healthz`;
   return new Promise((resolve) => {
@@ -45,11 +45,11 @@ export function components(
   stores: readonly Pick<KeyValueStore, "get">[],
   book: AddressBook,
 ): Components {
-  // the lab's own live in this process, and answer as long as it does
+  // the built-in components run in this process, so they are healthy as long as it is
   const own = (port: number) => (): Promise<ComponentHealth> =>
     controllers ? Promise.resolve(FINE) : page(port, book);
   const read = (store: Pick<KeyValueStore, "get">) => async (): Promise<ComponentHealth> => {
-    // a new one each time: nothing that was answered before counts
+    // a new check each time, so that no cached result is used
     const failure = await new EtcdHealth(store, `${etcd.root}/health`, nodeClock, TIMEOUT_MS).failure();
     return failure === "" ? FINE : { status: "False", error: failure };
   };

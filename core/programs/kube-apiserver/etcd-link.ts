@@ -18,7 +18,7 @@ export interface EtcdLink {
   readonly servers: readonly string[];
   readonly client: Client;
   readonly store: KeyValueStore;
-  /** bytes; undefined where etcd does not answer */
+  /** In bytes; undefined if etcd does not respond. */
   databaseSize(): Promise<number | undefined>;
   stopCompacting(): void;
   close(): void;

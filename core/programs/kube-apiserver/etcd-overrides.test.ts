@@ -18,12 +18,12 @@ describe("--etcd-servers-overrides", () => {
     expect(servers("", "pods")).toBeUndefined();
   });
 
-  it("goes by a resource's own entry before that of its group", () => {
+  it("prefers a resource's own entry to its group's", () => {
     expect([servers("apps", "deployments"), servers("apps", "replicasets")]).toEqual([["http://d:1"], ["http://c:1"]]);
   });
 
   it.each(["events#http://a:1", "/events", "/events#http://a:1,http://b:1", "a/b/c#http://a:1"])(
-    "refuses %s",
+    "rejects %s",
     (text) => {
       expect(() => parseOverrides(text)).toThrow(
         "--etcd-servers-overrides invalid, must be of format: group/resource#servers",

@@ -8,7 +8,7 @@ import { FlagError } from "./flags.ts";
 /** URLs of members by "GROUP/RESOURCE", in which the resource may be "*". */
 export type EtcdOverrides = ReadonlyMap<string, readonly string[]>;
 
-/** Parts of kube-apiserver with a storage of their own serve these, and never look at the flag. */
+/** These groups have their own storage configuration in kube-apiserver, and ignore the flag. */
 const UNMOVED_GROUPS: ReadonlySet<string> = new Set(["apiextensions.k8s.io", "apiregistration.k8s.io"]);
 
 /** @throws FlagError */
@@ -25,13 +25,13 @@ export function parseOverrides(text: string): EtcdOverrides {
   return overrides;
 }
 
-/** undefined: it is kept with all others */
+/** Returns undefined if the resource is stored in the main etcd. */
 export function serversOf(
   overrides: EtcdOverrides,
   type: Pick<ServedType, "group" | "plural" | "custom">,
 ): readonly string[] | undefined {
   if (type.custom || UNMOVED_GROUPS.has(type.group)) return undefined;
-  // both groups serve the same events, which the core group's name moves
+  // both groups serve the same Events, which the core group's entry moves
   const group = isEvent(type) ? "" : type.group;
   return overrides.get(`${group}/${type.plural}`) ?? overrides.get(`${group}/*`);
 }

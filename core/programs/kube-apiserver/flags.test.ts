@@ -45,20 +45,20 @@ const KUBEADM = [
 ];
 
 describe("kube-apiserver's flags", () => {
-  it("are taken as kubeadm writes them, and those without effect are named", () => {
+  it("accepts kubeadm's flags, and lists those without effect", () => {
     const flags = parseFlags(KUBEADM);
     expect(flags["service-account-issuer"]).toBe("https://kubernetes.default.svc.cluster.local");
     expect(flags.unheeded).toEqual(["--allow-privileged=true is accepted but has no effect in the lab"]);
   });
 
-  it("may come several times where they are lists", () => {
+  it("allows repeating list flags", () => {
     expect(
       parseFlags(["--service-account-key-file=a", "--service-account-key-file", "b"])["service-account-key-file"],
     ).toBe("a,b");
     expect(parseFlags(["--secure-port=1", "--secure-port=2"])["secure-port"]).toBe("2");
   });
 
-  it("are refused in pflag's words", () => {
+  it("rejects invalid flags with pflag's messages", () => {
     expect(() => parseFlags(["--data-dir=/x"])).toThrow("unknown flag: --data-dir");
     expect(() => parseFlags(["--constructor=x"])).toThrow("unknown flag: --constructor");
     expect(() => parseFlags(["--etcd-servers"])).toThrow("flag needs an argument: --etcd-servers");

@@ -5,7 +5,7 @@
  */
 import { DEFAULT_NODE_PORTS } from "../../kubernetes/server/registry/node-ports.ts";
 
-/** The command line is no good; the message is pflag's where pflag has one. */
+/** An invalid command line, with pflag's message if pflag has one. */
 export class FlagError extends Error {
   override readonly name = "FlagError";
   readonly code = "cli.flag";
@@ -17,7 +17,7 @@ interface Flag {
   readonly kind: Kind;
   readonly value: string;
   readonly help: string;
-  /** given several times it is a list */
+  /** repeating the flag builds a list */
   readonly list?: true;
 }
 
@@ -29,7 +29,7 @@ const quiet = (value = "", kind: Kind = "text"): Flag => ({
 });
 const list = (value: string, help: string): Flag => ({ kind: "text", value, help, list: true });
 
-/** Flags that a real one knows, as "name=default". */
+/** Upstream flags, as "name=default". */
 function idle(kind: Kind, names: string): Readonly<Record<string, Flag>> {
   return Object.fromEntries(
     names.split(" ").map((one) => {
@@ -201,7 +201,7 @@ const FLAGS = {
   ),
 } satisfies Readonly<Record<string, Flag>>;
 
-/** What a real one knows and this one takes without doing anything. */
+/** Upstream flags that are accepted but have no effect. */
 const IDLE: Readonly<Record<string, Flag>> = {
   ...idle(
     "boolean",
@@ -250,11 +250,11 @@ const IDLE: Readonly<Record<string, Flag>> = {
 const ALL: Readonly<Record<string, Flag>> = { ...FLAGS, ...IDLE };
 
 export type FlagName = keyof typeof FLAGS;
-/** Given several times, a list's values stand behind each other with commas. */
+/** The values of a repeated list flag are joined with commas. */
 export type FlagValues = Readonly<Record<FlagName, string>> & {
-  /** lines for the log: flags that were given and do nothing here */
+  /** log lines for the given flags that have no effect */
   readonly unheeded: readonly string[];
-  /** files that those flags name: Kubernetes does not start without them */
+  /** the files that those flags name; kube-apiserver does not start without them */
   readonly unheededFiles: readonly string[];
 };
 

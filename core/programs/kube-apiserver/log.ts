@@ -6,7 +6,7 @@ export type Log = (text: string, severity?: "I" | "W" | "E" | "F") => void;
 export function logTo(write: (line: string) => void, clock: Clock, pid: number): Log {
   let isOver = false;
   return (text, severity = "I") => {
-    // klog ends its program with a fatal line, so people look for the reason in the last one
+    // klog exits after a fatal line, so users look for the reason in the last line
     if (isOver) return;
     isOver = severity === "F";
     const now = new Date(clock.now());

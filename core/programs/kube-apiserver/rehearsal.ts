@@ -1,6 +1,7 @@
 /**
  * The API server of a lab that holds a copy of a user's backup. Whatever its flags say, it writes only what a client
- * asks for, lets nothing in the data decide about a request, and serves objects only to clients with a certificate.
+ * asks for, lets no stored object affect how a request is handled, and serves objects only to clients with a
+ * certificate.
  */
 import type { AddressBook } from "../../base/platform/address-book.ts";
 import { ANONYMOUS, type Authorize } from "../../kubernetes/server/auth/identity.ts";

@@ -29,7 +29,7 @@ it.each([
   "--etcd-certfile=gone --etcd-keyfile=gone",
   "--tls-cert-file=gone --tls-private-key-file=gone",
   `${SIGNS} --service-account-signing-key-file=gone`,
-])("a file that is not there is named, and ends it: %s", async (flags) => {
+])("exits with an error that names a missing file: %s", async (flags) => {
   const folder = mkdtempSync(join(tmpdir(), "quorum-lab-apiserver-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   let said = "";

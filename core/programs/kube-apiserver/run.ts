@@ -25,7 +25,7 @@ export const kubeApiserver: Program = async (io) => {
       parseFlags(io.env[SEPARATE_COMPONENTS] === undefined ? io.argv : ["--quorum-lab-controllers=false", ...io.argv]),
       (name) => io.path(name),
     );
-    // it reads files too, before it listens
+    // serve also reads files before it listens
     return await serve(
       io.env[REHEARSAL] === undefined ? settings : rehearsalSettings(settings),
       io,

@@ -9,7 +9,7 @@ import { statSync } from "../../base/platform/confinement/fs.ts";
 
 const LOOK_MS = 15_000;
 
-/** When both files were last written; "" while one of them is away. */
+/** The modification times of both files; "" while one is missing. */
 function stamp(files: readonly string[]): string {
   try {
     return files.map((file) => statSync(file).mtimeMs).join(" ");
@@ -36,7 +36,7 @@ export function followServingFiles(
         onChange(readPair(...files));
         log(`Updated current serving certificate name="serving-cert::${files.join("::")}"`);
       } catch (error) {
-        // half written, or no pair: what was read before holds on
+        // the files are partly written or do not match, so keep the previous certificate
         if (!(error instanceof TlsError) && (error as NodeJS.ErrnoException).code === undefined) throw error;
         log(`Failed to reload serving certificate: ${(error as Error).message}`, "E");
       }

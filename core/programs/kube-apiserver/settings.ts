@@ -37,7 +37,7 @@ export interface Settings {
   readonly bind: { readonly address: string; readonly port: number };
   readonly advertise: string;
   readonly serving: { readonly cert: Buffer; readonly key: Buffer };
-  /** the files that serving was read from, to be read again when they change */
+  /** the serving certificate and key files, reloaded when they change */
   readonly servingFiles: readonly [string, string];
   readonly clientCa: Buffer | undefined;
   readonly frontProxyCa: Buffer | undefined;
@@ -46,14 +46,14 @@ export interface Settings {
   readonly bootstrapTokens: boolean;
   readonly kubelet: KubeletCredentials;
   readonly audit: { readonly path: string; readonly policy: AuditPolicy | undefined };
-  /** what pods verify this server by; "": not known */
+  /** the CA with which pods verify this server; "" if unknown */
   readonly rootCa: string;
-  /** what extension servers are told of ours */
+  /** the settings published for extension API servers */
   readonly authentication: Readonly<Record<string, string>>;
   readonly shutdownDelayMs: number;
-  /** lines for the log: flags that do nothing here */
+  /** log lines for flags that have no effect */
   readonly unheeded: readonly string[];
-  /** of admission */
+  /** the enabled admission plugins */
   readonly plugins: ReadonlySet<string>;
   readonly tokens: ReadonlyMap<string, User>;
   readonly anonymous: boolean;
@@ -71,7 +71,7 @@ export interface Settings {
   readonly verbosity: number;
 }
 
-/** @param path as typed to a real one. @throws FlagError, TlsError, EncryptionConfigError */
+/** @param path resolves a path from the command line @throws FlagError, TlsError, EncryptionConfigError */
 export async function settingsOf(flags: FlagValues, path: (name: string) => string): Promise<Settings> {
   const real = (name: FlagName): string => (flags[name] === "" ? "" : path(flags[name]));
   if (flags["etcd-servers"] === "") throw new FlagError("--etcd-servers must be specified");
@@ -200,7 +200,7 @@ function read(file: string): Buffer | undefined {
   return file === "" ? undefined : readTlsFile(file);
 }
 
-/** SHA-256 of the certificates in a bundle, as node prints a peer's. @throws FlagError */
+/** The SHA-256 fingerprints of a bundle's certificates, in Node's format. @throws FlagError */
 export function fingerprints(bundle: Buffer | undefined): ReadonlySet<string> {
   const found = new Set<string>();
   for (const [pem] of bundle
@@ -256,7 +256,7 @@ function accountKeys(flags: FlagValues, path: (name: string) => string): Service
   };
 }
 
-/** All keys of a file, public ones, private ones or certificates. */
+/** The public keys of all public keys, private keys and certificates in a file. */
 function publicKeys(text: Buffer): KeyObject[] {
   return [...text.toString("utf8").matchAll(/-----BEGIN ([A-Z ]+)-----[\s\S]*?-----END \1-----/g)].map(([pem]) =>
     createPublicKey(pem),
@@ -288,7 +288,9 @@ function etcdTls(real: (name: FlagName) => string): TlsInfo | undefined {
     : { ...noTls, certFile, keyFile, trustedCaFile };
 }
 
-/** What the flags name; otherwise a certificate that is made once and kept in --cert-dir, as kube-apiserver does. */
+/**
+ * The certificate from the flags, or else one that is generated once and stored in --cert-dir, as in kube-apiserver.
+ */
 function serving(
   flags: FlagValues,
   real: (name: FlagName) => string,

@@ -26,7 +26,7 @@ const patched = async (plural: string, namespace: string, name: string, patch: o
   (await api.named("", plural)!.writes.patch(namespace, name, "", "application/merge-patch+json", patch, false, TESTER))
     .object;
 
-it("what was stored before there was a rule against it can be changed, but not for the worse", async () => {
+it("an object stored before a validation rule existed can be updated, but cannot gain new errors", async () => {
   const taint = { key: "a", effect: "noschedule" };
   hasRules = false;
   await api.named("", "nodes")!.writes.create("", { metadata: { name: "old" }, spec: { taints: [taint] } }, TESTER);
@@ -45,7 +45,7 @@ it("what was stored before there was a rule against it can be changed, but not f
   );
 });
 
-it("what was stored before a field had a default can be changed, also where that field is fixed", async () => {
+it("an object stored before a field had a default can be updated, even if that field is immutable", async () => {
   const spec = {
     capacity: { storage: "1Gi" },
     accessModes: ["ReadWriteOnce"],
@@ -66,7 +66,7 @@ it("what was stored before a field had a default can be changed, also where that
   );
 });
 
-it("a service that is no balancer any more loses the port of its health check", async () => {
+it("a Service that stops being a LoadBalancer loses its health check node port", async () => {
   const spec = {
     type: "LoadBalancer",
     externalTrafficPolicy: "Local",
@@ -83,7 +83,7 @@ it("a service that is no balancer any more loses the port of its health check", 
   );
 });
 
-it("an event about what is in no namespace is recorded in default", async () => {
+it("an event for a cluster-scoped object is recorded in the default namespace", async () => {
   const node = await api.named("", "nodes")!.writes.create("", { metadata: { name: "m1" } }, TESTER);
   const cluster = new Cluster({
     door: new InProcessApiAccess(api),

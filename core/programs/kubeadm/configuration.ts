@@ -75,27 +75,27 @@ export interface BootstrapToken {
   readonly groups?: readonly string[];
 }
 
-/** One node, as an InitConfiguration or a JoinConfiguration has it. */
+/** A node's settings from an InitConfiguration or a JoinConfiguration. */
 export interface NodeConfiguration {
   readonly name: string;
   readonly address: string;
   readonly port: number;
   readonly criSocket: string;
-  /** undefined: a control plane gets its usual one */
+  /** if undefined, a control-plane node gets the default taint */
   readonly taints: readonly JsonMap[] | undefined;
   readonly kubeletArgs: readonly Argument[];
   readonly ignoredChecks: readonly string[];
   readonly certificateKey: string;
-  /** their folder; "": none */
+  /** the patches directory; "" for none */
   readonly patches: string;
   readonly timeouts: Readonly<Record<keyof typeof TIMEOUTS, string>>;
 }
 
-/** All that the files of a node follow from. */
+/** All inputs from which a node's files are generated. */
 export interface Plan {
   readonly cluster: ClusterConfiguration;
   readonly node: NodeConfiguration;
-  /** the release that the lab has of etcd */
+  /** the lab's etcd release */
   readonly etcd: string;
 }
 
@@ -145,19 +145,19 @@ export const durationMs = (text: string): number => parseDurationNs(text) / 1e6;
 
 export const localServer = ({ address, port }: NodeConfiguration): string => `https://${address}:${port}`;
 
-/** The load balancer, where there is one. */
+/** The load balancer, if there is one. */
 export function clusterServer({ cluster: { controlPlaneEndpoint: endpoint }, node }: Plan): string {
   return endpoint === undefined
     ? localServer(node)
     : `https://${endpoint}${endpoint.includes(":") ? "" : `:${node.port}`}`;
 }
 
-/** The first address of the services' range is the API server's, the tenth is the name server's. */
+/** The first address of the Service range is the API server's, and the tenth is the DNS server's. */
 export function serviceAddress({ networking }: ClusterConfiguration, nth: number): string {
   return networking.serviceSubnet.replace(/(\d+)\/.*/, (_, last: string) => String(Number(last) + nth));
 }
 
-/** What comes with each minor version beside its own programs. */
+/** The versions of other components that ship with each minor version. */
 const COMPANIONS: Readonly<Record<number, { readonly dns: string; readonly etcd?: string }>> = {
   32: { dns: "v1.11.3" },
   33: { dns: "v1.12.0", etcd: "3.6.17" },
@@ -185,7 +185,7 @@ export function imagesOf({ cluster, etcd }: Pick<Plan, "cluster" | "etcd">): Rea
   };
 }
 
-/** Flags as kubeadm writes them: by name, with the user's in place of its own. */
+/** Flags as kubeadm writes them: sorted by name, with the user's values overriding the defaults. */
 export function flagsOf(own: Readonly<Record<string, string>>, extra: readonly Argument[] = []): string[] {
   const kept = Object.entries(own).flatMap(([name, value]) =>
     extra.some((one) => one.name === name) ? [] : [{ name, value }],

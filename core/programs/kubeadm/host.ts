@@ -16,24 +16,24 @@ import type { ProgramIo } from "../program.ts";
 import { hostTime } from "../host-time.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 
-/** Ends kubeadm, in its own words. */
+/** A fatal error, with kubeadm's message. */
 export class KubeadmError extends Error {
   override readonly name = "KubeadmError";
   readonly code = "kubeadm.failed";
 }
 
 const POLL_MS = 250;
-/** kubeadm waits for minutes without a word. The lab says once what for. */
+/** kubeadm waits silently for minutes. After this time, the lab prints once what it is waiting for. */
 const HINT_MS = 15_000;
 
 export class KubeadmHost {
-  /** of this kubeadm */
+  /** this kubeadm's version */
   readonly version: string;
   /** the release of etcd that the lab's hosts have */
   readonly etcd: string;
   readonly hostname: string;
   readonly address: string;
-  /** of a dry run: where files go in place of /etc/kubernetes and /var/lib/kubelet */
+  /** in a dry run, the directory that replaces /etc/kubernetes and /var/lib/kubelet */
   dryFolder: string | undefined;
 
   constructor(readonly io: ProgramIo) {
@@ -44,7 +44,7 @@ export class KubeadmHost {
     this.address = io.addressBook.resolve({ host: "127.0.0.1", port: 0 }).host;
   }
 
-  /** The host's time of day, in ms since 1970. */
+  /** The host's wall-clock time, in ms since 1970. */
   readonly now = (): number => hostTime(this.io);
 
   get isDry(): boolean {
@@ -101,7 +101,7 @@ export class KubeadmHost {
     mkdirSync(this.io.path(this.placed(path)), { recursive: true, mode });
   }
 
-  /** Empty where there is no such folder. */
+  /** Empty if the directory does not exist. */
   entries(folder: string): string[] {
     return existsSync(this.io.path(folder)) ? readdirSync(this.io.path(folder)) : [];
   }
@@ -110,7 +110,7 @@ export class KubeadmHost {
     if (!this.isDry) rmSync(this.io.path(path), { recursive: true, force: true });
   }
 
-  /** @returns what it printed; undefined where it failed */
+  /** @returns the command's output; undefined if it failed */
   async run(...argv: readonly string[]): Promise<string | undefined> {
     let out = "";
     const streams = {
@@ -120,7 +120,7 @@ export class KubeadmHost {
     return (await this.io.spawn?.(argv, {}, streams)) === 0 ? out : undefined;
   }
 
-  /** Asks the user. @throws KubeadmError where the answer is not yes */
+  /** Prompts the user. @throws KubeadmError unless the answer is yes */
   async confirm(question: string, refusal: string): Promise<void> {
     this.io.stdout.write(`${question} [y/N]: `);
     let answer = "";
@@ -128,7 +128,7 @@ export class KubeadmHost {
     if (!/^y(es)?$/i.test(answer.split("\n")[0]!.trim())) throw new KubeadmError(refusal);
   }
 
-  /** Tries until it does not throw. @throws what it threw last */
+  /** Retries until the attempt succeeds. @throws the last error on timeout */
   async until<T>(timeoutMs: number, attempt: () => Promise<T>): Promise<T> {
     const began = performance.now();
     let hinted = false;
@@ -149,7 +149,7 @@ export class KubeadmHost {
   }
 }
 
-/** Puts words of its own before what goes wrong, as Go's errors.Wrap does. */
+/** Prefixes an error's message, like Go's errors.Wrap. */
 export async function wrapped<T>(words: string, work: Promise<T>): Promise<T> {
   try {
     return await work;
@@ -159,7 +159,7 @@ export async function wrapped<T>(words: string, work: Promise<T>): Promise<T> {
   }
 }
 
-/** Something that a user can be told of, and no defect. */
+/** Whether this is an expected error to show to the user, and not a bug. */
 export const isFailure = (error: unknown): error is Error =>
   error instanceof Error && "code" in error && error.name !== "AbortError";
 

@@ -11,7 +11,7 @@ import { patched } from "./files/patches.ts";
 
 const HEALTH = "http://127.0.0.1:10248/healthz";
 
-/** In a dry run it is shown, too. */
+/** A dry run also prints the file. */
 function writeShown(machine: KubeadmHost, path: string, text: string, mode?: number): void {
   machine.write(path, text, mode);
   if (machine.isDry) machine.say(`[dryrun] Would write file "${path}" with content:\n${text.trimEnd()}`);
@@ -38,8 +38,8 @@ export async function restartKubelet(machine: KubeadmHost): Promise<void> {
 }
 
 /**
- * Waits for something, and says how long that took. @param who "kubelet-check" @param advice is printed where it does
- * not come
+ * Waits for a health check, and prints how long it took. @param who such as "kubelet-check" @param advice printed on
+ * timeout
  */
 export async function awaitHealth(
   machine: KubeadmHost,

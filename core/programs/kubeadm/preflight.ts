@@ -9,9 +9,9 @@ import { connect } from "../../base/platform/confinement/sockets.ts";
 
 export interface Check {
   readonly name: string;
-  /** it never stops anything */
+  /** a failure is only a warning */
   readonly warns?: true;
-  /** @returns what is wrong; false: nothing */
+  /** @returns the problem, or false if there is none */
   look(machine: KubeadmHost): string | false | Promise<string | false>;
 }
 
@@ -40,7 +40,7 @@ const portFree = (port: number): Check => ({
   },
 });
 
-/** @returns why the container runtime cannot be reached at that socket; false: it can */
+/** @returns why the container runtime is unreachable at that socket, or false if it is reachable */
 export async function runtimeProblem(machine: KubeadmHost, criSocket: string): Promise<string | false> {
   const unreachable = `container runtime is not running: failed to create new CRI runtime service: validate service connection: validate CRI v1 runtime API for endpoint "${criSocket}": rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${criSocket.replace("unix://", "")}: connect: no such file or directory"`;
   const isContainerd = CRI_SOCKET.endsWith(criSocket.replace(/^(unix:\/\/)?(\/var)?/, ""));
@@ -80,7 +80,7 @@ export function controlPlaneChecks({ node }: Plan): Check[] {
   ];
 }
 
-/** @param hasFiles the certificates for an external etcd are there by now */
+/** @param hasFiles whether the certificates for an external etcd should already exist */
 export function etcdChecks({ cluster }: Plan, hasFiles: boolean): Check[] {
   const { local, external } = cluster.etcd;
   if (local !== undefined) {
@@ -111,7 +111,7 @@ export function etcdChecks({ cluster }: Plan, hasFiles: boolean): Check[] {
   ];
 }
 
-/** @throws KubeadmError with all that is wrong */
+/** @throws KubeadmError that lists all failures */
 export async function runChecks(
   machine: KubeadmHost,
   checks: readonly Check[],
@@ -125,7 +125,7 @@ export async function runChecks(
     if (problem === false) continue;
     if (check.warns === true || isIgnored(check)) machine.warn(`\t[WARNING ${check.name}]: ${problem}`);
     else errors += `\t[ERROR ${check.name}]: ${problem}\n`;
-    // nothing else can be looked at
+    // the other checks need root
     if (check === ROOT && errors !== "") break;
   }
   if (errors !== "")
@@ -134,7 +134,7 @@ export async function runChecks(
     );
 }
 
-/** The hosts have all images that there are. */
+/** Lab hosts already have every available image. */
 export function printImagePull(machine: KubeadmHost, who = "preflight"): void {
   if (machine.isDry) return machine.say(`[${who}] Would pull the required images (like 'kubeadm config images pull')`);
   machine.say(`[${who}] Pulling images required for setting up a Kubernetes cluster`);

@@ -33,7 +33,7 @@ export type Documents = Readonly<Partial<Record<string, JsonMap>>>;
 const OLD_VERSION = "kubeadm.k8s.io/v1beta3";
 const SHARED = "apiVersion kind dryRun nodeRegistration patches skipPhases timeouts";
 const COMPONENT = "extraArgs extraEnvs extraVolumes";
-/** The fields that there are, of the parts in which people make slips. */
+/** The known fields of the sections in which typos are common. */
 const FIELDS: Readonly<Record<string, string>> = {
   InitConfiguration: `${SHARED} bootstrapTokens certificateKey localAPIEndpoint`,
   JoinConfiguration: `${SHARED} caCertPath controlPlane discovery`,
@@ -48,7 +48,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   local: "dataDir extraArgs extraEnvs imageRepository imageTag peerCertSANs serverCertSANs",
   external: "caFile certFile endpoints keyFile",
 };
-/** Flags that say nothing of the configuration, and so may stand beside --config. */
+/** Flags that do not affect the configuration, and so may be combined with --config. */
 const BESIDE_CONFIG =
   /^(client-name|config|cri-socket|dry-run|force|ignore-preflight-errors|kubeconfig|node-name|org|output|print-join-command|skip-.*|upload-certs|v|validity-period|yes)$/;
 
@@ -97,7 +97,8 @@ export function readDocuments(text: string, warn: (line: string) => void, strict
 }
 
 /**
- * v1beta3 has flags as a map; v1beta4, where one may stand twice, as a list. Mixing them up is the commonest mistake.
+ * v1beta3 has extra arguments as a map, and v1beta4 as a list, which allows duplicates. Confusing the two is the most
+ * common mistake.
  */
 function withArgumentLists(value: unknown, isOld: boolean, field: string): unknown {
   if (!isPlainObject(value)) return value;
@@ -153,7 +154,8 @@ export const given = (flags: FlagSet, name: string): string | undefined =>
   flags.has(name) && flags.changed(name) ? flags.string(name) : undefined;
 
 /**
- * @param document a ClusterConfiguration @param own kubeadm's version, which stands for "stable" as nobody can be asked
+ * @param document a ClusterConfiguration @param own kubeadm's version, used for "stable" because no release server is
+ * reachable
  */
 export function clusterOf(document: JsonMap | undefined, own: string): ClusterConfiguration {
   const { apiVersion: _, kind: __, ...said } = (document ?? {}) as JsonMap & Partial<ClusterConfiguration>;
@@ -205,7 +207,7 @@ export function nodeOf(machine: KubeadmHost, flags: FlagSet, document: JsonMap |
   return node;
 }
 
-/** Of `kubeadm init` and its phases. @throws KubeadmError */
+/** The plan for `kubeadm init` and its phases. @throws KubeadmError */
 export function planOf(machine: KubeadmHost, flags: FlagSet, documents: Documents): Plan {
   const read = clusterOf(documents["ClusterConfiguration"], machine.version);
   const defined = (values: Readonly<Record<string, string | undefined>>): Record<string, string> =>

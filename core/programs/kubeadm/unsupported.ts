@@ -14,7 +14,7 @@ const COMMANDS = [
   "upgrade node phase post-upgrade",
 ];
 const TEMPLATES = "allow-missing-template-keys show-managed-fields";
-/** By the words with which a command begins. */
+/** By command prefix. */
 const FLAGS: Readonly<Record<string, string>> = {
   "": "add-dir-header rootfs skip-headers",
   "certs check-expiration": TEMPLATES,
@@ -34,12 +34,12 @@ const FLAGS: Readonly<Record<string, string>> = {
 export const unsupported = (what: string): KubeadmError =>
   new KubeadmError(`lab: ${what} is not supported by the lab's kubeadm`);
 
-/** @param words of the command, without "kubeadm" */
+/** @param words the command, without "kubeadm" */
 export function unsupportedCommand(words: string): KubeadmError | undefined {
   return COMMANDS.includes(words) ? unsupported(`"kubeadm ${words}"`) : undefined;
 }
 
-/** @param complaint what the flag parser has said */
+/** @param complaint the flag parser's error */
 export function unsupportedFlag(words: string, complaint: string): KubeadmError | undefined {
   const name = complaint.startsWith("unknown shorthand flag: 'o'")
     ? "output"

@@ -21,13 +21,13 @@ export interface KubectlCommand {
   readonly flags?: readonly FlagDefinition[];
   readonly required?: readonly string[];
   readonly commands?: readonly KubectlCommand[];
-  /** what it answers to any words */
+  /** the error that it returns for any arguments */
   readonly refusal?: KubectlError;
-  /** resolves with the exit code, nothing for 0 */
+  /** resolves with the exit code; undefined means 0 */
   run?(session: Session): Promise<number | undefined>;
 }
 
-/** Flags that may stand without a value: what they mean then (pflag's NoOptDefVal). */
+/** The implied values of flags that may be given without one (pflag's NoOptDefVal). */
 export const BARE: Readonly<Record<string, string>> = {
   "dry-run": "unchanged",
   cascade: "background",
@@ -119,7 +119,7 @@ export function flagNames(root: KubectlCommand, words: readonly string[]): reado
     .map(({ name, kind }) => `--${name}${kind === "bool" ? "" : "="}`);
 }
 
-/** Runs the command line of `io`; failures are told on stderr. */
+/** Runs the command line of `io`; failures are printed to stderr. */
 export async function runKubectl(root: KubectlCommand, io: ProgramIo): Promise<number> {
   const cut = io.argv.indexOf("--");
   const argv = io.argv.map((word, index) => {
@@ -141,7 +141,7 @@ export async function runKubectl(root: KubectlCommand, io: ProgramIo): Promise<n
   const flags = new FlagSet([...GLOBAL, ...(command.flags ?? [])]);
   const fail = (error: unknown): number => {
     if (error instanceof Exit) return error.exitCode;
-    // Ctrl-C ends a watch as it ends any program
+    // Ctrl-C stops a watch with the usual exit code
     if (io.signal.aborted) return 130;
     io.stderr.write(`${failureText(error)}\n`);
     return error instanceof KubectlError ? error.exitCode : 1;

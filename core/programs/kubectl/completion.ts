@@ -2,7 +2,7 @@
 import { commandNames, flagNames } from "./command.ts";
 import { root } from "./root.ts";
 
-/** Verbs whose first word is a type and whose next are names. */
+/** Verbs whose first argument is a resource type, followed by names. */
 const OF_OBJECTS = new Set([
   "get",
   "describe",
@@ -25,8 +25,8 @@ const OF_OBJECTS = new Set([
 const OF_NODES = new Set(["cordon", "uncordon", "drain"]);
 
 /**
- * @param positional words without flags. @param ask runs kubectl and gives what it prints, "" where it fails
- * @returns undefined: files
+ * @param positional the arguments without flags @param ask runs kubectl and returns its output, or "" on failure
+ * @returns undefined to complete file names
  */
 export async function kubectlCompletions(
   positional: readonly string[],
@@ -42,7 +42,7 @@ export async function kubectlCompletions(
       .split(" ")
       .filter((name) => name !== "");
   if (namespaceAt >= 0 && namespaceAt === args.length - 1) return names("namespaces");
-  // the value of -n is no word of the command
+  // the value of -n is not a positional argument
   const words = place.length === 0 ? positional : positional.filter((word) => word !== place[1]);
   const below = commandNames(root, words);
   if (words.length === 0) return [...below, "help"];

@@ -4,7 +4,7 @@
  */
 import { isPlainObject, textOf } from "./objects/json.ts";
 
-/** A failure whose text kubectl prints after `error: `, or as it is where the text has a beginning of its own. */
+/** An error that kubectl prints after `error: `, or unchanged if it has its own prefix. */
 export class KubectlError extends Error {
   override readonly name = "KubectlError";
   constructor(
@@ -17,7 +17,7 @@ export class KubectlError extends Error {
   }
 }
 
-/** Ends the command with this code; all that was to be said is said. */
+/** Exits with this code, without printing anything more. */
 export class Exit extends Error {
   override readonly name = "Exit";
   constructor(readonly exitCode: number) {
@@ -43,7 +43,7 @@ interface Cause {
   readonly reason?: string;
 }
 
-/** An answer of the API server that is no success: a `Status` object, or the HTTP code alone. */
+/** An error response from the API server: a `Status` object, or only the HTTP code. */
 export class StatusError extends Error {
   override readonly name = "StatusError";
   constructor(readonly status: Status) {
@@ -54,10 +54,10 @@ export class StatusError extends Error {
   }
 }
 
-/** No answer at all; `cause` in Go's words. */
+/** No response was received; `cause` has Go's message. */
 export class ConnectionError extends Error {
   override readonly name = "ConnectionError";
-  /** @param said as Go's net and tls packages word it */
+  /** @param said the message of Go's net and tls packages */
   constructor(
     readonly method: string,
     readonly url: string,
@@ -68,7 +68,7 @@ export class ConnectionError extends Error {
   }
 }
 
-/** Several failures of one command, each told on a line of its own. */
+/** Several errors of one command, each printed on its own line. */
 class Failures extends Error {
   override readonly name = "Failures";
   constructor(readonly errors: readonly unknown[]) {
@@ -76,7 +76,7 @@ class Failures extends Error {
   }
 }
 
-/** @throws nothing for none, the one failure, or all of them together */
+/** Throws the only error or all errors together, and nothing for an empty list. */
 export function throwAll(errors: readonly unknown[]): void {
   if (errors.length === 0) return;
   throw errors.length === 1 ? errors[0] : new Failures(errors);
@@ -98,7 +98,7 @@ export function withSource(verb: string, source: string, error: unknown): unknow
   return error;
 }
 
-/** `error: <message>` and the way to more, as cmdutil.UsageErrorf. */
+/** `error: <message>` and a pointer to the help, like cmdutil.UsageErrorf. */
 export function usageError(command: string, message: string): KubectlError {
   return new KubectlError(`${message}\nSee '${command} -h' for help and examples`);
 }
@@ -160,6 +160,6 @@ export function statusOf(body: unknown, code: number): Status {
   };
 }
 
-/** @param what a verb or flag that ours has not */
+/** @param what a verb or flag that the built-in kubectl lacks */
 export const needsRealKubectl = (what: string): KubectlError =>
   new KubectlError(`${what} needs Kubernetes' own kubectl, 1.31 or newer, installed on your computer.`);

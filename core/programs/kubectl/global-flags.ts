@@ -17,7 +17,7 @@ const bool = (name: string, usage: string, more: Partial<FlagDefinition> = {}): 
   ...more,
 });
 
-/** Makers of flags. */
+/** Flag constructors. */
 export const flag = {
   string,
   bool,
@@ -85,7 +85,7 @@ export const EXEC_FLAGS: readonly FlagDefinition[] = [
   bool("tty", "stdin is a TTY", { shorthand: "t" }),
 ];
 
-/** The error for a flag that is about the Go program itself. */
+/** The error for a flag that concerns the Go runtime itself. */
 export function unsupportedFlag(flags: FlagSet): KubectlError | undefined {
   const name = flags.string("profile") !== "none" ? "profile" : flags.string("vmodule") !== "" ? "vmodule" : undefined;
   return name === undefined ? undefined : new KubectlError(`--${name} is not supported by the lab's own kubectl`);

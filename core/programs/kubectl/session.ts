@@ -34,7 +34,7 @@ export class Session {
     return this.flags.args;
   }
 
-  /** @param toWrite a file that --kubeconfig names need not be there yet */
+  /** @param toWrite allows the --kubeconfig file not to exist yet */
   readConfig(toWrite = false): Kubeconfig {
     return readKubeconfig(this.io, this.flags.string("kubeconfig"), toWrite);
   }
@@ -64,7 +64,7 @@ export class Session {
   get namespace(): string {
     return this.target.namespace;
   }
-  /** `-n` stood on the command line. */
+  /** Whether `-n` was given. */
   get namespaceGiven(): boolean {
     return this.flags.changed("namespace");
   }
@@ -91,7 +91,7 @@ export class Session {
     return usageError(this.command, message);
   }
 
-  /** A file that the line names. @param before words of whoever reads, before Go's */
+  /** Reads a file named on the command line. @param before the caller's prefix for Go's error message */
   read(path: string, before = ""): Buffer {
     try {
       return readFileSync(this.io.path(path));

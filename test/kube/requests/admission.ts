@@ -54,7 +54,7 @@ const SPEC = {
 };
 const RANGES = "/apis/rules.example.com/v1/namespaces/default/ranges";
 
-/** What the questions below rest on. Plugins learn of it a moment later. */
+/** The objects that the requests below depend on. Plugins see them after a short delay. */
 export const ADMISSION_SETUP: readonly ApiRequest[] = [
   ...namespace("limited"),
   make(inside("limited", "limitranges"), "l", {
@@ -109,7 +109,7 @@ export const ADMISSION_SETUP: readonly ApiRequest[] = [
   }),
 ];
 
-/** Answered with 200 when the last of the ground is served. */
+/** Returns 200 once the last setup object is served. */
 export const ADMISSION_READY: ApiRequest = { method: "GET", path: RANGES };
 
 const range = (name: string, spec: Json): ApiRequest =>

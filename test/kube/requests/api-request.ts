@@ -2,20 +2,20 @@
 import { RESOURCES } from "../../../core/kubernetes/schema/index.ts";
 import { groupVersion } from "../../../core/kubernetes/server/served-type.ts";
 
-/** A request that two API servers are to answer alike. */
+/** A request to which both API servers must respond alike. */
 export interface ApiRequest {
   readonly method: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
   readonly path: string;
-  /** text as it is, anything else as JSON */
+  /** a string is sent unchanged, anything else as JSON */
   readonly body?: unknown;
-  /** of the body; JSON where it is not said */
+  /** the body's content type; defaults to JSON */
   readonly type?: string;
   readonly accept?: string;
-  /** why the answers are not alike; they must not be, or this is to go */
+  /** why the responses differ; if they stop differing, the test fails until this is removed */
   readonly except?: string;
 }
 
-/** What files hold and kubectl applies. */
+/** An object as written in a manifest file. */
 export interface Manifest {
   readonly apiVersion: string;
   readonly kind: string;
@@ -28,7 +28,7 @@ export const STRATEGIC = "application/strategic-merge-patch+json";
 export const OPERATIONS = "application/json-patch+json";
 export const APPLY = "application/apply-patch+yaml";
 
-/** Where objects of its kind are made; a type that a definition adds is in namespaces, with a plain plural. */
+/** The collection path for the object's kind. Custom resources are assumed to be namespaced, with a regular plural. */
 export function collectionPathOf({ apiVersion, kind, metadata }: Manifest): string {
   const type = RESOURCES.find((one) => one.kind === kind && apiVersion === groupVersion(one));
   const version = apiVersion === "v1" ? "/api/v1" : `/apis/${apiVersion}`;

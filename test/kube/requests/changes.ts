@@ -18,7 +18,7 @@ const make = (path: string, name: string, spec: Json): ApiRequest => ({
   body: { metadata: { name }, spec },
 });
 const merge = (path: string, body: Json): ApiRequest => ({ method: "PATCH", path, type: MERGE, body });
-/** One after the other. */
+/** Creates an object, then applies each change in order. */
 const life = (path: string, name: string, spec: Json, ...changes: readonly Json[]): ApiRequest[] => [
   make(path, name, spec),
   ...changes.map((change) => merge(`${path}/${name}`, { spec: change })),

@@ -36,7 +36,7 @@ function pod(name: string, ready?: "True" | "False"): ApiRequest[] {
     : [made, status(`${PODS}/${name}`, { phase: "Running", conditions: [{ type: "Ready", status: ready }] })];
 }
 
-/** With what is left of the pod and of the budget. */
+/** Evicts a pod, then reads the pod and the budget. */
 const evict = (name: string, query = "", named = name): ApiRequest[] => [
   {
     method: "POST",

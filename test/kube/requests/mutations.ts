@@ -8,7 +8,7 @@ export interface Mutation {
   readonly object: Manifest;
 }
 
-/** Slips that the two servers take differently, and why. */
+/** Mutations that the two servers handle differently, and why. */
 export const KNOWN_CREATE_DIFFERENCES: readonly (readonly [what: RegExp, why: string])[] = [
   [
     /^StatefulSet spec( |\.template|\.volumeClaimTemplates)/,
@@ -40,7 +40,7 @@ export const KNOWN_CREATE_DIFFERENCES: readonly (readonly [what: RegExp, why: st
   ],
 ];
 
-/** Further ones, where they are changes of an object that is there. */
+/** Further differences, for updates of an existing object. */
 export const KNOWN_UPDATE_DIFFERENCES: typeof KNOWN_CREATE_DIFFERENCES = [
   [/^(Event|CSINode) /, "ours lets all fields of these change: only programs write them"],
   [
@@ -59,7 +59,7 @@ function inPlaceOf(value: unknown): unknown[] {
   return [LEFT_OUT, null, {}];
 }
 
-/** @returns each with the path of what was changed, what it became, and the whole */
+/** @returns for each mutation, the changed path, its new value and the whole object */
 function* changed(value: unknown): Generator<readonly [path: string, to: unknown, whole: unknown]> {
   if (typeof value !== "object" || value === null) return;
   for (const [key, inner] of Object.entries(value) as [string, unknown][]) {
@@ -74,7 +74,7 @@ function* changed(value: unknown): Generator<readonly [path: string, to: unknown
   }
 }
 
-/** All but those of its type and its namespace, which say where it is sent. */
+/** All mutations except those of the type and namespace, which determine the request path. */
 export function mutationsOf(object: Manifest): Mutation[] {
   return [...changed(object)]
     .filter(([path]) => !/^\.(apiVersion|kind|metadata|metadata\.namespace)$/.test(path))
@@ -84,7 +84,7 @@ export function mutationsOf(object: Manifest): Mutation[] {
     }));
 }
 
-/** The merge patch that makes one of the other. */
+/** The merge patch from `before` to `after`. */
 export function patchBetween(before: unknown, after: unknown): unknown {
   if (!isPlainObject(before) || !isPlainObject(after)) return after ?? null;
   const names = Object.keys({ ...before, ...after }).filter((name) => !sameJson(before[name], after[name]));

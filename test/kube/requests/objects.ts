@@ -18,7 +18,7 @@ const METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,a
 const START =
   "/api/v1/namespaces/shop/configmaps?watch=1&allowWatchBookmarks=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&timeoutSeconds=1";
 
-/** A watch that begins with all there is, as client-go's informers do; its mark says what an empty list looks like. */
+/** A watch with initial events, as client-go's informers use. Its bookmark carries an empty list. */
 export const WATCHES: readonly ApiRequest[] = [
   { method: "GET", path: START },
   { method: "GET", path: START, accept: METADATA },
@@ -37,7 +37,7 @@ export function creationRequest(object: Manifest): ApiRequest {
   };
 }
 
-/** It is made, gets the status that its file says, and is shown as `kubectl get` asks for it. */
+/** Creates the object, sets the status from its file, and reads it as `kubectl get` does. */
 export function withStatus(object: Manifest): readonly ApiRequest[] {
   const { status, ...wanted } = object;
   const path = `${collectionPathOf(object)}/${object.metadata.name}`;

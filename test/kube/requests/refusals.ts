@@ -194,7 +194,7 @@ function lists(): ApiRequest[] {
   ];
 }
 
-/** Configurations that a type's schema does not take. */
+/** Applied configurations that do not match the type's schema. */
 function untyped(): ApiRequest[] {
   const apply = (path: string, body: object, except?: string): ApiRequest => ({
     method: "PATCH",

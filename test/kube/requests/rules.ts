@@ -22,7 +22,7 @@ const all = (path: string, specs: readonly Json[]): ApiRequest[] => specs.map((s
 
 const c = { name: "c", image: "busybox" };
 
-/** In the one container of a pod. */
+/** Each is used as the only container of a pod. */
 const CONTAINERS: readonly Json[] = [
   ...[{ name: undefined }, { image: undefined }, { name: "Bad_" }, { image: " x" }, { imagePullPolicy: "X" }],
   ...[
@@ -399,7 +399,10 @@ const generatedWith = (replicas: number, image: string): Json => ({
   },
 });
 
-/** Who applies what is there owns it too: it stays when the other lets go of it, and a change is a conflict. */
+/**
+ * A manager that applies an existing value shares its ownership: the field remains when the other manager drops it, and
+ * changing it is a conflict.
+ */
 export const SHARING: readonly ApiRequest[] = [
   applying("a", GENERATED),
   applying("b", GENERATED),

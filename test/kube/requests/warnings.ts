@@ -231,7 +231,7 @@ export const WARNINGS: readonly ApiRequest[] = [
       metadata: { finalizers: ["a", "d"] },
     },
   ),
-  // a field is named back to whoever made it up, in whatever letters
+  // an unknown field's name is echoed in the warning, whatever characters it has
   ...["größe", "大きさ", "two\nlines", "x".repeat(5000)].map((field) =>
     tried(object("v1", "ConfigMap", "odd", { [field]: 1 })),
   ),

@@ -19,7 +19,7 @@ function tally(nodes: number, reasons: readonly string[]): string {
 
 const NO_HELP = "Preemption is not helpful for scheduling";
 
-/** @param volumes those behind its claims, or what is wrong with a claim */
+/** @param volumes the volumes of the pod's claims, or the problem with a claim */
 export function decide(pod: KubeObject, all: readonly NodeInfo[], volumes: Volumes | string): Decision {
   if (all.length === 0) return { why: "no nodes available to schedule pods" };
   if (typeof volumes === "string")
@@ -55,7 +55,7 @@ export function decide(pod: KubeObject, all: readonly NodeInfo[], volumes: Volum
   };
 }
 
-/** The fewest and least important pods without which it would fit there. */
+/** The preemption victims: the fewest, lowest-priority pods whose removal lets the pod fit on the node. */
 function roomOn(
   pod: KubeObject,
   place: NodeInfo,

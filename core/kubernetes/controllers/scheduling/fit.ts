@@ -8,7 +8,7 @@ import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../..
 import { matchesLabels, selectorOf } from "../../server/objects/selectors.ts";
 import { taintsOf, tolerationOf } from "../taints.ts";
 
-/** A node with the pods that are on it, or on their way there. */
+/** A node with the pods that are bound to it or about to be. */
 export interface NodeInfo {
   readonly node: KubeObject;
   readonly pods: readonly KubeObject[];
@@ -16,7 +16,7 @@ export interface NodeInfo {
 
 export interface FilterFailure {
   readonly reasons: readonly string[];
-  /** it is because of other pods there, which could be sent away */
+  /** caused by other pods on the node, so preemption could help */
   readonly crowded: boolean;
 }
 
@@ -26,7 +26,7 @@ const PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 const never = (reason: string): FilterFailure => ({ reasons: [reason], crowded: false });
 const crowded = (...reasons: string[]): FilterFailure => ({ reasons, crowded: true });
 
-/** A term of a NodeSelector. */
+/** Whether a NodeSelector term matches the node. */
 function holdsOn(term: unknown, { metadata }: KubeObject): boolean {
   const holds = (field: string, labels: Readonly<Record<string, string>> = {}): boolean =>
     listAt(term, field).every((one) => {
@@ -44,7 +44,7 @@ function selectsNode(selector: unknown, node: KubeObject): boolean {
   return terms.length === 0 || terms.some((term) => holdsOn(term, node));
 }
 
-/** By its node selector and its affinity to nodes. */
+/** Checks the pod's nodeSelector and node affinity. */
 export function matchesNodeAffinity(pod: KubeObject, node: KubeObject): boolean {
   const selector = selectorOf({ matchLabels: at(pod, "spec.nodeSelector") })!;
   return (
@@ -58,12 +58,12 @@ const untolerated = (pod: KubeObject, node: KubeObject, soft: boolean): JsonMap[
     (taint) => (taint["effect"] === "PreferNoSchedule") === soft && tolerationOf(pod, taint) === undefined,
   );
 
-/** As far as the node itself goes, whatever else runs there. */
+/** Checks only the node itself, ignoring the pods on it. */
 export function isNodeEligible(pod: KubeObject, node: KubeObject): boolean {
   return matchesNodeAffinity(pod, node) && untolerated(pod, node, false).length === 0;
 }
 
-/** Whether a term of a pod's affinity, or of its spread, is about that other pod. */
+/** Whether a pod affinity term or topology spread constraint selects the other pod. */
 function isAbout(term: unknown, owner: KubeObject, other: KubeObject): boolean {
   const namespaces = listAt(term, "namespaces");
   const there =
@@ -76,7 +76,7 @@ function isAbout(term: unknown, owner: KubeObject, other: KubeObject): boolean {
 const domainOf = (term: unknown, node: KubeObject): string | undefined =>
   node.metadata.labels?.[textAt(term, "topologyKey")];
 
-/** How many pods a term is about in the node's domain. */
+/** The number of pods that a term selects in the node's topology domain. */
 function neighbours(term: unknown, pod: KubeObject, node: KubeObject, all: readonly NodeInfo[]): number {
   const domain = domainOf(term, node);
   if (domain === undefined) return 0;
@@ -128,7 +128,7 @@ function unevenness(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[])
 function badCompany(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[]): FilterFailure | undefined {
   const termsOf = (one: KubeObject, which: string): readonly unknown[] =>
     listAt(one, `spec.affinity.${which}.${REQUIRED}`);
-  // the first of pods that want to be together may go anywhere
+  // the first pod of a group with affinity to each other may be placed anywhere
   const isFirst = (term: unknown): boolean =>
     domainOf(term, node) !== undefined &&
     isAbout(term, pod, pod) &&
@@ -149,10 +149,10 @@ function badCompany(pod: KubeObject, node: KubeObject, all: readonly NodeInfo[])
     : undefined;
 }
 
-/** Those behind a pod's claims; undefined for a claim that finds none. */
+/** The volumes of a pod's claims; undefined for a claim without a matching volume. */
 export type Volumes = readonly (KubeObject | undefined)[];
 
-/** @returns undefined where it fits */
+/** @returns undefined if the pod fits */
 export function filterFailure(
   pod: KubeObject,
   place: NodeInfo,
@@ -179,7 +179,7 @@ export function filterFailure(
   return unevenness(pod, node, all) ?? badCompany(pod, node, all);
 }
 
-/** Higher is better: what the pod prefers counts most, then to be apart from its like, then an empty node. */
+/** Higher is better. The pod's preferences count most, then spreading from similar pods, then low node usage. */
 export function score(pod: KubeObject, { node, pods }: NodeInfo, all: readonly NodeInfo[]): number {
   const weigh = (which: string, holds: (one: JsonMap) => boolean): number =>
     listAt(pod, `spec.affinity.${which}.${PREFERRED}`)

@@ -20,7 +20,7 @@ const makePod = (name: string, spec: object = {}): Promise<unknown> =>
 const changeNode = (subresource: string, part: object): Promise<unknown> =>
   api.named("", "nodes")!.writes.change("", "m1", subresource, TESTER, (node) => ({ ...node, ...part }));
 
-/** After a look of the scheduler: the pod's node, or why it has none. */
+/** The pod's node after a scheduler sync, or the reason why it is unschedulable. */
 async function fateOf(name: string): Promise<unknown> {
   await scheduler.sync();
   await cluster.settle();
@@ -47,24 +47,24 @@ beforeEach(async () => {
   cluster.start();
   await expect.poll(() => cluster.filled).toBe(true);
   expect(await fateOf("c")).toContain("1 Too many pods");
-  // once more: now it is turned away as it stands, with that message
+  // sync again: the pod is now recorded as unschedulable in its current version, which has that message
   expect([await fateOf("a"), await fateOf("b")]).toEqual(["m1", "m1"]);
 });
 afterEach(() => cluster.close());
 
-it("a pod that was turned away gets the place of one that goes", async () => {
+it("schedules an unschedulable pod when another pod is deleted", async () => {
   await api.named("", "pods")!.writes.delete("default", "a", { ...PLAIN_DELETE, grace: 0 });
   await expect.poll(() => fateOf("c")).toBe("m1");
 });
 
-it("or of one that has ended", async () => {
+it("schedules an unschedulable pod when another pod terminates", async () => {
   await api
     .named("", "pods")!
     .writes.change("default", "a", "status", TESTER, (pod) => ({ ...pod, status: { phase: "Succeeded" } }));
   await expect.poll(() => fateOf("c")).toBe("m1");
 });
 
-it("is told the new reason when its node changes, and gets there by a change of its own", async () => {
+it("updates the reason when the node changes, and schedules the pod when the pod changes", async () => {
   await changeNode("", { spec: { taints: [{ key: "busy", effect: "NoSchedule" }] } });
   await changeNode("status", { status: { allocatable: { pods: "3" } } });
   await expect.poll(() => fateOf("c")).toContain("untolerated taint {busy: }");

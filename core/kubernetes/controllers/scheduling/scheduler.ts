@@ -11,7 +11,7 @@ import type { NodeInfo, Volumes } from "./fit.ts";
 
 const NAME = "default-scheduler";
 const IDLE_MS = 30_000;
-/** All that it looks at. */
+/** The resources that the scheduler watches. */
 export const SCHEDULED = {
   nodes: {},
   pods: {},
@@ -20,7 +20,7 @@ export const SCHEDULED = {
   storageclasses: {},
 } as const;
 
-/** All that decides about a pod that waits. */
+/** All inputs to the scheduling decision for a pending pod. */
 interface Situation {
   readonly places: readonly NodeInfo[];
   /** as the caches hold them: a change creates a new object */
@@ -32,12 +32,12 @@ export class Scheduler {
   private readonly assumed = new Map<string, string>();
 
   private situation: Situation = { places: [], objects: [] };
-  /** pods that fit nowhere are tried again when they change, or the situation does */
+  /** unschedulable pods are retried when they or the cluster state change */
   private readonly turnedAway = new WeakMap<KubeObject, Situation>();
 
   constructor(private readonly cluster: Cluster) {}
 
-  /** @returns ms until it looks again although nothing has changed */
+  /** @returns ms until the next periodic sync */
   async sync(): Promise<number> {
     const { cluster, assumed } = this;
     const unbound = cluster.all("pods").filter((pod) => textAt(pod, "spec.nodeName") === "");
@@ -60,7 +60,7 @@ export class Scheduler {
       else if (decision.victims !== undefined) {
         await this.turnAway(pod, decision.why);
         await this.preempt(pod, decision.victims);
-        // the room that is being made for a pod is not for lesser ones
+        // lower-priority pods must not take the capacity that preemption is freeing
         break;
       } else {
         const { situation } = this;
@@ -96,7 +96,7 @@ export class Scheduler {
 
   private async bind(pod: KubeObject, node: string): Promise<void> {
     const { cluster } = this;
-    // where another scheduler was faster that is a conflict, and nothing is told
+    // if another scheduler bound the pod first, the write conflicts and no event is recorded
     if (
       (await cluster.change("", "pods", pod, "binding", NAME, (found) => bound(found, node, cluster.now()))) !==
       undefined
@@ -140,10 +140,7 @@ export class Scheduler {
     }
   }
 
-  /**
-   * @returns what is wrong with a claim, where something is; undefined while one that waited for this pod is being
-   *   given its volume
-   */
+  /** @returns the problem with a claim, if any; undefined while a WaitForFirstConsumer claim is being bound */
   private volumesOf(pod: KubeObject): Volumes | string | undefined {
     const { cluster } = this;
     const volumes: (KubeObject | undefined)[] = [];

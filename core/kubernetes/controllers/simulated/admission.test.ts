@@ -36,7 +36,7 @@ it("checks only the extended resources that the node has", () => {
 it.each([
   ["static", "file", 0],
   ["system-node-critical", "api", 2_000_001_000],
-])("a %s pod is rejected only where preemption would not make room", (_, source, priority) => {
+])("rejects a %s pod only if preemption would not free enough resources", (_, source, priority) => {
   const critical = pod({ cpu: "1" }, source, priority);
   expect(rejectionOf(critical, [pod({ cpu: "2" })], NODE)).toBeUndefined();
   expect(rejectionOf(critical, [pod({ cpu: "1200m" }, "file"), pod({ cpu: "500m" })], NODE)).toMatchObject({

@@ -9,7 +9,7 @@ import { at, type JsonMap, numberAt } from "../../server/objects/kube-object.ts"
 export interface Rejection {
   readonly reason: string;
   readonly message: string;
-  /** of a critical pod: why preemption does not help */
+  /** for a critical pod: why preemption does not help */
   readonly cause?: string;
 }
 
@@ -31,7 +31,7 @@ const isCritical = (pod: KubeObject): boolean =>
 
 function shortages(pod: KubeObject, others: readonly KubeObject[], allocatable: unknown): Shortage[] {
   const named = containersOf(pod).flatMap((one) => Object.keys((at(one, "resources.requests") ?? {}) as JsonMap));
-  // an extended resource that the node does not have may be one of the whole cluster
+  // an extended resource that the node lacks may be a cluster-level resource
   const names = [...new Set([...STANDARD, ...named])].filter(
     (name) => !name.includes("/") || amountIn(allocatable, name) !== undefined,
   );
@@ -50,9 +50,8 @@ function shortages(pod: KubeObject, others: readonly KubeObject[], allocatable: 
 }
 
 /**
- * A critical pod is admitted where it would fit without the pods that it may preempt. Those are not evicted here.
- * @param admitted the node's other pods that have not terminated
- * @returns undefined where the pod is admitted
+ * A critical pod is admitted if it would fit without the pods that it may preempt. Those are not evicted here. @param
+ * admitted the node's other pods that have not terminated @returns undefined if the pod is admitted
  */
 export function rejectionOf(
   pod: KubeObject,

@@ -12,7 +12,7 @@ const ABSENT = /non-?exist|not-?exist|not-?found|no-?such|invalid|missing|unknow
 const REFERENCE =
   /^((?:[a-zA-Z0-9.-]+(?::\d+)?\/)?(?:[a-z0-9._-]+\/)*[a-z0-9._-]+)(?::(\w[\w.-]{0,127}))?(@sha256:[0-9a-f]{64})?$/;
 
-/** One letter more, less or different, or two in the other's place. */
+/** Whether the names differ by one inserted, deleted or replaced letter, or by two swapped letters. */
 function isSlip(typed: string, meant: string): boolean {
   let at = 0;
   while (at < meant.length && typed[at] === meant[at]) at++;
@@ -26,7 +26,7 @@ function isSlip(typed: string, meant: string): boolean {
   );
 }
 
-/** The parts of an image's name, with what is left out filled in; undefined where it is none. */
+/** Parses an image reference and fills in the defaults; undefined if it is invalid. */
 export function referenceOf(image: string): { readonly repository: string; readonly tag: string } | undefined {
   const [, path, tag = "latest"] = REFERENCE.exec(image) ?? [];
   if (path === undefined) return undefined;
@@ -36,7 +36,7 @@ export function referenceOf(image: string): { readonly repository: string; reado
   };
 }
 
-/** "nginx" of docker.io/library/nginx:1.27; "" of an image from elsewhere. */
+/** "nginx" for docker.io/library/nginx:1.27; "" for an image that is not an official one. */
 export const officialName = (image: string): string =>
   /^docker\.io\/library\/(.+)$/.exec(referenceOf(image)?.repository ?? "")?.[1] ?? "";
 
@@ -46,7 +46,7 @@ export const badName = (image: string): string =>
 export const notPulled = (name: string, why = `${name}: not found`): string =>
   `failed to pull and unpack image ${JSON.stringify(name)}: failed to resolve reference ${JSON.stringify(name)}: ${why}`;
 
-/** @returns undefined where it is there; otherwise what containerd says */
+/** @returns undefined if the image exists, otherwise containerd's error message */
 export function pullProblem(
   image: string,
 ): { readonly reason: "InvalidImageName" | "ErrImagePull"; readonly message: string } | undefined {

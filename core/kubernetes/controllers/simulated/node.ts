@@ -25,7 +25,7 @@ export class SimulatedNode {
     private readonly machine: NodeHost,
   ) {}
 
-  /** @returns ms until it has something to do again */
+  /** @returns ms until the next sync */
   async sync(): Promise<number> {
     const now = this.cluster.clock.monotonic();
     await this.register();

@@ -17,14 +17,14 @@ import { rejectionOf } from "./admission.ts";
 
 const NAME = "kubelet";
 const IDLE_MS = 10_000;
-/** From bound to running, and from deleted to gone. */
+/** The delay from binding to running, and from deletion to removal. */
 const START_MS = 700;
 
-/** What a host with a kubelet of its own has to do with its pods. */
+/** The pod hooks of a host that runs its own kubelet. */
 export interface PodHost {
-  /** why pods cannot be given an address; "" where they can */
+  /** why pods cannot get an IP address; "" if they can */
   networkProblem(): string;
-  /** A pod's containers have begun. */
+  /** Called when a pod's containers have started. */
   started(pod: KubeObject): void;
 }
 
@@ -39,14 +39,14 @@ export class SimulatedPods {
     private readonly host?: PodHost,
   ) {}
 
-  /** @returns ms until it has something to do again */
+  /** @returns ms until the next sync */
   async sync(): Promise<number> {
     const node = this.cluster.get("nodes", "", this.machine.name);
     let next = IDLE_MS;
-    // it would say that pods are ready of which the node's controller says otherwise
+    // it would report pods as ready that the node controller has marked not ready
     if (node === undefined || isNodeUnreachable(node)) return next;
     this.justAdmitted.clear();
-    // the pod that a mirror pod shows is a real one
+    // a mirror pod represents a real static pod, which is not simulated
     for (const pod of this.cluster.all("pods"))
       if (textAt(pod, "spec.nodeName") === this.machine.name && !isMirror(pod))
         next = Math.min(next, await this.syncPod(pod, node));
@@ -58,7 +58,7 @@ export class SimulatedPods {
     const now = cluster.clock.now();
     const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata;
     if (deletionTimestamp !== undefined) {
-      // somebody's finalizer is all that is left
+      // only a finalizer blocks the removal
       if (deletionGracePeriodSeconds === 0) return IDLE_MS;
       const left = Date.parse(deletionTimestamp) - deletionGracePeriodSeconds * 1000 + START_MS - now;
       if (left > 0) return left;
@@ -138,14 +138,14 @@ export class SimulatedPods {
     if (statuses.length > 0 && statuses.every((one) => textAt(one, "containerID") !== "")) return none;
     return missingReferences(pod, (plural, name) =>
       this.cluster.read("", plural, pod.metadata.namespace!, name, NAME).catch((error: unknown) => {
-        // the node authorizer has not heard of this pod yet
+        // the node authorizer has not seen this pod yet
         if (error instanceof ApiError && error.code === 403) return undefined;
         throw error;
       }),
     );
   }
 
-  /** In the node's own /24, as a network plugin would give. */
+  /** A free address in the node's /24, as a network plugin would assign. */
   private freeAddress(node: KubeObject): string {
     const taken = new Set(this.cluster.all("pods").map((one) => textAt(one, "status.podIP")));
     const own = Math.max(0, Number(this.machine.address.split(".").at(-1)) - 1);

@@ -4,7 +4,7 @@ import { containersOf } from "../../server/objects/amounts.ts";
 import { at, type JsonMap, listAt, textAt } from "../../server/objects/kube-object.ts";
 import type { PodEnvironment } from "./status.ts";
 
-/** @returns undefined where there is none in the pod's namespace */
+/** @returns undefined if the object does not exist in the pod's namespace */
 export type Find = (plural: "configmaps" | "secrets", name: string) => Promise<KubeObject | undefined>;
 
 const KINDS = [
@@ -29,7 +29,7 @@ export async function missingReferences(
     return undefined;
   };
   const unconfigured = new Map<string, string>();
-  // what is mounted stays, also when its source goes
+  // a mounted volume remains even if its source is deleted
   for (const volume of textAt(pod, "status.podIP") === "" ? listAt(pod, "spec.volumes") : []) {
     const why = await lack(volume, "");
     if (why !== undefined)

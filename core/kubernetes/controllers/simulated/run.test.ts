@@ -16,7 +16,7 @@ it("a simulated container runs for the time and exits with the code that its com
   expect(runOf(shell("while true; do date; sleep 5; done"), "end")).toBeUndefined();
 });
 
-it("a program that nobody knows goes on where it is meant to serve; a shell that nobody types into does not", () => {
+it("an unknown program keeps running as a server, and a shell without stdin exits", () => {
   expect(
     [{}, { command: ["/app/server"] }, shell("echo up; exec server"), { image: "busybox", stdin: true }].map((one) =>
       runOf(one, "serve"),
@@ -27,7 +27,7 @@ it("a program that nobody knows goes on where it is meant to serve; a shell that
   );
 });
 
-it("an image is there unless it plainly is not", () => {
+it("an image can be pulled unless it clearly does not exist", () => {
   const there = [
     "nginx",
     "nginx:1.27-alpine",
@@ -46,7 +46,7 @@ it("an image is there unless it plainly is not", () => {
   ).toEqual([...Array<string>(6).fill("ErrImagePull"), "InvalidImageName"]);
 });
 
-/** What `kubectl get` shows of the pod whenever that changes in its first minute, and its warnings. */
+/** Each change in the pod's `kubectl get` output during its first minute, and its warning events. */
 async function life(spec: JsonMap): Promise<{ readonly shown: string[]; readonly warnings: string[] }> {
   let pod: KubeObject = {
     apiVersion: "v1",
@@ -75,7 +75,7 @@ async function life(spec: JsonMap): Promise<{ readonly shown: string[]; readonly
 }
 const one = (container: JsonMap): JsonMap => ({ containers: [{ name: "c", image: "nginx", ...container }] });
 
-it("one that fails is started again, later each time", async () => {
+it("restarts a failing container with increasing back-off", async () => {
   expect((await life(one(shell("exit 1")))).shown).toEqual([
     ...[
       "0s 1/1 Running 0",
@@ -92,7 +92,7 @@ it("one that fails is started again, later each time", async () => {
   ]);
 });
 
-it("waits for its image, its environment and its volumes, and goes on when they come", async () => {
+it("waits for a missing image, environment or volume, and continues when it appears", async () => {
   expect((await life(one({ image: "ngnix" }))).shown).toEqual(["0s 0/1 ErrImagePull 0", "10s 0/1 ImagePullBackOff 0"]);
   expect(await life(one({ envFrom: [{ configMapRef: { name: "late" } }] }))).toEqual({
     shown: ["0s 0/1 CreateContainerConfigError 0", "30s 1/1 Running 0"],
@@ -115,7 +115,7 @@ it("waits for its image, its environment and its volumes, and goes on when they 
   });
 });
 
-it("is not ready, or is restarted, by a probe that cannot succeed", async () => {
+it("is not ready, or is restarted, when a probe cannot succeed", async () => {
   expect(await life(one({ readinessProbe: { httpGet: { path: "/healthz", port: 80 } } }))).toEqual({
     shown: ["0s 0/1 Running 0"],
     warnings: ["Readiness probe failed: HTTP probe failed with statuscode: 404"],
@@ -134,7 +134,7 @@ it("is not ready, or is restarted, by a probe that cannot succeed", async () => 
   ).toEqual(["0s 1/1 Running 0"]);
 });
 
-it("begins when its init containers have ended well", async () => {
+it("starts after its init containers have succeeded", async () => {
   const first = (...commands: string[]): JsonMap => ({
     ...one({}),
     initContainers: commands.map((text, at) => ({ name: `i${at}`, image: "busybox", ...shell(text) })),
@@ -150,7 +150,7 @@ it("begins when its init containers have ended well", async () => {
   ]);
 });
 
-it("a pod on its node's network has the address that the node has now, and any other keeps its own", () => {
+it("a hostNetwork pod follows its node's address, and other pods keep their own", () => {
   const ipOf = (hostNetwork: boolean): string => {
     const pod = {
       apiVersion: "v1",

@@ -5,10 +5,10 @@
 import { at, type JsonMap, listAt, numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { officialName } from "./images.ts";
 
-/** Of a command that does not sleep. */
+/** The run time of a command that does not sleep. */
 const WORK_MS = 1000;
 const UNITS: Readonly<Record<string, number>> = { "": 1000, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-/** Their own program is a shell, which ends at once where nobody types. */
+/** Images whose default command is a shell, which exits immediately without stdin. */
 const SHELLS = ["alpine", "busybox", "debian", "ubuntu"];
 const WEB_SERVERS = ["httpd", "nginx"];
 const BRIEF = /^(cat|date|echo|env|exit|false|ls|mkdir|printenv|printf|rm|sleep|touch|true)$/;
@@ -30,9 +30,8 @@ function exitCodeOf(command: string): number {
 }
 
 /**
- * @param meant to "serve", where only a command that plainly ends does; to "end", as a job's and one that comes first;
- *   or "either"
- * @returns undefined: it goes on
+ * @param meant "serve": runs until a command clearly exits; "end": a Job's container or an init container; or "either"
+ * @returns undefined if the container keeps running
  */
 export function runOf(
   container: JsonMap,
@@ -51,8 +50,8 @@ export function runOf(
 }
 
 /**
- * @returns what the probe says each time, and after how many ms that counts as failure; undefined: there is none, or it
- *   succeeds
+ * @returns the probe's failure message, and the ms until its failure threshold is reached; undefined if there is no
+ * probe or it succeeds
  */
 export function failureOf(
   container: JsonMap,
@@ -69,7 +68,7 @@ export function failureOf(
 
 function outputOf(probe: unknown, container: JsonMap, ip: string): string | undefined {
   const image = officialName(textAt(container, "image"));
-  // beside the token of its account; what is mounted may be a file that is looked for, or another configuration
+  // a mount other than the service account token may supply the probed file or a different configuration
   const isPlain = listAt(container, "volumeMounts").every((mount) =>
     textAt(mount, "name").startsWith("kube-api-access-"),
   );

@@ -18,14 +18,14 @@ import { pullProblem } from "./images.ts";
 import { failureOf, runOf } from "./run.ts";
 
 export interface PodEnvironment {
-  /** wall ms */
+  /** wall-clock time in ms */
   readonly now: number;
   readonly hostIp: string;
   /** for a pod that has none yet */
   readonly podIp: string;
-  /** why its sandbox cannot be made, as an event's reason and message; undefined: it can */
+  /** the event reason and message if the sandbox cannot be created */
   readonly hindrance: readonly [reason: string, message: string] | undefined;
-  /** by a container's name: why its environment cannot be made */
+  /** by container name: why its environment cannot be built */
   readonly unconfigured: ReadonlyMap<string, string>;
 }
 
@@ -33,16 +33,16 @@ export type PodEvent = readonly [type: "Normal" | "Warning", reason: string, mes
 
 export interface Step {
   readonly status: JsonMap;
-  /** to be told if the status is new */
+  /** recorded if the status has changed */
   readonly events: readonly PodEvent[];
-  /** until something changes by itself; Infinity: never */
+  /** until the next timed change; Infinity if there is none */
   readonly inMs: number;
 }
 
-/** Between restarts of a container that fails again. */
+/** The delay before a repeatedly failing container is restarted. */
 const BACK_OFF_MS = 10_000;
 const LONGEST_BACK_OFF_MS = 300_000;
-/** What is missing is looked for again so soon. */
+/** The retry interval for a missing dependency. */
 const AGAIN_MS = 2000;
 const KILLED = 137;
 
@@ -94,7 +94,7 @@ class Stepper {
     const statuses = main.map((spec) =>
       free ? this.next(spec, known("containerStatuses", spec), false) : known("containerStatuses", spec),
     );
-    // one that was added to look around is started once
+    // an ephemeral container is started only once
     const guests = listAt(pod, "spec.ephemeralContainers")
       .filter(isPlainObject)
       .map((spec) => this.next({ ...spec, restartPolicy: "Never" }, known("ephemeralContainerStatuses", spec), false));
@@ -149,13 +149,13 @@ class Stepper {
     return conditions;
   }
 
-  /** @returns whether that time has come */
+  /** @returns whether that time has been reached */
   private due(time: number): boolean {
     if (time > this.around.now) this.inMs = Math.min(this.inMs, time - this.around.now);
     return time <= this.around.now;
   }
 
-  /** @param isFirst it has to end well before the others begin */
+  /** @param isFirst an init container, which must succeed before the others start */
   private next(spec: JsonMap, before: JsonMap, isFirst: boolean): JsonMap {
     const restarts = numberAt(before, "restartCount", 0);
     if (exitOf(before) !== undefined) return before;

@@ -3,7 +3,7 @@ import type { KubeObject } from "../../schema/index.ts";
 import { conditionOf, isReady } from "../../server/objects/conditions.ts";
 import { numberAt, textAt } from "../../server/objects/kube-object.ts";
 
-/** 0: it is; Infinity: it is not even ready. */
+/** 0 if the pod is available; Infinity if it is not ready. */
 function msUntilAvailable(set: KubeObject, pod: KubeObject, now: number): number {
   if (!isReady(pod)) return Infinity;
   const seconds = numberAt(set, "spec.minReadySeconds", 0);
@@ -15,7 +15,7 @@ function msUntilAvailable(set: KubeObject, pod: KubeObject, now: number): number
 export const isAvailable = (set: KubeObject, pod: KubeObject, now: number): boolean =>
   msUntilAvailable(set, pod, now) === 0;
 
-/** Until the next of these pods is available by nothing but waiting. */
+/** The time until the next of these pods has been ready for minReadySeconds. */
 export function msUntilNext(set: KubeObject, pods: readonly KubeObject[], now: number): number {
   return pods.reduce((least, pod) => Math.min(least, msUntilAvailable(set, pod, now) || Infinity), Infinity);
 }

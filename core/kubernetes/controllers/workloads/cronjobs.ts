@@ -18,14 +18,14 @@ import { ownerOf } from "../pods.ts";
 
 const NAME = "cronjob-controller";
 const AT = "batch.kubernetes.io/cronjob-scheduled-timestamp";
-/** Missed times are looked for ever further back, so that a long pause costs no more than a short one. */
+/** Searches for missed times in growing windows, so that a long pause costs no more than a short one. */
 const LOOK_BACK_MS = [1 / 24, 1, 32, 366, 5000].map((days) => days * 86_400_000);
 
 function after(times: CalendarTimes, zone: string, now: number): number {
   return nextTime(zone === "" ? times : { ...times, zone }, now) ?? Infinity;
 }
 
-/** The newest time that is due and has no job yet, and the next one after now; wall ms. Pure. */
+/** The latest scheduled time that has no Job yet, and the next scheduled time, in wall-clock ms. Pure. */
 export function dueTimes(cron: KubeObject, now: number): { readonly due: number | undefined; readonly next: number } {
   const times = cronTimes(textAt(cron, "spec.schedule"));
   const zone = textAt(cron, "spec.timeZone");
@@ -43,7 +43,7 @@ export function dueTimes(cron: KubeObject, now: number): { readonly due: number 
   return { due, next };
 }
 
-/** @param told of each cron job the time that was left out last; it is said once. @returns ms until something is due */
+/** @param told the last skipped time of each CronJob, so that it is reported once @returns ms until the next sync */
 export async function syncCronJobs(cluster: Cluster, told: Map<string, number>): Promise<number> {
   let next = Infinity;
   for (const cron of cluster.all("cronjobs"))
@@ -55,7 +55,7 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
   const jobs = cluster.ownedBy("jobs", cron);
   const before = (at(cron, "status") ?? {}) as JsonMap;
   const known = listAt(before, "active").filter(isPlainObject);
-  // a job that somebody made from this one's template is left alone
+  // ignore Jobs that a user created from this CronJob's template
   const started = jobs.filter((job) => known.some(({ uid }) => uid === job.metadata.uid));
   const running = started.filter((job) => !isFinished(job));
   for (const job of started.filter(isFinished))
@@ -89,7 +89,7 @@ async function syncOne(cluster: Cluster, cron: KubeObject, told: Map<string, num
       await cluster.tell(cron, "Normal", "SuccessfulDelete", `Deleted job ${job.metadata.name!}`, NAME);
     }
     const wanted = jobOf(cron, due);
-    // made already, and the status that says so was lost
+    // the Job was already created, but the status update was lost
     made = jobs.find(({ metadata }) => metadata.name === wanted.metadata["name"]);
     if (made === undefined) {
       made = await cluster.create("batch", "jobs", wanted, NAME);
@@ -128,7 +128,7 @@ function conditionOf(job: KubeObject): string {
   return textAt(found, "type");
 }
 
-/** Keeps of finished jobs as many as the history may have. */
+/** Deletes finished Jobs beyond the history limits. */
 async function tidy(cluster: Cluster, cron: KubeObject, jobs: readonly KubeObject[]): Promise<void> {
   const limits = {
     Complete: numberAt(cron, "spec.successfulJobsHistoryLimit", 3),
@@ -151,7 +151,7 @@ function jobOf(cron: KubeObject, due: number): JsonMap & { readonly metadata: Js
     apiVersion: "batch/v1",
     kind: "Job",
     metadata: {
-      // the same time has the same name: no time gets two
+      // the name is derived from the scheduled time, so no time gets two Jobs
       name: `${cron.metadata.name!}-${Math.floor(due / 60_000)}`,
       namespace: cron.metadata.namespace!,
       labels: at(template, "metadata.labels"),

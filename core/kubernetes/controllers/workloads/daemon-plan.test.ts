@@ -42,12 +42,12 @@ function planned(set: KubeObject, pods: readonly KubeObject[], nodes = NODES): s
 
 const OLD = ["a", "b", "c"].map((name) => podOf("old", name));
 
-describe("a daemon set", () => {
-  it("makes one pod on each node, and takes a second away", () => {
+describe("a DaemonSet", () => {
+  it("creates one pod on each node, and deletes a duplicate", () => {
     expect(planned(setOf("old"), [podOf("old", "a"), podOf("old", "a")])).toEqual(["+b", "+c", "-old@a"]);
   });
 
-  it("keeps a pod under NoSchedule, though it makes none there, and loses it under NoExecute", () => {
+  it("keeps but does not create a pod under NoSchedule, and deletes it under NoExecute", () => {
     const nodes = [node("a", "NoSchedule"), node("b", "NoExecute"), node("c", "NoSchedule")];
     expect(planned(setOf("old"), OLD.slice(0, 2), nodes)).toEqual(["-old@b"]);
     expect(planDaemons(setOf("old"), hashOf(setOf("old")), nodes, OLD.slice(0, 1), NOW).status).toMatchObject({
@@ -56,21 +56,21 @@ describe("a daemon set", () => {
     });
   });
 
-  it("replaces as many at a time as may be missing", () => {
+  it("replaces at most maxUnavailable pods at a time", () => {
     expect(planned(setOf("new"), OLD)).toEqual(["-old@a"]);
     expect(planned(setOf("new", { rollingUpdate: { maxUnavailable: "50%" } }), OLD)).toEqual(["-old@a", "-old@b"]);
     expect(planned(setOf("new"), [podOf("new", "a", false), ...OLD.slice(1)])).toEqual([]);
     expect(planned(setOf("new", { type: "OnDelete" }), OLD)).toEqual([]);
   });
 
-  it("replaces at once what does not serve", () => {
+  it("replaces unavailable pods immediately", () => {
     expect(planned(setOf("old"), [podOf("new", "a", false), podOf("new", "b", false), OLD[2]!])).toEqual([
       "-new@a",
       "-new@b",
     ]);
   });
 
-  it("with a surge, takes the old pod away only when the new one serves", () => {
+  it("with maxSurge, deletes the old pod only when the new one is available", () => {
     const set = setOf("new", { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } });
     expect(planned(set, OLD)).toEqual(["+a"]);
     expect(planned(set, [...OLD, podOf("new", "a", false)])).toEqual([]);

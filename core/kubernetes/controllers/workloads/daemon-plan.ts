@@ -18,7 +18,7 @@ export interface DaemonPlan {
   readonly status: JsonMap;
 }
 
-/** A daemon's pod stays where others are kept away or sent off. */
+/** DaemonSet pods tolerate taints that block or evict other pods. */
 function tolerationsOf(set: KubeObject): unknown[] {
   const network = at(set, "spec.template.spec.hostNetwork") === true ? ["network-unavailable"] : [];
   const of = (effect: string, ...keys: string[]): JsonMap[] =>
@@ -32,7 +32,7 @@ function tolerationsOf(set: KubeObject): unknown[] {
   return [...listAt(set, "spec.template.spec.tolerations").filter((own) => !isAdded(own)), ...added];
 }
 
-/** The scheduler binds it, like any other: its affinity leaves one node. */
+/** The scheduler binds the pod like any other; its node affinity allows only one node. */
 export function podFor(set: KubeObject, hash: string, node: string): JsonMap {
   const affinity = at(set, "spec.template.spec.affinity") as { readonly nodeAffinity?: JsonMap } | undefined;
   const only = { nodeSelectorTerms: [{ matchFields: [{ key: "metadata.name", operator: "In", values: [node] }] }] };
@@ -53,7 +53,7 @@ function nodeOf(pod: KubeObject): string {
   );
 }
 
-/** @param hash of the revision of the set's template */
+/** @param hash the revision hash of the DaemonSet's template */
 export function planDaemons(
   set: KubeObject,
   hash: string,
@@ -69,7 +69,7 @@ export function planDaemons(
   const wanted = nodes
     .filter((node) => named(node) && isNodeEligible(model, node))
     .map(({ metadata }) => metadata.name!);
-  // a taint of the effect NoSchedule keeps new pods away, and sends none off
+  // a NoSchedule taint blocks new pods but evicts none
   const bearable = (node: KubeObject): boolean =>
     taintsOf(node).every((taint) => taint["effect"] !== "NoExecute" || tolerationOf(model, taint) !== undefined);
   const allowed = nodes
@@ -91,7 +91,7 @@ export function planDaemons(
   const create = wanted.filter((node) => on(node).length === 0);
   const remove = pods.filter((pod) => !isGoing(pod) && (isPodTerminal(pod) || !allowed.includes(nodeOf(pod))));
   const staying = (node: string): KubeObject[] => on(node).filter((pod) => !isGoing(pod) && !remove.includes(pod));
-  // one on each node; while an update surges, an old and a new one
+  // one pod on each node; during a surge, an old and a new one
   for (const node of allowed)
     remove.push(
       ...staying(node).filter(
@@ -111,7 +111,7 @@ export function planDaemons(
   if (surge === 0) spare -= states.filter(({ old, fresh }) => !serves(old ?? fresh)).length;
   for (const { node, old, fresh } of rolls ? states : []) {
     if (old === undefined) continue;
-    // one that does not serve is replaced at once: else an update that failed could not be undone
+    // an unavailable pod is replaced immediately; otherwise a failed update could not be rolled back
     if (fresh !== undefined) remove.push(...(serves(fresh) || !serves(old) ? [old] : []));
     else if (serves(old) && spare-- <= 0) continue;
     else if (surge > 0) create.push(node);

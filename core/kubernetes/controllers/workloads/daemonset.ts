@@ -9,7 +9,7 @@ import { keepRevisions, referencedRevisions } from "./revisions.ts";
 
 const NAME = "daemonset-controller";
 
-/** @returns ms until something is due */
+/** @returns ms until the next sync */
 export async function syncDaemonSets(cluster: Cluster): Promise<number> {
   let next = Infinity;
   for (const set of cluster.all("daemonsets"))

@@ -24,27 +24,27 @@ const scales = (...[wanted, current, old]: Parameters<typeof nextScales>): Recor
   Object.fromEntries(nextScales(wanted, current, old));
 
 describe("a rolling update", () => {
-  it("begins with as many new ones as may be too many, and takes away as many as may be missing", () => {
+  it("starts by adding maxSurge new pods and removing maxUnavailable old ones", () => {
     expect(scales(deployment(4), set("new", 0, 0), [set("old", 4, 4)])).toEqual({ new: 1, old: 3 });
   });
 
-  it("waits for new ones to be available", () => {
+  it("waits for new pods to become available", () => {
     expect(scales(deployment(4), set("new", 2, 0), [set("old", 3, 3)])).toEqual({});
     expect(scales(deployment(4), set("new", 2, 2), [set("old", 3, 3)])).toEqual({ old: 1 });
   });
 
-  it("takes those first that do not work", () => {
+  it("removes unavailable pods first", () => {
     expect(scales(deployment(4), set("new", 1, 0), [set("bad", 2, 0), set("old", 2, 2)])).toEqual({ bad: 1 });
   });
 
-  it("ends with the new ones alone, and follows a scale", () => {
+  it("finishes with only new pods, and follows a change of replicas", () => {
     expect(scales(deployment(4), set("new", 4, 4), [set("old", 1, 1)])).toEqual({ old: 0 });
     expect(scales(deployment(2), set("new", 4, 4), [])).toEqual({ new: 2 });
     expect(scales(deployment(6), set("new", 4, 4), [])).toEqual({ new: 6 });
   });
 });
 
-it("a change of size in a rollout is shared out, as in the example of Kubernetes' manual", () => {
+it("scales proportionally during a rollout, as in the Kubernetes docs", () => {
   const marked = (one: KubeObject, revision: string): KubeObject => ({
     ...one,
     metadata: {
@@ -65,11 +65,11 @@ it("a change of size in a rollout is shared out, as in the example of Kubernetes
   expect(resized(0)).toEqual({ old: 0, new: 0 });
 });
 
-it("shares are rounded as they are meant", () => {
+it("rounds the percentages of maxSurge and maxUnavailable", () => {
   expect([share("25%", 3, true), share("25%", 3, false), share(2, 3, true)]).toEqual([1, 0, 2]);
 });
 
-it("no pod goes when there are too few", () => {
+it("deletes no pod when there are too few", () => {
   const pod = (name: string, nodeName: string): KubeObject => ({
     apiVersion: "v1",
     kind: "Pod",

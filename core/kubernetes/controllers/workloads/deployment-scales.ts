@@ -4,11 +4,11 @@ import { at, numberAt, textAt } from "../../server/objects/kube-object.ts";
 import { share } from "./counts.ts";
 
 export const REVISION = "deployment.kubernetes.io/revision";
-/** On a set: how large its deployment was, without and with its surge, when the set was last scaled. */
+/** ReplicaSet annotations: the Deployment's size, without and with its surge, when the ReplicaSet was last scaled. */
 const DESIRED = "deployment.kubernetes.io/desired-replicas";
 const MOST = "deployment.kubernetes.io/max-replicas";
 
-/** By uid, of the sets that change. */
+/** The new sizes of the ReplicaSets that change, by UID. */
 export type Scales = Map<string, number>;
 
 export const desiredReplicasOf = (deployment: KubeObject): number => numberAt(deployment, "spec.replicas", 1);
@@ -19,7 +19,7 @@ export const revisionOf = (object: KubeObject): number => Number(object.metadata
 export const sum = (sets: readonly KubeObject[], of: (set: KubeObject) => number): number =>
   sets.reduce((all, set) => all + of(set), 0);
 
-/** How many pods may be too many, and how many may be missing. */
+/** Resolves maxSurge and maxUnavailable. */
 export function rolloutLimitsOf(deployment: KubeObject): { readonly surge: number; readonly missing: number } {
   const wanted = desiredReplicasOf(deployment);
   if (recreates(deployment)) return { surge: 0, missing: 0 };
@@ -28,7 +28,7 @@ export function rolloutLimitsOf(deployment: KubeObject): { readonly surge: numbe
   return { surge, missing: Math.min(wanted, surge === 0 && missing === 0 ? 1 : missing) };
 }
 
-/** The annotations of a set that is scaled now. */
+/** The annotations for a ReplicaSet that is being scaled. */
 export function replicaAnnotations(deployment: KubeObject): Record<string, string> {
   return {
     [DESIRED]: String(desiredReplicasOf(deployment)),
@@ -36,16 +36,15 @@ export function replicaAnnotations(deployment: KubeObject): Record<string, strin
   };
 }
 
-/** Whether the deployment has another size than its sets know of. */
+/** Whether the Deployment's size differs from the size recorded on its ReplicaSets. */
 export function isResized(deployment: KubeObject, sets: readonly KubeObject[]): boolean {
   const wanted = desiredReplicasOf(deployment);
   return sets.some((set) => replicasOf(set) > 0 && Number(set.metadata.annotations?.[DESIRED] ?? wanted) !== wanted);
 }
 
 /**
- * A change of size that brings no rollout further: each set that has pods grows or shrinks by its share, so that a
- * rollout that is stuck does not get all the new pods.
- * @returns all that have pods, also where their number stays
+ * Proportional scaling, which does not advance the rollout: each ReplicaSet with pods grows or shrinks by its share, so
+ * that a stuck rollout does not get all the new pods. @returns all ReplicaSets with pods, including unchanged ones
  */
 export function proportionalScales(deployment: KubeObject, sets: readonly KubeObject[]): Scales {
   const wanted = desiredReplicasOf(deployment);
@@ -58,7 +57,7 @@ export function proportionalScales(deployment: KubeObject, sets: readonly KubeOb
   const [before, after] = [sum(active, replicasOf), wanted === 0 ? 0 : wanted + rolloutLimitsOf(deployment).surge];
   let left = after - before;
   const limit = left > 0 ? Math.min : Math.max;
-  // among sets of one size the newer grows first, and the older shrinks first
+  // among ReplicaSets of equal size, the newer grows first and the older shrinks first
   const largestFirst = (left > 0 ? active : active.reverse()).sort((a, b) => replicasOf(b) - replicasOf(a));
   const scales = each(largestFirst, (set) => {
     const fair = Math.round((replicasOf(set) * after) / (Number(set.metadata.annotations?.[MOST]) || before));
@@ -71,8 +70,8 @@ export function proportionalScales(deployment: KubeObject, sets: readonly KubeOb
 }
 
 /**
- * The next step from the old sets to the current one. With Recreate it is asked when the old ones have no pods any
- * more.
+ * The next rollout step from the old ReplicaSets to the current one. With Recreate, it is called once the old pods are
+ * gone.
  */
 export function nextScales(deployment: KubeObject, current: KubeObject, old: readonly KubeObject[]): Scales {
   const wanted = desiredReplicasOf(deployment);
@@ -86,7 +85,7 @@ export function nextScales(deployment: KubeObject, current: KubeObject, old: rea
   if (replicasOf(current) > wanted) set(current, wanted);
   else if (replicasOf(current) < wanted)
     set(current, replicasOf(current) + Math.max(0, Math.min(wanted - replicasOf(current), wanted + surge - total)));
-  // as many of the old ones may go as there are available ones beyond the least
+  // old pods may be removed as long as the minimum stays available
   let spare = Math.max(
     0,
     total - (wanted - missing) - (replicasOf(current) - Math.min(availableOf(current), replicasOf(current))),

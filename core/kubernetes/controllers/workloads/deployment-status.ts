@@ -13,7 +13,7 @@ import {
 import { positive } from "./counts.ts";
 import { availableOf, rolloutLimitsOf, replicasOf, sum, desiredReplicasOf } from "./deployment-scales.ts";
 
-/** progressDeadlineSeconds that means none */
+/** The progressDeadlineSeconds value that means no deadline. */
 const NO_DEADLINE = 2 ** 31 - 1;
 const DONE = "NewReplicaSetAvailable";
 const LATE = "ProgressDeadlineExceeded";
@@ -23,19 +23,19 @@ interface Saying {
   readonly status: string;
   readonly reason: string;
   readonly message: string;
-  /** its time is renewed although it says nothing new */
+  /** update the timestamp even if the condition is unchanged */
   readonly again?: boolean;
 }
 
 export interface Sets {
-  /** that of the present template; a paused deployment may have none */
+  /** the ReplicaSet of the current template; a paused Deployment may have none */
   readonly current: KubeObject | undefined;
-  /** it has just been made */
+  /** the ReplicaSet was just created */
   readonly isNew: boolean;
   readonly all: readonly KubeObject[];
 }
 
-/** When a rollout that gets no further is late; Infinity where none is under way. */
+/** The progress deadline of the rollout; Infinity if no rollout is in progress. */
 export function deadlineOf(deployment: KubeObject): number {
   const progress = conditionOf(deployment, "Progressing");
   if (progress === undefined || [DONE, LATE, PAUSED].includes(textAt(progress, "reason"))) return Infinity;
@@ -45,7 +45,7 @@ export function deadlineOf(deployment: KubeObject): number {
   );
 }
 
-/** @returns undefined where what it said stands */
+/** @returns undefined if the Progressing condition is unchanged */
 function progressOf(
   deployment: KubeObject,
   counts: Readonly<Record<string, number>>,
@@ -75,7 +75,7 @@ function progressOf(
     : undefined;
 }
 
-/** A condition that changes goes to the end. @param saying undefined: there is to be none */
+/** A changed condition moves to the end of the list. @param saying undefined removes the condition */
 function withSaying(
   conditions: readonly JsonMap[],
   type: string,

@@ -22,12 +22,12 @@ import { claim } from "./ownership.ts";
 
 const NAME = "deployment-controller";
 const HASH = "pod-template-hash";
-/** The numbers that a set had before it was rolled back to. */
+/** The revision numbers that a ReplicaSet had before a rollback to it. */
 const EARLIER = "deployment.kubernetes.io/revision-history";
 const NOT_HANDED_DOWN =
   /^kubectl\.kubernetes\.io\/last-applied-configuration$|^deployment\.kubernetes\.io\/(revision-history|desired-replicas|max-replicas)$/;
 
-/** The annotations of a deployment's newest set: by these `rollout history` knows the cause of each change. */
+/** The annotations to copy to the newest ReplicaSet. `rollout history` reads the change cause from them. */
 function handedDown({ metadata: { annotations = {} } }: KubeObject, revision: number): Record<string, string> {
   return {
     ...Object.fromEntries(Object.entries(annotations).filter(([name]) => !NOT_HANDED_DOWN.test(name))),
@@ -35,7 +35,7 @@ function handedDown({ metadata: { annotations = {} } }: KubeObject, revision: nu
   };
 }
 
-/** A template without the label that tells templates apart. */
+/** A template without the pod-template-hash label. */
 function bare(template: unknown): unknown {
   if (!isPlainObject(template)) return template;
   const metadata = isPlainObject(template["metadata"]) ? { ...template["metadata"] } : {};
@@ -45,7 +45,7 @@ function bare(template: unknown): unknown {
   return { ...template, metadata: { ...metadata, labels } };
 }
 
-/** @returns ms until a rollout is late */
+/** @returns ms until the next progress deadline */
 export async function syncDeployments(cluster: Cluster): Promise<number> {
   let next = Infinity;
   for (const deployment of cluster.all("deployments")) {
@@ -68,7 +68,7 @@ async function syncOne(cluster: Cluster, deployment: KubeObject): Promise<void> 
   const old = sets.filter((set) => set !== known);
   const revision = Math.max(0, ...old.map(revisionOf)) + 1;
   const onlyScales = at(deployment, "spec.paused") === true || isResized(deployment, sets);
-  // with Recreate, also those that are being deleted have to be gone
+  // with Recreate, terminating pods must be gone too
   const waits =
     recreates(deployment) &&
     old.some((set) => replicasOf(set) > 0 || !cluster.ownedBy("pods", set).every(isPodTerminal));
@@ -119,8 +119,8 @@ function setFor(deployment: KubeObject, revision: number): KubeObject {
 }
 
 /**
- * The set of the present template follows its deployment. @param least its revision: an old template that is the newest
- * again gets a new one
+ * Syncs the current ReplicaSet with its Deployment. @param least its minimum revision: a reused old template gets a new
+ * revision
  */
 function keepUp(cluster: Cluster, deployment: KubeObject, set: KubeObject, least: number): Promise<KubeObject> {
   const was = revisionOf(set);
@@ -140,7 +140,7 @@ async function scale(cluster: Cluster, deployment: KubeObject, set: KubeObject, 
   await cluster.tell(deployment, "Normal", "ScalingReplicaSet", message, NAME);
 }
 
-/** Writes these annotations and fields of the spec, unless it has them. */
+/** Writes these annotations and spec fields, unless they are already set. */
 async function revise(
   cluster: Cluster,
   plural: "deployments" | "replicasets",

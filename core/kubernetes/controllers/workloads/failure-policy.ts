@@ -9,7 +9,7 @@ export interface Verdict {
   readonly message: string;
 }
 
-/** @returns how the pod meets the rule, where it does */
+/** @returns how the pod matches the rule, if it does */
 function meeting(rule: unknown, pod: KubeObject): string | undefined {
   const name = `${pod.metadata.namespace!}/${pod.metadata.name!}`;
   const codes = at(rule, "onExitCodes");
@@ -31,7 +31,7 @@ function meeting(rule: unknown, pod: KubeObject): string | undefined {
   return undefined;
 }
 
-/** That of the first rule that it meets. */
+/** The result of the first matching rule. */
 export function verdictOn(job: KubeObject, pod: KubeObject): Verdict | undefined {
   for (const [index, rule] of listAt(job, "spec.podFailurePolicy.rules").entries()) {
     const [how, action] = [meeting(rule, pod), textAt(rule, "action")];

@@ -39,7 +39,7 @@ const conditions = (status: object): string[] =>
   ((status as { conditions?: { type: string }[] }).conditions ?? []).map(({ type }) => type);
 
 describe("jobs", () => {
-  it("make as many pods at a time as they may, and no more than are needed", () => {
+  it("create pods up to parallelism, and no more than the remaining completions", () => {
     expect(planJob(job({ parallelism: 2, completions: 3 }), [], START).create).toHaveLength(2);
     expect(planJob(job({ parallelism: 2, completions: 3 }, { succeeded: 2 }), [], START).create).toHaveLength(1);
     expect(
@@ -47,7 +47,7 @@ describe("jobs", () => {
     ).toHaveLength(0);
   });
 
-  it("ask their policy of failures, whose first rule that fits decides", () => {
+  it("apply the first matching rule of podFailurePolicy", () => {
     const rules = [
       { action: "Ignore", onPodConditions: [{ type: "DisruptionTarget", status: "True" }] },
       { action: "Count", onExitCodes: { containerName: "other", operator: "In", values: [2] } },
@@ -67,7 +67,7 @@ describe("jobs", () => {
     expect(after(2, [{ type: "DisruptionTarget", status: "True" }])).toEqual([[], {}, 1]);
   });
 
-  it("count a pod only once its end is written down", () => {
+  it("count a pod only after its termination is recorded in the status", () => {
     const ended = pod("a", "Succeeded");
     const first = planJob(job({}), [ended], START);
     expect(first.release).toEqual([]);
@@ -80,7 +80,7 @@ describe("jobs", () => {
     expect(third.create).toEqual([]);
   });
 
-  it("wait longer after each failure, and give up", () => {
+  it("back off after each failure, and fail at backoffLimit", () => {
     const failed = [
       pod("a", "Failed", { end: START, free: true }),
       pod("b", "Failed", { end: START + 10_000, free: true }),
@@ -94,7 +94,7 @@ describe("jobs", () => {
     ]);
   });
 
-  it("stop their pods when their time is up", () => {
+  it("delete their pods at activeDeadlineSeconds", () => {
     const running = pod("a", "Running");
     const plan = planJob(
       job({ activeDeadlineSeconds: 60 }, { startTime: new Date(START).toISOString() }),
@@ -105,7 +105,7 @@ describe("jobs", () => {
     expect(conditions(plan.status)).toEqual(["FailureTarget"]);
   });
 
-  it("give each index a pod that succeeds", () => {
+  it("run one successful pod for each index", () => {
     const plan = planJob(
       job({ completionMode: "Indexed", completions: 4, parallelism: 3 }, { completedIndexes: "0" }),
       [pod("b", "Running", { index: 2 })],
@@ -115,7 +115,7 @@ describe("jobs", () => {
     expect(printIndexes(parseIndexes("0-2,4,6,7"))).toBe("0-2,4,6,7");
   });
 
-  it("rest while they are suspended", () => {
+  it("run no pods while suspended", () => {
     const plan = planJob(job({ suspend: true }), [], START);
     expect(plan.create).toEqual([]);
     expect(conditions(plan.status)).toEqual(["Suspended"]);
@@ -135,7 +135,7 @@ describe("cron jobs", () => {
     return [due, next].map((time) => (time === undefined ? undefined : new Date(time).toISOString().slice(0, 16)));
   };
 
-  it("are due at their times", () => {
+  it("are due at their scheduled times", () => {
     expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:10:00Z")).toEqual([undefined, "2026-01-01T00:15"]);
     expect(told({ schedule: "*/15 * * * *" }, "2026-01-01T00:15:00Z")).toEqual([
       "2026-01-01T00:15",
@@ -147,13 +147,13 @@ describe("cron jobs", () => {
     ]);
   });
 
-  it("have one job for all that they missed, if it is not too late", () => {
+  it("create one Job for all missed times, within the starting deadline", () => {
     expect(told({ schedule: "@hourly" }, "2026-01-09T05:10:00Z")[0]).toBe("2026-01-09T05:00");
     expect(told({ schedule: "0 0 1 * *" }, "2026-06-09T05:10:00Z")[0]).toBe("2026-06-01T00:00");
     expect(told({ schedule: "@hourly", startingDeadlineSeconds: 60 }, "2026-01-09T05:10:00Z")[0]).toBeUndefined();
   });
 
-  it("go by the clocks of their zone", () => {
+  it("follow their time zone", () => {
     expect(told({ schedule: "0 3 * * *", timeZone: "Europe/Zurich" }, "2026-01-01T01:00:00Z")[1]).toBe(
       "2026-01-01T02:00",
     );

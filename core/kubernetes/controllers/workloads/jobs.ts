@@ -22,21 +22,21 @@ import { type Verdict, verdictOn } from "./failure-policy.ts";
 const NAME = "job-controller";
 const TRACKED = "batch.kubernetes.io/job-tracking";
 const INDEX = "batch.kubernetes.io/job-completion-index";
-/** After the first failure a new pod waits so long, then twice as long each time. */
+/** The initial back-off after a failure; it doubles with each further failure. */
 const BACK_OFF_MS = 10_000;
 const LONGEST_BACK_OFF_MS = 600_000;
 
 export interface JobPlan {
   readonly status: JsonMap;
-  /** pods to make: their index, undefined where the job has none */
+  /** the completion index of each pod to create; undefined if the Job is not indexed */
   readonly create: readonly (number | undefined)[];
   readonly remove: readonly KubeObject[];
-  /** those that are removed count as failures: the job itself has ended */
+  /** deleted pods count as failures, because the Job itself has finished */
   readonly removedCount: boolean;
-  /** pods whose end the status knows */
+  /** pods whose termination is recorded in the status */
   readonly release: readonly KubeObject[];
   readonly events: readonly (readonly ["Normal" | "Warning", string, string])[];
-  /** until something is due */
+  /** until the next sync */
   readonly inMs: number;
 }
 
@@ -56,7 +56,7 @@ export function isFinished(job: KubeObject): boolean {
   );
 }
 
-/** `0-2,5`, both ways */
+/** Index lists have the form `0-2,5`. */
 export function parseIndexes(text: string): Set<number> {
   const found = new Set<number>();
   for (const part of text.split(",").filter((one) => one !== "")) {
@@ -76,7 +76,7 @@ export function printIndexes(indexes: ReadonlySet<number>): string {
     .join(",");
 }
 
-/** @param now wall ms. Pure. */
+/** @param now wall-clock time in ms. Pure. */
 export function planJob(job: KubeObject, pods: readonly KubeObject[], now: number): JobPlan {
   const before = at(job, "status");
   const indexed = textAt(job, "spec.completionMode") === "Indexed";
@@ -91,7 +91,7 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
     else if (conditions[old]!["status"] !== status) conditions[old] = next;
   };
 
-  // what ended: first by name in the status, then counted, once the pod is released
+  // a terminated pod is first listed in the status, then counted once its finalizer is removed
   const failed = (pod: KubeObject): boolean =>
     textAt(pod, "status.phase") === "Failed" ||
     (pod.metadata.deletionTimestamp !== undefined && textAt(pod, "status.phase") !== "Succeeded");
@@ -206,7 +206,7 @@ export function planJob(job: KubeObject, pods: readonly KubeObject[], now: numbe
   return { status, create, remove, removedCount: over, release, events, inMs };
 }
 
-/** How long the next pod waits for the failures since the last success. @returns ms */
+/** The remaining back-off for the failures since the last success. @returns ms */
 function backOff(pods: readonly KubeObject[], now: number): number {
   const phase = (pod: KubeObject): string => textAt(pod, "status.phase");
   const success = Math.max(0, ...pods.filter((pod) => phase(pod) === "Succeeded").map(endOf));
@@ -221,7 +221,7 @@ function backOff(pods: readonly KubeObject[], now: number): number {
   );
 }
 
-/** @returns ms until something is due */
+/** @returns ms until the next sync */
 export async function syncJobs(cluster: Cluster): Promise<number> {
   const jobs = cluster.all("jobs");
   const uids = new Set(jobs.map(({ metadata }) => metadata.uid));
@@ -241,7 +241,7 @@ async function syncOne(cluster: Cluster, job: KubeObject): Promise<number> {
   const pods = cluster.ownedBy("pods", job);
   if (isFinished(job)) return expire(cluster, job);
   const plan = planJob(job, pods, cluster.clock.now());
-  // the status names what ended before anybody lets go of it
+  // record terminated pods in the status before removing their finalizers
   if (
     !sameJson(at(job, "status"), plan.status) &&
     (await cluster.change("batch", "jobs", job, "status", NAME, (found) => ({ ...found, status: plan.status }))) ===
@@ -263,7 +263,7 @@ async function syncOne(cluster: Cluster, job: KubeObject): Promise<number> {
   return plan.inMs;
 }
 
-/** ttlSecondsAfterFinished (kubernetes pkg/controller/ttlafterfinished). @returns ms until it is due */
+/** ttlSecondsAfterFinished (kubernetes pkg/controller/ttlafterfinished). @returns ms until the Job expires */
 async function expire(cluster: Cluster, job: KubeObject): Promise<number> {
   const seconds = at(job, "spec.ttlSecondsAfterFinished");
   if (typeof seconds !== "number") return Infinity;

@@ -21,7 +21,7 @@ export function withOwners(
   return { ...object, metadata: ownerReferences.length === 0 ? metadata : { ...metadata, ownerReferences } };
 }
 
-/** @param belongs asks more of them than labels @returns those that it controls now */
+/** @param belongs an additional condition besides the labels @returns the objects that the owner now controls */
 export async function claim(
   cluster: Cluster,
   plural: keyof typeof GROUPS,
@@ -35,7 +35,7 @@ export async function claim(
     selector !== undefined && matchesLabels(selector, one.metadata.labels) && belongs(one);
   const isFree = (one: KubeObject): boolean =>
     controllerOf(one) === undefined && one.metadata.deletionTimestamp === undefined && matches(one);
-  // whoever writes asks again: the object may have changed since it was seen
+  // check again on each write, because the object may have changed since it was cached
   const change = (
     one: KubeObject,
     still: (found: KubeObject) => boolean,

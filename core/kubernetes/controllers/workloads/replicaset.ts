@@ -17,7 +17,7 @@ const KINDS = [
   { group: "", plural: "replicationcontrollers", name: "replication-controller" },
 ] as const;
 
-/** @returns ms until something is due */
+/** @returns ms until the next sync */
 export async function syncReplicaSets(cluster: Cluster): Promise<number> {
   let next = Infinity;
   for (const kind of KINDS)

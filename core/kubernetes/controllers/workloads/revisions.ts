@@ -11,12 +11,12 @@ import { claim } from "./ownership.ts";
 
 const HISTORY = 10;
 
-/** What a revision keeps: a patch that brings its template back. */
+/** A revision's data: a patch that restores its template. */
 function dataOf(set: KubeObject): JsonMap {
   return { spec: { template: { ...(structuredClone(at(set, "spec.template")) as JsonMap), $patch: "replace" } } };
 }
 
-/** The template that a revision keeps; undefined where there is none of that name. */
+/** The template stored in a revision; undefined if the revision does not exist. */
 function templateOf(revision: KubeObject | undefined): JsonMap | undefined {
   const template = at(revision, "data.spec.template");
   if (!isPlainObject(template)) return undefined;
@@ -24,7 +24,7 @@ function templateOf(revision: KubeObject | undefined): JsonMap | undefined {
   return rest;
 }
 
-/** Revisions do not change, and every round compares them. */
+/** Cached, because revisions are immutable and every sync compares them. */
 const normalised = new WeakMap<KubeObject, unknown>();
 
 /**
@@ -53,10 +53,9 @@ export interface Revision {
 }
 
 /**
- * Keeps the present template, and of the others as many as the set asks for.
- * @param label by which a revision tells its hash
- * @param inUse names of revisions that pods still follow
- * @returns the revision of the present template. It is found by content, because Kubernetes computes other hashes
+ * Stores the current template, and prunes the others to revisionHistoryLimit. @param label the label that holds a
+ * revision's hash @param inUse the names of revisions that pods still use @returns the revision of the current
+ * template. It is found by content, because Kubernetes computes different hashes
  */
 export async function keepRevisions(
   cluster: Cluster,
@@ -103,14 +102,14 @@ export async function keepRevisions(
   return { name: present?.metadata.name ?? name, hash: present?.metadata.labels?.[label] ?? hash };
 }
 
-/** The set as it was at a revision; undefined where that is not kept. */
+/** The set as it was at a revision; undefined if that revision is not stored. */
 export function setAt(cluster: Cluster, set: KubeObject, name: string): KubeObject | undefined {
   const template =
     name === "" ? undefined : templateOf(cluster.get("controllerrevisions", set.metadata.namespace ?? "", name));
   return template === undefined ? undefined : { ...set, spec: { ...(set["spec"] as JsonMap), template } };
 }
 
-/** Names that a set's status and pods mention. */
+/** The revision names that a set's status and pods refer to. */
 export function referencedRevisions(
   set: KubeObject,
   pods: readonly KubeObject[],

@@ -30,8 +30,8 @@ const steps = (spec: object, ...pods: KubeObject[]): string[] =>
     "create" in step ? `+${step.create}` : `-${step.remove.metadata.name!}`,
   );
 
-describe("a stateful set", () => {
-  it("makes one pod after the other, each when those before it are ready", () => {
+describe("a StatefulSet", () => {
+  it("creates pods in order, each after its predecessors are ready", () => {
     expect(steps({})).toEqual(["+db-0"]);
     expect(steps({}, pod(0, { ready: false }))).toEqual([]);
     expect(steps({}, pod(0))).toEqual(["+db-1"]);
@@ -40,17 +40,17 @@ describe("a stateful set", () => {
     expect(steps({}, pod(0), pod(1, { phase: "Failed" }), pod(2))).toEqual(["-db-1"]);
   });
 
-  it("of the kind Parallel makes all at once, and begins where it is told", () => {
+  it("creates all pods at once with the Parallel policy, and honors the start ordinal", () => {
     expect(steps({ podManagementPolicy: "Parallel", ordinals: { start: 5 } })).toEqual(["+db-5", "+db-6", "+db-7"]);
     expect(steps({ podManagementPolicy: "Parallel", replicas: 1 }, pod(0), pod(1), pod(2))).toEqual(["-db-2", "-db-1"]);
   });
 
-  it("takes the last away first, one at a time", () => {
+  it("deletes pods one at a time, highest ordinal first", () => {
     expect(steps({ replicas: 1 }, pod(0), pod(1), pod(10))).toEqual(["-db-10"]);
     expect(steps({ replicas: 1 }, pod(0), pod(1), pod(10, { going: true }))).toEqual([]);
   });
 
-  it("updates from the last to the partition", () => {
+  it("updates pods from the highest ordinal down to the partition", () => {
     const old = { revision: "db-old" };
     expect(steps({}, pod(0, old), pod(1, old), pod(2, old))).toEqual(["-db-2"]);
     expect(steps({}, pod(0, old), pod(1, old), pod(2))).toEqual(["-db-1"]);

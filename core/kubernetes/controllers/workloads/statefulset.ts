@@ -27,7 +27,10 @@ export type Step = { readonly create: string } | { readonly remove: KubeObject }
 const ordinal = ({ metadata }: KubeObject): number => Number(/\d+$/.exec(metadata.name!)?.[0]);
 const claimName = (template: unknown, pod: string): string => `${textAt(template, "metadata.name")}-${pod}`;
 
-/** What to do now; what is left comes when the pods have followed. Pure. @param revision the name of the newest */
+/**
+ * The next actions; the rest follow in later syncs, once the pods have changed. Pure. @param revision the name of the
+ * newest revision
+ */
 export function nextSteps(set: KubeObject, revision: string, pods: readonly KubeObject[], now: number): Step[] {
   const [first, count] = [numberAt(set, "spec.ordinals.start", 0), numberAt(set, "spec.replicas", 1)];
   const all = textAt(set, "spec.podManagementPolicy") === "Parallel";
@@ -45,7 +48,7 @@ export function nextSteps(set: KubeObject, revision: string, pods: readonly Kube
   for (const pod of all ? surplus : surplus.slice(0, 1))
     if (pod.metadata.deletionTimestamp === undefined) steps.push({ remove: pod });
   if (steps.length > 0 || surplus.length > 0 || textAt(set, "spec.updateStrategy.type") === "OnDelete") return steps;
-  // an update goes from the last to the partition, each when those behind it are ready
+  // update from the highest ordinal down to the partition, each pod after the higher ones are ready
   for (const pod of last) {
     if (ordinal(pod) < numberAt(set, "spec.updateStrategy.rollingUpdate.partition", 0)) break;
     if (pod.metadata.deletionTimestamp !== undefined) break;
@@ -55,7 +58,7 @@ export function nextSteps(set: KubeObject, revision: string, pods: readonly Kube
   return steps;
 }
 
-/** @returns ms until something is due */
+/** @returns ms until the next sync */
 export async function syncStatefulSets(cluster: Cluster): Promise<number> {
   let next = Infinity;
   for (const set of cluster.all("statefulsets"))
@@ -109,8 +112,8 @@ async function syncOne(cluster: Cluster, set: KubeObject): Promise<number> {
 }
 
 /**
- * Claims stay, unless the set's retention policy gives them an owner to go with: the set, or a pod that is one too
- * many.
+ * Claims are kept unless the retention policy gives them an owner to be deleted with: the StatefulSet, or a pod that is
+ * being scaled down.
  */
 async function tieClaims(cluster: Cluster, set: KubeObject, pod: KubeObject): Promise<void> {
   const deletes = (when: string): boolean =>
@@ -145,10 +148,7 @@ function earlierVersion(cluster: Cluster, set: KubeObject, name: string): KubeOb
   return setAt(cluster, set, textAt(set, "status.currentRevision"));
 }
 
-/**
- * The claims of the pod of that name, where they are missing: they stay when it goes. @returns false where one is
- * refused
- */
+/** Creates the named pod's missing claims, which outlive the pod. @returns false if one is rejected */
 async function makeClaims(cluster: Cluster, set: KubeObject, pod: string): Promise<boolean> {
   for (const template of listAt(set, "spec.volumeClaimTemplates").filter(isPlainObject)) {
     const name = claimName(template, pod);
@@ -210,7 +210,7 @@ async function tellStatus(
   const of = (name: string): number => pods.filter((pod) => pod.metadata.labels?.[HASH] === name).length;
   const ready = pods.filter(isReady).length;
   const before = textAt(set, "status.currentRevision") || revision;
-  // the newest becomes the current one when all follow it
+  // the update revision becomes the current revision when all pods use it
   const current =
     of(revision) === pods.length && ready === pods.length && pods.length === numberAt(set, "spec.replicas", 1)
       ? revision

@@ -35,7 +35,7 @@ function resources(findings: Findings, path: string, value: Json): void {
   }
 }
 
-/** What a probe or a hook does. */
+/** Validates the handler of a probe or lifecycle hook. */
 function handler(findings: Findings, path: string, value: Json): void {
   const handlers = ["exec", "httpGet", "tcpSocket", "grpc", "sleep"].filter((name) => value[name] !== undefined);
   for (const name of handlers.slice(1))
@@ -148,7 +148,7 @@ function ports(findings: Findings, path: string, all: readonly Json[]): void {
   }
 }
 
-/** @param volumes the sound ones of its pod, by their names */
+/** @param volumes the pod's valid volumes, by name */
 export function validateContainer(
   findings: Findings,
   path: string,

@@ -71,13 +71,10 @@ function bounds(schema: Json, value: unknown, field: string, into: FieldError[])
   }
 }
 
-/** As many as the definitions have patterns. */
+/** Bounded by the number of patterns in the CRDs. */
 const testers = new Map<string, (text: string) => boolean>();
 
-/**
- * A pattern that JavaScript cannot read (Go's syntax has its own corners) refuses nothing: the definition was accepted
- * with it.
- */
+/** A Go pattern that JavaScript cannot parse matches everything, because the CRD was accepted with it. */
 function patternMatches(pattern: string, value: string): boolean {
   try {
     if (!testers.has(pattern)) testers.set(pattern, testerOf(pattern));

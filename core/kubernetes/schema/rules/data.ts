@@ -19,7 +19,7 @@ export function configuration(findings: Findings, object: KubeObject): void {
   if (size > 1024 * 1024) findings.add("FieldValueTooLong", "", "may not be more than 1048576 bytes");
 }
 
-/** What a secret of that type has to hold. */
+/** The required keys of each Secret type. */
 const CONTENTS: Readonly<Record<string, readonly string[]>> = {
   "kubernetes.io/tls": ["tls.crt", "tls.key"],
   "kubernetes.io/dockerconfigjson": [".dockerconfigjson"],

@@ -32,7 +32,7 @@ function column(findings: Findings, path: string, one: Json): void {
     findings.invalid(`${path}.JSONPath`, jsonPath, "must be a simple json path starting with .");
 }
 
-/** Every field says what it is, or that it may be anything. */
+/** Every field must declare a type or allow any value. */
 function typed(findings: Findings, path: string, schema: Json, place: string): void {
   const free = schema["x-kubernetes-preserve-unknown-fields"] === true || schema["x-kubernetes-int-or-string"] === true;
   if (missing(schema, "type") && !free) findings.required(`${path}.type`, `must not be empty ${place}`);
@@ -45,7 +45,7 @@ function typed(findings: Findings, path: string, schema: Json, place: string): v
 function version(findings: Findings, all: readonly Json[], index: number): void {
   const one = all[index]!;
   const path = `spec.versions[${index}]`;
-  // what all versions have alike is the definition's own, under the names of v1beta1
+  // a field that is equal in all versions is reported at the top level, under its v1beta1 name
   const placeOf = (field: string, shared: string): string =>
     all.every((other) => isDeepStrictEqual(other[field], one[field])) ? `spec.${shared}` : `${path}.${field}`;
   findings.name(`${path}.name`, one["name"], "dns1035");

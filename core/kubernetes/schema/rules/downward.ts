@@ -8,7 +8,7 @@ const AMOUNTS = ["limits", "requests"].flatMap((kind) =>
   ["cpu", "ephemeral-storage", "memory"].map((name) => `${kind}.${name}`),
 );
 
-/** @param inVolume a volume is no container's own, and has to name one */
+/** @param inVolume a volume belongs to no container, so it must name one */
 export function validateDownward(
   findings: Findings,
   path: string,

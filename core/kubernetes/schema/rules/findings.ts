@@ -20,7 +20,7 @@ const QUALIFIED_TEXT =
 const VALUE_TEXT =
   "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
 
-/** The forms of names: how long, by which rule, and what is said of one that breaks it. */
+/** Name formats: the maximum length, the pattern and the error message. */
 const NAMES = {
   label: [63, LABEL, LABEL_TEXT],
   subdomain: [253, SUBDOMAIN, SUBDOMAIN_TEXT],
@@ -34,7 +34,7 @@ function supported(allowed: readonly string[]): string {
   return `supported values: ${allowed.map((one) => JSON.stringify(one)).join(", ")}`;
 }
 
-/** Gathers what is wrong. */
+/** Collects validation errors. */
 export class Findings {
   readonly errors: FieldError[] = [];
 
@@ -51,7 +51,7 @@ export class Findings {
     if (value === undefined || value === "" || allowed.includes(String(value))) return;
     this.add("FieldValueNotSupported", field, supported(allowed), value);
   }
-  /** as oneOf, and it has to be there */
+  /** Like oneOf, but the value is required. */
   mustBe(field: string, value: unknown, allowed: readonly string[]): void {
     if (value === undefined || value === "") this.add("FieldValueNotSupported", field, supported(allowed), "");
     else this.oneOf(field, value, allowed);
@@ -69,11 +69,11 @@ export class Findings {
   duplicate(field: string, value: unknown, detail = ""): void {
     this.add("FieldValueDuplicate", field, detail, value);
   }
-  /** Each of these fields of `value` has to be there. */
+  /** Requires each of these fields of `value`. */
   given(path: string, value: Json, ...names: readonly string[]): void {
     for (const name of names) if (missing(value, name)) this.required(path === "" ? name : `${path}.${name}`);
   }
-  /** No value may be there twice. */
+  /** Rejects duplicate values. */
   distinct(values: readonly unknown[], fieldOf: (index: number) => string): void {
     const seen = new Set<unknown>();
     for (const [index, value] of values.entries()) {
@@ -87,7 +87,7 @@ export class Findings {
     if (text.length > most) this.invalid(field, text, `must be no more than ${most} characters`);
     if (!rule.test(text)) this.invalid(field, text, words);
   }
-  /** The name of a part of an object, which it has to have. */
+  /** Validates the required name of a part of an object. */
   label(field: string, value: unknown): void {
     if (typeof value !== "string" || value === "") this.required(field);
     else this.name(field, value, "label");
@@ -124,7 +124,7 @@ export function missing(value: Json, field: string): boolean {
   return (value[field] ?? "") === "";
 }
 
-/** A name with or without a domain before it, as the keys of labels are. */
+/** Validates a qualified name, such as a label key: a name with an optional domain prefix. */
 export function qualified(findings: Findings, field: string, value: unknown): void {
   const key = String(value ?? "");
   const slash = key.indexOf("/");

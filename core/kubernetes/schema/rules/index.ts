@@ -73,7 +73,7 @@ const RULES: Readonly<Record<string, (findings: Findings, object: KubeObject) =>
   },
 };
 
-/** What is wrong with an object that has its defaults. @param schema of a custom resource */
+/** Validates an object after defaulting. @param schema the schema of a custom resource */
 export function validate(object: KubeObject, schema?: Schema): FieldError[] {
   const findings = new Findings();
   const { group, version } = groupOf(object.apiVersion);
@@ -109,7 +109,7 @@ const TITLES: Readonly<Record<FieldErrorType, string>> = {
   FieldValueNotFound: "Not found",
 };
 
-/** Without the field: what stands as the `message` of a Status cause. */
+/** The error without its field, as in the `message` of a Status cause. */
 function fieldErrorDetail(error: FieldError): string {
   const title = TITLES[error.type];
   const withValue =

@@ -18,7 +18,7 @@ const SCOPES = [
 export function node(findings: Findings, object: KubeObject): void {
   const taints = items(part(object, "spec")["taints"]);
   for (const [index, taint] of taints.entries()) {
-    // Kubernetes names the place where they once were
+    // Kubernetes reports taints under their former path
     const path = `metadata.taints[${index}]`;
     const { key, value = "", effect } = taint;
     qualified(findings, `${path}.key`, key);

@@ -7,8 +7,8 @@ import { strings } from "./printed.ts";
 
 const FINALIZERS = ["kubernetes", "orphan", "foregroundDeletion"];
 /**
- * The groups whose finalizers are those, or have a domain and a path. Others take any name, as
- * `resources-finalizer.argocd.argoproj.io` is.
+ * In these groups, a finalizer must be a standard one or have a domain and a path. Other groups accept any name, such
+ * as `resources-finalizer.argocd.argoproj.io`.
  */
 const STRICT_GROUPS =
   /^(|apps|batch|autoscaling|(certificates|discovery|events|networking|node|rbac\.authorization|scheduling|storage)\.k8s\.io)$/;
@@ -16,7 +16,7 @@ const FIXED = ["name", "namespace", "uid", "creationTimestamp", "deletionTimesta
 
 function nameIs(findings: Findings, object: KubeObject, name: string): void {
   const field = "metadata.name";
-  // the names of these groups are path segments, and whoever writes an event names it after what it is about
+  // names in these groups are path segments, and clients name an event after its involved object
   if (
     ["rbac.authorization.k8s.io", "certificates.k8s.io", "apiregistration.k8s.io", "policy"].includes(
       groupOf(object.apiVersion).group,

@@ -202,7 +202,7 @@ function ingressPath(findings: Findings, field: string, path: Json): void {
   ingressBackend(findings, `${field}.backend`, part(path, "backend"));
 }
 
-/** @returns undefined where it is none */
+/** @returns undefined for an invalid CIDR */
 function rangeIn(text: string): { ip: string; bits: number; family: "ipv4" | "ipv6" } | undefined {
   const [ip = "", bits = "", more] = text.split("/");
   if (

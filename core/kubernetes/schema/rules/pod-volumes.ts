@@ -4,7 +4,7 @@ import { validateDownward } from "./downward.ts";
 import { type Findings, items, type Json, part, validateLabels } from "./findings.ts";
 import { validateClaimSpec, validateSource } from "./storage.ts";
 
-/** In the order in which they are looked for: the first that is found is the volume's. */
+/** In the order in which they are checked: the first one present is the volume's source. */
 const VOLUME_SOURCES = [
   "emptyDir",
   "hostPath",
@@ -47,7 +47,7 @@ function downwardFiles(findings: Findings, path: string, source: Json): void {
   }
 }
 
-/** Those that only a pod has. */
+/** The sources that only pod volumes support. */
 const OWN_SOURCES: Readonly<Record<string, (findings: Findings, path: string, source: Json) => void>> = {
   downwardAPI: downwardFiles,
   ephemeral(findings, path, { volumeClaimTemplate: template }) {
@@ -71,7 +71,7 @@ function volume(findings: Findings, where: string, one: Json): void {
   OWN_SOURCES[first]?.(findings, `${where}.${first}`, part(one, first));
 }
 
-/** @returns the sound ones, by their names: a container finds no other */
+/** @returns the valid volumes by name; containers can mount only these */
 export function validateVolumes(findings: Findings, path: string, all: readonly Json[]): ReadonlyMap<unknown, Json> {
   const sound = new Map<unknown, Json>();
   for (const [index, one] of all.entries()) {

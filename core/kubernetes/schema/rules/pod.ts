@@ -39,7 +39,7 @@ function spread(findings: Findings, path: string, all: readonly Json[]): void {
   }
 }
 
-/** Of containers that run side by side. */
+/** Checks for host port conflicts among containers that run at the same time. */
 function hostPorts(findings: Findings, path: string, containers: readonly Json[]): void {
   const taken = containers.flatMap((one, index) =>
     items(one["ports"]).flatMap(({ hostPort = 0, hostIP = "", protocol }, at) =>

@@ -1,7 +1,7 @@
 /** Values of typed fields as Go's %#v shows them in an error: a struct with its type and all of its fields. */
 import { items, type Json, part } from "./findings.ts";
 
-/** Stands in an error as it is. */
+/** A value that appears verbatim in an error message. */
 export class Printed {
   constructor(readonly text: string) {}
 }

@@ -1,7 +1,7 @@
 /** Validation of label selectors and node selectors. */
 import { type Findings, items, type Json, qualified, texts, validateLabels } from "./findings.ts";
 
-/** @param compares a node's labels can be compared as numbers too */
+/** @param compares allows the numeric operators of node selectors */
 function requirement(findings: Findings, path: string, one: Json, compares: boolean): void {
   const { operator = "" } = one;
   const { length } = texts(one["values"]);
@@ -17,7 +17,7 @@ function requirement(findings: Findings, path: string, one: Json, compares: bool
   qualified(findings, `${path}.key`, one["key"]);
 }
 
-/** @returns whether it makes sense */
+/** @returns whether the selector is valid */
 export function validateSelector(findings: Findings, field: string, selector: Json): boolean {
   const before = findings.errors.length;
   validateLabels(findings, `${field}.matchLabels`, selector["matchLabels"]);

@@ -31,7 +31,7 @@ export const VOLUME_SOURCES = [
   "storageos",
   "csi",
 ];
-/** The fields without which a source is none. */
+/** The required fields of each volume source. */
 const NEEDED: Readonly<Record<string, readonly string[]>> = {
   awsElasticBlockStore: ["volumeID"],
   configMap: ["name"],
@@ -45,12 +45,12 @@ const NEEDED: Readonly<Record<string, readonly string[]>> = {
 function driverName(findings: Findings, field: string, name: unknown = ""): void {
   if (name === "") findings.required(field);
   const lower = String(name).toLowerCase();
-  // capitals are allowed, and what is wrong is shown as it was written
+  // uppercase letters are allowed, and errors show the value as it was written
   if (!/^[a-z0-9][-a-z0-9.]*$/.test(lower)) findings.name(field, name, "subdomain");
   else findings.name(field, lower, "subdomain");
 }
 
-/** Where the data lie, of a pod's volume or a persistent one. */
+/** Validates the source of a pod volume or a PersistentVolume. */
 export function validateSource(findings: Findings, path: string, kind: string, source: Json): void {
   const where = `${path}.${kind}`;
   findings.given(where, source, ...(NEEDED[kind] ?? []));

@@ -11,11 +11,11 @@ import { VOLUME_SOURCES } from "./storage.ts";
 
 interface Fixed {
   readonly path: string;
-  /** what the error calls it, where that is not its path */
+  /** the field name in the error, if it differs from the path */
   readonly field?: string;
-  /** the error is "Forbidden" with these words, and not "Invalid value" */
+  /** the error is "Forbidden" with this message, instead of "Invalid value" */
   readonly forbidden?: string;
-  /** it may be given later, once */
+  /** an unset field may be set once */
   readonly later?: true;
 }
 
@@ -65,7 +65,7 @@ const OF_STATEFUL_SET = [
   "minReadySeconds",
   "revisionHistoryLimit",
 ];
-/** Of a pod's spec: what may change while nobody is to place it yet. */
+/** The pod spec fields that may change while the pod has scheduling gates. */
 const PLACEMENT = ["nodeSelector", "affinity", "tolerations", "schedulingGates"];
 const POD_TEXT =
   "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)";
@@ -158,7 +158,7 @@ const claim: Rule = (findings, object, old) => {
   if (!same(without(part(object, "spec"), free), without(before, free))) findings.forbidden("spec", CLAIM_TEXT);
   const size = (of: Json, path: string): bigint => parseQuantity(String(at(of, path) ?? 0))?.nanos ?? 0n;
   const field = "spec.resources.requests.storage";
-  // who asked for more than there is may ask for less again
+  // a request above the current capacity may be reduced again
   if (size(object, field) < size(old, field) && size(object, field) <= size(old, "status.capacity.storage"))
     findings.forbidden(field, "field can not be less than status.capacity");
   keep(findings, object, old, { path: "spec.volumeMode", field: "volumeMode" });
@@ -195,7 +195,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
 };
 
-/** What may not change between `old` and `object`. */
+/** Reports changes to immutable fields between `old` and `object`. */
 export function validateUpdate(object: KubeObject, old: KubeObject): FieldError[] {
   const findings = new Findings();
   validateMetadataUpdate(findings, object, old);

@@ -10,7 +10,7 @@ import { validatePodSpec } from "./pod.ts";
 import { intOrString, labelMap, labelSelector, Printed } from "./printed.ts";
 import { validateSelector } from "./selectors.ts";
 
-/** The name of a job is the cron job's, and eleven characters of its time. */
+/** A Job's name is the CronJob's name plus eleven characters for the scheduled time. */
 const CRON_NAME_MAX = 52;
 const UNLIKE = "`selector` does not match template `labels`";
 const PERCENT = /^[0-9]+%$/;
@@ -29,12 +29,12 @@ function matches(selector: Json, labels: Json): boolean {
   );
 }
 
-/** Which pods are its own, and that those of its template are. */
+/** Validates the selector, and that it matches the template's labels. */
 function selection(findings: Findings, { kind }: KubeObject, spec: Json, labels: Json): void {
   const { selector } = spec;
   const unlike = (): void => findings.invalid("spec.template.metadata.labels", labelMap(labels), UNLIKE);
   if (!isPlainObject(selector)) {
-    // the schema asks a daemon set's clients for it
+    // for a DaemonSet, the schema makes clients require the selector
     if (kind !== "DaemonSet") findings.required("spec.selector");
     unlike();
     return;
@@ -136,7 +136,7 @@ export function workload(findings: Findings, object: KubeObject): void {
     );
 }
 
-/** What was there before replica sets: it chooses by labels alone. */
+/** The predecessor of the ReplicaSet; its selector is a plain label map. */
 export function replicationController(findings: Findings, object: KubeObject): void {
   const spec = part(object, "spec");
   const selector = part(spec, "selector");
@@ -154,12 +154,12 @@ export function replicationController(findings: Findings, object: KubeObject): v
   podTemplate(findings, spec);
 }
 
-/** Of pods that are kept running. */
+/** Validates the template of long-running pods. */
 function podTemplate(findings: Findings, spec: Json): void {
   const template = part(spec, "template");
   validateLabels(findings, "spec.template.labels", part(part(template, "metadata"), "labels"));
   const pod = part(template, "spec");
-  // a stateful set's claims are volumes of its pods, in place of those with their names
+  // a StatefulSet's claim templates become pod volumes, and replace volumes of the same name
   const claims = items(spec["volumeClaimTemplates"]).map((claim) => ({
     name: part(claim, "metadata")["name"],
     persistentVolumeClaim: { claimName: "x" },
@@ -215,7 +215,7 @@ function jobSpec(findings: Findings, path: string, spec: Json): void {
 
 function isTimeZone(name: string): boolean {
   try {
-    // for Go they are files, whose case counts; Intl answers some, such as Asia/Kolkata, with another name of theirs
+    // time zones are case-sensitive file names in Go; Intl returns an alias for some, such as Asia/Kolkata
     const known = new Intl.DateTimeFormat("en", { timeZone: name }).resolvedOptions().timeZone;
     return known === name || known.toLowerCase() !== name.toLowerCase();
   } catch {
@@ -241,7 +241,7 @@ export function cronJob(findings: Findings, object: KubeObject): void {
     findings.invalid("metadata.name", object.metadata.name, `must be no more than ${CRON_NAME_MAX} characters`);
 }
 
-/** What a metric of that type is described by. */
+/** The field that describes each metric type. */
 const METRICS: Readonly<Record<string, string>> = {
   Resource: "resource",
   ContainerResource: "containerResource",

@@ -10,15 +10,15 @@ import type { Message } from "./define.ts";
 export interface Api {
   readonly group: string;
   readonly version: string;
-  /** the first word of its messages' names */
+  /** the prefix of its message names */
   readonly package: string;
-  /** its place among the groups that discovery lists */
+  /** its position in the discovery list of groups */
   readonly at: number;
   readonly messages: readonly Message[];
   readonly resources: readonly ResourceType[];
 }
 
-/** what can be done with an object that is stored */
+/** The verbs of a stored resource. */
 export const STORED = ["create", "delete", "deletecollection", "get", "list", "patch", "update", "watch"];
 export const GET_PUT_PATCH = ["get", "patch", "update"];
 
@@ -37,7 +37,7 @@ interface Names {
   readonly prefix?: string;
   readonly plural?: string;
   readonly verbs?: readonly string[];
-  /** true: the object has a /status */
+  /** whether the resource has a status subresource */
   readonly status?: true;
   readonly more?: readonly Subresource[];
 }
@@ -62,7 +62,7 @@ function resource(group: string, version: string, kind: string, names: Names): R
   };
 }
 
-/** @param kinds what is special about each */
+/** @param kinds the settings of each kind */
 export function resourcesOf(group: string, version: string, kinds: Readonly<Record<string, Names>>): ResourceType[] {
   return Object.entries(kinds).map(([kind, names]) => resource(group, version, kind, names));
 }

@@ -1,4 +1,4 @@
-/** Definitions of custom resources, with the JSON schemas in them. Notation: define.ts. */
+/** CustomResourceDefinitions and their JSON schemas. Notation: define.ts. */
 import { type Api, resourcesOf } from "./api.ts";
 import { define } from "./define.ts";
 

@@ -42,7 +42,7 @@ message ScaleStatus ; The current number of replicas.
 `,
 );
 
-/** Version 2, the one that is stored: any metrics, and how fast. */
+/** v2, the storage version, with arbitrary metrics and scaling behavior. */
 const autoscaling2 = define(
   "autoscaling2",
   `

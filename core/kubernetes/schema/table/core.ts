@@ -1,4 +1,4 @@
-/** Core group: namespaces, nodes, services, configuration, events and what they are made of. Notation: define.ts. */
+/** Core group: namespaces, nodes, services, configuration, events and their nested types. Notation: define.ts. */
 import type { Subresource } from "../object.ts";
 import { type Api, GET_PUT_PATCH, resourcesOf, scale, STORED } from "./api.ts";
 import { coreContainer } from "./core-container.ts";

@@ -1,4 +1,4 @@
-/** What all objects share: metadata, lists, statuses, options and selectors. Notation: define.ts. */
+/** Common types: metadata, lists, statuses, options and selectors. Notation: define.ts. */
 import { define } from "./define.ts";
 
 export const meta = define(

@@ -32,7 +32,7 @@ function packageOf(group: string, version: string): string | undefined {
   return packages.get(`${group}/${version}`);
 }
 
-/** @throws RangeError for a name that the table has not: a mistake in the table */
+/** @throws RangeError for an unknown name, which is a bug in the table */
 export function messageNamed(name: string): Message {
   const message = messages.get(name);
   if (message === undefined) throw new RangeError(`no message ${name} in the type table`);
@@ -46,7 +46,7 @@ export function groupOf(apiVersion: string): { group: string; version: string } 
     : { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) };
 }
 
-/** The message that objects of this apiVersion and kind are; undefined for custom resources and unknown kinds. */
+/** The message type for this apiVersion and kind; undefined for custom resources and unknown kinds. */
 export function messageOf(apiVersion: string, kind: string): Message | undefined {
   const { group, version } = groupOf(apiVersion);
   if (META.includes(kind)) return messages.get(`meta.${kind}`);
@@ -54,7 +54,7 @@ export function messageOf(apiVersion: string, kind: string): Message | undefined
   return pkg === undefined ? undefined : messages.get(`${pkg}.${kind}`);
 }
 
-/** `io.k8s.api.core.v1.Pod`: what OpenAPI calls a message. */
+/** The OpenAPI name of a message, such as `io.k8s.api.core.v1.Pod`. */
 export function definitionName(name: string): string {
   const dot = name.indexOf(".");
   const pkg = name.slice(0, dot);

@@ -20,7 +20,7 @@ export function evaluator(): Promise<Evaluate> {
   }));
 }
 
-/** CEL tells whole numbers from others, which JSON does not: the schema says which they are. */
+/** CEL distinguishes integers from doubles and JSON does not, so the schema decides. */
 export function typed(value: unknown, schema?: unknown): unknown {
   if (typeof value === "bigint") return at(schema, "type") === "number" ? Number(value) : value;
   if (typeof value === "number")
@@ -36,8 +36,8 @@ function schemaOfField(schema: unknown, name: string): unknown {
 }
 
 /**
- * The rules that an object breaks. @param warn told of a rule that needs one of Kubernetes' own functions, and so is
- * not checked
+ * The rules that an object violates. @param warn called for a rule that is skipped because it needs a
+ * Kubernetes-specific function
  */
 export async function brokenRules(
   schema: unknown,
@@ -50,7 +50,7 @@ export async function brokenRules(
   const causes: Cause[] = [];
   for (const rule of listAt(schema, "x-kubernetes-validations")) {
     const expression = textAt(rule, "rule").trim();
-    // a rule about a change has nothing to say of what is new
+    // a transition rule does not apply to a new value
     if (old === undefined && /\boldSelf\b/.test(expression)) continue;
     const evaluate = await evaluator();
     const variables = { self: typed(object, schema), oldSelf: typed(old, schema) };

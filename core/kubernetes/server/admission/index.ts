@@ -27,18 +27,18 @@ import { jsonText } from "../../schema/json-text.ts";
 export interface AdmissionDependencies extends AccountDependencies, AddressDependencies, WebhookDependencies {
   /** --enable-admission-plugins and --disable-admission-plugins */
   readonly plugins: ReadonlySet<string>;
-  /** A plugin has changed the object, for whoever follows the request. */
+  /** Reports to the request trace that a plugin changed the object. */
   changed(plugin: string): void;
   /** From the watch cache, so that an update needs no further call to etcd. */
   cachedNamespace(name: string): Promise<KubeObject | undefined>;
-  /** Nothing has refused the write. */
+  /** Called when the write has passed admission. */
   admitted(write: Write): void;
 }
 
 const NAMESPACES = { group: "", plural: "namespaces", kind: "Namespace" };
-/** Those that cannot be deleted (NamespaceLifecycle). */
+/** The namespaces that cannot be deleted (NamespaceLifecycle). */
 export const IMMORTAL: readonly string[] = ["default", "kube-system", "kube-public"];
-/** The plugins that can be switched here: those that are on unless somebody says otherwise, and the others. */
+/** The plugins that can be enabled or disabled: first those enabled by default, then the others. */
 export const DEFAULT_PLUGINS: readonly string[] = [
   "LimitRanger",
   "ServiceAccount",

@@ -13,7 +13,7 @@ const pod = (serviceAccountName: string, more: object = {}): KubeObject => ({
   spec: { serviceAccountName, containers: [{ name: "c" }], ...more },
 });
 
-/** @param after how often one looks in vain */
+/** @param after the number of lookups that fail first */
 function give(object: KubeObject, account: object | undefined, after = 0): Promise<void> {
   let looks = 0;
   return applyServiceAccount(pods, object, {
@@ -23,7 +23,7 @@ function give(object: KubeObject, account: object | undefined, after = 0): Promi
   });
 }
 
-it("mounts the account's token into every container that has nothing in that place", async () => {
+it("mounts the service account token in every container that has no mount at that path", async () => {
   const own = { name: "own", volumeMounts: [{ name: "v", mountPath: PLACE }] };
   const object = pod("robot", { containers: [{ name: "c" }, own] });
   await give(object, { imagePullSecrets: [{ name: "registry" }] });
@@ -34,7 +34,7 @@ it("mounts the account's token into every container that has nothing in that pla
   });
 });
 
-it("leaves out what account or pod do not want", async () => {
+it("mounts no token if the service account or the pod opts out", async () => {
   for (const [object, account] of [
     [pod("robot"), { automountServiceAccountToken: false }],
     [pod("robot", { automountServiceAccountToken: false }), {}],
@@ -44,7 +44,7 @@ it("leaves out what account or pod do not want", async () => {
   }
 });
 
-it("waits for a new namespace's account, and for no other", async () => {
+it("waits only for the default service account of a new namespace", async () => {
   await give(pod("default"), {}, 3);
   await expect(give(pod("robot"), {}, 1)).rejects.toMatchObject({
     code: 403,
@@ -53,7 +53,7 @@ it("waits for a new namespace's account, and for no other", async () => {
   await expect(give(pod("default"), undefined)).rejects.toMatchObject({ code: 403 });
 });
 
-it("leaves a static pod's mirror as its host has it", async () => {
+it("leaves a mirror pod unchanged", async () => {
   const object = pod("");
   object.metadata.annotations = { "kubernetes.io/config.mirror": "x" };
   const before = structuredClone(object);

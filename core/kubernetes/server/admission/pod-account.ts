@@ -17,12 +17,12 @@ export interface AccountDependencies {
 
 const VOLUME = "kube-api-access-";
 const PLACE = "/var/run/secrets/kubernetes.io/serviceaccount";
-/** An hour, and what a kubelet may be late with a new one, s. */
+/** One hour plus a margin for the kubelet's token refresh, in seconds. */
 const TOKEN_S = 3607;
 const LOOKS = 10;
 const BETWEEN_MS = 150;
 
-/** What a container finds in that place: its token, the authority of the API server, its namespace. */
+/** The contents of the projected volume: the token, the API server's CA and the namespace. */
 const SOURCES = [
   { serviceAccountToken: { expirationSeconds: TOKEN_S, path: "token" } },
   { configMap: { name: "kube-root-ca.crt", items: [{ key: "ca.crt", path: "ca.crt" }] } },
@@ -37,7 +37,7 @@ async function accountOf(namespace: string, name: string, ways: AccountDependenc
   }
 }
 
-/** @throws ApiError 403 where there is no such account */
+/** @throws ApiError 403 if the service account does not exist */
 export async function applyServiceAccount(type: ServedType, pod: KubeObject, ways: AccountDependencies): Promise<void> {
   if (isMirror(pod)) return;
   const { namespace = "", name = "" } = pod.metadata;

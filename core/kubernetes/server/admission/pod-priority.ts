@@ -9,7 +9,7 @@ export interface PriorityDependencies {
   priorityClasses(): Promise<readonly KubeObject[]>;
 }
 
-/** Every cluster has these, from before anything is written. */
+/** These classes exist in every cluster, even before anything is stored. */
 export const SYSTEM_CLASSES: Readonly<Record<string, { readonly value: number; readonly description: string }>> = {
   "system-cluster-critical": {
     value: 2_000_000_000,
@@ -22,7 +22,7 @@ export const SYSTEM_CLASSES: Readonly<Record<string, { readonly value: number; r
   },
 };
 
-/** @throws ApiError 403 where there is no such class */
+/** @throws ApiError 403 if the PriorityClass does not exist */
 export async function applyPriority(type: ServedType, pod: KubeObject, ways: PriorityDependencies): Promise<void> {
   const spec = part(pod, "spec");
   const wanted = textAt(spec, "priorityClassName");

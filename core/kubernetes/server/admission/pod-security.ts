@@ -8,7 +8,7 @@ import { forbidden } from "../api-error.ts";
 import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 import type { Write } from "./write.ts";
 
-/** @returns what is wrong; false: nothing */
+/** @returns the violation, or false if there is none */
 type Check = (pod: JsonMap) => string | false;
 
 const LABEL = "pod-security.kubernetes.io";
@@ -38,7 +38,7 @@ const containers = (pod: JsonMap, is: (container: JsonMap) => boolean): JsonMap[
 const added = (container: JsonMap): string[] => listAt(container, "securityContext.capabilities.add").map(String);
 const distinct = (words: readonly string[]): string[] => [...new Set(words)].sort();
 
-/** `pod and container "c"`, of those who have such a value there; "" where nobody has. */
+/** Names the pod and containers that set such a value, as in `pod and container "c"`; "" if none do. */
 function setters(pod: JsonMap, path: string, value: unknown): string {
   const some = containers(pod, (one) => setting(one, path) === value);
   return [
@@ -129,7 +129,7 @@ const volumeTypes: Check = (pod) => {
     `restricted volume types (${named("volume", some)} use${some.length === 1 ? "s" : ""} restricted volume type${types.length === 1 ? "" : "s"} ${quoted(types)})`
   );
 };
-/** The containers for which neither they nor their pod say anything. */
+/** The containers for which neither the container nor the pod sets this field. */
 const unsaid = (pod: JsonMap, path: string): JsonMap[] =>
   containers(pod, (one) => (setting(one, path) ?? setting(pod["spec"], path)) === undefined);
 const nonRoot: Check = (pod) => {
@@ -169,7 +169,7 @@ const LEVELS: Readonly<Record<string, readonly Check[]>> = {
   ],
 };
 
-/** A pod is refused; whoever writes a template for such pods is warned. @throws ApiError 403 */
+/** Rejects a violating pod, and warns about a violating pod template. @throws ApiError 403 */
 export function checkSecurity({ type, object, context }: Write, namespace: KubeObject | undefined): void {
   const pod =
     object.kind === "Pod" ? object : (at(object, "spec.template") ?? at(object, "spec.jobTemplate.spec.template"));

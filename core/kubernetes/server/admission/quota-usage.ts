@@ -17,7 +17,7 @@ const COUNTS = [
 ];
 const OF_CLASS = /^(.+)\.storageclass\.storage\.k8s\.io\/(.+)$/;
 
-/** The objects that a name is about. */
+/** The resource that a quota name applies to. */
 export function countedBy(name: string): { readonly group: string; readonly plural: string } {
   const [, plural, group = ""] = /^count\/([^.]+)\.?(.*)$/.exec(name) ?? [];
   if (plural !== undefined) return { group, plural };
@@ -25,7 +25,7 @@ export function countedBy(name: string): { readonly group: string; readonly plur
   return { group: "", plural: COUNTS.find((one) => one === name.split(".")[0]) ?? "pods" };
 }
 
-/** `limits.cpu` as its two words; undefined where the name counts objects. */
+/** Splits a name such as `limits.cpu`; undefined for an object count. */
 export function computeOf(name: string): readonly ["requests" | "limits", string] | undefined {
   if (countedBy(name).plural !== "pods" || name.endsWith("pods")) return undefined;
   return [name.startsWith("limits.") ? "limits" : "requests", name.replace(/^(limits|requests)\./, "")];
@@ -67,7 +67,7 @@ export function usageOf(name: string, object: KubeObject): Quantity {
   return counted(name === "services.loadbalancers" && type !== "LoadBalancer" ? 0 : 1);
 }
 
-/** @param objects all that the name is about, of the quota's namespace */
+/** @param objects all objects in the quota's namespace that the name applies to */
 export function usedOf(quota: KubeObject, name: string, objects: readonly KubeObject[]): string {
   return amountText(sum(objects.filter((one) => isInScope(quota, one)).map((one) => usageOf(name, one))));
 }

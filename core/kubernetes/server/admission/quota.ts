@@ -21,13 +21,13 @@ export async function chargeQuotas(write: Write, lookups: Lookups): Promise<void
     );
     if (names.length === 0 || !isInScope(quota, object)) continue;
     refuseUnsaid(write, quota, names.sort());
-    // a quota that was made a moment ago has not been counted yet
+    // a new quota has no usage in its status yet
     const counted = names.every((name) => amountIn(at(quota, "status.used"), name) !== undefined);
     const others = counted ? [] : await lookups.list(type.group, type.plural, namespace);
     const first = Object.fromEntries(names.map((name) => [name, usedOf(quota, name, others)]));
     const charge = (found: KubeObject): KubeObject =>
       charged(write, found, names, { ...first, ...(at(found, "status.used") as JsonMap) });
-    // none is charged where another refuses
+    // check all quotas first, so that none is charged if one rejects the object
     charge(quota);
     charges.push([quota, charge]);
   }

@@ -25,7 +25,9 @@ const nodePortsOf = (service: unknown): number[] => [
   numberAt(service, "spec.healthCheckNodePort", 0),
 ];
 const isOnNodes = (service: KubeObject): boolean => ["NodePort", "LoadBalancer"].includes(textAt(service, "spec.type"));
-/** A balancer asks each node whether it has pods. */
+/**
+ * Whether the Service needs a health check node port, on which a load balancer checks each node for local endpoints.
+ */
 const isChecked = (service: KubeObject): boolean =>
   textAt(service, "spec.type") === "LoadBalancer" && textAt(service, "spec.externalTrafficPolicy") === "Local";
 
@@ -35,7 +37,7 @@ function refusal({ type, object }: Write, field: string, value: string | number,
   ]);
 }
 
-/** Who changes the type or the policy need not take away what only the former had. */
+/** Drops the fields that only the previous type or traffic policy uses, so that the client need not clear them. */
 function dropFormer(service: KubeObject, old: KubeObject): void {
   const [spec, before] = [part(service, "spec"), part(old, "spec")];
   const drop = (field: string): void => void (spec[field] === before[field] && delete spec[field]);
@@ -49,9 +51,9 @@ function dropFormer(service: KubeObject, old: KubeObject): void {
 }
 
 export class ServiceAddresses {
-  /** addresses are given out one service after the other */
+  /** serializes address allocation */
   private turn: Promise<unknown> = Promise.resolve();
-  /** have got theirs and are not stored yet */
+  /** writes that have their addresses but are not stored yet */
   private readonly underWay = new Set<Write>();
 
   constructor(private readonly ways: AddressDependencies) {}
@@ -65,7 +67,7 @@ export class ServiceAddresses {
     const needsAddress = old === undefined || textAt(old, "spec.type") === "ExternalName";
     if (!needsAddress && !isOnNodes(object)) return;
     const mine = this.turn.then(async () => {
-      // before the list: one that is stored while that is read may not be in it
+      // copy before listing, because the list may miss a Service that is stored while it is read
       const coming = [...this.underWay].map((one) => one.object);
       const others = [...(await this.ways.list("", "services", "")), ...coming].filter(
         ({ metadata }) => metadata.uid !== object.metadata.uid,
@@ -85,7 +87,7 @@ export class ServiceAddresses {
   private giveAddress(write: Write, others: readonly KubeObject[]): void {
     const spec = part(write.object, "spec");
     const asked = textAt(spec, "clusterIP");
-    // without an address and without pods of its own it may name addresses of either kind
+    // a headless Service without a selector may have addresses of either family
     const either = asked === "None" && !isPlainObject(spec["selector"]);
     const six = listAt(spec, "ipFamilies").indexOf("IPv6");
     const taken = new Set(
@@ -159,7 +161,7 @@ export class ServiceAddresses {
         .slice(0, index)
         .some(({ port, nodePort }) => nodePort === asked && port !== ports[index]?.["port"]);
       if (taken.has(asked) || twice) throw refusal(write, field, asked, "provided port is already allocated");
-      // a dry run of Kubernetes does not look at the range either
+      // a dry run in Kubernetes does not check the range either
       if (!nodePorts.has(asked) && !context.dryRun && !this.ways.anyRange)
         throw refusal(
           write,
@@ -173,7 +175,7 @@ export class ServiceAddresses {
       if (port === undefined) throw internalError("failed to allocate a nodePort: range is full");
       return port;
     };
-    // one port for TCP and for UDP is one on the nodes too
+    // TCP and UDP ports with the same number share a node port
     const twin = ({ port }: JsonMap): unknown =>
       ports.find((one) => one["port"] === port && one["nodePort"] !== undefined)?.["nodePort"];
     if (spec["allocateLoadBalancerNodePorts"] !== false)

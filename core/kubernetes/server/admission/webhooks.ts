@@ -13,23 +13,21 @@ import { jsonValue } from "../../schema/json-text.ts";
 
 export interface WebhookDependencies extends Lookups {
   newUid(): string;
-  /**
-   * @param owner the UID of the webhook configuration @returns why the lab does not call this URL; undefined: it does
-   */
+  /** @param owner the UID of the webhook configuration @returns why the lab refuses to call this URL, or undefined */
   refusal(url: string, owner: string): Promise<string | undefined>;
-  /** @param ca PEM; "": the system's @throws Error in Go's words */
+  /** @param ca PEM; "" for the system CAs @throws Error with Go's message */
   post(url: string, ca: string, body: unknown, timeoutMs: number): Promise<unknown>;
 }
 
 const GROUP = "admissionregistration.k8s.io";
 
-/** @returns the names of those that changed the object @throws ApiError */
+/** @returns the names of the webhooks that changed the object @throws ApiError */
 export async function callWebhooks(
   stage: "mutating" | "validating",
   write: Write,
   ways: WebhookDependencies,
 ): Promise<string[]> {
-  // or a broken one could never be taken away
+  // webhook configurations are exempt; otherwise a broken one could never be deleted
   if (write.type.group === GROUP) return [];
   const changed: string[] = [];
   const hooks = (await ways.cached(GROUP, `${stage}webhookconfigurations`)).flatMap((configuration) =>
@@ -74,7 +72,7 @@ export async function callWebhooks(
 }
 
 /**
- * A refused URL counts as a failed call, so the failurePolicy decides. Where that ignores it, the client gets a
+ * A refused URL counts as a failed call, so the failurePolicy decides. If the policy is Ignore, the client gets a
  * warning. @throws Error
  */
 async function checkUrl(

@@ -8,19 +8,19 @@ export interface Write {
   readonly operation: "CREATE" | "UPDATE" | "DELETE";
   readonly type: ServedType;
   readonly subresource: string;
-  /** as it is to be, and changed in place; of a deletion, as it is */
+  /** the new object, mutated in place; for a delete, the existing object */
   readonly object: KubeObject;
-  /** undefined where it is made */
+  /** undefined for a create */
   readonly old: KubeObject | undefined;
   readonly context: WriteContext;
 }
 
 export interface Lookups {
-  /** @returns undefined where there is none */
+  /** @returns undefined if the object does not exist */
   find(group: string, plural: string, namespace: string, name: string): Promise<KubeObject | undefined>;
-  /** From the store: what was written a moment ago counts. */
+  /** Reads from the store, so it includes the latest writes. */
   list(group: string, plural: string, namespace: string): Promise<readonly KubeObject[]>;
-  /** From the watch cache, for what every write has to look at. */
+  /** Reads from the watch cache, for lookups that every write needs. */
   cached(group: string, plural: string): Promise<readonly KubeObject[]>;
   changeQuota(quota: KubeObject, dryRun: boolean, make: Modify): Promise<void>;
 }

@@ -23,7 +23,7 @@ export function certificateFailure(certificate: X509Certificate, problem: string
   return `verifying certificate ${identifier} failed: ${problem}`;
 }
 
-/** @param failure of a service account token; undefined: nobody knows the token */
+/** @param failure why a service account token was rejected; undefined for an unknown token */
 export function tokenFailures(failure: string | undefined): string[] {
   return failure === undefined ? [INVALID_TOKEN] : [INVALID_TOKEN, failure];
 }

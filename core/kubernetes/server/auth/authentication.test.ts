@@ -29,7 +29,7 @@ const proxy = {
   extraPrefixes: ["X-Remote-Extra-"],
 };
 
-/** A connection whose certificate was signed by that authority; "": by nobody that is trusted. */
+/** A request whose client certificate was signed by that CA; "" for an untrusted one. */
 function request(
   headers: Record<string, string>,
   certificate?: { readonly name: string; readonly authority: string },
@@ -49,8 +49,8 @@ function request(
   } as unknown as IncomingMessage;
 }
 
-describe("who sends a request", () => {
-  it("is told by his certificate, his token or nothing", async () => {
+describe("authentication", () => {
+  it("identifies a client by certificate or token, or as anonymous", async () => {
     const who = new Authentication(plain);
     expect(await who.user(request({}, { name: "bob", authority: "AA" }))).toEqual({
       name: "bob",
@@ -65,7 +65,7 @@ describe("who sends a request", () => {
     expect(await who.user(request({}))).toMatchObject({ name: "system:anonymous" });
   });
 
-  it("is not let in with a wrong token, a foreign certificate, or without anything where that is forbidden", async () => {
+  it("rejects a wrong token, a foreign certificate, and anonymous requests when they are disabled", async () => {
     const who = new Authentication(plain);
     await expect(who.user(request({ authorization: "Bearer wrong" }))).rejects.toMatchObject({
       code: 401,
@@ -77,7 +77,7 @@ describe("who sends a request", () => {
     });
   });
 
-  it("is named by a front proxy, and by nobody who only says that he is one", async () => {
+  it("accepts front proxy headers only from an authenticated front proxy", async () => {
     const who = new Authentication({ ...plain, frontProxy: proxy });
     const headers = { "x-remote-user": "eve", "x-remote-group": "ops, devs", "x-remote-extra-scopes": "read" };
     expect(await who.user(request(headers, { name: "front-proxy-client", authority: "FF" }))).toEqual({
@@ -90,7 +90,7 @@ describe("who sends a request", () => {
     await expect(who.user(request(headers, { name: "bob", authority: "FF" }))).rejects.toMatchObject({ code: 401 });
   });
 
-  it("may be a node that joins, by a bootstrap token", async () => {
+  it("accepts the bootstrap token of a joining node", async () => {
     const data = (text: string): string => Buffer.from(text).toString("base64");
     const secret = {
       apiVersion: "v1",
@@ -129,7 +129,7 @@ describe("impersonation", () => {
     (_user, { resource, name }) =>
       Promise.resolve(allowed.includes(`${resource}/${name}`));
 
-  it("needs the right to each of what is asked for", async () => {
+  it("requires permission for each impersonated attribute", async () => {
     const admin = { name: "admin", groups: [] };
     const headers = { "impersonate-user": "jane", "impersonate-group": "devs" };
     expect(await actingAs(headers, admin, may("users/jane", "groups/devs"), refuse)).toEqual({
@@ -185,7 +185,7 @@ describe("nodes", () => {
     groups: ["system:nodes"],
   });
 
-  it("read what their own pods mention and nothing else", async () => {
+  it("can read only the objects that their own pods reference", async () => {
     expect(await authorize(node("m1"), ask)).toBe(true);
     expect(await authorize(node("m1"), { ...ask, resource: "configmaps", name: "settings" })).toBe(true);
     expect(await authorize(node("m2"), ask)).toBe(false);
@@ -197,7 +197,7 @@ describe("nodes", () => {
 });
 
 describe("the Accept header", () => {
-  it("is met by its first wish that can be met", () => {
+  it("selects the first supported media type", () => {
     expect(accepted(`${PROTOBUF},application/json`, { protobuf: true })).toMatchObject({
       encoding: "protobuf",
       form: "object",

@@ -16,9 +16,9 @@ import type { Find, TokenValidation, ServiceAccountTokens } from "./service-acco
 
 /** --requestheader-* */
 export interface FrontProxy {
-  /** SHA-256 of the authorities that may sign a front proxy's certificate, as node prints it */
+  /** SHA-256 fingerprints of the CAs for front proxy certificates, in Node's format */
   readonly authorities: ReadonlySet<string>;
-  /** common names of its certificate; empty: any */
+  /** the allowed common names; empty allows any */
   readonly names: readonly string[];
   readonly userHeaders: readonly string[];
   readonly groupHeaders: readonly string[];
@@ -26,21 +26,21 @@ export interface FrontProxy {
 }
 
 export interface AuthenticationOptions {
-  /** SHA-256 of the authorities of --client-ca-file; empty: certificates are not looked at */
+  /** SHA-256 fingerprints of the CAs in --client-ca-file; if empty, client certificates are ignored */
   readonly authorities: ReadonlySet<string>;
   readonly frontProxy: FrontProxy | undefined;
-  /** the authorities of both themselves, as PEM */
+  /** the client and front proxy CA certificates, as PEM */
   readonly certificates: string;
   /** --token-auth-file */
   readonly tokens: ReadonlyMap<string, User>;
   readonly accounts: ServiceAccountTokens | undefined;
-  /** --enable-bootstrap-token-auth: reads their secrets; undefined: they are not known */
+  /** --enable-bootstrap-token-auth: reads the token Secrets; undefined if disabled */
   readonly bootstrap: Find | undefined;
   readonly anonymous: boolean;
   readonly now: () => number;
-  /** told why credentials were refused, which the client is not */
+  /** receives the reason why credentials were rejected, which the client does not see */
   readonly onRefusal?: (reason: string) => void;
-  /** told of each request's client certificate how long it remains valid, s */
+  /** receives the remaining lifetime of each request's client certificate, in seconds */
   readonly onCertificate?: (seconds: number) => void;
 }
 
@@ -49,9 +49,9 @@ const BOOTSTRAP = /^([a-z0-9]{6})\.([a-z0-9]{16})$/;
 interface Presented {
   readonly subject: Parameters<typeof certificateUser>[0];
   readonly leaf: X509Certificate;
-  /** why it is not trusted, in Go's words; "": it is */
+  /** Go's verification error; "" if the certificate is trusted */
   readonly problem: string;
-  /** of the authority at the end of its chain; "" where it was not verified */
+  /** the fingerprint of the root CA; "" if the certificate was not verified */
   readonly authority: string;
 }
 
@@ -64,7 +64,7 @@ export class Authentication {
 
   constructor(private readonly options: AuthenticationOptions) {}
 
-  /** @param by told how he is known @throws ApiError 401 */
+  /** @param by receives the authentication method @throws ApiError 401 */
   async user(request: IncomingMessage, by: (how: string) => void = () => undefined): Promise<User> {
     const { options } = this;
     const certificate = this.certificate(request.socket as TLSSocket);
@@ -99,7 +99,7 @@ export class Authentication {
     return ANONYMOUS;
   }
 
-  /** Whose token it is. @param audiences who asks; empty: this server */
+  /** Identifies a token's user. @param audiences the accepted audiences; empty for this server's */
   async judge(token: string, audiences: readonly string[] = []): Promise<TokenValidation> {
     const { tokens, accounts, bootstrap } = this.options;
     const own = accounts?.audiences ?? [];
@@ -175,7 +175,7 @@ function headerValues(headers: IncomingHttpHeaders, name: string): string[] {
         .filter((one) => one !== "");
 }
 
-/** undefined: the headers name nobody. @throws ApiError 401 where its certificate has another name */
+/** Returns undefined if the headers name no user. @throws ApiError 401 if the proxy's common name is not allowed */
 function proxied(
   headers: IncomingHttpHeaders,
   { subject }: Presented,
@@ -204,7 +204,7 @@ function proxied(
 const AUTHENTICATION = "authentication.k8s.io";
 const ACCOUNT = /^system:serviceaccount:([^:]+):([^:]+)$/;
 
-/** Whoever may impersonate acts as another one (`kubectl --as`). @throws ApiError 403, 500 */
+/** Applies impersonation (`kubectl --as`), if the user is allowed to. @throws ApiError 403, 500 */
 export async function actingAs(
   headers: IncomingHttpHeaders,
   user: User,
@@ -214,7 +214,7 @@ export async function actingAs(
   const one = (name: string): string => [headers[name] ?? ""].flat()[0] ?? "";
   const name = one("impersonate-user");
   const uid = one("impersonate-uid");
-  // node joins what comes several times
+  // Node joins repeated headers
   const groups = headerValues(headers, "impersonate-group");
   const extra: Record<string, string[]> = {};
   for (const header of Object.keys(headers))

@@ -16,7 +16,7 @@ export interface User {
 export const ANONYMOUS: User = { name: "system:anonymous", groups: ["system:unauthenticated"] };
 const MASTERS = "system:masters";
 
-/** @param subject of a certificate that was verified, as node gives it: fields that come twice are arrays */
+/** @param subject the subject of a verified certificate, in Node's format: repeated fields are arrays */
 export function certificateUser(
   subject: { readonly CN?: string | string[] | undefined; readonly O?: string | string[] | undefined },
   fingerprint: string,
@@ -47,7 +47,7 @@ export function parseTokens(text: string): ReadonlyMap<string, User> {
   return found;
 }
 
-/** What a request wants to do (authorization.k8s.io/v1). */
+/** The authorization attributes of a request (authorization.k8s.io/v1). */
 export interface Attributes {
   readonly verb: string;
   readonly group: string;
@@ -55,7 +55,7 @@ export interface Attributes {
   readonly subresource: string;
   readonly namespace: string;
   readonly name: string;
-  /** of requests that are about no resource, such as /healthz */
+  /** for non-resource requests, such as /healthz */
   readonly path: string;
 }
 
@@ -67,7 +67,7 @@ export interface RoleSource {
   ): Promise<readonly KubeObject[]>;
 }
 
-/** @param by told what allows it */
+/** @param by receives the reason why the request is allowed */
 export type Authorize = (user: User, attributes: Attributes, by?: (rule: string) => void) => Promise<boolean>;
 
 /** --authorization-mode=AlwaysAllow */
@@ -76,10 +76,10 @@ export const alwaysAllow: Authorize = (_user, _attributes, by) => {
   return Promise.resolve(true);
 };
 
-/** --authorization-always-allow-paths, by default; they are answered also while the roles cannot be read. */
+/** The default of --authorization-always-allow-paths. These paths are served even while roles cannot be read. */
 const ALWAYS = /^\/(healthz|livez|readyz)(\/.*)?$/;
 
-/** What somebody may do, of the roles that are bound to him. */
+/** A user's permissions, from the roles bound to that user. */
 export interface Rules {
   readonly resource: readonly JsonMap[];
   readonly paths: readonly JsonMap[];
@@ -104,7 +104,7 @@ export function rbac(source: RoleSource): Authorize {
   };
 }
 
-/** All rules for him in that namespace, for a SelfSubjectRulesReview. */
+/** All rules for the user in that namespace, for a SelfSubjectRulesReview. */
 export async function rulesFor(source: RoleSource, user: User, namespace: string): Promise<Rules> {
   const resource: JsonMap[] = [];
   const paths: JsonMap[] = [];
@@ -166,7 +166,7 @@ function isSubject(subject: unknown, user: User, namespace: string): boolean {
   }
 }
 
-/** Whether one rule of a role lets it be done. */
+/** Whether one rule of a role allows the request. */
 export function allows(rule: JsonMap, { verb, group, resource, subresource, name, path }: Attributes): boolean {
   const names = (field: string): string[] => listAt(rule, field).map(String);
   const has = (field: string, value: string): boolean => names(field).some((one) => one === "*" || one === value);
@@ -183,7 +183,7 @@ export function allows(rule: JsonMap, { verb, group, resource, subresource, name
   return has("apiGroups", group) && fits && (!Array.isArray(only) || only.length === 0 || only.includes(name));
 }
 
-/** @throws ApiError 403 in Kubernetes' words */
+/** @throws ApiError 403 with Kubernetes' message */
 export function refuse(user: User, { verb, group, resource, subresource, namespace, name, path }: Attributes): never {
   const who = `User "${user.name}" cannot ${verb}`;
   if (path !== "") throw forbidden({ group: "", plural: "", kind: "" }, "", `${who} path "${path}"`);

@@ -10,12 +10,12 @@ import { isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-obj
 const NODES = "system:nodes";
 const PREFIX = "system:node:";
 
-/** The node that this user is the kubelet of; "" for none. */
+/** The node name of a kubelet user; "" for other users. */
 function nodeOf(user: User): string {
   return user.groups.includes(NODES) && user.name.startsWith(PREFIX) ? user.name.slice(PREFIX.length) : "";
 }
 
-/** @param pods all of them, as they may be some moments old. @param rules what a node may do whatever it is about */
+/** @param pods all pods, possibly slightly stale @param rules the permissions that every node has */
 export function nodeAuthorizer(pods: () => Promise<readonly KubeObject[]>, rules: readonly JsonMap[]): Authorize {
   const decide: Authorize = async (user, attributes) => {
     const node = nodeOf(user);
@@ -48,7 +48,7 @@ function allowed(rules: readonly JsonMap[], attributes: Attributes): boolean {
   return rules.some((rule) => allows(rule, attributes));
 }
 
-/** Names of the secrets, config maps, claims or the account that a pod's spec mentions. */
+/** The names of the Secrets, ConfigMaps, claims or service account that a pod's spec references. */
 function namesIn(pod: KubeObject, resource: string): Set<string> {
   const found = new Set<string>();
   const add = (value: unknown): void => void (typeof value === "string" && value !== "" && found.add(value));

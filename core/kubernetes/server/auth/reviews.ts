@@ -12,7 +12,7 @@ import { isPlainObject, type JsonMap, listAt, textAt, timeText } from "../object
 
 export interface ReviewsOptions {
   readonly authorize: Authorize;
-  /** undefined: the authorizer does not go by rules */
+  /** undefined if the authorizer is not rule-based */
   readonly rules: ((user: User, namespace: string) => Promise<Rules>) | undefined;
   readonly authentication: Pick<Authentication, "judge">;
   readonly clock: Pick<Clock, "now">;
@@ -21,7 +21,7 @@ export interface ReviewsOptions {
 const AUTHORIZATION = "authorization.k8s.io/v1";
 const AUTHENTICATION = "authentication.k8s.io/v1";
 
-/** The groups whose kinds are asked and not kept. */
+/** Whether the group's kinds are evaluated instead of stored. */
 export function isReview(group: string): boolean {
   return group === "authorization.k8s.io" || group === "authentication.k8s.io";
 }
@@ -29,7 +29,7 @@ export function isReview(group: string): boolean {
 export class Reviews {
   constructor(private readonly options: ReviewsOptions) {}
 
-  /** The answered review; undefined: there is none of that name. @throws ApiError 400 */
+  /** The review with its result; undefined for an unknown resource. @throws ApiError 400 */
   async answer(plural: string, namespace: string, body: JsonMap, user: User): Promise<JsonMap | undefined> {
     const review = (
       kind: string,

@@ -57,8 +57,8 @@ const refusal = (work: Promise<unknown>): Promise<ApiError> =>
     (error: unknown) => error as ApiError,
   );
 
-describe("tokens of service accounts", () => {
-  it.each(["rsa", "ec"] as const)("hold when a key of ours signed them (%s)", async (kind) => {
+describe("service account tokens", () => {
+  it.each(["rsa", "ec"] as const)("are valid when signed with one of the server's keys (%s)", async (kind) => {
     const { tokens } = made(kind);
     expect(await tokens.judge(await token(tokens))).toEqual({
       audiences: [ISSUER],
@@ -71,7 +71,7 @@ describe("tokens of service accounts", () => {
     });
   });
 
-  it("say whose they are, for how long and for whom", async () => {
+  it("contain the subject, expiry and audience", async () => {
     const { tokens } = made();
     const claims = JSON.parse(
       Buffer.from(
@@ -88,7 +88,7 @@ describe("tokens of service accounts", () => {
     expect(Number(claims["exp"]) - Number(claims["iat"])).toBe(900);
   });
 
-  it("end with their time, with their account and with the pod that they are bound to", async () => {
+  it("become invalid on expiry, or when their service account or bound pod is deleted", async () => {
     const { tokens, objects, clock } = made();
     const bound = await token(tokens, { boundObjectRef: { kind: "Pod", apiVersion: "v1", name: "web" } });
     expect(await tokens.judge(bound)).toMatchObject({
@@ -107,7 +107,7 @@ describe("tokens of service accounts", () => {
     expect(await tokens.judge(plain)).toEqual({ failure: "service account token has expired" });
   });
 
-  it("are nobody's when they were changed, signed elsewhere or meant for others", async () => {
+  it("are rejected if modified, signed with another key or issued for another audience", async () => {
     const { tokens } = made();
     const good = await token(tokens);
     const [head, , signature] = good.split(".");
@@ -123,7 +123,7 @@ describe("tokens of service accounts", () => {
     });
   });
 
-  it("are not given out for a moment, nor for another account's pod", async () => {
+  it("are not issued with too short a lifetime, or for another service account's pod", async () => {
     const { tokens, objects } = made();
     expect((await refusal(tokens.issue(robot, { spec: { expirationSeconds: 60 } }))).message).toBe(
       'TokenRequest.authentication.k8s.io "robot" is invalid: spec.expirationSeconds: Invalid value: 60: may not specify a duration less than 10 minutes',

@@ -14,21 +14,21 @@ export interface ServiceAccountKeys {
   readonly issuers: readonly string[];
   /** --api-audiences */
   readonly audiences: readonly string[];
-  /** --service-account-signing-key-file; undefined: no tokens are given out */
+  /** --service-account-signing-key-file; if undefined, no tokens are issued */
   readonly signing: KeyObject | undefined;
   /** --service-account-key-file, each a public key */
   readonly verifying: readonly KeyObject[];
-  /** --service-account-max-token-expiration, s; 0: no limit but Kubernetes' own */
+  /** --service-account-max-token-expiration, in seconds; 0 leaves only Kubernetes' built-in limit */
   readonly longest: number;
 }
 
-/** Whose token it is, or why it is nobody's; undefined: it is not of this kind. */
+/** The token's user, or why it is invalid; undefined if it is not a service account token. */
 export type TokenValidation =
   | { readonly user: User; readonly audiences: readonly string[] }
   | { readonly failure: string }
   | undefined;
 
-/** Reads an object as it may be some moments old; undefined where it is not there. */
+/** Reads a possibly stale object; undefined if it does not exist. */
 export type Find = (group: string, plural: string, namespace: string, name: string) => Promise<KubeObject | undefined>;
 
 const SHORTEST_S = 600;
@@ -41,7 +41,7 @@ const LEGACY_ISSUER = "kubernetes/serviceaccount";
 const LEGACY_CLAIM = "kubernetes.io/serviceaccount/";
 const ES: Readonly<Record<string, string>> = { prime256v1: "256", secp384r1: "384", secp521r1: "512" };
 
-/** How a key is named in a token's header: the hash of its DER form. */
+/** The key ID in a token's header: the hash of the key's DER form. */
 function keyId(key: KeyObject): string {
   return createHash("sha256")
     .update(createPublicKeyOf(key).export({ type: "spki", format: "der" }))
@@ -68,7 +68,7 @@ function signed(key: KeyObject, claims: JsonMap): string {
   return `${text}.${sign(algorithm.hash, Buffer.from(text), { key, dsaEncoding: "ieee-p1363" }).toString("base64url")}`;
 }
 
-/** A token that lives in a Secret: it has no end and no audience, and holds while the Secret has it. */
+/** A legacy token in a Secret. It has no expiry or audience, and is valid while the Secret contains it. */
 export function secretToken(
   key: KeyObject,
   { metadata: { namespace = "", name = "", uid = "" } }: KubeObject,
@@ -95,7 +95,7 @@ export class ServiceAccountTokens {
     this.known = keys.verifying.map((key) => ({ key, id: keyId(key), algorithm: algorithmOf(key) }));
   }
 
-  /** Whether it gives out tokens. */
+  /** Whether this server issues tokens. */
   get signs(): boolean {
     return this.keys.signing !== undefined && this.keys.issuers.length > 0;
   }
@@ -104,7 +104,7 @@ export class ServiceAccountTokens {
     return this.keys.audiences;
   }
 
-  /** What a POST to serviceaccounts/x/token answers. @throws ApiError 400, 404, 409, 422 */
+  /** The response to a POST to serviceaccounts/x/token. @throws ApiError 400, 404, 409, 422 */
   async issue(account: KubeObject, request: JsonMap): Promise<KubeObject> {
     const { namespace = "", name = "", uid = "" } = account.metadata;
     const seconds = this.lifetime(numberAt(request, "spec.expirationSeconds", DEFAULT_S), name);
@@ -132,7 +132,7 @@ export class ServiceAccountTokens {
     };
   }
 
-  /** @param audiences who asks; empty: this server */
+  /** @param audiences the accepted audiences; empty for this server's */
   async judge(token: string, audiences: readonly string[] = []): Promise<TokenValidation> {
     const claims = this.read(token);
     if (claims === undefined) return undefined;
@@ -205,7 +205,7 @@ export class ServiceAccountTokens {
     };
   }
 
-  /** The claims of a token that one of our keys signed for one of our issuers; undefined: it is none of ours. */
+  /** The claims of a token that one of our keys signed for one of our issuers; otherwise undefined. */
   private read(token: string): JsonMap | undefined {
     const [head = "", body = "", signature, more] = token.split(".");
     if (signature === undefined || more !== undefined) return undefined;
@@ -298,7 +298,7 @@ function serviceAccountUser(
   };
 }
 
-/** @throws ApiError 404 where this server gives out none */
+/** @throws ApiError 404 if this server issues no tokens */
 export function tokensOrNone(tokens: ServiceAccountTokens | undefined): ServiceAccountTokens {
   if (tokens?.signs !== true)
     throw new ApiError(404, "NotFound", "the server could not find the requested resource", {});

@@ -33,7 +33,7 @@ const stored: KubeObject = {
   },
 };
 
-it("an autoscaler of version 1 has the CPU's target as a field, and loses nothing of version 2 on its way there and back", () => {
+it("autoscaling/v1 has the CPU target as a field, and round-trips v2 without loss", () => {
   const first = AUTOSCALER_FORM.fromStored(stored);
   expect(first).toMatchObject({
     apiVersion: "autoscaling/v1",

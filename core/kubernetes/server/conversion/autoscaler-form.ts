@@ -10,8 +10,7 @@ import { at, isPlainObject, type JsonMap, listAt } from "../objects/kube-object.
 export const ANNOTATION_PREFIX = "autoscaling.alpha.kubernetes.io/";
 
 /**
- * Fields of each source of metrics: as version 1 has them, and where version 2 does. "@" is the target of a spec and
- * what is current of a status.
+ * The fields of each metric source, as [v1 name, v2 path]. "@" stands for `target` in a spec and `current` in a status.
  */
 const USE: readonly (readonly [string, string])[] = [
   ["name", "name"],
@@ -48,7 +47,7 @@ function put(into: JsonMap, path: string, value: unknown): void {
   into[first] = rest === undefined ? value : { ...(into[first] as JsonMap | undefined), [rest]: value };
 }
 
-/** A metric of version 2 as version 1 has it (`older`), or the reverse. */
+/** Converts a metric from v2 to v1 (`older`), or the reverse. */
 export function renamedMetric(metric: JsonMap, which: Which, older: boolean): JsonMap {
   const made: JsonMap = { type: metric["type"] };
   for (const [source, names] of Object.entries(SOURCES)) {
@@ -120,7 +119,7 @@ function toStored(object: KubeObject): KubeObject {
     try {
       return JSON.parse(annotations[`${ANNOTATION_PREFIX}${name}`] ?? "null");
     } catch {
-      // whoever spoilt it wrote it by hand; what it said is gone, as with Kubernetes
+      // a malformed annotation was edited by hand; its content is dropped, as in Kubernetes
       return null;
     }
   };

@@ -7,7 +7,7 @@ const names = { plural: "crontabs", singular: "crontab", kind: "CronTab", listKi
 const schema = { openAPIV3Schema: { type: "object" } };
 const column = { name: "Spec", type: "string" };
 
-it("what all versions have in common is kept once, as kube-apiserver 1.35 was seen to keep it", () => {
+it("stores fields common to all versions once, as observed with kube-apiserver 1.35", () => {
   const served = (...versions: object[]): KubeObject => ({
     apiVersion: "apiextensions.k8s.io/v1",
     kind: "CustomResourceDefinition",
@@ -30,7 +30,7 @@ it("what all versions have in common is kept once, as kube-apiserver 1.35 was se
   expect(DEFINITION_FORM.fromStored(kept)).toEqual(one);
 });
 
-it("what versions differ in stays with them, and a webhook that converts is found again", () => {
+it("stores differing fields per version, and restores a conversion webhook", () => {
   const subresources = { status: {} };
   const object: KubeObject = {
     apiVersion: "apiextensions.k8s.io/v1",
@@ -61,7 +61,7 @@ it("what versions differ in stays with them, and a webhook that converts is foun
   expect(DEFINITION_FORM.fromStored(kept)).toEqual(object);
 });
 
-it("one that an earlier lab kept as it is served is read too", () => {
+it("reads a CRD that an earlier release stored in its served form", () => {
   const object: KubeObject = {
     apiVersion: "apiextensions.k8s.io/v1",
     kind: "CustomResourceDefinition",

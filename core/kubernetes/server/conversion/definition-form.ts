@@ -10,7 +10,7 @@ import { isPlainObject, type JsonMap, listAt, sameJson } from "../objects/kube-o
 const STORED = "apiextensions.k8s.io/v1beta1";
 const SERVED = "apiextensions.k8s.io/v1";
 
-/** Of a version, and of the spec where all versions agree: [in a version, in the spec]. */
+/** Fields that move to the spec if all versions agree: [name in a version, name in the spec]. */
 const SHARED: readonly (readonly [string, string])[] = [
   ["schema", "validation"],
   ["subresources", "subresources"],
@@ -18,7 +18,7 @@ const SHARED: readonly (readonly [string, string])[] = [
   ["selectableFields", "selectableFields"],
 ];
 
-/** Leaves out what is undefined. */
+/** Omits undefined values. */
 function present(values: JsonMap): JsonMap {
   return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined));
 }
@@ -66,7 +66,7 @@ function toStored(object: KubeObject): KubeObject {
 }
 
 function fromStored(object: KubeObject): KubeObject {
-  // labs of earlier days have them as they are served
+  // earlier releases stored CRDs in their served form
   if (object.apiVersion !== STORED) return object;
   const { group, version, names, scope, conversion, preserveUnknownFields, ...above } = (object["spec"] ??
     {}) as JsonMap;

@@ -5,7 +5,7 @@
 import type { KubeObject } from "../../schema/index.ts";
 import type { JsonMap } from "../objects/kube-object.ts";
 
-/** A type that is stored in another form than it is served in. */
+/** A type whose stored form differs from its served form. */
 export interface StoredForm {
   toStored(object: KubeObject): KubeObject;
   fromStored(object: KubeObject): KubeObject;

@@ -6,7 +6,7 @@ import type { KubeObject } from "../../schema/index.ts";
 import type { StoredForm } from "./event-form.ts";
 import { at, isPlainObject, listAt } from "../objects/kube-object.ts";
 
-/** Claims that a stateful set makes are whole objects, whatever was written. */
+/** A StatefulSet's claim templates always get an apiVersion and kind. */
 export function nameClaims(set: KubeObject): void {
   for (const claim of listAt(set, "spec.volumeClaimTemplates").filter(isPlainObject)) {
     const { apiVersion: _, kind: __, ...rest } = claim;
@@ -15,7 +15,7 @@ export function nameClaims(set: KubeObject): void {
   }
 }
 
-/** A job without labels has those of its pods. */
+/** A Job without labels gets those of its pod template. */
 export function labelJob(job: KubeObject): void {
   const labels = at(job, "spec.template.metadata.labels");
   if (isPlainObject(labels)) job.metadata.labels ??= { ...labels } as Record<string, string>;

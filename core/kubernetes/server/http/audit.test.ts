@@ -30,7 +30,7 @@ function told(
 }
 
 describe("the audit log", () => {
-  it("tells a request as Kubernetes does", () => {
+  it("logs a request as Kubernetes does", () => {
     expect(told([{ level: "RequestResponse" }], "GET", "/apis/apps/v1/namespaces/shop/deployments/web")).toEqual({
       kind: "Event",
       apiVersion: "audit.k8s.io/v1",
@@ -50,7 +50,7 @@ describe("the audit log", () => {
     });
   });
 
-  it("goes by the first rule that fits, and by the stages that are left out", () => {
+  it("applies the first matching rule and omitStages", () => {
     const secrets = { level: "Metadata", resources: [{ group: "", resources: ["secrets"] }] };
     expect(told([secrets], "GET", "/api/v1/namespaces/shop/secrets/x")).toBeDefined();
     expect(told([secrets], "GET", "/api/v1/namespaces/shop/pods/x")).toBeUndefined();
@@ -63,7 +63,7 @@ describe("the audit log", () => {
     ).toBeUndefined();
   });
 
-  it("refuses a policy that is none", () => {
+  it("rejects an invalid policy", () => {
     expect(() => auditPolicy({ kind: "Policy", apiVersion: "audit.k8s.io/v1", rules: [] })).toThrow(
       "loaded illegal policy with 0 rules",
     );

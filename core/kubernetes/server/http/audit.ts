@@ -8,7 +8,7 @@ import { isPlainObject, type JsonMap, listAt, microTimeText, textAt } from "../o
 import type { RequestInfo } from "./request-info.ts";
 import { jsonText } from "../../schema/json-text.ts";
 
-/** The policy file is no good. */
+/** The policy file is invalid. */
 export class AuditPolicyError extends Error {
   override readonly name = "AuditPolicyError";
   readonly code = "kube/audit-policy";
@@ -68,12 +68,12 @@ export function auditPolicy(value: unknown): AuditPolicy {
   };
 }
 
-/** One request as the log tells it. */
+/** One request as the audit log records it. */
 export interface AuditedRequest {
   readonly id: string;
   readonly uri: string;
   readonly info: RequestInfo;
-  /** who sent it, and as whom it was done */
+  /** the authenticated user, and the impersonated one */
   readonly user: User;
   readonly impersonated: User | undefined;
   readonly address: string;
@@ -84,13 +84,13 @@ export interface AuditedRequest {
 
 export interface AuditedResponse {
   readonly code: number;
-  /** of a failure */
+  /** set for a failure */
   readonly message?: string;
   readonly reason?: string;
 }
 
 export class Audit {
-  /** @param write takes one line. @param policy undefined: nothing is told */
+  /** @param write receives one line @param policy if undefined, nothing is logged */
   constructor(
     private readonly policy: AuditPolicy | undefined,
     private readonly write: (line: string) => void,

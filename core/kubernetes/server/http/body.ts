@@ -18,7 +18,7 @@ const DELETE_OPTIONS = "DeleteOptions";
 const TYPES = ["application/json", "application/yaml", PROTOBUF];
 const HEAD = 'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }';
 
-/** How a change of an object is written; each has a media type of its own. */
+/** The patch types, each with its media type. */
 const PATCHES = [
   "application/json-patch+json",
   "application/merge-patch+json",
@@ -43,7 +43,7 @@ export function mediaType(header: string | undefined): string {
   return (header ?? "").split(";")[0]!.trim().toLowerCase();
 }
 
-/** What is wrong with a text that is no JSON, as Go says it. */
+/** Go's error message for invalid JSON. */
 function faultOf(text: string): string {
   const cutter = new JsonSplitter(Infinity);
   try {
@@ -58,7 +58,7 @@ function faultOf(text: string): string {
   return "unexpected end of JSON input";
 }
 
-/** @param refuse says what the fault means where it is. @throws what `refuse` throws */
+/** @param refuse turns the syntax error into the caller's error @throws what `refuse` throws */
 function jsonOf(text: string, refuse: (fault: string) => never): unknown {
   try {
     return jsonValue(text);
@@ -85,11 +85,7 @@ function summaryOf(body: Buffer): string {
   return body.length > SUMMARY ? `${cut} ...` : cut;
 }
 
-/**
- * @param media of the Content-Type header
- * @param wanted what the path is for
- * @throws ApiError 400, 415
- */
+/** @param media from the Content-Type header @param wanted the type that the path expects @throws ApiError 400, 415 */
 export async function parseObject(
   body: Buffer,
   media: string,
@@ -121,7 +117,7 @@ export async function parseObject(
     if (said !== undefined && said !== null && typeof said !== "string")
       unread(`json: cannot unmarshal ${goKind(said)} into Go struct field .${field} of type string`);
   }
-  // nobody but the object itself says of which type a custom resource is
+  // a custom resource must state its own kind
   if (wanted.custom === true && (value?.["kind"] ?? "") === "")
     refuse(`Object 'Kind' is missing in '${body.toString("utf8")}'`);
   return value!;
@@ -160,8 +156,8 @@ export async function parsePatch(body: Buffer, type: PatchType): Promise<unknown
 }
 
 /**
- * The DeleteOptions of a delete, which needs none. @returns undefined where nothing was sent. @throws ApiError 413,
- * 415, 500 as Kubernetes answers
+ * The optional DeleteOptions body. @returns undefined if the body is empty @throws ApiError 413, 415, 500, as in
+ * Kubernetes
  */
 export async function deleteBody(
   request: IncomingMessage,
@@ -187,7 +183,7 @@ export async function deleteBody(
   return value;
 }
 
-/** What a patch of that type may be sent as. */
+/** The request's patch type, which must be one that the resource accepts. */
 export function patchTypeOf(request: IncomingMessage, { custom }: Pick<ServedType, "custom">): PatchType {
   const media = mediaType(request.headers["content-type"]);
   const known = PATCHES.filter((patch) => !custom || patch !== "application/strategic-merge-patch+json");

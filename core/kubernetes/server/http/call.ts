@@ -18,7 +18,7 @@ export interface Call {
   readonly info: RequestInfo;
   readonly user: User;
   readonly warnings: string[];
-  /** undefined: nobody looks */
+  /** undefined if the request is not traced */
   readonly act: RequestTrace | undefined;
 }
 
@@ -30,7 +30,7 @@ const OPTIONS: Readonly<Record<string, string>> = {
   patch: "PatchOptions",
 };
 
-/** How this request wants its write (apimachinery meta/v1/validation). @throws ApiError 422 */
+/** Parses the request's write options (apimachinery meta/v1/validation). @throws ApiError 422 */
 export function writeContext({ request, query, warnings, info, user }: Call): WriteContext {
   const causes: Cause[] = [];
   const wish = query.get("fieldValidation") ?? "";
@@ -72,7 +72,7 @@ export function writeContext({ request, query, warnings, info, user }: Call): Wr
   };
 }
 
-/** @param wanted what the path is for. @throws ApiError 400, 413, 415 */
+/** @param wanted the type that the path expects @throws ApiError 400, 413, 415 */
 export async function objectOf(
   { request }: Call,
   kinds: Pick<Kinds, "decodeProtobuf">,

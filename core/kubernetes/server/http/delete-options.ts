@@ -3,7 +3,7 @@ import { type Cause, invalidOptions } from "../api-error.ts";
 import { at, type JsonMap } from "../objects/kube-object.ts";
 
 export interface DeleteOptions {
-  /** s; undefined: the object's own */
+  /** in seconds; undefined for the object's default */
   readonly grace: number | undefined;
   readonly propagation: "Background" | "Foreground" | "Orphan" | "";
   readonly uid: string;
@@ -49,7 +49,7 @@ export function deleteOptions(body: JsonMap | undefined, query: URLSearchParams)
   };
 }
 
-/** @param causes takes what is wrong with it */
+/** @param causes receives validation errors */
 export function dryRunOf(value: unknown, causes: Cause[]): boolean {
   const all = (
     Array.isArray(value) ? value.map(String) : value === undefined || value === "" ? [] : [String(value)]

@@ -13,7 +13,7 @@ import {
 
 const release = process.env[KUBERNETES_VARIABLE] ?? KUBERNETES_VERSION;
 
-/** As kube-apiserver of this version answers /version; the compiler that it names is ours. */
+/** The /version response of this kube-apiserver release, except for the compiler, which is ours. */
 export const VERSION = {
   major: "1",
   minor: String(kubernetesMinor(release)),
@@ -66,13 +66,13 @@ export function groupList(types: readonly GroupVersion[]): JsonMap {
   };
 }
 
-/** undefined where there is no such group */
+/** Returns undefined for an unknown group. */
 export function groupOf(types: readonly GroupVersion[], name: string): JsonMap | undefined {
   const of = groups(types).get(name);
   return of === undefined ? undefined : { kind: "APIGroup", apiVersion: "v1", ...apiGroup(name, of) };
 }
 
-/** undefined where there is no such version */
+/** Returns undefined for an unknown version. */
 export function resourceList(types: readonly ServedType[], group: string, version: string): JsonMap | undefined {
   const of = types.filter((type) => type.group === group && type.version === version);
   if (of.length === 0) return undefined;
@@ -99,8 +99,7 @@ export function resourceList(types: readonly ServedType[], group: string, versio
 }
 
 /**
- * @param core the answer of /api rather than that of /apis @param unavailable versions whose APIService is not
- *   available
+ * @param core whether this is for /api instead of /apis @param unavailable versions whose APIService is not available
  */
 export function aggregated(
   types: readonly ServedType[],

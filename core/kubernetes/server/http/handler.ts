@@ -51,7 +51,7 @@ export interface HandlerOptions {
   readonly clock: Clock;
   readonly draw: () => number;
   readonly newUid: () => string;
-  /** told of every request when it is over */
+  /** called when each request has finished */
   readonly onRequest: (line: {
     readonly verb: string;
     readonly uri: string;
@@ -82,7 +82,7 @@ export class Handler {
     });
   }
 
-  /** Answers; never rejects. */
+  /** Sends the response; never rejects. */
   handle(request: IncomingMessage, response: ServerResponse): Promise<void> {
     return this.serve(request, response, async (call) => {
       const { path, isResource } = call.info;
@@ -96,7 +96,7 @@ export class Handler {
     });
   }
 
-  /** A client that wants to speak another protocol, which is to exec, attach or forward a port. Never rejects. */
+  /** Handles a protocol upgrade, for exec, attach or port-forward. Never rejects. */
   async upgrade(request: IncomingMessage, socket: Socket, head: Buffer): Promise<void> {
     const response = new ServerResponse(request);
     response.assignSocket(socket);
@@ -122,7 +122,7 @@ export class Handler {
     const { api, audit, clock, meters, newUid } = this.options;
     const started = clock.monotonic();
     const uri = request.url ?? "/";
-    // not against a base: what begins with two slashes would name a host, or throw
+    // not resolved against a base URL, because a path with two leading slashes would be read as a host, or throw
     const url = new URL(URL.canParse(uri) ? uri : `https://localhost/${uri.replace(/^\//, "")}`);
     const info = requestInfo(request.method ?? "GET", url.pathname, url.searchParams);
     let user = ANONYMOUS;
@@ -130,7 +130,7 @@ export class Handler {
     let failure: ApiError | undefined;
     const warnings: string[] = [];
     const client = clientOf(request);
-    // what the parts of a cluster read, all the time, is no news
+    // the constant reads of cluster components are not worth tracing
     const act =
       client.from === "controller" && ["get", "list", "watch"].includes(info.verb)
         ? undefined
@@ -260,7 +260,7 @@ export class Handler {
       await this.subresources.answer(call, resource);
       return;
     }
-    // a custom resource's name is not looked at where one is made
+    // the name in the path is ignored when a custom resource is created
     if (!type.verbs.includes(info.verb) || (info.verb === "create" && info.name !== "" && !type.custom))
       throw methodNotAllowed();
     switch (info.verb) {
@@ -365,7 +365,7 @@ export class Handler {
         : { ...known, fields: [...known.fields, { path: "metadata.name", equal: true, value: info.name }] };
     const { clock, draw, api } = this.options;
     const form = this.answers.watch(call, resource.type);
-    // what is told of a request is told when it is over: of a watch, that it was opened
+    // a trace is reported when it ends, so a watch's trace ends once the watch is open
     call.act?.end(200);
     const stream = api.trace.stream({
       group: info.group,
@@ -409,7 +409,7 @@ export class Handler {
     else await this.answer(call, resource, 200, gone);
   }
 
-  /** Jobs alone leave their pods behind unless somebody says otherwise, for the sake of clients of 2016. */
+  /** Only Jobs orphan their pods by default, for compatibility with clients from 2016. */
   private async deleteOptions({ request, query, warnings }: Call, { type }: Resource): Promise<DeleteOptions> {
     const options = deleteOptions(await deleteBody(request, this.options.kinds), query);
     if (typeName(type) !== "jobs.batch" || options.propagation !== "") return options;
@@ -427,7 +427,7 @@ export class Handler {
       try {
         await resource.writes.delete(metadata.namespace ?? "", metadata.name!, options);
       } catch (error) {
-        // somebody else was faster
+        // another client deleted it first
         if (!(error instanceof ApiError) || error.reason !== "NotFound") throw error;
       }
     }
@@ -436,7 +436,9 @@ export class Handler {
   }
 }
 
-/** Who asks, as it says itself; kubectl names its command, and gives all requests of one command the same session. */
+/**
+ * The client as it identifies itself. kubectl sends its command, and one session ID for all requests of that command.
+ */
 function clientOf({ headers }: IncomingMessage): Pick<RequestTraceStart, "from" | "agent" | "command" | "session"> {
   const text = (value: string | string[] | undefined): string => (typeof value === "string" ? value : "");
   const agent = text(headers["user-agent"]);

@@ -3,7 +3,7 @@ import type { Clock, Timer } from "../../../base/platform/clock.ts";
 import type { KeyValueStore } from "../storage/key-value-store.ts";
 
 /**
- * A linearizable read of <prefix>/health, at most one at a time; in between the last answer is told again
+ * A linearizable read of <prefix>/health, at most one at a time; in between, the last result is reused
  * (storage/storagebackend/factory).
  */
 export class EtcdHealth {
@@ -18,7 +18,7 @@ export class EtcdHealth {
     private readonly timeoutMs: number,
   ) {}
 
-  /** "" or why not */
+  /** The failure reason, or "" if healthy. */
   async failure(): Promise<string> {
     const { last } = this;
     if (last !== undefined && this.clock.monotonic() - last.at < this.timeoutMs / 2) return last.failure;
@@ -48,14 +48,17 @@ export interface HealthPage {
 }
 
 export interface HealthChecks {
-  /** by name, "" or why not */
+  /** by name; each returns its failure reason, or "" */
   readonly checks: Readonly<Record<string, () => Promise<string>>>;
-  /** those that only /readyz has */
+  /** the checks that only /readyz runs */
   readonly readyOnly?: ReadonlySet<string>;
   readonly log: (text: string) => void;
 }
 
-/** @param page "healthz", "livez" or "readyz". @param only one check; "": all. undefined: there is no such check */
+/**
+ * @param page "healthz", "livez" or "readyz" @param only one check, or "" for all @returns undefined for an unknown
+ * check
+ */
 export async function healthPage(
   page: string,
   only: string,

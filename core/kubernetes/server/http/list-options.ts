@@ -14,15 +14,15 @@ import type { KubeObject } from "../../schema/index.ts";
 export interface ListOptions {
   readonly labels: LabelSelector;
   readonly fields: readonly FieldRequirement[];
-  /** 0: all */
+  /** 0 for no limit */
   readonly limit: number;
   readonly from: ContinueToken | undefined;
-  /** "" as of now, "0" whatever there is, otherwise a revision */
+  /** "" for the most recent, "0" for any, otherwise a revision */
   readonly resourceVersion: string;
   readonly match: "" | "Exact" | "NotOlderThan";
   readonly bookmarks: boolean;
   readonly initialEvents: boolean;
-  /** of a watch, s; 0: the server decides */
+  /** the watch timeout in seconds; 0 for the server's default */
   readonly timeout: number;
 }
 
@@ -84,7 +84,7 @@ function count(text: string): number {
   return Math.max(0, Number(text));
 }
 
-/** @throws ApiError 500, as Kubernetes answers */
+/** @throws ApiError 500, as in Kubernetes */
 export function revisionText(text: string): string {
   if (text !== "" && !(/^\d+$/.test(text) && Number.isSafeInteger(Number(text)))) {
     throw internal(`resourceVersion: Invalid value: "${text}": strconv.ParseUint: parsing "${text}": invalid syntax`);
@@ -96,7 +96,7 @@ export function selects({ labels, fields }: Pick<ListOptions, "labels" | "fields
   return matchesLabels(labels, object.metadata.labels) && matchesFields(fields, object);
 }
 
-/** The name that a selector fixes; "" for none. */
+/** The name that a field selector requires; "" if there is none. */
 export function nameOf(fields: readonly FieldRequirement[]): string {
   return fields.find(({ path, equal }) => path === "metadata.name" && equal)?.value ?? "";
 }

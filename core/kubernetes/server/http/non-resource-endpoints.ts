@@ -29,21 +29,21 @@ export interface NonResourceOptions {
   readonly metrics: () => Promise<string>;
 }
 
-/** As it is asked for, and as it is answered: Go's parser of media types does not take the first. */
+/** The media type that clients request, and the one in the response: Go's parser rejects the first. */
 const PROTOBUF_SCHEMA = "application/com.github.proto-openapi.spec.v2@v1.0+protobuf";
 const PROTOBUF_SCHEMA_TOLD = "application/com.github.proto-openapi.spec.v2.v1.0+protobuf";
 const CHECKS = ["healthz", "livez", "readyz"];
 const MONTHS = "public, max-age=2592000";
 
-/** Beside the resources, errors are Go's own. */
+/** Outside the resource paths, errors are Go's plain HTTP errors. */
 function noPage(response: ServerResponse): void {
   sendText(response, 404, "404 page not found\n");
 }
 
 export class NonResourceEndpoints {
   /**
-   * Of the documents, which are large and asked for seldom, only the tags are kept; the second form as long as memory
-   * is plenty.
+   * The documents are large and rarely requested, so only their ETags are cached, and the protobuf form while memory
+   * allows.
    */
   private readonly tags = new Map<string, { readonly revision: number; readonly tag: string }>();
   private second: { readonly revision: number; readonly bytes: WeakRef<Buffer> } | undefined;
@@ -99,7 +99,7 @@ export class NonResourceEndpoints {
       sendJson(response, 200, accounts.keySet(), { "Content-Type": "application/jwk-set+json" });
       return;
     }
-    // a version that is not served is asked of those that serve resources
+    // an unknown group version gets the same error as an unknown resource
     if (answer === undefined && parts.length === (first === "api" ? 2 : first === "apis" ? 3 : 0))
       throw noSuchResource();
     if (answer === undefined) noPage(response);
@@ -172,7 +172,7 @@ export class NonResourceEndpoints {
     );
   }
 
-  /** A client that has it already is told so, which costs nothing while the tag is known. */
+  /** Responds with 304 if the client has the document, without building it if the ETag is cached. */
   private document(
     { request, response }: Call,
     name: string,

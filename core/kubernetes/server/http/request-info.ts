@@ -4,7 +4,7 @@
 
 export interface RequestInfo {
   readonly path: string;
-  /** false: such as /version or discovery */
+  /** false for paths such as /version or discovery */
   readonly isResource: boolean;
   readonly group: string;
   readonly version: string;
@@ -13,8 +13,8 @@ export interface RequestInfo {
   readonly name: string;
   readonly subresource: string;
   /**
-   * get, list, watch, create, update, patch, delete, deletecollection; the method in small letters where it is no
-   * resource
+   * get, list, watch, create, update, patch, delete or deletecollection; the lowercase method for a non-resource
+   * request
    */
   readonly verb: string;
 }
@@ -50,13 +50,13 @@ export function requestInfo(method: string, path: string, query: URLSearchParams
   let rest = parts.slice(core ? 2 : 3);
   let verb = VERBS[method] ?? method.toLowerCase();
   let watches = false;
-  // the old form of a watch
+  // the deprecated /watch/ path prefix
   if (rest[0] === "watch" && rest.length > 1) {
     watches = true;
     rest = rest.slice(1);
   }
   let namespace = "";
-  // /namespaces/x and its own subresources are about the namespace itself
+  // /namespaces/x and its subresources refer to the namespace itself
   if (rest[0] === "namespaces" && rest.length > 1) {
     namespace = rest[1]!;
     if (rest.length > 2 && !["status", "finalize"].includes(rest[2]!)) rest = rest.slice(2);
@@ -75,7 +75,7 @@ export function requestInfo(method: string, path: string, query: URLSearchParams
     namespace: plural === "namespaces" && group === "" ? "" : namespace,
     plural,
     name,
-    // what follows is the path of whom it leads to
+    // the rest is the path on the proxy target
     subresource: sub[0] === "proxy" ? "proxy" : sub.join("/"),
     verb,
   };
@@ -91,17 +91,17 @@ function decode(part: string): string {
 }
 
 export interface Accepts {
-  /** how objects are wanted: whole, as rows, or their metadata alone */
+  /** the requested form: whole objects, Table rows, or only metadata */
   readonly form: "object" | "table" | "partial" | "discovery";
   /** of the table, the metadata or the discovery document */
   readonly apiVersion: string;
   readonly encoding: "json" | "yaml" | "protobuf";
-  /** of the answer */
+  /** the content type of the response */
   readonly content: string;
 }
 
 export interface Offers {
-  /** the answer is a document of discovery */
+  /** the response is a discovery document */
   readonly discovery?: boolean;
   /** the objects have a protobuf form */
   readonly protobuf?: boolean;
@@ -117,7 +117,7 @@ const ENCODINGS: Readonly<Record<string, Accepts["encoding"]>> = {
 };
 const CONTENT = { json: "application/json", yaml: "application/yaml", protobuf: PROTOBUF };
 
-/** The first of the Accept header's wishes that this server fulfils; undefined: none. */
+/** The first media type in the Accept header that this server supports, or undefined. */
 export function accepted(header: string, { discovery = false, protobuf = false }: Offers = {}): Accepts | undefined {
   const wishes = (header === "" ? "*/*" : header).split(",").map((wish) =>
     wish

@@ -52,7 +52,7 @@ it("a write without a quorum times out after 34 s", async () => {
   });
 });
 
-it("a read without a quorum times out after 60 s, with a body that is no Status to clients", async () => {
+it("a read without a quorum times out after 60 s, with a body that clients do not parse as a Status", async () => {
   const { seconds, error } = (await failure("get", () => maps.reads.get("default", "a")))!;
   expect([seconds, error.code, error instanceof ReadTimeout && error.body]).toEqual([
     60,
@@ -61,7 +61,7 @@ it("a read without a quorum times out after 60 s, with a body that is no Status 
   ]);
 });
 
-it("a read is answered when the quorum returns within those 60 s", async () => {
+it("a read succeeds if the quorum returns within 60 s", async () => {
   quorumAt = 50_000;
   expect(await failure("get", () => maps.reads.get("default", "a"))).toMatchObject({
     seconds: 50,

@@ -10,7 +10,7 @@ import type { RequestInfo } from "./request-info.ts";
 const READ_MS = 60_000;
 
 /**
- * Its body has no kind, so clients report it in their own words: "the server was unable to return a response in the
+ * Its body has no kind, so clients report it with their own message: "the server was unable to return a response in the
  * time allotted".
  */
 export class ReadTimeout extends ApiError {

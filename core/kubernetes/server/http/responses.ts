@@ -50,7 +50,7 @@ export class Responder {
         metadata,
         items: items.map(({ metadata: own }) => partial(own, form.apiVersion)),
       };
-    // lists of custom resources say even that there is no more
+    // lists of custom resources always include `continue`, even when it is empty
     else if (type.custom)
       body = { kind: type.listKind, apiVersion: groupVersion(type), metadata: { continue: "", ...metadata }, items };
     else
@@ -63,7 +63,7 @@ export class Responder {
     await this.write(call.response, 200, body, form, warningHeaders(call.warnings));
   }
 
-  /** A Status, or an object that is stored nowhere, such as a review. */
+  /** A Status, or an object that is never stored, such as a review. */
   async plain(call: Call, code: number, body: object): Promise<void> {
     call.act?.about((body as { readonly metadata?: KubeObject["metadata"] }).metadata);
     await this.write(
@@ -74,7 +74,10 @@ export class Responder {
     );
   }
 
-  /** @param accept of a request that may not have become a call. @param warnings that were due before it failed */
+  /**
+   * @param accept the Accept header, since the request may have failed before it had a Call @param warnings those
+   * collected before the failure
+   */
   async failure(response: ServerResponse, accept: string, error: ApiError, warnings: readonly string[]): Promise<void> {
     const form = accepted(accept, { protobuf: true });
     const retry = error.details?.retryAfterSeconds;
@@ -105,8 +108,8 @@ export class Responder {
   }
 
   /**
-   * Where the mark ends the events that a watch begins with, it carries an empty list, from which a client makes the
-   * one that it did not ask for (apiserver pkg/endpoints/handlers/response.go, watchListTransformer).
+   * The bookmark that ends a watch's initial events carries an empty list, from which the client builds the list result
+   * (apiserver pkg/endpoints/handlers/response.go, watchListTransformer).
    */
   private withBlueprint({ form, encoding, apiVersion }: Accepts, type: ServedType, mark: KubeObject): KubeObject {
     const { annotations } = mark.metadata;
@@ -202,7 +205,7 @@ export function sendJson(
   send(response, code, "application/json", jsonBytes(body, isForPerson(response.req)), headers);
 }
 
-/** Whoever asks. */
+/** Always pretty-prints, regardless of the client. */
 export function sendIndented(response: ServerResponse, body: unknown): void {
   send(response, 200, "application/json", jsonBytes(body, true));
 }
@@ -210,7 +213,7 @@ export function sendIndented(response: ServerResponse, body: unknown): void {
 const jsonBytes = (body: unknown, isIndented: boolean): Buffer =>
   Buffer.from(isIndented ? jsonText(body, 2) : `${jsonText(body)}\n`);
 
-/** By `?pretty`, or else by the program that asks (apiserver pkg/endpoints/handlers/negotiation, isPrettyPrint). */
+/** Decided by `?pretty`, or else by the User-Agent (apiserver pkg/endpoints/handlers/negotiation, isPrettyPrint). */
 function isForPerson({ url = "", headers }: IncomingMessage): boolean {
   const asked = /[?&]pretty=([^&]+)/.exec(url)?.[1];
   return asked === undefined

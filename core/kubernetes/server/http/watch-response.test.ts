@@ -11,7 +11,8 @@ import { serveWatch } from "./watch-response.ts";
 const MEGABYTE = "x".repeat(1_000_000);
 
 /**
- * A watch of config maps whose client has read nothing yet. @param before so many large ones are there when it begins
+ * A ConfigMap watch whose client has read nothing yet. @param before the number of large ConfigMaps that exist when it
+ * starts
  */
 async function watching(
   before: number,
@@ -55,7 +56,7 @@ async function watching(
   return { served, answer: answer.on("error", unheard), add };
 }
 
-it("a client may take its time over all that was there before, and hears what happened meanwhile", async () => {
+it("lets a client read the initial events slowly, then delivers the later events", async () => {
   const { answer, add } = await watching(24);
   await add("new", "small");
   let lines = 0;
@@ -63,7 +64,7 @@ it("a client may take its time over all that was there before, and hears what ha
   expect(lines).toBe(25);
 });
 
-it("one that does not read the news is let go", async () => {
+it("disconnects a client that does not read new events", async () => {
   const { served, add } = await watching(0);
   for (let at = 0; at < 64 && !served.destroyed; at++) await add(`new-${at}`, MEGABYTE);
   expect(served.destroyed).toBe(true);

@@ -12,27 +12,24 @@ import type { Resource } from "../api.ts";
 import type { WatchSink } from "../registry/reads.ts";
 import type { Stream } from "../tracing/trace-stream.ts";
 
-/** A watch that names no time lives half an hour to an hour. */
+/** A watch without a timeout lasts 30 to 60 minutes. */
 const LIFE_S = 1800;
-/**
- * A client that does not read is let go: bytes of news that wait for it. What was there before its watch began may be
- * any amount.
- */
+/** A client is disconnected when this many bytes of new events are unread. Initial events do not count. */
 const WAITING_MAX = 8 * 1024 * 1024;
 
 export interface WatchResponseOptions {
   readonly resource: Resource;
   readonly namespace: string;
   readonly options: ListOptions;
-  /** how the client wants it */
+  /** the negotiated format */
   readonly form: WatchForm;
   readonly clock: Clock;
   readonly draw: () => number;
-  /** told of what is sent */
+  /** the trace of the sent events */
   readonly stream: Stream;
 }
 
-/** Resolves when the watch is over. @throws ApiError before anything was sent */
+/** Resolves when the watch has closed. @throws ApiError before anything was sent */
 export async function serveWatch(
   response: ServerResponse,
   { resource, namespace, options, form, clock, draw, stream }: WatchResponseOptions,

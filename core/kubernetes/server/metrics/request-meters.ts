@@ -8,7 +8,7 @@ import type { RequestInfo } from "../http/request-info.ts";
 
 /** Upper bounds of the remaining lifetime of certificates, from hours. */
 const LIFETIME_BOUNDS = [0, 0.5, 1, 2, 6, 12, 24, 48, 96, 168, 720, 2160, 4320, 8640].map((hours) => hours * 3600);
-/** Rows at most: names come from clients. */
+/** The maximum number of series, because label values come from clients. */
 const ROWS_MAX = 2000;
 
 export class RequestMeters {
@@ -17,12 +17,12 @@ export class RequestMeters {
   private readonly lifetimes = new Histogram(LIFETIME_BOUNDS);
   private readonly running = { mutating: 0, readOnly: 0, watches: 0 };
 
-  /** Something is being answered that is no watch. */
+  /** Whether a request other than a watch is in progress. */
   get busy(): boolean {
     return this.running.mutating + this.running.readOnly > 0;
   }
 
-  /** @returns to be called when it is over */
+  /** @returns a function to call when the request has finished */
   begin(info: RequestInfo): () => void {
     const kind =
       info.verb === "watch" ? "watches" : ["get", "list", "head"].includes(info.verb) ? "readOnly" : "mutating";
@@ -59,7 +59,7 @@ export class RequestMeters {
     this.lifetimes.observe(seconds);
   }
 
-  /** @param objects by resource, as far as they are known. @param startedAt ms */
+  /** @param objects the known object counts by resource @param startedAt ms */
   text(objects: ReadonlyMap<string, number>, startedAt: number): string {
     const { user, system } = process.cpuUsage();
     return [

@@ -11,7 +11,7 @@ export class StorageMeters {
 
   constructor(private readonly clock: Pick<Clock, "monotonic">) {}
 
-  /** @param resource such as "deployments.apps" @returns to be called when etcd has answered or failed */
+  /** @param resource such as "deployments.apps" @returns a function to call when etcd has responded or failed */
   begin(operation: StorageOperation, resource: string): () => void {
     const started = this.clock.monotonic();
     return () => {
@@ -27,7 +27,7 @@ export class StorageMeters {
     this.decodeErrors.set(labels, (this.decodeErrors.get(labels) ?? 0) + 1);
   }
 
-  /** @param sizes of each etcd cluster's database, bytes; undefined where it did not answer */
+  /** @param sizes the database size of each etcd cluster in bytes; undefined if it did not respond */
   text(sizes: readonly (number | undefined)[]): string {
     const known = sizes.flatMap((size, index) =>
       size === undefined ? [] : [[`storage_cluster_id="etcd-${index}"`, size] as const],

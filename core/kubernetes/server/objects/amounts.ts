@@ -4,14 +4,14 @@ import { at, isPlainObject, type JsonMap, listAt, textAt } from "./kube-object.t
 
 export const ZERO_QUANTITY: Quantity = { nanos: 0n, format: "decimal" };
 
-/** @returns undefined where nothing is said of it */
+/** @returns undefined if the resource is not listed */
 export function amountIn(amounts: unknown, name: string): Quantity | undefined {
   return isPlainObject(amounts) && amounts[name] !== undefined ? parseQuantity(String(amounts[name])) : undefined;
 }
 
 export const counted = (count: number): Quantity => ({ nanos: BigInt(count) * 1_000_000_000n, format: "decimal" });
 
-/** In the format of the first that is something. */
+/** The sum has the format of the first nonzero quantity. */
 export function sum(amounts: readonly (Quantity | undefined)[]): Quantity {
   return amounts.reduce<Quantity>(
     (all, one = ZERO_QUANTITY) => ({
@@ -27,10 +27,7 @@ export const amountText = (amount: Quantity | undefined): string => printQuantit
 export const containersOf = (pod: unknown): JsonMap[] =>
   [...listAt(pod, "spec.initContainers"), ...listAt(pod, "spec.containers")].filter(isPlainObject);
 
-/**
- * What a pod needs at its most: its containers together, or the greediest of those that run before them, with the
- * sidecars that are up by then.
- */
+/** A pod's peak usage: the sum of its containers, or its largest init container plus the sidecars running by then. */
 export function podAmount(pod: unknown, which: "requests" | "limits", name: string): Quantity {
   const of = (container: unknown): Quantity => amountIn(at(container, `resources.${which}`), name) ?? ZERO_QUANTITY;
   const first = listAt(pod, "spec.initContainers");

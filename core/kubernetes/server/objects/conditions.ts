@@ -10,7 +10,7 @@ export function conditionOf(object: KubeObject, type: string): JsonMap | undefin
 
 export const isReady = (object: KubeObject): boolean => conditionOf(object, "Ready")?.["status"] === "True";
 
-/** A condition in a list of them; its transition time moves with its status only. */
+/** Sets a condition in a list. Its transition time changes only when its status does. */
 export function withCondition(conditions: readonly unknown[], next: JsonMap, now: string): JsonMap[] {
   const known = conditions.filter(isPlainObject);
   const before = known.find((one) => one["type"] === next["type"]);

@@ -85,7 +85,7 @@ function requirement(reader: Reader): Requirement {
   if (operator === "in" || operator === "notin") return checked(key, operator, list(reader, bad), bad);
   if (operator !== "=" && operator !== "!=" && operator !== ">" && operator !== "<")
     return bad(`found '${word}', expected: ${OPERATORS}`);
-  // nothing may stand for the empty value
+  // the value may be empty
   const value =
     reader.token === "" || reader.token === ","
       ? ""

@@ -6,7 +6,7 @@ const matches = (text: string, labels: Record<string, string>): boolean =>
   matchesLabels(parseLabelSelector(text), labels);
 
 describe("label selectors", () => {
-  it("know equality, sets and existence", () => {
+  it("support equality, set and existence requirements", () => {
     expect(matches("app=web,tier!=db", { app: "web" })).toBe(true);
     expect(matches("app==web,tier!=db", { app: "web", tier: "db" })).toBe(false);
     expect(matches("app in (web, api)", { app: "api" })).toBe(true);
@@ -18,14 +18,14 @@ describe("label selectors", () => {
     expect(matches("gen>3", { gen: "4" })).toBe(true);
   });
 
-  it("refuse what is none", () => {
+  it("reject invalid syntax", () => {
     expect(() => parseLabelSelector("a b")).toThrow(
       "unable to parse requirement: found 'b', expected: in, notin, =, ==, !=, gt, lt",
     );
     expect(() => parseLabelSelector("app=web site")).toThrow("found 'site', expected: ',' or 'end of string'");
   });
 
-  it("come from objects too, and nothing selects nothing", () => {
+  it("are built from objects, and an absent selector matches nothing", () => {
     const selector = selectorOf({
       matchLabels: { a: "b" },
       matchExpressions: [{ key: "c", operator: "In", values: ["d", "e"] }],
@@ -39,13 +39,13 @@ describe("label selectors", () => {
 describe("field selectors", () => {
   const pod = { apiVersion: "v1", kind: "Pod", metadata: { name: "a", namespace: "b" }, spec: { nodeName: "m1" } };
 
-  it("compare fields that the type knows", () => {
+  it("compare the fields that the type supports", () => {
     expect(matchesFields(parseFieldSelector("metadata.name=a,spec.nodeName!=m2", ["spec.nodeName"]), pod)).toBe(true);
     expect(matchesFields(parseFieldSelector("status.phase=Running", ["status.phase"]), pod)).toBe(false);
     expect(matchesFields(parseFieldSelector("status.phase=", ["status.phase"]), pod)).toBe(true);
   });
 
-  it("refuse others", () => {
+  it("reject unsupported fields", () => {
     expect(() => parseFieldSelector("spec.x=1", ["spec.nodeName"])).toThrow("field label not supported: spec.x");
     expect(() => parseFieldSelector("spec.x=1", [])).toThrow('"spec.x" is not a known field selector');
   });

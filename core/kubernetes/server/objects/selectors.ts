@@ -37,8 +37,7 @@ export function selectorOf(value: unknown): LabelSelector | undefined {
 }
 
 /**
- * The pods that an object takes for its own. Replication controllers are older than metav1.LabelSelector, and name
- * labels alone.
+ * The selector for an object's pods. ReplicationControllers predate metav1.LabelSelector, and use a plain label map.
  */
 export function ownPods(object: KubeObject): LabelSelector | undefined {
   const selector = at(object, "spec.selector");
@@ -87,10 +86,7 @@ export interface FieldRequirement {
 
 const COMMON = ["metadata.name", "metadata.namespace"];
 
-/**
- * @param known which fields the type can be selected by, beside metadata.name and metadata.namespace. @throws ApiError
- *   400
- */
+/** @param known the type's selectable fields, besides metadata.name and metadata.namespace @throws ApiError 400 */
 export function parseFieldSelector(text: string, known: readonly string[]): readonly FieldRequirement[] {
   return text
     .split(/(?<!\\),/)

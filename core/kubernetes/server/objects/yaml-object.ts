@@ -12,7 +12,7 @@ export const KUBERNETES_YAML = { version: "1.1", intAsBigInt: true } as const;
 export function objectValue(document: Document, refusal: (words: string) => Error): unknown {
   visit(document, {
     Scalar(_key, node) {
-      // the library takes "." and "e5" for numbers, and "12:30" for one in base 60; Go leaves them, and dates, as text
+      // the library parses "." and "e5" as numbers, and "12:30" as base 60; Go keeps these, and dates, as strings
       const isText =
         node.value instanceof Date ||
         node.format === "TIME" ||

@@ -1,14 +1,14 @@
-/** A column of a Table, the two that nearly all kinds have, and the functions that make others. */
+/** Table columns: their type, the Name and Age columns, and helpers to build others. */
 import type { KubeObject } from "../../schema/index.ts";
 import { age } from "../../schema/durations.ts";
 import { at, isPlainObject, type JsonMap, listAt, numberAt, textAt } from "../objects/kube-object.ts";
 
-/** One column: its name, what stands in it, and whether only -o wide shows it. */
+/** One column: its name, its cell value, and whether only -o wide shows it. */
 export interface Column {
   readonly name: string;
   readonly type?: "string" | "integer" | "date" | "boolean" | "number";
   readonly wide?: true;
-  /** what kind of text it is */
+  /** the OpenAPI format */
   readonly format?: "name";
   cell(object: KubeObject, now: number): unknown;
 }
@@ -24,10 +24,7 @@ export const text = (name: string, path: string, otherwise = NONE): Column =>
   column(name, (object) => textAt(object, path) || otherwise);
 export const wideText = (name: string, path: string, otherwise = NONE): Column =>
   wide(name, (object) => textAt(object, path) || otherwise);
-/**
- * Some numbers stand in columns that are said to be text: what kubectl makes of them is the same, what a program sees
- * is not.
- */
+/** Some numeric columns are declared as strings. kubectl prints both alike, but API clients see the difference. */
 export const count = (name: string, path: string, type: "integer" | "string" = "integer"): Column => ({
   name,
   type,

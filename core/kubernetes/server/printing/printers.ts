@@ -29,7 +29,7 @@ const selector = (object: KubeObject, path: string): string => {
     ? NONE
     : labelSelectorText([...found].sort((a, b) => (a.key < b.key ? -1 : 1)));
 };
-/** Of the pods that an object makes. @param path where what it makes them of stands */
+/** The columns for an object's pod template. @param path the path of the template */
 const podColumns = (path: string): readonly [containers: Column, images: Column, selector: Column] => [
   wide("Containers", (object) =>
     maps(object, `${path}.template.spec.containers`)
@@ -67,7 +67,7 @@ const accessModes = (object: KubeObject, path: string): string =>
     .map((mode) => MODES[mode])
     .join(",");
 
-/** Objects from before the field have it as an annotation. */
+/** Objects that predate the field have it as an annotation. */
 const storageClass = column(
   "StorageClass",
   (object) =>
@@ -81,12 +81,12 @@ function storageClassName({ metadata: { name = "", annotations } }: KubeObject):
   return isDefault ? `${name} (default)` : name;
 }
 
-/** What a pod's containers say about it; the phase where they say nothing. */
+/** The status derived from a pod's containers, or else its phase. */
 function podStatus(pod: KubeObject): string {
   let reason = textAt(pod, "status.reason") || textAt(pod, "status.phase") || "Unknown";
   if (maps(pod, "spec.schedulingGates").length > 0) reason = "SchedulingGated";
   const first = maps(pod, "status.initContainerStatuses");
-  // one that goes on beside the others counts when it is ready
+  // a sidecar counts as initialized when it is ready
   const initializing = first.findIndex((one) => at(one, "state.terminated.exitCode") !== 0 && one["ready"] !== true);
   if (initializing >= 0 && pod.metadata.deletionTimestamp === undefined) {
     const why =
@@ -151,7 +151,7 @@ function restarts(pod: KubeObject, now: number): string {
   return times === 0 || last === "" ? String(times) : `${times} (${age(last, now)} ago)`;
 }
 
-/** Of a quota: its limits, or all else. */
+/** A quota's usage, either for its limits or for all other resources. */
 const quotaUse =
   (ofLimits: boolean) =>
   (quota: KubeObject): string =>
@@ -229,7 +229,7 @@ function endpoints(object: KubeObject): string {
   return firstOf(all) || NONE;
 }
 
-/** What an autoscaler goes by: how it is, and how it should be. */
+/** The current and target values of an autoscaler's metrics. */
 function metricTargets(scaler: KubeObject): string {
   const current = maps(scaler, "status.currentMetrics");
   const all = maps(scaler, "spec.metrics").map((metric, index) => {

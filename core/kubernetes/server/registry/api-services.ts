@@ -16,11 +16,11 @@ import { controllerTraceStart } from "../tracing/request-trace.ts";
 
 const GROUP = "apiregistration.k8s.io";
 const CONTEXT = { manager: "kube-apiserver", dryRun: false, fieldValidation: "Ignore", warn: () => undefined } as const;
-/** How often Services and endpoints are looked at, and a failed watch is opened again. */
+/** The interval for checking Services and endpoints, and for reopening a failed watch. */
 const EVERY_MS = 2000;
 
 export class ApiServices {
-  /** those that name a Service, by name */
+  /** the APIServices that name a Service, by name */
   private remote = new Map<string, KubeObject>();
   private endWatch: (() => void) | undefined;
   private watchTimer: Timer | undefined;

@@ -3,12 +3,14 @@
  * cluster DNS. Dynamic allocation uses it only when the upper band is full (KEP-3070, KEP-3668).
  */
 
-/** How many at the low end are kept: one in `share`, at least 16, at most `most`; none of a range no larger than 16. */
+/** The size of the lower band: 1/`share` of the range, at least 16 and at most `most`; 0 for a range of 16 or fewer. */
 export function staticBandSize(size: number, share: number, most: number): number {
   return size <= 16 ? 0 : Math.min(Math.max(16, Math.floor(size / share)), most);
 }
 
-/** @param draw from 0 up to 1. @returns a free place from 0 up to `count`; undefined where all are taken */
+/**
+ * @param draw a random number from 0 up to 1 @returns a free offset from 0 up to `count`; undefined if all are taken
+ */
 export function freeOffset(
   count: number,
   kept: number,

@@ -7,7 +7,7 @@ import { ApiError } from "../api-error.ts";
 import { at, isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-object.ts";
 import type { WriteContext, Writes } from "./writes.ts";
 
-/** @param now RFC 3339. @throws ApiError 409 where it cannot have one */
+/** @param now RFC 3339 @throws ApiError 409 if the pod cannot be bound */
 export function bound(pod: KubeObject, node: string, now: string): KubeObject {
   const { name = "" } = pod.metadata;
   const why = obstacle(pod);
@@ -35,7 +35,7 @@ function obstacle(pod: KubeObject): string | undefined {
   return listAt(pod, "spec.schedulingGates").length > 0 ? "has non-empty .spec.schedulingGates" : undefined;
 }
 
-/** Does what a Binding says, which has the name of its pod. @throws ApiError */
+/** Applies a Binding, which is named after its pod. @throws ApiError */
 export async function bind(
   pods: Writes,
   namespace: string,
@@ -50,11 +50,11 @@ export async function bind(
       : [`target.kind: Unsupported value: ${JSON.stringify(kind)}: supported values: "Node", "<empty>"`]),
     ...(node === "" ? ["target.name: Required value"] : []),
   ];
-  // Kubernetes gives these no status of their own
+  // Kubernetes has no specific status for these errors
   if (wrong.length > 0) throw new ApiError(500, "", wrong.length === 1 ? wrong[0]! : `[${wrong.join(", ")}]`);
   const [uid, annotations] = [textAt(binding, "metadata.uid"), at(binding, "metadata.annotations")];
   await pods.change(namespace, textAt(binding, "metadata.name"), "binding", context, (pod) => {
-    // a scheduler means the pod that it saw, not a later one of that name
+    // bind the pod that the scheduler saw, not a later one with the same name
     if (uid !== "") pod.metadata.uid = uid;
     if (isPlainObject(annotations))
       pod.metadata.annotations = { ...pod.metadata.annotations, ...(annotations as Record<string, string>) };

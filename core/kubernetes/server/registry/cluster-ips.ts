@@ -5,7 +5,7 @@ export class ClusterIps {
   private readonly base: number;
   private readonly size: number;
 
-  /** @param range "10.96.0.0/12". @throws Error where it is no such range */
+  /** @param range such as "10.96.0.0/12" @throws Error if the range is invalid */
   constructor(readonly range: string) {
     const found = /^(\d+)\.(\d+)\.(\d+)\.(\d+)\/(\d+)$/.exec(range);
     const bytes = found?.slice(1, 5).map(Number) ?? [];
@@ -29,9 +29,9 @@ export class ClusterIps {
     return offset > 0 && offset < this.size - 1;
   }
 
-  /** @param draw from 0 up to 1. @returns undefined where all are taken */
+  /** @param draw a random number from 0 up to 1 @returns undefined if all are taken */
   free(taken: ReadonlySet<string>, draw: () => number): string | undefined {
-    // neither the network's own address nor its broadcast is a place
+    // the network and broadcast addresses cannot be allocated
     const place = freeOffset(
       this.size - 2,
       staticBandSize(this.size, 16, 256),

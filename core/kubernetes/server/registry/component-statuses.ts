@@ -7,9 +7,9 @@ import { internal } from "../api-error.ts";
 import type { KubeObject } from "../../schema/index.ts";
 
 export interface ComponentHealth {
-  /** Unknown: it could not be asked */
+  /** Unknown if it could not be probed */
   readonly status: "True" | "False" | "Unknown";
-  /** what it says of itself */
+  /** the component's response */
   readonly message?: string;
   readonly error?: string;
 }

@@ -11,7 +11,7 @@ export function isEstablished(crd: KubeObject): boolean {
   );
 }
 
-/** Nobody else can have these names: the definition's own name is made of them. @param now RFC 3339 */
+/** The names cannot conflict, because the CRD's own name is derived from them. @param now RFC 3339 */
 export function established(crd: KubeObject, now: string): KubeObject {
   if (isEstablished(crd)) return crd;
   const condition = (type: string, reason: string, message: string): JsonMap => ({

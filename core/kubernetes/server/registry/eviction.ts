@@ -11,7 +11,7 @@ import { at, type JsonMap, numberAt, textAt } from "../objects/kube-object.ts";
 import { matchesLabels, selectorOf } from "../objects/selectors.ts";
 import type { WriteContext } from "./writes.ts";
 
-/** A budget without a selector is about no pod, one with an empty selector about all. */
+/** A budget without a selector matches no pod; one with an empty selector matches all. */
 export function covers(budget: KubeObject, pod: KubeObject): boolean {
   const selector = selectorOf(at(budget, "spec.selector"));
   return (
@@ -50,7 +50,7 @@ function refusal(why: string, retryAfterSeconds?: number): ApiError {
 
 const count = (budget: KubeObject, field: string): number => numberAt(budget, `status.${field}`, 0);
 
-/** A pod that serves nobody costs nothing, as long as enough others do. */
+/** Evicting a pod that is not ready does not use the budget, as long as enough others are healthy. */
 function isFree(pod: KubeObject, budget: KubeObject): boolean {
   if (isReady(pod)) return false;
   const desired = count(budget, "desiredHealthy");
@@ -61,8 +61,8 @@ function isFree(pod: KubeObject, budget: KubeObject): boolean {
 }
 
 /**
- * The budget with one disruption less, noted under the pod's name until the controller has seen it go. @throws ApiError
- * 429
+ * The budget with one disruption fewer, recorded under the pod's name until the controller sees the deletion. @throws
+ * ApiError 429
  */
 function charged(budget: KubeObject, podName: string, now: string): KubeObject {
   const name = `The disruption budget ${budget.metadata.name!}`;

@@ -23,10 +23,10 @@ export interface KubeletCredentials {
 
 const PORT = 10_250;
 const DIAL_MS = 10_000;
-/** Where a kubelet has another name for it than the API. */
+/** Subresources whose name differs in the kubelet's API. */
 const STEPS: Readonly<Record<string, string>> = { log: "containerLogs", portforward: "portForward" };
 
-/** Where a pod's kubelet listens, and what it calls the pod's streams there. */
+/** The address of a pod's kubelet, and the path of the pod's stream there. */
 export interface KubeletLocation {
   readonly host: string;
   readonly port: number;
@@ -39,7 +39,7 @@ export class KubeletClient {
     private readonly book: AddressBook,
   ) {}
 
-  /** @param node undefined: it is gone. @throws ApiError 400, 500 */
+  /** @param node undefined if the node no longer exists @throws ApiError 400, 500 */
   place(pod: KubeObject, node: KubeObject | undefined, subresource: string, query: URLSearchParams): KubeletLocation {
     const { name = "", namespace = "" } = pod.metadata;
     const on = textAt(pod, "spec.nodeName");
@@ -69,7 +69,7 @@ export class KubeletClient {
     return place;
   }
 
-  /** Passes a request that is not upgraded, such as for a log, and its answer. @throws ApiError 500 */
+  /** Proxies a request without an upgrade, such as for logs, and its response. @throws ApiError 500 */
   async pass(place: KubeletLocation, response: ServerResponse): Promise<void> {
     const url = `https://${at(place)}${place.path}`;
     const { request } = await import("node:https");
@@ -101,10 +101,7 @@ export class KubeletClient {
     });
   }
 
-  /**
-   * Joins a client that wants to speak another protocol with the kubelet: from here on bytes only pass. @throws
-   * ApiError 500
-   */
+  /** Connects a client that requested a protocol upgrade to the kubelet, then relays raw bytes. @throws ApiError 500 */
   async join(place: KubeletLocation, request: IncomingMessage, head: Buffer): Promise<void> {
     const kubelet = await new Promise<TLSSocket>((resolve, reject) => {
       const made = new HttpsAgent(this.credentials.ca).createConnection({
@@ -156,7 +153,7 @@ function at({ host, port }: Address): string {
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
-/** What a kubelet says where it does not do what it is asked. */
+/** The error for a kubelet's failure response. */
 async function refusalOf(code: number, answer: IncomingMessage): Promise<ApiError> {
   const parts: Buffer[] = [];
   for await (const part of answer) parts.push(part as Buffer);

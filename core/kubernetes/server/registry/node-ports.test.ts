@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { NodePorts } from "./node-ports.ts";
 
-it("a range is read in the three forms of --service-node-port-range", () => {
+it("parses the three forms of --service-node-port-range", () => {
   expect(["8000-8002", "8000+2", "8000"].map((text) => new NodePorts(text).range)).toEqual([
     "8000-8002",
     "8000-8002",
@@ -14,7 +14,7 @@ it("a range is read in the three forms of --service-node-port-range", () => {
   expect(() => new NodePorts("8000:9000")).toThrow("unable to parse port range");
 });
 
-it("a free port is found wherever the search begins, and none in a full range", () => {
+it("finds a free port from any starting point, and none in a full range", () => {
   const ports = new NodePorts("8000-8002");
   expect([0, 0.5, 0.99].map((drawn) => ports.free(new Set([8001, 8002]), () => drawn))).toEqual([8000, 8000, 8000]);
   expect(ports.free(new Set([8000, 8001, 8002]), () => 0)).toBeUndefined();

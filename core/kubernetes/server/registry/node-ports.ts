@@ -8,8 +8,8 @@ export class NodePorts {
   private readonly count: number;
 
   /**
-   * @param range "30000-32767", "30000+2767" or one port; the usual one where it is empty. @throws Error where it is no
-   *   such range
+   * @param range "30000-32767", "30000+2767" or one port; the default range if empty @throws Error if the range is
+   * invalid
    */
   constructor(range = DEFAULT_NODE_PORTS) {
     const [, first, sign, other] = /^(\d+)(?:([-+])(\d+))?$/.exec(range.trim() || DEFAULT_NODE_PORTS) ?? [];
@@ -29,7 +29,7 @@ export class NodePorts {
     return port >= this.first && port < this.first + this.count;
   }
 
-  /** @param draw from 0 up to 1. @returns undefined where all are taken */
+  /** @param draw a random number from 0 up to 1 @returns undefined if all are taken */
   free(taken: ReadonlySet<number>, draw: () => number): number | undefined {
     const { first, count } = this;
     const place = freeOffset(

@@ -26,7 +26,7 @@ function urlsOf(object: KubeObject): string[] {
 }
 
 /**
- * A change to a restored object does not register the addresses that it already had: a node's, not even with another
+ * Updating a restored object does not register the addresses that it already had, nor a node's address with another
  * port.
  */
 export function registerWritten(stored: StoredAddresses, { type, object, old, operation, context }: Write): void {

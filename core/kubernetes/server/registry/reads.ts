@@ -12,29 +12,29 @@ import type { ObjectEvent, ObjectWatchListener, ResourceStore } from "../storage
 import { groupVersion } from "../served-type.ts";
 import type { WatchCache } from "../storage/watch-cache.ts";
 
-/** On the mark after all that was there when a watch began. */
+/** The annotation of the bookmark that follows a watch's initial events. */
 export const INITIAL_EVENTS_END = "k8s.io/initial-events-end";
 
 export interface ObjectList {
   readonly items: readonly KubeObject[];
   readonly resourceVersion: string;
   readonly continue: string;
-  /** undefined: not known, as with selectors */
+  /** undefined if unknown, as with selectors */
   readonly remaining: number | undefined;
 }
 
 export interface WatchSink {
   event(type: "ADDED" | "MODIFIED" | "DELETED" | "BOOKMARK", object: KubeObject): void;
-  /** the last thing that is told */
+  /** the last call to the listener */
   error(status: Status): void;
 }
 
 export class Reads {
   constructor(
     private readonly store: ResourceStore,
-    /** undefined: this resource is never cached */
+    /** undefined if this resource is never cached */
     private readonly cache: WatchCache | undefined,
-    /** called when the cache answers a read */
+    /** called when a read is served from the cache */
     private readonly onCacheRead: () => void,
   ) {}
 
@@ -68,14 +68,14 @@ export class Reads {
   }
 
   /**
-   * What etcd holds, whatever the cache says: for decisions of the server itself, such as which addresses are free.
-   * @throws ApiError
+   * Reads from etcd, bypassing the cache, for the server's own decisions, such as which addresses are free. @throws
+   * ApiError
    */
   async stored(namespace: string): Promise<readonly KubeObject[]> {
     return (await this.pages(namespace, EVERYTHING, 0)).items;
   }
 
-  /** @returns how to end it */
+  /** @returns a function that cancels the watch */
   async watch(namespace: string, options: ListOptions, sink: WatchSink): Promise<() => void> {
     const { resourceVersion, initialEvents } = options;
     const state = resourceVersion === "" || resourceVersion === "0" || initialEvents;
@@ -92,7 +92,7 @@ export class Reads {
     const listener: ObjectWatchListener = {
       events: (events) => {
         for (const event of events) {
-          // a client that is ahead of the store hears nothing until the store is where it was
+          // a client that is ahead of the store gets no events until the store catches up
           if (event.revision <= after) continue;
           told.revision = event.revision;
           tell(event, namespace, options, sink);
@@ -121,7 +121,7 @@ export class Reads {
     const { cache } = this;
     if (cache === undefined) return this.pages(namespace, { ...options, limit: 0, from: undefined }, 0);
     let revision = Number(options.resourceVersion);
-    // a list by watch that names no revision is as fresh as one from etcd
+    // a streaming list without a resourceVersion is as consistent as a list from etcd
     if (options.initialEvents && options.resourceVersion === "") revision = await this.store.revision();
     await cache.upTo(revision);
     return this.fromCache(cache, namespace, options, 0);
@@ -159,7 +159,7 @@ export class Reads {
     };
   }
 
-  /** Pages of etcd until the limit is full of what is selected. */
+  /** Reads pages from etcd until enough objects match to fill the limit. */
   private async pages(namespace: string, options: ListOptions, revision: number): Promise<ObjectList> {
     const { limit } = options;
     const items: KubeObject[] = [];
@@ -211,14 +211,14 @@ function selectsAll({ labels, fields }: ListOptions): boolean {
   return labels.length === 0 && fields.length === 0;
 }
 
-/** An event as somebody with this selector sees it: an object may come into what is selected, and go out of it. */
+/** Translates an event for a watcher with this selector: an object may enter or leave the selection. */
 function tell(event: ObjectEvent, namespace: string, options: ListOptions, sink: WatchSink): void {
   if (namespace !== "" && event.object.metadata.namespace !== namespace) return;
   const now = event.type !== "DELETED" && selects(options, event.object);
   const before = event.previous !== undefined && selects(options, event.previous);
   if (now) sink.event(before ? "MODIFIED" : "ADDED", event.object);
   else if (before) {
-    // as it was, at the revision of its going
+    // the previous object, with the revision at which it left
     const gone = {
       ...event.previous!,
       metadata: { ...event.previous!.metadata, resourceVersion: String(event.revision) },

@@ -9,7 +9,7 @@ import { isPlainObject, type JsonMap, listAt, textAt } from "../objects/kube-obj
 
 export const SIGNING_REQUESTS = "certificatesigningrequests.certificates.k8s.io";
 
-/** @throws Error where there is none */
+/** @throws Error if the object has no valid request */
 export function requestIn(object: JsonMap): ReadRequest {
   return requestOfPem(Buffer.from(textAt(object, "spec.request"), "base64").toString());
 }
@@ -22,7 +22,7 @@ export function requestState(request: JsonMap): string {
   return `${decision}${has("Failed") ? ",Failed" : ""}${textAt(request, "status.certificate") === "" ? "" : ",Issued"}`;
 }
 
-/** The path `approval` changes the conditions and no more; `status` all but what was decided there. */
+/** The `approval` subresource changes only the conditions; `status` changes everything except the approval decision. */
 export function keepDecisions(object: KubeObject, old: KubeObject, subresource: string, now: string): void {
   const isDecision = ({ type }: JsonMap): boolean => type === "Approved" || type === "Denied";
   const [sent, kept] = [object, old].map((one) => listAt(one, "status.conditions").filter(isPlainObject)) as [

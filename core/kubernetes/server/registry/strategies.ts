@@ -9,13 +9,13 @@ import { isPlainObject, type JsonMap, listAt, sameJson, textAt } from "../object
 import { type ServedType, typeName } from "../served-type.ts";
 
 interface Strategy {
-  /** what was sent, in the form in which it is kept: whoever sent it owns these fields too */
+  /** normalizes the request to its stored form; the client owns the resulting fields too */
   read?(object: KubeObject): void;
   create?(object: KubeObject): void;
   update?(object: KubeObject, old: KubeObject): void;
 }
 
-/** A part of an object that is written in place; it is made where it is missing. */
+/** Returns a nested map for in-place changes, and creates it if it is missing. */
 export function part(object: JsonMap, name: string): JsonMap {
   const found = object[name];
   if (isPlainObject(found)) return found;
@@ -47,7 +47,7 @@ export function qosClass(pod: KubeObject): string {
   return guaranteed ? "Guaranteed" : "Burstable";
 }
 
-/** Shows what a kubelet runs by itself, from a file of its host. */
+/** Whether the pod is the mirror of a kubelet's static pod. */
 export function isMirror({ metadata }: KubeObject): boolean {
   return metadata.annotations?.[MIRROR] !== undefined;
 }
@@ -56,7 +56,7 @@ function tolerateSilence(pod: KubeObject): void {
   const spec = part(pod, "spec");
   const tolerations = listAt(spec, "tolerations").filter(isPlainObject);
   for (const key of ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"]) {
-    // without a key or an effect, a toleration is one for all
+    // an empty key or effect matches all
     if (
       !tolerations.some(
         (one) => [key, ""].includes(textAt(one, "key")) && ["NoExecute", ""].includes(textAt(one, "effect")),
@@ -140,7 +140,7 @@ const services: Strategy = {
       for (const port of listAt(spec, "ports").filter(isPlainObject)) delete port["nodePort"];
       return;
     }
-    // what was given stays given, also where an applied file does not name it
+    // allocated values are kept even if an applied manifest omits them
     for (const field of ["clusterIP", "clusterIPs", "ipFamilies", "ipFamilyPolicy"]) spec[field] ??= before[field];
     const ports = listAt(before, "ports").filter(isPlainObject);
     for (const port of listAt(spec, "ports").filter(isPlainObject)) {
@@ -165,9 +165,7 @@ const definitions: Strategy = {
   },
 };
 
-/**
- * Nothing is to run on a node of which nobody has said yet that it is ready (admission plugin TaintNodesByCondition).
- */
+/** No pod may be scheduled on a node until it is reported ready (admission plugin TaintNodesByCondition). */
 export const NOT_READY: JsonMap = { key: "node.kubernetes.io/not-ready", effect: "NoSchedule" };
 
 const nodes: Strategy = {
@@ -184,7 +182,7 @@ const nodes: Strategy = {
 
 const TEMPLATE_GENERATION = "deprecated.daemonset.template.generation";
 
-/** Templates are counted in an annotation that no client may set. */
+/** The template generation is kept in an annotation that clients cannot set. */
 const daemonsets: Strategy = {
   read({ metadata }) {
     metadata.annotations = { [TEMPLATE_GENERATION]: "0", ...metadata.annotations };
@@ -204,30 +202,26 @@ const daemonsets: Strategy = {
 
 const JOB_UID = "batch.kubernetes.io/controller-uid";
 
-/**
- * A job finds its pods by its own uid, unless somebody says that he knows better (pkg/registry/batch/job,
- * generateSelector).
- */
+/** A Job selects its pods by its own UID, unless manualSelector is set (pkg/registry/batch/job, generateSelector). */
 const jobs: Strategy = {
   create(job) {
     const spec = part(job, "spec");
     if (spec["manualSelector"] === true) return;
     const [uid, name] = [job.metadata.uid!, job.metadata.name!];
     const labels = part(part(part(spec, "template"), "metadata"), "labels");
-    // those of another job stay, and are refused: so it goes with a job that is made again from what `get -o yaml`
-    // printed
+    // another Job's labels are kept and then rejected, as happens when a Job is recreated from `get -o yaml` output
     for (const [label, value] of Object.entries(jobLabels(name, uid))) labels[label] ??= value;
     part(part(spec, "selector"), "matchLabels")[JOB_UID] ??= uid;
     labelJob(job);
   },
 };
 
-/** Neither goes while it is used (admission plugin StorageObjectInUseProtection). */
+/** Volumes and claims are not deleted while in use (admission plugin StorageObjectInUseProtection). */
 function protect(object: KubeObject, finalizer: string): void {
   object.metadata.finalizers = [...new Set([...(object.metadata.finalizers ?? []), finalizer])];
 }
 
-/** An older field and a newer one say the same. */
+/** Keeps dataSource and its successor dataSourceRef in sync. */
 function nameSourceTwice(claim: KubeObject): void {
   const spec = part(claim, "spec");
   const source = spec["dataSource"] ?? spec["dataSourceRef"];
@@ -274,7 +268,10 @@ const STRATEGIES: Readonly<Record<string, Strategy>> = {
   "customresourcedefinitions.apiextensions.k8s.io": definitions,
 };
 
-/** Metadata that act: replica sets take over a deployment's annotations, and a slice's labels say whose it is. */
+/**
+ * Metadata that increments the generation: ReplicaSets inherit a Deployment's annotations, and an EndpointSlice's
+ * labels identify its Service.
+ */
 const ALSO_COUNTED: Readonly<Record<string, "annotations" | "labels">> = {
   "deployments.apps": "annotations",
   "endpointslices.discovery.k8s.io": "labels",
@@ -301,7 +298,7 @@ function hasStatus(type: ServedType): boolean {
   return type.subresources.some(({ name }) => name === "status");
 }
 
-/** Everything but what describes the object and its state. */
+/** The object without its metadata and status. */
 function content(object: KubeObject): JsonMap {
   const { metadata: _, status: __, ...rest } = object;
   return rest;
@@ -311,7 +308,7 @@ export function afterRead(type: ServedType, object: KubeObject): void {
   STRATEGIES[typeName(type)]?.read?.(object);
 }
 
-/** Nobody who creates an object says what state it is in, but for a kubelet that registers its node. */
+/** The status is dropped on create, except when a kubelet registers its node. */
 export function withoutStatus(type: ServedType, object: KubeObject): KubeObject {
   if (!hasStatus(type) || typeName(type) === "nodes") return object;
   const { status: _, ...rest } = object;
@@ -324,7 +321,7 @@ export function beforeCreate(type: ServedType, object: KubeObject): void {
   STRATEGIES[typeName(type)]?.create?.(object);
 }
 
-/** A request changes the part that its path is for: the object but for its status, or its status alone. */
+/** A request changes only the part that its path addresses: the status, or everything else. */
 export function keepOtherParts(type: ServedType, object: KubeObject, old: KubeObject, subresource: string): void {
   if (subresource === "binding") return;
   if (subresource === "status" || subresource === "approval") {
@@ -360,7 +357,7 @@ export function keepOtherParts(type: ServedType, object: KubeObject, old: KubeOb
   else object["status"] = old["status"];
 }
 
-/** What follows from a change of the object itself. */
+/** Sets the fields that follow from an update of the main resource. */
 export function beforeUpdate(type: ServedType, object: KubeObject, old: KubeObject): void {
   STRATEGIES[typeName(type)]?.update?.(object, old);
   const also = ALSO_COUNTED[typeName(type)];

@@ -24,12 +24,12 @@ export interface SubresourcesOptions {
   readonly kubelets: KubeletClient;
   /** RFC 3339 */
   readonly now: () => string;
-  /** a patch of the object itself, which its status is patched by too */
+  /** the handler for patches of the object, also used for its status */
   readonly patch: (call: Call, resource: Resource) => Promise<void>;
 }
 
 const DONE = { kind: "Status", apiVersion: "v1", metadata: {}, status: "Success", code: 201 };
-/** Those that a client speaks another protocol for. */
+/** The subresources that need a protocol upgrade. */
 const STREAMS = ["exec", "attach", "portforward"];
 
 export class Subresources {
@@ -100,7 +100,7 @@ export class Subresources {
         );
         return;
       case "proxy": {
-        // the path as it was sent, behind /api/v1/nodes/NAME/proxy/
+        // the raw path after /api/v1/nodes/NAME/proxy/
         const below = info.path.split("/").slice(6).join("/");
         await this.options.kubelets.pass(
           this.options.kubelets.placeOn(await reads.get("", name), below, query),
@@ -111,25 +111,26 @@ export class Subresources {
       case "exec":
       case "attach":
       case "portforward":
-        // dialled first, as a real one does: who forgets to upgrade learns of a kubelet that is away all the same
+        // dial first, as kube-apiserver does, so that an unreachable kubelet is reported even to a client that did not
+        // upgrade
         await this.options.kubelets.pass(await this.place(call, await reads.get(namespace, name)), response);
     }
   }
 
-  /** The older path of a pod's binding, to which `kubectl create -f` sends one. @throws ApiError */
+  /** The legacy path for Bindings, which `kubectl create -f` uses. @throws ApiError */
   async bindings(call: Call): Promise<void> {
     const { answers, api, kinds } = this.options;
     const { verb, namespace, name } = call.info;
     if (namespace === "" || name !== "") throw noSuchResource();
     if (verb !== "create") throw methodNotAllowed();
     const binding = await objectOf(call, kinds, { kind: "Binding" });
-    // as of every object that is made at such a path
+    // as for every object created at such a path
     if (isPlainObject(binding["metadata"])) delete binding["metadata"]["uid"];
     await bind(api.named("", "pods")!.writes, namespace, binding, writeContext(call), this.options.now());
     await answers.plain(call, 201, DONE);
   }
 
-  /** A client that asks for another protocol. @throws ApiError */
+  /** Handles a protocol upgrade. @throws ApiError */
   async join(call: Call, resource: Resource, head: Buffer): Promise<void> {
     const { info, request } = call;
     const known = resource.type.subresources.find(({ name }) => name === info.subresource && STREAMS.includes(name));

@@ -41,22 +41,22 @@ export function wrongTypeError(
   return badRequest(`${kind} in version "${version}" cannot be handled as a ${type.kind}: ${why}`);
 }
 
-/** A patch whose outcome is no object of the type. */
+/** A patch whose result is not a valid object of the type. */
 export function invalidPatchResult(outcome: JsonMap, why: string): ApiError {
   const sorted = Object.fromEntries(Object.entries(outcome).sort(([a], [b]) => (a < b ? -1 : 1)));
   const message = `Invalid value: ${JSON.stringify(jsonText(sorted))}: ${why}`;
   return invalid({ group: "", plural: "", kind: "" }, "", [{ reason: "FieldValueInvalid", message, field: "patch" }]);
 }
 
-/** What stands where a schema wants something else; which words Go uses for it depends on what is wanted. */
+/** Describes a value of the wrong type. Go's wording depends on the expected type. */
 function foundText(expected: string, value: unknown): string {
   if (expected === "string") return `&value.valueUnstructured{Value:${goSource(value)}}`;
   return expected.startsWith("numeric") && typeof value === "string" ? "string" : `&{${goText(value)}}`;
 }
 
 /**
- * An applied configuration that is not as the type's schema says. @param found what reading it found: an error, or the
- * first unknown field
+ * An applied configuration that does not match the type's schema. @param found the decoding error, or the first unknown
+ * field
  */
 export function applySchemaError({ apiVersion, kind, metadata }: KubeObject, found: ShapeError | string): ApiError {
   const said =
@@ -81,7 +81,7 @@ function managerText({ manager = "", operation, apiVersion = "", subresource }: 
   return `${JSON.stringify(manager)}${subresource === undefined ? "" : ` with subresource ${JSON.stringify(subresource)}`} using ${apiVersion}`;
 }
 
-/** Fields that an applied configuration wants otherwise than who owns them. */
+/** The error for applied fields that conflict with their managers' values. */
 export function conflicts(all: readonly ApplyConflict[]): ApiError {
   const sorted = all
     .map(({ owner, field }) => ({ owner: managerText(owner), field }))

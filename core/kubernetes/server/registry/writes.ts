@@ -18,27 +18,27 @@ import type { User } from "../auth/identity.ts";
 import { keepDecisions, SIGNING_REQUESTS } from "./signing-requests.ts";
 import { warningsOf } from "../warnings/index.ts";
 
-/** How one request wants its write. */
+/** The options of one write request. */
 export interface WriteContext {
   readonly manager: string;
   readonly dryRun: boolean;
-  /** of unknown fields */
+  /** how unknown fields are handled */
   readonly fieldValidation: "Strict" | "Warn" | "Ignore";
-  /** told to the client in a Warning header */
+  /** sends a Warning header to the client */
   warn(text: string): void;
-  /** what a server-side apply has worked out already; undefined: worked out here */
+  /** managedFields that server-side apply has already computed; if undefined, they are computed here */
   readonly applied?: ObjectMeta["managedFields"];
-  /** absent: a controller of this process */
+  /** absent for an in-process controller */
   readonly user?: User;
 }
 
-/** What is asked of the rest of the server. */
+/** The admission hooks that the rest of the server provides. */
 export interface Admission {
   /** Fills in what depends on other objects. @throws ApiError */
   mutate(write: Write): Promise<void>;
-  /** Of an object that keeps the rules of its kind. @throws ApiError */
+  /** Called for an object that passed schema validation. @throws ApiError */
   validate(write: Write): Promise<void>;
-  /** It is stored, or will not be. */
+  /** Called when the write has succeeded or failed. */
   ended(write: Write): void;
 }
 
@@ -104,7 +104,7 @@ export class Writes {
       delete metadata[field];
     metadata.uid = this.around.newUid();
     metadata.creationTimestamp = this.around.now();
-    // who creates an object owns what he said and its defaults, not what the server adds
+    // the creator owns the submitted fields and their defaults, not the fields that the server adds
     this.track(undefined, object, context, "");
     beforeCreate(this.type, object);
     const write: Write = { operation: "CREATE", type: this.type, subresource: "", object, old: undefined, context };
@@ -154,7 +154,7 @@ export class Writes {
     if (kind === "application/apply-patch+yaml") return this.apply(namespace, name, subresource, patch, force, context);
     const object = await this.change(namespace, name, subresource, context, (current) => {
       const outcome = this.patched(current, kind, patch);
-      // what a patch leaves is read from text with sorted keys
+      // a patch result is decoded from text with sorted keys
       const changed = this.read(outcome, context, (why) => invalidPatchResult(outcome, why));
       checkName(changed, name);
       const { uid } = changed.metadata;
@@ -172,8 +172,8 @@ export class Writes {
   }
 
   /**
-   * Any change of the server's own, such as a new scale; "scale" changes the object too, "binding" may give a pod its
-   * node.
+   * An update by the server itself, such as a new scale. "scale" also changes the object, and "binding" may assign a
+   * pod's node.
    */
   async change(
     namespace: string,
@@ -194,7 +194,7 @@ export class Writes {
     }
   }
 
-  /** @returns undefined where another writer was faster */
+  /** @returns undefined after a write conflict */
   private async admitChange(
     namespace: string,
     name: string,
@@ -205,7 +205,7 @@ export class Writes {
     await this.around.admission.mutate(write);
     this.judge(next, [
       ...this.newlyWrong(next, current),
-      // these change a pod as nobody else may, and nothing else of it
+      // these subresources change otherwise immutable pod fields, and nothing else
       ...(subresource === "binding" || subresource === "ephemeralcontainers"
         ? []
         : this.around.kinds.validateUpdate(next, this.withDefaults(current))),
@@ -221,27 +221,25 @@ export class Writes {
     return this.writeAt(namespace, name, current.metadata.resourceVersion, next, current);
   }
 
-  /** Controllers of this process would not listen. */
+  /** In-process controllers get no warnings, because they would ignore them. */
   private advise({ object, old, subresource, context }: Write): void {
     if (context.user === undefined || !["", "scale"].includes(subresource)) return;
     for (const text of warningsOf(this.type, object, old)) context.warn(text);
   }
 
-  /** What was stored before a field had a default is not changed by getting it. */
+  /** Applying a default to an object that was stored before the default existed does not count as a change. */
   private withDefaults(stored: KubeObject): KubeObject {
     const object = structuredClone(stored);
     this.around.kinds.applyDefaults(object, this.type.schema);
     return object;
   }
 
-  /**
-   * What was stored before there was a rule against it can still be labelled, given a status and rid of its finalizers.
-   */
+  /** An object stored before a validation rule existed can still get labels and a status, and lose its finalizers. */
   private newlyWrong(next: KubeObject, current: KubeObject): readonly FieldError[] {
     const { kinds } = this.around;
     const errors = kinds.validate(next, this.type.schema);
     if (errors.length === 0 || this.type.custom) return errors;
-    // what is wrong may move within its list; each old error excuses one
+    // an invalid element may move within its list; each old error excuses one new one
     const placeless = (error: FieldError): string =>
       kinds.fieldErrorText({ ...error, field: error.field.replace(/\[\d+\]/g, "[]") });
     const known = kinds.validate(current, this.type.schema).map(placeless);
@@ -252,7 +250,7 @@ export class Writes {
     });
   }
 
-  /** @returns undefined where another writer was faster: everything is made again from what it left */
+  /** @returns undefined after a write conflict; the caller retries with the new object */
   private async writeAt(
     namespace: string,
     name: string,
@@ -292,7 +290,7 @@ export class Writes {
     if (typeName(this.type) === SIGNING_REQUESTS) keepDecisions(object, current, subresource, this.around.now());
     keepOtherParts(this.type, object, current, subresource);
     this.around.kinds.applyDefaults(object, this.type.schema);
-    // who changes an object owns what he said, not what follows from it
+    // the client owns the submitted fields, not the derived ones
     if (subresource !== "binding") this.track(current, object, context, subresource);
     if (subresource === "" || subresource === "scale") beforeUpdate(this.type, object, current);
     return object;
@@ -368,8 +366,8 @@ export class Writes {
   }
 
   /**
-   * @param context absent: admission is not asked @returns what DELETE answers: the object while it remains, otherwise
-   *   a Status. @throws ApiError
+   * @param context if absent, admission is skipped @returns the DELETE response: the object while it remains, otherwise
+   * a Status @throws ApiError
    */
   async delete(
     namespace: string,
@@ -393,7 +391,7 @@ export class Writes {
         await this.around.admission.mutate(write);
         await this.around.admission.validate(write);
       }
-      // a namespace that goes already is emptied first, whatever is asked meanwhile
+      // a terminating namespace must be emptied first, regardless of further delete requests
       if (
         typeName(this.type) === "namespaces" &&
         current.metadata.deletionTimestamp !== undefined &&
@@ -442,7 +440,7 @@ export class Writes {
     }
   }
 
-  /** The object as its deletion leaves it, should it stay. */
+  /** The object as marked for deletion, in case it is not removed immediately. */
   private marked(object: KubeObject, options: DeleteOptions): KubeObject {
     const { metadata } = object;
     const finalizers = new Set(metadata.finalizers);
@@ -474,7 +472,7 @@ export class Writes {
     return Math.max(0, grace ?? numberAt(object, "spec.terminationGracePeriodSeconds", GRACE_S));
   }
 
-  /** Its deletion was asked for, and nothing holds it any more. */
+  /** Whether deletion was requested and nothing blocks it any more. */
   private isGone(object: KubeObject): boolean {
     const { metadata } = object;
     if (metadata.deletionTimestamp === undefined || (metadata.finalizers?.length ?? 0) > 0) return false;
@@ -507,7 +505,7 @@ export class Writes {
           return kinds.jsonPatch(start, patch as unknown[]) as JsonMap;
         } catch (error) {
           if (!(error instanceof PatchError)) throw error;
-          // what is wrong with it is kept to itself, as in Kubernetes
+          // the details are withheld from the client, as in Kubernetes
           throw new ApiError(
             422,
             "Invalid",
@@ -521,7 +519,10 @@ export class Writes {
     }
   }
 
-  /** @param refuse makes the error where it is no object of this type. @throws ApiError 400, or what `refuse` makes */
+  /**
+   * @param refuse builds the error if the JSON is not an object of this type @throws ApiError 400, or the error from
+   * `refuse`
+   */
   private read(json: JsonMap, context: WriteContext, refuse?: (why: string) => ApiError): KubeObject {
     const { kind, version } = this.type;
     if (!this.type.custom) {
@@ -619,7 +620,7 @@ function keepSystemFields(metadata: ObjectMeta, current: ObjectMeta): void {
     metadata.managedFields = current.managedFields;
 }
 
-/** Nothing but times of managed fields tells them apart. */
+/** Whether the objects differ only in managedFields timestamps. */
 function sameButFields(a: KubeObject, b: KubeObject): boolean {
   const bare = (object: KubeObject): JsonMap => {
     const { managedFields = [], ...metadata } = object.metadata;

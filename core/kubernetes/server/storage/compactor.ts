@@ -20,13 +20,13 @@ const CALL_MS = 10_000;
 const COMPACTED = new EtcdError("Compacted").message;
 
 export class Compactor {
-  /** what this server knows of the key: how often it was written, and the revision when it was asked last */
+  /** the key's last known version, and the revision of the last transaction */
   private version = 0;
   private revision = 0;
   private timer: Timer | undefined;
   private over = false;
 
-  /** @param intervalMs 0: never */
+  /** @param intervalMs 0 disables compaction */
   constructor(
     private readonly client: Pick<Client, "txn" | "compact">,
     private readonly clock: Clock,
@@ -73,7 +73,7 @@ export class Compactor {
     const seen = this.revision;
     this.revision = answer.header?.revision ?? 0;
     if (!answer.succeeded) {
-      // another one did it: its count is ours from now on
+      // another API server compacted: adopt the key's version
       this.version = answer.responses[0]?.responseRange?.kvs[0]?.version ?? 0;
       return;
     }

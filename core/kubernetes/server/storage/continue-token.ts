@@ -5,7 +5,7 @@
 import { badRequest } from "../api-error.ts";
 
 export interface ContinueToken {
-  /** -1: as of now, after the revision was compacted */
+  /** -1 for the current revision, after the original one was compacted */
   readonly revision: number;
   readonly start: string;
 }
@@ -22,7 +22,7 @@ export function parseContinue(text: string): ContinueToken {
     throw badRequest(`invalid continue token: continue key is not valid: ${why}`);
   };
   const odd = /[^A-Za-z0-9_-]/.exec(text)?.index;
-  // base64url in groups of four; a last one of a single letter is none
+  // base64url comes in groups of four; a final group of one character is invalid
   if (odd !== undefined || text.length % 4 === 1) bad(`illegal base64 data at input byte ${odd ?? text.length - 1}`);
   let value: { readonly v?: unknown; readonly rv?: unknown; readonly start?: unknown };
   try {

@@ -21,7 +21,7 @@ const SIZES: Readonly<Record<Cipher, readonly number[]>> = {
   secretbox: [32],
 };
 
-/** Which transformer the objects of a type go through. */
+/** The transformer for each resource type. */
 export type TransformerFor = (type: Pick<ServedType, "group" | "plural">) => Transformer;
 
 export const noEncryption: TransformerFor = () => transformerOf([]);

@@ -16,7 +16,7 @@ const storageKey = "/registry/secrets/default/a";
 
 describe("encryption at rest", () => {
   it.each(["aescbc", "aesgcm", "secretbox"] as const)(
-    "%s: a value carries its provider and key name, and opens again",
+    "%s: prefixes a value with its provider and key name, and decrypts it",
     (cipher) => {
       const transformer = parseEncryptionConfig(config(withKey(cipher), "identity: {}"))(secrets);
       const sealed = transformer.seal(Buffer.from("top secret"), storageKey);
@@ -26,20 +26,20 @@ describe("encryption at rest", () => {
     },
   );
 
-  it("binds a value to its key where the cipher can", () => {
+  it("binds a value to its storage key if the cipher supports it", () => {
     const transformer = parseEncryptionConfig(config(withKey("aesgcm")))(secrets);
     const sealed = transformer.seal(Buffer.from("top secret"), storageKey);
     expect(() => transformer.open(sealed, `${storageKey}b`)).toThrow("cipher: message authentication failed");
   });
 
-  it("identity in front writes plain and still reads what was sealed", () => {
+  it("writes plaintext when identity is first, and still reads encrypted values", () => {
     const sealed = parseEncryptionConfig(config(withKey("aescbc")))(secrets).seal(Buffer.from("x"), storageKey);
     const turned = parseEncryptionConfig(config("identity: {}", withKey("aescbc")))(secrets);
     expect(turned.seal(Buffer.from("x"), storageKey).toString()).toBe("x");
     expect(turned.open(sealed, storageKey).toString()).toBe("x");
   });
 
-  it("knows what would be sealed otherwise today", () => {
+  it("detects values encrypted with a stale provider or key", () => {
     const sealedBy = (...providers: string[]) =>
       parseEncryptionConfig(config(...providers))(secrets).seal(Buffer.from("x"), storageKey);
     const stale = (sealed: Buffer, ...providers: string[]): boolean =>
@@ -56,7 +56,7 @@ describe("encryption at rest", () => {
     ]);
   });
 
-  it("without the key nothing is read", () => {
+  it("cannot read a value without its key", () => {
     const sealed = parseEncryptionConfig(config(withKey("aescbc", "old")))(secrets).seal(Buffer.from("x"), storageKey);
     expect(() => parseEncryptionConfig(config(withKey("aescbc", "new")))(secrets).open(sealed, storageKey)).toThrow(
       "no matching prefix found",
@@ -65,7 +65,7 @@ describe("encryption at rest", () => {
     expect(() => plain.open(sealed, storageKey)).toThrow("identity transformer tried to read encrypted data");
   });
 
-  it("refuses a configuration that is none", () => {
+  it("rejects an invalid configuration", () => {
     expect(() => parseEncryptionConfig("kind: Pod")).toThrow(EncryptionConfigError);
     expect(() => parseEncryptionConfig(config("aescbc: {keys: [{name: a, secret: c2hvcnQ=}]}"))).toThrow(
       "secret is not of the expected length, got 5",

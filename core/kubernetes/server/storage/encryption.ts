@@ -7,12 +7,13 @@ import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
 import { openBox, sealBox } from "./secretbox.ts";
 
 export interface Transformer {
-  /** @param key the storage key: authenticated with the value, where the cipher can */
+  /** @param key the storage key, authenticated with the value if the cipher supports it */
   seal(plain: Buffer, key: string): Buffer;
-  /** @throws Error where none of the providers can read it */
+  /** @throws Error if no provider can read the value */
   open(sealed: Buffer, key: string): Buffer;
   /**
-   * whether it would be sealed otherwise today: then even an unchanged object is written, which is how keys are rotated
+   * whether the value uses an old provider or key; then even an unchanged object is written, which is how keys are
+   * rotated
    */
   isStale(sealed: Buffer): boolean;
 }
@@ -38,7 +39,7 @@ function plainOrThrow(sealed: Buffer): Buffer {
   return sealed;
 }
 
-/** @param providers in the order of the configuration; none: nothing is sealed */
+/** @param providers in configuration order; if empty, nothing is encrypted */
 export function transformerOf(providers: readonly Provider[]): Transformer {
   const [first] = providers;
   if (first === undefined) return NOTHING;

@@ -67,7 +67,7 @@ export class EtcdStore implements KeyValueStore {
   async put(key: string, atRevision: number, value: Buffer, ttl: number): Promise<Written> {
     const lease = ttl > 0 ? await told(this.leases.lease(ttl)) : 0n;
     const put = RequestOp.create({ requestPut: PutRequest.create({ key: Buffer.from(key), value, lease }) });
-    // a create does not ask what stands there: AlreadyExists says enough
+    // a create does not read the existing value, because AlreadyExists is enough
     return this.write(key, atRevision, put, atRevision === 0 ? [] : [rangeOf(key)]);
   }
 
@@ -114,7 +114,7 @@ function rangeOf(key: string): RequestOp {
   return RequestOp.create({ requestRange: RangeRequest.create({ key: Buffer.from(key), limit: 1 }) });
 }
 
-/** Values are views of the answer, which lives until they are decoded: that happens at once. */
+/** Values are views into the response, which is retained only until they are decoded, right away. */
 function keyValue(kv: EtcdKeyValue): KeyValue {
   return { key: kv.key.toString("utf8"), value: kv.value, modRevision: kv.modRevision };
 }
@@ -165,9 +165,9 @@ function storeError(error: unknown): StoreError {
 }
 
 /**
- * Each prefix has a stream of its own, as each resource has in Kubernetes. etcd tells no progress on a stream while one
- * of its watchers waits for a revision that is still to come, as every new one does: on a shared stream that held up
- * fresh reads of all other resources until somebody wrote.
+ * Each prefix has its own stream, as each resource does in Kubernetes. etcd sends no progress notification on a stream
+ * while one of its watchers waits for a future revision, as every new watcher does. On a shared stream, that blocked
+ * consistent reads of all other resources until the next write.
  */
 function streamFor(prefix: string): Readonly<Record<string, string>> {
   return { ...REQUIRE_LEADER, prefix: encodeURIComponent(prefix) };

@@ -5,19 +5,19 @@
 import type { Client } from "../../../etcd/client/index.ts";
 import type { Clock } from "../../../base/platform/clock.ts";
 
-/** A lease lives 5 % longer than its objects should, at most so much, s. */
+/** A lease lasts 5% longer than its objects' TTL, up to a maximum in seconds. */
 const REUSE_SHARE = 0.05;
 const CALL_MS = 10_000;
 
 export interface LeaseReuse {
-  /** for how long one lease is given to new objects, s; --lease-reuse-duration-seconds */
+  /** --lease-reuse-duration-seconds: how long one lease is reused for new objects */
   readonly seconds: number;
-  /** to how many objects at most */
+  /** the maximum number of objects per lease */
   readonly objects: number;
 }
 
 export class EventLeases {
-  /** by how long it lives: those of events and of API servers */
+  /** by TTL, which differs between Events and API server leases */
   private readonly last = new Map<number, { readonly id: Promise<bigint>; readonly until: number; objects: number }>();
 
   constructor(

@@ -13,38 +13,38 @@ export interface Page {
   readonly items: readonly KeyValue[];
   /** of the whole range */
   readonly count: number;
-  /** there are more keys behind the last */
+  /** more keys follow the last one */
   readonly more: boolean;
-  /** the store's, when it answered */
+  /** the store's revision at the time of the response */
   readonly revision: number;
 }
 
 export type Written =
   | { readonly done: true; readonly revision: number }
-  /** the key was at another revision: what stands there now */
+  /** the key had a different revision; `current` is its present value */
   | { readonly done: false; readonly current: KeyValue | undefined; readonly revision: number };
 
 export interface KeyEvent {
   readonly type: "put" | "delete";
   readonly key: string;
-  /** of a delete: empty */
+  /** empty for a delete */
   readonly value: Buffer;
-  /** before this event; undefined where there was none */
+  /** the value before this event, if any */
   readonly previous: KeyValue | undefined;
   readonly created: boolean;
   readonly revision: number;
 }
 
 export interface KeyWatchListener {
-  /** all events of one answer, in order */
+  /** all events of one response, in order */
   events(events: readonly KeyEvent[]): void;
-  /** nothing has happened up to this revision that was not told */
+  /** all events up to this revision have been delivered */
   progress(revision: number): void;
-  /** it is over */
+  /** the watch has closed */
   failed(error: StoreError): void;
 }
 
-/** Why the store did not do it. "compacted" and "future" are about the revision that was asked for. */
+/** A failed store operation. "compacted" and "future" refer to the requested revision. */
 export class StoreError extends Error {
   override readonly name = "StoreError";
   constructor(
@@ -66,19 +66,25 @@ export class StoreTimeout extends StoreError {
 export interface KeyValueStore {
   /** One key, linearizable. @throws StoreError */
   get(key: string): Promise<{ readonly found: KeyValue | undefined; readonly revision: number }>;
-  /** Keys from `start` up to `end`, ordered. @param limit 0: all. @param revision 0: now. @throws StoreError */
+  /**
+   * Keys from `start` up to `end`, in order. @param limit 0 for all @param revision 0 for the current one @throws
+   * StoreError
+   */
   range(start: string, end: string, limit: number, revision: number): Promise<Page>;
-  /** Puts if the key is at that revision, 0 meaning that it is not there. @param ttl s; 0: none. @throws StoreError */
+  /**
+   * Puts if the key is at that revision; 0 requires that it does not exist. @param ttl in seconds; 0 for none @throws
+   * StoreError
+   */
   put(key: string, atRevision: number, value: Buffer, ttl: number): Promise<Written>;
   /** Deletes if the key is at that revision. @throws StoreError */
   delete(key: string, atRevision: number): Promise<Written>;
   /** Events of all keys with this prefix, from that revision on. */
   watch(prefix: string, fromRevision: number, listener: KeyWatchListener): { cancel(): void };
-  /** Has the watches of this prefix tell their progress. */
+  /** Requests a progress notification for the watches of this prefix. */
   askProgress(prefix: string): void;
 }
 
-/** The first string behind all that begin with this prefix, for prefixes that end in "/". */
+/** The range end for a prefix that ends in "/". */
 export function endOf(prefix: string): string {
   return `${prefix.slice(0, -1)}${String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)}`;
 }

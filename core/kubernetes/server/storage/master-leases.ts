@@ -24,7 +24,7 @@ export interface MasterLeasesOptions {
   readonly log: (text: string) => void;
 }
 
-/** As Kubernetes has them: how long a word holds, s, and how often it is said. */
+/** The lease TTL in seconds and the renewal interval, as in Kubernetes. */
 const TTL_S = 15;
 const EVERY_MS = 10_000;
 const AGAIN_MS = 1000;
@@ -49,12 +49,12 @@ export class MasterLeases {
     this.prefix = `${options.root.replace(/\/$/, "")}/masterleases/`;
   }
 
-  /** The first word is said at once. */
+  /** The first renewal is immediate. */
   start(): void {
     this.round();
   }
 
-  /** Takes this server out of the endpoints, so that nobody is sent to it any more. */
+  /** Removes this server from the endpoints, so that no client is routed to it. */
   async close(): Promise<void> {
     this.over = true;
     this.timer?.cancel();
@@ -96,7 +96,7 @@ export class MasterLeases {
     await this.write(await this.living());
   }
 
-  /** The value is an Endpoints object with one address, its generation counted so that each word is another one. */
+  /** The value is an Endpoints object with one address. Its generation is incremented, so that each renewal differs. */
   private async renew(): Promise<void> {
     const { store, kinds, address } = this.options;
     const value = kinds.encodeStored({
@@ -120,7 +120,7 @@ export class MasterLeases {
 
   private async write(addresses: readonly string[]): Promise<void> {
     const { api, port } = this.options;
-    // the last one to go leaves the endpoints as they are: there is nobody to tell
+    // the last server to stop leaves the endpoints unchanged, because no server is left to serve them
     if (addresses.length === 0) return;
     const subsets = [{ addresses: addresses.map((ip) => ({ ip })), ports: [{ name: "https", port, protocol: "TCP" }] }];
     const labels = { "endpointslice.kubernetes.io/skip-mirror": "true" };
@@ -159,7 +159,7 @@ async function put({ reads, writes }: Resource, object: KubeObject, fields: read
   }));
 }
 
-/** What counts of it: defaults that were filled in do not. */
+/** The fields to compare, ignoring defaults. */
 function shape(value: unknown): unknown {
   if (!Array.isArray(value)) return value;
   return value.filter(isPlainObject).map((one): JsonMap => ({

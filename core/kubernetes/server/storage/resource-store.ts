@@ -31,7 +31,7 @@ import type { StorageMeters, StorageOperation } from "../metrics/storage-meters.
 export interface ObjectPage {
   readonly items: readonly KubeObject[];
   readonly revision: number;
-  /** the last key of this page, where there are more */
+  /** the last key of this page, if there are more */
   readonly last: string | undefined;
   readonly remaining: number;
 }
@@ -39,7 +39,7 @@ export interface ObjectPage {
 export interface ObjectEvent {
   readonly type: "ADDED" | "MODIFIED" | "DELETED";
   readonly object: KubeObject;
-  /** what was there before; undefined for ADDED */
+  /** the previous object; undefined for ADDED */
   readonly previous: KubeObject | undefined;
   readonly revision: number;
 }
@@ -50,7 +50,7 @@ export interface ObjectWatchListener {
   failed(error: ApiError): void;
 }
 
-/** Says what an object becomes; the same object again: nothing is written. @throws ApiError */
+/** Returns the updated object, or the same object to skip the write. @throws ApiError */
 export type Modify = (current: KubeObject) => KubeObject;
 
 export interface ResourceStoreOptions {
@@ -60,7 +60,7 @@ export interface ResourceStoreOptions {
   readonly root: string;
   readonly kinds: Pick<Kinds, "encodeStored" | "decodeStored" | "keepUnknownFields">;
   readonly transformer: Transformer;
-  /** how long an object lives, s; 0: for ever */
+  /** the objects' TTL in seconds; 0 for none */
   readonly ttl: number;
   readonly meters: StorageMeters;
 }
@@ -74,7 +74,7 @@ export class ResourceStore {
   readonly type: ServedType;
   /** ends in "/" */
   readonly prefix: string;
-  /** objects that were read from values which would be sealed otherwise today */
+  /** objects whose stored values use an old encryption provider or key */
   private readonly stale = new WeakSet<KubeObject>();
   /** the stored values of objects that were read singly, for the write that may follow */
   private readonly values = new WeakMap<KubeObject, Buffer>();
@@ -84,7 +84,7 @@ export class ResourceStore {
     this.prefix = `${options.root.replace(/\/$/, "")}/${options.type.storagePrefix}/`;
   }
 
-  /** An object that was read here and must be written even unchanged, so that it is sealed as it is today. */
+  /** Whether an object must be written even if unchanged, to encrypt it with the current key. */
   isStale(object: KubeObject): boolean {
     return this.stale.has(object);
   }
@@ -106,7 +106,7 @@ export class ResourceStore {
   /** @param namespace "": all. @throws ApiError 410, 504 */
   async list(namespace: string, limit: number, revision: number, from?: ContinueToken): Promise<ObjectPage> {
     const prefix = this.type.namespaced && namespace !== "" ? `${this.prefix}${namespace}/` : this.prefix;
-    // key after the last one that was given out
+    // the key after the last one returned
     const start = from === undefined ? prefix : `${prefix}${from.start}`;
     const at = from === undefined ? revision : from.revision;
     const page = await this.ask("list", this.options.store.range(start, endOf(prefix), limit, at), at, from);
@@ -119,7 +119,7 @@ export class ResourceStore {
     };
   }
 
-  /** The object as it would be answered, had it been written. */
+  /** The object as a write would return it, for a dry run. */
   tried(object: KubeObject): KubeObject {
     const { resourceVersion } = object.metadata;
     const stored = this.decode(this.encode(object), 0);
@@ -142,8 +142,8 @@ export class ResourceStore {
   }
 
   /**
-   * @param known what the caller believes to stand there: saves a read when it is true
-   * @throws ApiError 404, and whatever `modify` throws about an object that was just read
+   * @param known the caller's copy of the stored object, which saves a read if it is current @throws ApiError 404, and
+   * whatever `modify` throws for a freshly read object
    */
   async update(namespace: string, name: string, modify: Modify, known?: KubeObject): Promise<KubeObject> {
     const key = this.keyOf(namespace, name);
@@ -160,14 +160,14 @@ export class ResourceStore {
       try {
         next = modify(structuredClone(current));
       } catch (error) {
-        // a refusal that rests on an old object is none
+        // a rejection based on a stale object does not count
         if (fresh) throw error;
         current = undefined;
         continue;
       }
       const bytes = this.encode(next);
       if (this.encode(current).equals(bytes)) {
-        // what has not changed is not written, provided that it is what stands there, sealed as it is today
+        // skip the write if the object is unchanged, current, and encrypted with the current key
         if (!fresh) {
           current = undefined;
           continue;
@@ -192,7 +192,7 @@ export class ResourceStore {
     );
   }
 
-  /** @param check looks at what stands there and may refuse. @returns what was deleted. @throws ApiError 404 */
+  /** @param check receives the stored object and may throw @returns the deleted object @throws ApiError 404 */
   async delete(
     namespace: string,
     name: string,
@@ -266,7 +266,7 @@ export class ResourceStore {
     return this.options.kinds.encodeStored(this.type.form?.toStored(bare) ?? bare);
   }
 
-  /** What was written is answered as it will be read: with what is only filled in then. */
+  /** A write returns the object as a read would, including the fields that are filled in on read. */
   private decode(bytes: Buffer, revision: number): KubeObject {
     const stored = this.options.kinds.decodeStored(bytes);
     return withRevision(this.type.form?.fromStored(stored) ?? stored, revision);
@@ -317,7 +317,7 @@ export class ResourceStore {
   }
 }
 
-/** It stands after what identifies the object, where Kubernetes prints it. */
+/** Places resourceVersion after the identifying fields, where Kubernetes prints it. */
 function withRevision(object: KubeObject, revision: number): KubeObject {
   const metadata: KubeObject["metadata"] = {};
   for (const field of ["name", "generateName", "namespace", "uid"] as const)

@@ -15,12 +15,12 @@ const box = hex(`f3ffc7703f9400e52a7dfb4b3d3305d98e993b9f48681273c29650ba32fc76c
   90224368517acfeabd6bb3732bc0e9da99832b61ca01b6de56244a9e88d5f9b37973f622a43d14a6599b1f654cb45a74e355a5`);
 
 describe("secretbox", () => {
-  it("seals and opens NaCl's own example", () => {
+  it("encrypts and decrypts NaCl's test vector", () => {
     expect(sealBox(text, nonce, key)).toEqual(box);
     expect(openBox(box, nonce, key)).toEqual(text);
   });
 
-  it("does not open what was changed", () => {
+  it("rejects a modified box", () => {
     const bad = Buffer.from(box);
     bad[20]! ^= 1;
     expect(openBox(bad, nonce, key)).toBeUndefined();

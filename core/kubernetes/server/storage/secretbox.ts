@@ -48,7 +48,7 @@ function derivedKey(key: Buffer, nonce: Buffer): Buffer {
   return out;
 }
 
-/** So many bytes of the key stream. */
+/** The requested number of key stream bytes. */
 function keyStream(key: Buffer, nonce: Buffer, length: number): Buffer {
   const sub = derivedKey(key, nonce);
   const out = Buffer.alloc(Math.ceil(length / 64) * 64);
@@ -90,7 +90,7 @@ export function sealBox(text: Buffer, nonce: Buffer, key: Buffer): Buffer {
   return Buffer.concat([authenticator(sealed, stream.subarray(0, 32)), sealed]);
 }
 
-/** @returns undefined where the box was not made with this key and nonce */
+/** @returns undefined if the box was not made with this key and nonce */
 export function openBox(box: Buffer, nonce: Buffer, key: Buffer): Buffer | undefined {
   if (box.length < 16) return undefined;
   const sealed = box.subarray(16);

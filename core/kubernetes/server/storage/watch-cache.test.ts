@@ -33,7 +33,7 @@ beforeEach(async () => {
   await create("kept");
 });
 
-describe("a list after a restore, of a resource that nobody listed before", () => {
+describe("the first list of a resource after a restore", () => {
   async function restore(bump: number): Promise<void> {
     const snapshot = store.revision;
     await create("ghost");

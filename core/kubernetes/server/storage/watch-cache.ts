@@ -16,8 +16,8 @@ const WINDOW = 200;
 /** How long a read waits for a revision that the cache has not seen, ms. */
 const FRESH_MS = 3000;
 /**
- * etcd leaves a question for progress unanswered while any watcher of the stream is behind: it is asked again, as
- * Kubernetes does, ms.
+ * The interval for repeating a progress request, as in Kubernetes: etcd ignores one while any watcher of the stream is
+ * behind.
  */
 const ASK_MS = 100;
 const RELIST_MS = [100, 200, 500, 1000];
@@ -26,7 +26,7 @@ const BOOKMARK_MS = 60_000;
 
 interface Waiter {
   readonly revision: number;
-  /** it has etcd to fall back on, so it does not wait for a cache that has failed */
+  /** the reader can fall back to etcd, so it does not wait for a failed cache */
   readonly canFallBack: boolean;
   done(reached: boolean): void;
 }
@@ -38,7 +38,7 @@ export class WatchCache {
   private readonly waiters = new Set<Waiter>();
   /** the newest revision known to be complete */
   private revision = 0;
-  /** of the oldest event that is not kept any more, or of the list */
+  /** the revision of the last event dropped from the window, or of the initial list */
   private floor = 0;
   private onReady: () => void = () => undefined;
   private readonly filled = new Promise<void>((resolve) => (this.onReady = resolve));
@@ -57,10 +57,7 @@ export class WatchCache {
     private readonly log: (text: string) => void,
   ) {}
 
-  /**
-   * Every cache is filled at the server's start: one that was filled only by its first reader would miss what a restore
-   * does to it.
-   */
+  /** Every cache is filled at startup. A cache filled by its first reader would not show the effect of a restore. */
   start(): void {
     void this.fill();
     this.beat();
@@ -85,8 +82,7 @@ export class WatchCache {
 
   /**
    * The wait of a consistent list. A cache that is ahead of etcd passes at once, which is why lists are stale after a
-   * restore.
-   * @param revision etcd's current one @returns false where the cache has failed or stays behind
+   * restore. @param revision etcd's current one @returns false if the cache has failed or stays behind
    */
   async catchesUp(revision: number): Promise<boolean> {
     return this.failure === "" && (this.revision >= revision || this.waitFor(revision, true));
@@ -127,7 +123,7 @@ export class WatchCache {
     return all.sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([, object]) => object);
   }
 
-  /** How far it is, for whoever looks. */
+  /** The cache's progress, for the trace. */
   fact(): CacheFact {
     const { type } = this.store;
     const state = !this.ready ? "filling" : this.watcher === undefined ? "cut off" : "watching";
@@ -142,7 +138,7 @@ export class WatchCache {
     };
   }
 
-  /** Events after `revision`, those that were before now included. @throws ApiError 410 */
+  /** Events after `revision`, including past ones. @throws ApiError 410 */
   watch(revision: number, listener: ObjectWatchListener): { cancel(): void } {
     if (revision < this.floor) throw expired(`too old resource version: ${revision} (${this.floor})`);
     const missed = this.events.filter((event) => event.revision > revision);
@@ -151,7 +147,7 @@ export class WatchCache {
     return { cancel: () => void this.listeners.delete(listener) };
   }
 
-  /** Bookmarks for whoever watches: etcd is asked how far it is. */
+  /** Requests progress from etcd, so that watchers get bookmarks. */
   private beat(): void {
     this.heartbeat = this.clock.after(BOOKMARK_MS, () => {
       if (this.listeners.size > 0 && this.watcher !== undefined) this.store.askProgress();
@@ -234,7 +230,7 @@ export class WatchCache {
   }
 
   private reached(revision: number): void {
-    // etcd's own may be lower than ours after a restore: a cache never goes back
+    // etcd's revision may be lower after a restore, but a cache never goes back
     if (revision <= this.revision) return;
     this.revision = revision;
     for (const listener of [...this.listeners]) listener.progress(revision);
@@ -271,12 +267,12 @@ export class WatchCache {
   }
 }
 
-/** The storage layer's own message, without what an answer to a client adds. */
+/** The storage layer's message, without the additions for a client response. */
 function reasonOf({ cause, message }: ApiError): string {
   return cause instanceof StoreError ? cause.message : message.replace(/^Internal error occurred: /, "");
 }
 
-/** As a reflector names what it lists: "*core.Secret". */
+/** The type name in a reflector's messages, such as "*core.Secret". */
 function goType(type: ServedType): string {
   return type.custom
     ? `${groupVersion(type)}, Kind=${type.kind}`

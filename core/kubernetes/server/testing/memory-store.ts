@@ -12,7 +12,7 @@ import {
 interface Watching {
   readonly prefix: string;
   readonly listener: KeyWatchListener;
-  /** it hears of nothing before this revision */
+  /** the first revision to deliver */
   next: number;
 }
 
@@ -22,7 +22,7 @@ export class MemoryStore implements KeyValueStore {
   /** while it is set every request fails with it */
   failure: StoreError | undefined;
   writes = 0;
-  /** so many questions for progress stay without an answer */
+  /** the number of progress requests to ignore */
   questionsLost = 0;
   private readonly history: KeyEvent[] = [];
   private readonly watchers = new Set<Watching>();
@@ -94,7 +94,7 @@ export class MemoryStore implements KeyValueStore {
     this.breakWatches(new StoreError("compacted", "etcdserver: mvcc: required revision has been compacted"));
   }
 
-  /** Ends all watches, as a member that goes away does. */
+  /** Fails all watches, as the loss of a member does. */
   breakWatches(error: StoreError): void {
     const all = [...this.watchers];
     this.watchers.clear();

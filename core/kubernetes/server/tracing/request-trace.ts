@@ -3,7 +3,7 @@ import type { Clock } from "../../../base/platform/clock.ts";
 import type { EtcdOperation, ObjectName, RequestFact } from "../../../base/probe/apiserver-channel.ts";
 import { ApiError } from "../api-error.ts";
 
-/** Calls to etcd that are told of one request; a list of many pages has more. */
+/** The maximum number of etcd calls reported per request; a list with many pages makes more. */
 const OPERATIONS_MAX = 64;
 const TEXT_MAX = 500;
 
@@ -30,7 +30,7 @@ export function controllerTraceStart(
   return { from: "controller", verb, subresource: "", uri: "", agent, command: "", session: "" };
 }
 
-/** The controller behind a User-Agent, by the name that it has in events; undefined: it is no part of the cluster. */
+/** The controller's event source name for a User-Agent; undefined if the client is not a cluster component. */
 export function controllerBehind(agent: string): string | undefined {
   const [, program] = /^(kube-controller-manager|kube-scheduler|kubelet)\//.exec(agent) ?? [];
   return program === "kube-scheduler"
@@ -40,7 +40,7 @@ export function controllerBehind(agent: string): string | undefined {
 
 export class RequestTrace {
   user = "";
-  /** how the server knows who asks, and which rule lets him */
+  /** how the client was authenticated, and which rule authorized it */
   knownBy = "";
   allowedBy = "";
   readonly admitted: string[] = [];
@@ -80,7 +80,7 @@ export class RequestTrace {
     this.cached = true;
   }
 
-  /** The object that was answered; what was created had no name before. */
+  /** Records the object in the response, since a created object may have had no name before. */
   about(
     metadata: { readonly name?: string; readonly namespace?: string; readonly resourceVersion?: string } | undefined,
   ): void {
@@ -99,7 +99,7 @@ export class RequestTrace {
     this.message = (error instanceof Error ? error.message : String(error)).slice(0, TEXT_MAX);
   }
 
-  /** Told once; what comes after is not part of it. @param code HTTP's; 0 of a controller */
+  /** Reports the trace once; later calls are not included. @param code the HTTP status; 0 for a controller */
   end(code: number): void {
     if (this.over) return;
     this.over = true;

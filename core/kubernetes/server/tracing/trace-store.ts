@@ -10,8 +10,7 @@ type Found = Pick<EtcdOperation, "revision" | "found" | "keys"> & { readonly con
 export type StoreTrace = Pick<Trace, "sight" | "on" | "current" | "now" | "add">;
 
 /**
- * For another etcd than the main one: its calls are noted, but its revisions are a count of their own and tell nothing
- * of the main one.
+ * The trace for a secondary etcd. Its calls are recorded, but its revisions are unrelated to those of the main etcd.
  */
 export function secondaryStoreTrace(trace: Trace): StoreTrace {
   return {
@@ -59,7 +58,7 @@ export class TraceStore implements KeyValueStore {
     return this.inner.watch(prefix, fromRevision, {
       events: (events) => {
         const at = this.trace.now();
-        // a watch that catches up tells of the past
+        // a watch that is catching up reports old revisions
         answered(this.trace, Math.max(this.trace.sight.revision, events.at(-1)?.revision ?? 0), at);
         if (this.trace.on)
           for (const { key, revision, type, created } of events)
@@ -79,10 +78,7 @@ export class TraceStore implements KeyValueStore {
   }
 }
 
-/**
- * The client's grants of leases with the same eye on them: most objects that live for a while share a lease, and ask
- * for none.
- */
+/** Traces the client's lease grants too. Most objects with a TTL share a lease and cause no grant. */
 export function tracedGrants(client: Pick<Client, "leaseGrant">, trace: StoreTrace): Pick<Client, "leaseGrant"> {
   return {
     leaseGrant: (request, options) =>
@@ -99,7 +95,7 @@ async function note<T>(
   read: (answer: T) => Found,
 ): Promise<T> {
   const at = trace.now();
-  // the request that makes the call, also when its answer comes after somebody stopped looking
+  // capture the calling request now, because the response may arrive after tracing has stopped
   const act = trace.current;
   const writes = op === "put" || op === "delete";
   try {
@@ -115,7 +111,7 @@ async function note<T>(
     const message = error instanceof Error ? error.message : String(error);
     const code = error instanceof StoreError ? error.code : "other";
     if (code === "unavailable") Object.assign(trace.sight, { failure: message, failedAt: now });
-    // a store that answers reads and refuses writes has an alarm or no quorum
+    // a store that serves reads but rejects writes has an alarm or no quorum
     if (writes && (code === "unavailable" || code === "other")) trace.sight.refused = message;
     act?.did({
       op,
@@ -133,7 +129,7 @@ async function note<T>(
   }
 }
 
-/** @param asked when the call began: an answer that a newer one has overtaken does not tell that the store went back */
+/** @param asked when the call started, so that an out-of-order response is not mistaken for a revision rollback */
 function answered({ sight }: StoreTrace, revision: number, at: number, asked = at): void {
   if (revision === 0 || (revision < sight.revision && asked <= sight.answeredAt)) return;
   if (revision < sight.revision) sight.forgotten = sight.highest;

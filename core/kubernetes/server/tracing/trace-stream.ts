@@ -11,7 +11,7 @@ export interface StreamStart {
   readonly agent: string;
   readonly command: string;
   readonly session: string;
-  /** resourceVersion as asked for */
+  /** the requested resourceVersion */
   readonly asked: string;
 }
 
@@ -35,7 +35,7 @@ export class Stream {
     this.openedAt = clock.now();
   }
 
-  /** What was there before has been sent; from here on events are news. */
+  /** Marks the end of the initial events. */
   open(): void {
     this.opened = true;
   }
@@ -61,7 +61,7 @@ export class Stream {
     this.tell(this.fact());
   }
 
-  /** Whether there is something to tell since it was asked last. */
+  /** Whether the stream has changed since the last call. */
   moved(): boolean {
     const { changed } = this;
     this.changed = false;

@@ -23,7 +23,7 @@ const about = {
   name: "a",
 };
 
-/** Time that goes on only when it is told to. */
+/** A clock that advances only manually. */
 class StillClock implements Clock {
   private time = 1000;
   private timers: { readonly at: number; readonly fire: () => void }[] = [];
@@ -100,8 +100,8 @@ const only = (): RequestFact => {
   return all[0]!;
 };
 
-describe("what an API server tells", () => {
-  it("begins with what is open when it serves, and ends with it", async () => {
+describe("API server tracing", () => {
+  it("reports open streams once tracing starts, and nothing after it closes", async () => {
     const stream = trace.stream({ ...about, from: "http", user: "kubernetes-admin", asked: "12" });
     await create();
     clock.go(5000);
@@ -114,14 +114,14 @@ describe("what an API server tells", () => {
     expect(records("stream")).toHaveLength(1);
   });
 
-  it("is nothing where no lab started it", async () => {
+  it("reports nothing outside a lab", async () => {
     const alone = new Trace(clock);
     alone.start();
     expect(alone.on).toBe(false);
     expect(alone.begin(about)).toBeUndefined();
   });
 
-  it("names the transaction of a write: what it compared with and the revision that it made", async () => {
+  it("reports a write's transaction, with its compared and resulting revisions", async () => {
     trace.start();
     await create();
     const request = only();
@@ -141,7 +141,7 @@ describe("what an API server tells", () => {
     expect(request.operations.at(-1)!.revision).toBe(found!.modRevision);
   });
 
-  it("says of a transaction that was not done what stands there", async () => {
+  it("reports a failed transaction as a conflict", async () => {
     await create();
     trace.start();
     await expect(create()).rejects.toThrow("already exists");
@@ -152,7 +152,7 @@ describe("what an API server tells", () => {
     expect(only().operations.at(-1)).toMatchObject({ op: "put", asked: 0, outcome: "conflict" });
   });
 
-  it("tells a read from the cache from one that asked etcd", async () => {
+  it("distinguishes cache reads from etcd reads", async () => {
     await create();
     trace.start();
     await trace.during({ ...about, verb: "get" }, () => maps.reads.get("default", "a", "0"));
@@ -168,7 +168,7 @@ describe("what an API server tells", () => {
     ]);
   });
 
-  it("keeps requests that run at the same time apart", async () => {
+  it("keeps concurrent requests separate", async () => {
     trace.start();
     await Promise.all([create("a"), create("b")]);
     expect(
@@ -178,7 +178,7 @@ describe("what an API server tells", () => {
     ).toEqual(["/registry/configmaps/default/a", "/registry/configmaps/default/b"]);
   });
 
-  it("has etcd's own words where etcd did not answer, and says when it does again", async () => {
+  it("reports etcd's error message, and its recovery", async () => {
     trace.start();
     store.failure = new StoreError("unavailable", "etcdserver: request timed out");
     await expect(create()).rejects.toThrow("request timed out");
@@ -195,7 +195,7 @@ describe("what an API server tells", () => {
     expect(records("caches").at(-1)!.etcd).toMatchObject({ failure: "", refused: "", revision: store.revision });
   });
 
-  it("says how far each cache is, and once more only when that is news", async () => {
+  it("reports each cache's revision, and again only when it changes", async () => {
     await create("first");
     trace.start();
     const { caches } = records("caches").at(-1)!;
@@ -225,7 +225,7 @@ describe("what an API server tells", () => {
     ]);
   });
 
-  it("tells what was sent on a watch, from the moment on when it tells news", () => {
+  it("reports the events sent on a watch after its initial events", () => {
     trace.start();
     const stream = trace.stream({ ...about, from: "http", user: "u", asked: "" });
     stream.sent("ADDED", 4);
@@ -243,7 +243,7 @@ describe("what an API server tells", () => {
     });
   });
 
-  it("drops and counts what does not fit while the lab is slow", async () => {
+  it("drops and counts records that overflow the queue while the lab is slow", async () => {
     trace.start();
     busy = true;
     for (let count = 0; count < 2100; count++) trace.begin(about)!.end(200);
@@ -256,7 +256,7 @@ describe("what an API server tells", () => {
     await Promise.resolve();
   });
 
-  it("takes an answer that was overtaken for no way back in time, and one to a later question for one", async () => {
+  it("detects a revision rollback, but not from an out-of-order response", async () => {
     const answers: ((revision: number) => void)[] = [];
     const slow = Object.assign(new MemoryStore(), {
       get: () => new Promise((give) => answers.push((revision) => give({ found: undefined, revision }))),
@@ -278,7 +278,7 @@ describe("what an API server tells", () => {
     expect(trace.sight).toMatchObject({ revision: 700, highest: 901, forgotten: 901 });
   });
 
-  it("is bounded for one request too", () => {
+  it("limits the operations recorded for one request", () => {
     trace.start();
     const act = trace.begin(about)!;
     for (let count = 0; count < 100; count++)

@@ -16,9 +16,9 @@ import { Stream, type StreamStart } from "./trace-stream.ts";
 /** Records that wait for the next batch; more are dropped and counted. */
 const WAITING_MAX = 2000;
 const GATHER_MS = 40;
-/** How often caches and streams tell how far they are. */
+/** How often caches and streams report their progress. */
 const BEAT_MS = 1000;
-/** Streams that are told of; the newest ones are not, where there are more. */
+/** The maximum number of reported streams; the newest are omitted. */
 const STREAMS_MAX = 512;
 
 export interface TraceTarget {
@@ -28,7 +28,7 @@ export interface TraceTarget {
 }
 
 export class Trace {
-  /** etcd as the last calls found it: kept always, because it costs nothing */
+  /** the state of etcd as of the last calls; always tracked, because it is cheap */
   readonly sight = {
     revision: 0,
     answeredAt: 0,
@@ -38,7 +38,7 @@ export class Trace {
     failedAt: 0,
     refused: "",
   } satisfies ObservedEtcd;
-  /** of all caches there are now */
+  /** the state of all current caches */
   caches: () => readonly CacheFact[] = () => [];
   private readonly context = new AsyncLocalStorage<RequestTrace>();
   private readonly streams = new Set<Stream>();
@@ -51,7 +51,7 @@ export class Trace {
   private opened = 0;
   private told = "";
 
-  /** @param target undefined: there is no lab */
+  /** @param target undefined outside a lab */
   constructor(
     private readonly clock: Clock,
     private readonly target?: TraceTarget,
@@ -61,7 +61,7 @@ export class Trace {
     return this.telling;
   }
 
-  /** From now on all is told, and first what is open already. */
+  /** Starts reporting, beginning with the streams that are already open. */
   start(): void {
     if (this.target === undefined) return;
     this.telling = true;
@@ -80,12 +80,12 @@ export class Trace {
     return this.clock.now();
   }
 
-  /** The request that the running code works for; undefined for what the server does by itself, and without a lab. */
+  /** The trace of the current request; undefined for the server's background work, and outside a lab. */
   get current(): RequestTrace | undefined {
     return this.telling ? this.context.getStore() : undefined;
   }
 
-  /** undefined without a lab */
+  /** Returns undefined outside a lab. */
   begin(start: RequestTraceStart): RequestTrace | undefined {
     if (!this.telling) return undefined;
     return new RequestTrace(++this.acts, this.clock, start, (fact) => this.add(fact));
@@ -95,12 +95,12 @@ export class Trace {
     return act === undefined ? work() : this.context.run(act, work);
   }
 
-  /** What a request brings about and does not wait for is not its own. */
+  /** Runs work outside the current request's trace, such as work that the request does not wait for. */
   outside<T>(work: () => T): T {
     return this.telling ? this.context.exit(work) : work();
   }
 
-  /** A whole request that comes over no wire. */
+  /** Traces a whole in-process request. */
   async during<T extends { readonly metadata?: object }>(start: RequestTraceStart, work: () => Promise<T>): Promise<T> {
     const act = this.begin(start);
     if (act === undefined) return work();
@@ -116,7 +116,7 @@ export class Trace {
     }
   }
 
-  /** A watch begins. It is known before `start` too, which tells of it then. */
+  /** Registers a new watch. One that opens before `start` is reported then. */
   stream(start: StreamStart): Stream {
     const stream = new Stream(
       ++this.opened,

@@ -5,7 +5,7 @@ import { amountIn, amountText } from "../objects/amounts.ts";
 import { at, isPlainObject, listAt, textAt } from "../objects/kube-object.ts";
 
 export type Warnings = Iterable<string>;
-/** What to say of each name that is out of date. */
+/** The advice for each deprecated name. */
 export type Advice = Readonly<Record<string, string>>;
 
 export const below = (path: string, field: string): string => (path === "" ? field : `${path}.${field}`);
@@ -15,7 +15,7 @@ export function itemsOf(value: unknown, field: string, path: string): (readonly 
   return listAt(value, field).map((item, index) => [item, `${below(path, field)}[${index}]`]);
 }
 
-/** @param say the path of a key that the map has */
+/** @param say builds the path for a key that is present in the map */
 export function* keysIn(map: unknown, advice: Advice, say: (key: string) => string): Warnings {
   if (isPlainObject(map))
     for (const [key, words] of Object.entries(advice)) if (map[key] !== undefined) yield `${say(key)}: ${words}`;
@@ -38,7 +38,7 @@ export const NODE_LABELS: Advice = {
 export const labelAdvice = (label: string): string | undefined =>
   Object.hasOwn(NODE_LABELS, label) ? NODE_LABELS[label] : undefined;
 
-/** Of a field whose value is a label of nodes. */
+/** Checks a field whose value is a node label key. */
 export function* nodeLabel(value: unknown, field: string, path: string): Warnings {
   const label = textAt(value, field);
   const advice = labelAdvice(label);
@@ -63,7 +63,7 @@ export function* claimSpec(spec: unknown, path: string): Warnings {
 const gone = (deprecated: number, removed: number): string =>
   `deprecated in v1.${deprecated}, non-functional in v1.${removed}+`;
 
-/** Of pods' volumes and persistent ones alike. */
+/** Applies to both pod volumes and PersistentVolumes. */
 export const OLD_DRIVERS: Advice = {
   cephfs: gone(28, 31),
   glusterfs: gone(25, 26),
@@ -80,6 +80,6 @@ export const OLD_POD_DRIVERS: Advice = {
   gitRepo: "deprecated in v1.11",
 };
 
-/** Kubernetes' warning spells one of them otherwise than its field. */
+/** Kubernetes' warning spells one driver differently from its field. */
 export const driversIn = (source: unknown, path: string, drivers: Advice): Warnings =>
   keysIn(source, drivers, (driver) => `${path}.${driver === "storageos" ? "storageOS" : driver}`);

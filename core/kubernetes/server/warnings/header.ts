@@ -3,7 +3,7 @@
  * client's header limit.
  */
 const LETTERS_MAX = 4096;
-/** of each, where all are too many */
+/** the length of each warning if the total is too long */
 const SHORTENED = 256;
 
 /** The values of the header `Warning`. */
@@ -16,10 +16,10 @@ export function warningValues(warnings: readonly string[]): string[] {
     if (sent >= LETTERS_MAX) break;
     const told = tooMany ? letters.slice(0, SHORTENED) : letters;
     const text = told.join("");
-    // no header can carry these
+    // control characters are not allowed in headers
     if (/\p{Cc}/u.test(text)) continue;
     sent += told.length;
-    // node sends each letter of a header as one byte
+    // Node sends each character of a header as one byte
     values.push(Buffer.from(`299 - "${text.replace(/["\\]/g, "\\$&")}"`).toString("latin1"));
   }
   return values;

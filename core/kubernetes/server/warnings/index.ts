@@ -20,7 +20,7 @@ import {
 } from "./fields.ts";
 import { podWarnings } from "./pod.ts";
 
-/** @param old undefined: the object is new */
+/** @param old undefined for a create */
 type Warn = (object: KubeObject, old: KubeObject | undefined) => Warnings;
 
 const CLASS_ANNOTATION = {
@@ -40,7 +40,7 @@ function* hostName({ metadata: { name = "" } }: KubeObject, usedIn: string): War
     yield `metadata.name: this is used in ${usedIn}, which can result in surprising behavior; a DNS label is recommended: [${faults.join(" ")}]`;
 }
 
-/** Who only labels it is not told again. */
+/** An update that leaves the spec unchanged, such as a new label, gets no warning. */
 function template(object: KubeObject, old: KubeObject | undefined, path = "spec.template"): Warnings {
   return old !== undefined && old.metadata.generation === object.metadata.generation
     ? []
@@ -150,7 +150,7 @@ const WARNINGS: Readonly<Record<string, Warn>> = {
     keysIn(at(runtime, "scheduling.nodeSelector"), NODE_LABELS, () => "scheduling.nodeSelector"),
 };
 
-/** Of an object that keeps the rules. */
+/** The warnings for a valid object. */
 export function warningsOf(type: ServedType, object: KubeObject, old: KubeObject | undefined): Warnings {
   return type.custom ? finalizers(object, old) : (WARNINGS[typeName(type)]?.(object, old) ?? []);
 }

@@ -72,7 +72,7 @@ type Items = ReturnType<typeof itemsOf>;
 const quoted = (value: unknown, field: string): string => JSON.stringify(textAt(value, field));
 const secured = (value: unknown, profile: string): boolean => at(value, `securityContext.${profile}`) !== undefined;
 
-/** Those that say in this field what one before them has said. */
+/** The items that repeat an earlier item's value in this field. */
 function repeated(items: Items, field: string): Items {
   const seen = new Set<string>();
   return items.filter(([item]) => seen.size === seen.add(textAt(item, field)).size);
@@ -95,7 +95,7 @@ function* choosesPods(term: unknown, path: string): Warnings {
     yield `${path}.labelSelector: a null labelSelector results in matching no pod`;
 }
 
-/** An annotation beside the field that has replaced it may be meant for older clusters. */
+/** An annotation alongside its replacement field may be intended for older clusters. */
 function annotationsFor(container: unknown, spec: unknown): Record<string, string> {
   const name = textAt(container, "name");
   const advice: Record<string, string> = {};
@@ -106,7 +106,7 @@ function annotationsFor(container: unknown, spec: unknown): Record<string, strin
   return advice;
 }
 
-/** `PATH: $(PATH):/opt` builds on the one before it, and is meant. */
+/** `PATH: $(PATH):/opt` extends the previous definition, and is intentional. */
 function* hiddenVariables(container: unknown, path: string): Warnings {
   for (const [variable, place] of repeated(itemsOf(container, "env", path), "name")) {
     const [value, earlier] = [textAt(variable, "value"), `$(${textAt(variable, "name")})`];

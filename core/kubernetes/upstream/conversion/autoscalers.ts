@@ -15,7 +15,7 @@ import { at, isPlainObject, type JsonMap } from "../../server/objects/kube-objec
 import { upstreamTypes } from "../types.ts";
 import { annotate, type Conversions, objectsAt, take, takeAnnotation } from "./step.ts";
 
-/** What v1 means by no metric at all. */
+/** The default when v1 specifies no metric. */
 const DEFAULT_CPU_UTILIZATION = 80;
 
 /** The first minor release of Kubernetes whose scaling rules have a tolerance. */

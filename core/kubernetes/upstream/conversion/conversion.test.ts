@@ -16,7 +16,7 @@ describe("servedVersions", () => {
       .join(" ");
   }
 
-  it("offers the stable versions if nothing is known of the cluster", () => {
+  it("offers the stable versions for an unknown cluster", () => {
     expect(versions("horizontalpodautoscalers", "autoscaling/v1")).toBe("v2 v1");
     expect(versions("ingresses", "extensions/v1beta1")).toBe("v1");
   });

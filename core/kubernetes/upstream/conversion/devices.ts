@@ -38,7 +38,7 @@ const ALPHA_SLICE: Conversion = {
     mapCapacities(object, (value) => ({ value }));
   },
   down(object) {
-    // One with more than a value stays as it is, and then does not fit.
+    // A capacity with more than a value is left unchanged, and then fails the fit check.
     mapCapacities(object, (capacity) => (at(capacity, "requestPolicy") ? capacity : at(capacity, "value")));
     SLICE.down(object);
   },

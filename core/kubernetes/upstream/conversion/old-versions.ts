@@ -23,7 +23,9 @@ function ingress(object: KubeObject): void {
   for (const path of objectsAt(object, "spec.rules[].http.paths[]")) path["pathType"] ??= "ImplementationSpecific";
 }
 
-/** An empty selector matches no pod in v1beta1 and every pod in v1, so each version has a label to say the other. */
+/**
+ * An empty selector matches no pod in v1beta1 and every pod in v1, so each version has a label for the other meaning.
+ */
 function disruptionBudget(object: KubeObject): void {
   const key = "pdb.kubernetes.io/deprecated-v1beta1-empty-selector-match";
   const selecting = (operator: string): unknown => ({ matchExpressions: [{ key, operator }] });

@@ -1,4 +1,4 @@
-/** What the conversions of this directory share. They work on plain JSON, which may have any shape. */
+/** Helpers for the conversions in this directory. They work on plain JSON, which may have any shape. */
 import type { KubeObject } from "../../schema/object.ts";
 import { at, isPlainObject, type JsonMap, listAt } from "../../server/objects/kube-object.ts";
 

@@ -40,21 +40,21 @@ async function ask(port: number): Promise<string> {
 const nobody: GatewayEndpoint = { host: "127.0.0.1", port: 1 };
 
 describe("the gateway", () => {
-  it("hands connections round", async () => {
+  it("distributes connections round-robin", async () => {
     const port = await gatewayTo((await answering("a")).endpoint, (await answering("b")).endpoint);
     expect([await ask(port), await ask(port), await ask(port)]).toEqual(["a", "b", "a"]);
   });
 
-  it("goes to the next endpoint where one is down", async () => {
+  it("tries the next endpoint when one is down", async () => {
     const port = await gatewayTo(nobody, (await answering("b")).endpoint);
     expect([await ask(port), await ask(port)]).toEqual(["b", "b"]);
   });
 
-  it("closes the connection where all are down", async () => {
+  it("closes the connection when all endpoints are down", async () => {
     expect(await ask(await gatewayTo(nobody))).toBe("");
   });
 
-  it("asks those of a worse priority only where the better ones are down", async () => {
+  it("uses lower-priority endpoints only when the preferred ones are down", async () => {
     const [better, worse] = [await answering("better"), await answering("worse")];
     const port = await gatewayTo({ ...worse.endpoint, priority: 20 }, { ...better.endpoint, priority: 10 });
     expect([await ask(port), await ask(port)]).toEqual(["better", "better"]);
@@ -62,7 +62,7 @@ describe("the gateway", () => {
     expect(await ask(port)).toBe("worse");
   });
 
-  it("shares connections by weight", async () => {
+  it("distributes connections by weight", async () => {
     const [heavy, light] = [await answering("heavy"), await answering("light")];
     const port = await gatewayTo({ ...heavy.endpoint, weight: 9 }, { ...light.endpoint, weight: 1 });
     const answers = await Promise.all(Array.from({ length: 200 }, () => ask(port)));
@@ -71,7 +71,7 @@ describe("the gateway", () => {
     expect(share).toBeLessThan(200);
   });
 
-  it("takes an endpoint back that answers again", async () => {
+  it("uses an endpoint again after it recovers", async () => {
     const first = await answering("back");
     const { port } = first.endpoint;
     first.server.close();
@@ -89,17 +89,17 @@ describe("etcd gateway", () => {
     runProxyCommand(gatewayCommand([], {}, plainAddressBook, silent), argv);
 
   it.each([
-    ["an endpoint that is none", ["--endpoints=nowhere"]],
+    ["an invalid endpoint", ["--endpoints=nowhere"]],
     ["no endpoint", ["--endpoints="]],
-    ["a listen address that is none", ["--listen-addr=x"]],
+    ["an invalid listen address", ["--listen-addr=x"]],
     ["an endpoint that is the gateway itself", ["--listen-addr=127.0.0.1:23791", "--endpoints=http://127.0.0.1:23791"]],
-    ["a flag that is none", ["--bogus"]],
-  ])("refuses %s", async (_, flags) => {
+    ["an unknown flag", ["--bogus"]],
+  ])("rejects %s", async (_, flags) => {
     expect(await run("start", ...flags)).toBe(1);
     expect(await run(...flags, "start")).toBe(1);
   });
 
-  it("says what it is for", async () => {
+  it("exits with 0 for help and for a missing or unknown subcommand", async () => {
     expect([await run(), await run("start", "--help"), await run("bogus")]).toEqual([0, 0, 0]);
   });
 });

@@ -45,16 +45,16 @@ const flags: readonly FlagDefinition[] = [
   },
 ];
 
-/** etcd's pause where none is given. */
+/** etcd's default retry delay. */
 const RETRY_MS = 5 * 60_000;
 
-/** One end to hand connections to; priority and weight are those of an SRV record. */
+/** A backend endpoint, with the priority and weight of its SRV record. */
 export interface GatewayEndpoint {
   readonly host: string;
   readonly port: number;
-  /** the lower the sooner; absent: 0 */
+  /** lower values are preferred; defaults to 0 */
   readonly priority?: number;
-  /** share among those of one priority; absent or 0: they take turns */
+  /** the share within one priority; absent or 0 means round-robin */
   readonly weight?: number;
 }
 
@@ -67,7 +67,7 @@ function joined(host: string, port: number): string {
   return `${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
-/** "http://a:1" or "a:1". @returns undefined where it is no host and port */
+/** Parses "http://a:1" or "a:1". @returns undefined if it is not a host and port */
 function parseAddress(text: string): { host: string; port: number } | undefined {
   const plain = text
     .trim()
@@ -86,7 +86,7 @@ export class Gateway {
   private readonly sockets = new Set<Socket>();
   private readonly server = createServer((socket) => this.take(socket));
 
-  /** @param book where endpoints are dialled */
+  /** @param book resolves the endpoints' addresses */
   constructor(
     endpoints: readonly GatewayEndpoint[],
     retryDelayMs: number,
@@ -120,13 +120,13 @@ export class Gateway {
     for (const socket of this.sockets) socket.destroy();
   }
 
-  /** The next one of the best priority that answers: by weight where there are weights, else in turn. */
+  /** Picks the next active endpoint of the best priority: by weight if there are weights, else round-robin. */
   private pick(): Remote | undefined {
     const active = this.remotes.filter((remote) => remote.active);
     const best = active.filter(({ priority }) => priority === Math.min(...active.map((one) => one.priority)));
     const weighted = best.filter(({ weight }) => weight > 0);
     const unweighted = best.filter(({ weight }) => weight === 0);
-    // among weights, those without get a very small share
+    // if some endpoints have weights, those without get a very small share
     const turn = weighted.length === 0 || (unweighted.length > 0 && Math.random() < 0.01);
     if (turn) return unweighted[this.next++ % Math.max(1, unweighted.length)];
     let chosen = Math.random() * weighted.reduce((sum, { weight }) => sum + weight, 0);
@@ -137,7 +137,7 @@ export class Gateway {
     return connect({ ...this.book.resolve({ host: host === "" ? "127.0.0.1" : host, port }), noDelay: true });
   }
 
-  /** Those that failed, once more. */
+  /** Retries the failed endpoints. */
   private lookAgain(): void {
     const interval = formatDuration(this.retryMs * 1e6);
     for (const remote of this.remotes) {
@@ -241,13 +241,13 @@ export function gatewayCommand(
       }
       await notifySystemd(env, log);
       log.info("ready to proxy client requests", { endpoints: endpoints.map(({ host, port }) => joined(host, port)) });
-      // until a signal ends the process
+      // run until a signal stops the process
       await new Promise<never>(() => undefined);
     },
   };
 }
 
-/** @throws ProxyFailure where an endpoint is the gateway's own address, or has none */
+/** @throws ProxyFailure if an endpoint is the gateway's own address, or has no address */
 async function mustNotMeetItself(
   listen: GatewayEndpoint,
   endpoints: readonly GatewayEndpoint[],

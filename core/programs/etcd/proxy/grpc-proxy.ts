@@ -188,15 +188,15 @@ const versions: Readonly<Record<string, SecureVersion | undefined>> = {
   "TLS1.2": "TLSv1.2",
   "TLS1.3": "TLSv1.3",
 };
-/** grpc-go's own, where etcd gives it none. */
+/** grpc-go's default, used when etcd sets none. */
 const PING_MIN_MS = 5 * 60_000;
 const PING_INTERVAL_MS = 2 * 3_600_000;
 const PING_TIMEOUT_MS = 20_000;
-/** Go's client pings no more often. */
+/** The minimum ping interval of Go's client. */
 const DIAL_PING_MIN_MS = 10_000;
 const UINT32_MAX = 4294967295;
 
-/** The checks that come before anything is done (checkArgs). @throws ProxyFailure in etcd's words */
+/** Validates the flags before startup (checkArgs). @throws ProxyFailure with etcd's message */
 function check(given: FlagSet): void {
   const prefix = given.string("resolver-prefix");
   const ttl = given.int("resolver-ttl");
@@ -224,7 +224,7 @@ function check(given: FlagSet): void {
     throw new ProxyFailure(`invalid max-concurrent-streams ${given.int("max-concurrent-streams")}`);
 }
 
-/** As Go's log package writes what ends a program. */
+/** A fatal error in the format of Go's log package. */
 function logFatal(message: string): ProxyFailure {
   const two = (value: number): string => String(value).padStart(2, "0");
   const now = new Date();
@@ -232,7 +232,7 @@ function logFatal(message: string): ProxyFailure {
   return new ProxyFailure(`${day} ${two(now.getHours())}:${two(now.getMinutes())}:${two(now.getSeconds())} ${message}`);
 }
 
-/** TLS of the listener; undefined: plaintext. @throws ProxyFailure */
+/** The listener's TLS settings; undefined for plaintext. @throws ProxyFailure */
 function listenerTls(given: FlagSet, log: ZapLog): TlsInfo | undefined {
   const asked = {
     certFile: given.string("cert-file"),
@@ -262,7 +262,7 @@ function listenerTls(given: FlagSet, log: ZapLog): TlsInfo | undefined {
   return { ...info, crlFile: given.string("client-crl-file") };
 }
 
-/** TLS to the members; undefined: only where their URL says so. @throws ProxyFailure */
+/** The TLS settings for connections to members; if undefined, only https URLs use TLS. @throws ProxyFailure */
 function memberTls(given: FlagSet, log: ZapLog): TlsDialer | undefined {
   const asked = { certFile: given.string("cert"), keyFile: given.string("key"), trustedCaFile: given.string("cacert") };
   const insecureSkipVerify = given.bool("insecure-skip-tls-verify");
@@ -286,9 +286,8 @@ function memberTls(given: FlagSet, log: ZapLog): TlsDialer | undefined {
 }
 
 /**
- * With a common name the proxy itself would be the user of every call that brings no token. etcd looks for the name in
- * the certificate also where none is given, and stops there.
- * @throws TlsError
+ * A certificate with a common name would make the proxy the user of every request without a token. etcd tries to read
+ * the name even if no certificate is given, and then fails. @throws TlsError
  */
 function mustBeNameless({ certFile, keyFile }: TlsInfo): void {
   const { cert } = readPair(certFile, keyFile);
@@ -297,7 +296,7 @@ function mustBeNameless({ certFile, keyFile }: TlsInfo): void {
 }
 
 /**
- * Members' metrics over https; etcd shows its certificate there only with an authority to check theirs. @throws
+ * TLS for fetching members' metrics. etcd presents its client certificate there only if a CA is configured. @throws
  * ProxyFailure
  */
 function memberHttps(given: FlagSet): AgentOptions {
@@ -391,7 +390,7 @@ export function grpcProxyCommand(
         throw new ProxyFailure(error.message, { cause: error });
       }
       await notifySystemd(env, log);
-      // until a signal ends the process
+      // run until a signal stops the process
       await new Promise<never>(() => undefined);
     },
   };

@@ -5,18 +5,18 @@
 import { firstPositionalIndex } from "../../cobra/command.ts";
 import { defaultText, type FlagDefinition, FlagError, FlagSet } from "../../cobra/flags.ts";
 
-/** It cannot start, or not go on: the message on stderr, and exit code 1. */
+/** A fatal proxy error: the message goes to stderr, and the exit code is 1. */
 export class ProxyFailure extends Error {
   override readonly name = "ProxyFailure";
 }
 
 export interface ProxyCommand {
   readonly name: string;
-  /** what `etcd NAME` and `etcd NAME start` are for */
+  /** the descriptions of `etcd NAME` and `etcd NAME start` */
   readonly short: string;
   readonly startShort: string;
   readonly flags: readonly FlagDefinition[];
-  /** Ends when the proxy does. @throws ProxyFailure */
+  /** Resolves when the proxy stops. @throws ProxyFailure */
   start(flags: FlagSet): Promise<void>;
 }
 
@@ -40,9 +40,9 @@ function helpOf({ name, short, startShort }: ProxyCommand): string {
   return `${short}\n\nUsage:\n  etcd ${name} [command]\n\nAvailable Commands:\n  start       ${startShort}\n\nUse "etcd ${name} start --help" for a list of flags.\n`;
 }
 
-/** @param argv what follows the command's name. @returns exit code */
+/** @param argv the arguments after the command's name @returns the exit code */
 export async function runProxyCommand(command: ProxyCommand, argv: readonly string[]): Promise<number> {
-  // the sub-command's flags may stand before it
+  // the subcommand's flags may precede it
   const at = firstPositionalIndex(argv, []);
   if (argv[at] !== "start") {
     const word = argv[0];

@@ -11,12 +11,12 @@ import { ProxyFailure } from "./proxy-command.ts";
 import { connect } from "../../../base/platform/confinement/sockets.ts";
 
 export interface SrvClientQuery {
-  /** "": nothing is asked */
+  /** "" disables discovery */
   readonly domain: string;
   readonly serviceName: string;
-  /** authority that is checked to be readable before endpoints are dialled; "": none */
+  /** a CA file that must be readable before endpoints are dialed; "" for none */
   readonly caFile: string;
-  /** endpoints without TLS are taken too, and none is dialled */
+  /** also accept endpoints without TLS, and dial none to check them */
   readonly insecure: boolean;
 }
 
@@ -27,7 +27,7 @@ export interface SrvClient extends SrvRecord {
 
 const DIAL_MS = 5000;
 
-/** @returns none where no domain is given, or none of its endpoints can be used. @throws ProxyFailure in Go's words */
+/** @returns empty if no domain is given or none of its endpoints is usable @throws ProxyFailure with Go's message */
 export async function srvClients(
   question: SrvClientQuery,
   resolver: Pick<SrvResolver, "srv">,
@@ -102,7 +102,7 @@ function problemOf(caFile: string): string | undefined {
   }
 }
 
-/** etcd dials and hangs up: it speaks no TLS here. */
+/** etcd only connects and disconnects, without a TLS handshake. */
 function dialFails({ name, port }: SrvClient, book: AddressBook): Promise<string | undefined> {
   const host = name.replace(/\.$/, "");
   return new Promise((resolve) => {

@@ -5,7 +5,7 @@ import type { SrvRecord } from "../srv-discovery.ts";
 
 type Zone = Readonly<Record<string, readonly SrvRecord[]>>;
 
-/** Answers SRV questions of a zone; what it does not know is NXDOMAIN (RFC 1035, RFC 2782). */
+/** Answers SRV queries for a zone, and NXDOMAIN for anything else (RFC 1035, RFC 2782). */
 export async function serveZone(zone: Zone): Promise<{ readonly socket: Socket; readonly port: number }> {
   const socket = createSocket("udp4");
   socket.on("message", (question, from) => {

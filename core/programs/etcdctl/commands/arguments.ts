@@ -7,7 +7,7 @@ import { prefixEnd } from "../../../base/proto/prefix-end.ts";
 
 export const badArguments = (message: string): ExitError => new ExitError(Exit.BadArgs, message);
 
-/** Key and range end of a command with --prefix and --from-key; an empty key there means "from the first". */
+/** The key and range end for --prefix and --from-key. With those flags, an empty key means the first key. */
 export function keyRange(
   key: string,
   end: string | undefined,
@@ -59,7 +59,7 @@ export async function readAll(io: ProgramIo): Promise<Buffer> {
   return Buffer.concat(parts);
 }
 
-/** Lines of stdin, without their line ends; what stands after the last line end is no line. */
+/** The lines of stdin, without line endings. Text after the last newline is dropped. */
 export async function* readLines(io: ProgramIo): AsyncGenerator<string> {
   let rest = "";
   for await (const chunk of io.stdin) {
@@ -69,9 +69,7 @@ export async function* readLines(io: ProgramIo): AsyncGenerator<string> {
   }
 }
 
-/**
- * Words of a line as etcdctl cuts them: "..." with Go's escapes, '...' as it stands, and anything else between spaces.
- */
+/** Splits a line as etcdctl does: "..." with Go's escapes, '...' literally, and anything else at spaces. */
 export function splitArguments(line: string): string[] {
   return [...line.matchAll(/"(?:[^"\\]|\\.)*"|'[^']*'|[^'"\s]\S*[^'"\s]?/g)].map(([word]) => {
     if (word.startsWith("'")) return word.slice(1, -1);

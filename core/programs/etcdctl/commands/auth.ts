@@ -9,7 +9,7 @@ import { badArguments } from "./arguments.ts";
 
 const noRootRole = new EtcdError("RootRoleNotExist").message;
 
-/** Gives the user root his role where he has none, as etcdctl does. */
+/** Grants the root role to the root user if it is missing, as etcdctl does. */
 const enable: Command = {
   use: "enable",
   short: "Enables authentication",

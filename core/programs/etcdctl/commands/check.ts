@@ -93,7 +93,7 @@ interface LoadResult {
   readonly errors: ReadonlyMap<string, number>;
 }
 
-/** Puts with at most `clients` in flight and at most `perSecond` started a second, until `done` says so. */
+/** Puts with at most `clients` in flight and at most `perSecond` started per second, until `done` returns true. */
 async function putLoad(
   connection: Connection,
   prefix: string,

@@ -13,7 +13,7 @@ import { QueueEntry, Session, watchKey } from "../session.ts";
 import { badArguments } from "./arguments.ts";
 import { untilAborted } from "./until-aborted.ts";
 
-/** Seconds that a session lives without being renewed, as in etcd's client. */
+/** The session TTL in seconds, as in etcd's client. */
 const SESSION_SECONDS = 60;
 
 async function campaign(connection: Connection, flags: FlagSet, name: string, proposal: string): Promise<number> {
@@ -33,7 +33,7 @@ async function campaign(connection: Connection, flags: FlagSet, name: string, pr
   }
 }
 
-/** Prints each leader, and what it proclaims, until it is told to stop. */
+/** Prints each leader and its proposals until a stop signal arrives. */
 async function observe(connection: Connection, flags: FlagSet, name: string): Promise<number> {
   const { io, client } = connection;
   const prefix = Buffer.from(`${name}/`);

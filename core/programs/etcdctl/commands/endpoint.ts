@@ -6,7 +6,7 @@ import { type Connection, connected } from "../connection.ts";
 import { type EndpointHealth, printResult } from "../printers/index.ts";
 import { memberRefusal } from "../../../base/platform/stored-addresses.ts";
 
-/** @param cluster all that the member list knows, not those of --endpoints */
+/** @param cluster use all endpoints from the member list instead of --endpoints */
 async function endpointsOf(connection: Connection, cluster: boolean): Promise<readonly string[]> {
   if (!cluster) return connection.endpoints;
   try {
@@ -36,7 +36,7 @@ async function healthOf(connection: Connection, endpoint: string): Promise<Endpo
   try {
     await connection.ask((options) => client.range({ key: Buffer.from("health") }, options));
   } catch (error) {
-    // whoever may not read the key has still been answered by a quorum
+    // a permission error still proves that a quorum responded
     if (!(error instanceof ExitError)) throw error;
     if (error.message !== "etcdserver: permission denied")
       return { endpoint, health: false, took: took(), error: error.message };
@@ -59,7 +59,7 @@ const health: Command = {
   run: (flags, io) =>
     connected(flags, io, async (connection) => {
       const simple = flags.string("write-out") === "simple";
-      // in the order in which they answer, and told when all have
+      // in response order, printed when all have responded
       const list: EndpointHealth[] = [];
       await Promise.all(
         (await endpointsOf(connection, flags.bool("cluster"))).map(async (endpoint) =>
@@ -78,7 +78,7 @@ const health: Command = {
     }),
 };
 
-/** Asks every endpoint; failures are told on stderr, the rest is kept. */
+/** Queries every endpoint. Prints failures to stderr and returns the other results. */
 async function each<T>(
   connection: Connection,
   cluster: boolean,

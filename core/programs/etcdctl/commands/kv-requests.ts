@@ -54,7 +54,7 @@ export const delFlags: readonly FlagDefinition[] = [
 const BOTH = "`--prefix` and `--from-key` cannot be set at the same time, choose one";
 const TOO_MANY = "too many arguments, only accept one argument when `--prefix` or `--from-key` is set";
 
-/** @throws ExitError 4 where it is neither l nor s */
+/** @throws ExitError 4 if it is neither l nor s */
 export function isSerializable(consistency: string): boolean {
   if (consistency !== "l" && consistency !== "s")
     throw new ExitError(Exit.BadFeature, `unknown consistency flag ${JSON.stringify(consistency)}`);
@@ -75,7 +75,7 @@ function sortOf(flags: FlagSet): { sortOrder: number; sortTarget: number } {
   return { sortOrder, sortTarget };
 }
 
-/** @throws ExitError in etcdctl's words */
+/** @throws ExitError with etcdctl's message */
 export function getRequest(flags: FlagSet): pb.RangeRequest {
   const { args } = flags;
   if (args.length === 0)
@@ -111,7 +111,7 @@ export function getRequest(flags: FlagSet): pb.RangeRequest {
   });
 }
 
-/** @param readValue asked for the value when it is not an argument */
+/** @param readValue supplies the value if it is not an argument */
 export async function putRequest(flags: FlagSet, readValue: () => Promise<Buffer>): Promise<pb.PutRequest> {
   const { args } = flags;
   if (args.length === 0) throw badArguments("put command needs 1 argument and input from stdin or 2 arguments");

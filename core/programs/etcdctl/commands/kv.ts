@@ -45,7 +45,7 @@ const put: Command = {
   },
 };
 
-/** How long a deletion of a range can still be stopped with Ctrl-C, ms. */
+/** How long a range deletion can still be canceled with Ctrl-C, in ms. */
 const RANGE_WARNING_MS = 2000;
 
 const del: Command = {

@@ -42,7 +42,7 @@ const alarmDisarm: Command = {
       const active = await connection.ask((options) =>
         connection.client.alarm({ action: pb.AlarmRequest_AlarmAction.GET }, options),
       );
-      // etcd's client answers without a header here
+      // etcd's client returns a response without a header here
       const response = pb.AlarmResponse.create();
       for (const one of active.alarms) {
         const answer = await connection.ask((options) =>
@@ -76,7 +76,7 @@ const defrag: Command = {
     }
     return connected(flags, io, async (connection) => {
       let failures = 0;
-      // one after the other: a member does not serve while it rewrites its file
+      // sequentially, because a member does not serve requests while it defragments
       for (const endpoint of await endpointsOf(connection, flags.bool("cluster"))) {
         const client = connection.to(endpoint);
         const started = performance.now();

@@ -15,7 +15,7 @@ const BATCH = 1000;
 /** How often the number of copied keys is printed, ms. */
 const TOTAL_EVERY_MS = 30_000;
 
-/** The flags of the connection to the destination: those for it, and the general ones. */
+/** The flags for the destination connection: the destination's own, plus the global ones. */
 function destinationFlags(flags: FlagSet, destination: string): ConnectionFlags {
   const own: Readonly<Record<string, string>> = {
     cert: "dest-cert",
@@ -64,7 +64,7 @@ class Mirror {
       : { key: this.prefix, rangeEnd: prefixEnd(this.prefix) };
   }
 
-  /** Copies all there is at one revision. @returns that revision */
+  /** Copies all keys at one revision. @returns that revision */
   private async copyBase(): Promise<number> {
     const { source, destination } = this;
     const { header } = await source.askLong((options) =>
@@ -104,7 +104,10 @@ class Mirror {
     await this.destination.askLong((options) => this.destination.client.txn({ success }, options));
   }
 
-  /** Every change after `revision`: those of one revision together, in transactions of at most --max-txn-ops. */
+  /**
+   * Mirrors every change after `revision`. The changes of one revision are applied together, in transactions of at most
+   * --max-txn-ops.
+   */
   private async follow(revision: number): Promise<void> {
     const { key, rangeEnd } = this.range();
     const max = Math.max(1, this.flags.int("max-txn-ops"));

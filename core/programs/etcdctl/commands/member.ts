@@ -15,7 +15,7 @@ const peerUrls: FlagDefinition = {
   usage: "comma separated peer URLs of the member",
 };
 
-/** The check that etcd's client makes before it asks. @throws ExitError */
+/** The validation that etcd's client does before sending the request. @throws ExitError */
 function checkUrls(urls: readonly string[]): void {
   try {
     parseUrls(urls);

@@ -19,14 +19,14 @@ import { badArguments } from "./arguments.ts";
 const noBytes = Buffer.alloc(0);
 const lowest = Buffer.from([0]);
 
-/** Keys that a permission is about, as arguments and --prefix, --from-key say. @throws ExitError 128 */
+/** The key range of a permission, from the arguments, --prefix and --from-key. @throws ExitError 128 */
 function permissionRange(flags: FlagSet, args: readonly string[]): { readonly key: Buffer; readonly rangeEnd: Buffer } {
   const prefix = flags.bool("prefix");
   const fromKey = flags.bool("from-key");
   const key = Buffer.from(args[0]!);
   if (prefix && fromKey && args.length === 1)
     throw badArguments("--from-key and --prefix flags are mutually exclusive");
-  // the empty key stands for the lowest there is, and its prefix for all keys
+  // the empty key means the lowest key, and with --prefix all keys
   if (key.length === 0) return { key: lowest, rangeEnd: prefix || fromKey ? lowest : noBytes };
   if (args.length === 1) return { key, rangeEnd: prefix ? prefixEnd(key) : fromKey ? lowest : noBytes };
   if (prefix) throw badArguments("unexpected endkey argument with --prefix flag");

@@ -105,7 +105,7 @@ const save: Command = {
   },
 };
 
-/** @param say etcd's sentence around the system's words for a failure */
+/** @param say wraps the system's error text in etcd's message */
 async function worded<T>(say: (words: string) => string, action: () => T | Promise<T>): Promise<T> {
   try {
     return await action();
@@ -114,16 +114,16 @@ async function worded<T>(say: (words: string) => string, action: () => T | Promi
   }
 }
 
-/** As Go's rename: a link of that name is replaced, and the older snapshot to which it leads is left alone. */
+/** Like Go's rename: a symlink with that name is replaced, and the older snapshot that it points to is kept. */
 async function giveName(io: ProgramIo, part: string, name: string): Promise<void> {
   const own = entryPath(io, name);
   const there = lstatSync(own, { throwIfNoEntry: false });
-  // a name with a slash at its end is a folder, or the part could not have been made in it
+  // a name with a trailing slash is a directory; otherwise the .part file could not have been created in it
   if (name.endsWith("/") || there?.isDirectory() === true) throw new Error("file exists");
   await rename(part, there?.isSymbolicLink() === true ? own : io.path(name));
 }
 
-/** Hands the words that follow `snapshot NAME` to etcdutl, flags and all. */
+/** Passes the arguments after `snapshot NAME`, including flags, to etcdutl. */
 function offline(name: "status" | "restore", short: string, flags: Command["flags"]): Command {
   return {
     use: `${name} <filename>`,
@@ -191,7 +191,7 @@ export const snapshotCommand: Command = {
   ],
 };
 
-/** What the server refuses comes as it is on the stream: etcd's client gives it no name here. */
+/** A server error on the stream is printed raw, because etcd's client does not translate it here. */
 function textOf(error: Error): string {
   return error instanceof StatusError && error.code !== Code.Unavailable ? goStatusText(error) : error.message;
 }

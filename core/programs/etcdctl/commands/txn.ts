@@ -16,14 +16,14 @@ const RESULTS: Readonly<Record<string, number>> = {
   "<": pb.Compare_CompareResult.LESS,
 };
 
-/** A Go string literal at the start of `text`, with what follows it; undefined where there is none. */
+/** Parses a Go string literal at the start of `text`, and returns it with the remainder; undefined if there is none. */
 function literal(text: string): { readonly value: Buffer; readonly rest: string } | undefined {
   const match = /^(?:"(?:[^"\\]|\\.)*"|`[^`]*`)/.exec(text);
   if (match === null) return undefined;
   try {
     return { value: goUnquote(match[0]), rest: text.slice(match[0].length) };
   } catch {
-    return undefined; // told by the caller as a malformed comparison
+    return undefined; // the caller reports a malformed comparison
   }
 }
 
@@ -64,7 +64,7 @@ export function parseCompare(line: string): pb.Compare {
     case "value":
       return { ...compare, target: target.VALUE, value: value.value };
     case "lease":
-      // etcd's own program ends in a panic here
+      // upstream etcdctl panics here
       return { ...compare, target: target.LEASE, lease: number((text) => parseHex(text, "ParseInt")) };
     default:
       throw new Error(`malformed comparison: ${line} (unknown target ${name})`);
@@ -103,7 +103,7 @@ async function requestOf(line: string): Promise<pb.RequestOp> {
   }
 }
 
-/** What a command says of its own arguments keeps its exit code. */
+/** A command's own argument errors keep their exit code. */
 const asExit = (error: Error): ExitError => (error instanceof ExitError ? error : invalid(error.message, error));
 
 export const txnCommand: Command = {

@@ -17,7 +17,7 @@ import {
 import { printResult } from "../printers/index.ts";
 import { badArguments } from "./arguments.ts";
 
-/** Asked for twice. @throws ExitError 128 */
+/** Prompts twice. @throws ExitError 128 */
 async function newPassword(io: ProgramIo, name: string): Promise<string> {
   const ask = (prompt: string): Promise<string> =>
     askPassword(io, prompt).catch((error: Error) => {

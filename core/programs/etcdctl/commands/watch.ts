@@ -30,7 +30,7 @@ const watchFlags: readonly FlagDefinition[] = [
   },
 ];
 
-/** A watch ends rather than wait for a member that has no leader. */
+/** A watch fails instead of waiting on a member without a leader. */
 const METADATA = { hasleader: "true" };
 
 export interface WatchArguments {
@@ -39,7 +39,10 @@ export interface WatchArguments {
   readonly command: readonly string[];
 }
 
-/** Key, end and child command of a watch line; the environment may give key and end. @throws ExitError 128 */
+/**
+ * The key, range end and child command of a watch. The key and range end may come from the environment. @throws
+ * ExitError 128
+ */
 function watchArguments(flags: FlagSet, env: Readonly<Record<string, string | undefined>>): WatchArguments {
   const before = flags.dashIndex < 0 ? flags.args : flags.args.slice(0, flags.dashIndex);
   const command = flags.dashIndex < 0 ? [] : flags.args.slice(flags.dashIndex);
@@ -53,7 +56,7 @@ function watchArguments(flags: FlagSet, env: Readonly<Record<string, string | un
     throw badArguments("bad number of arguments (found conflicting environment key)");
   const words = key === "" ? before : [key, ...(end === "" ? [] : [end])];
   if (words[0] === undefined) throw badArguments("bad number of arguments");
-  // words beyond the second one mean nothing to etcdctl, and then the second means nothing either
+  // with more than two arguments, etcdctl ignores all but the first
   return { key: words[0], end: words.length === 2 ? words[1] : undefined, command };
 }
 
@@ -72,7 +75,7 @@ function requestOf(flags: FlagSet, { key, end }: WatchArguments): Partial<pb.Wat
   };
 }
 
-/** Why a watch is over, as etcd's client says it. */
+/** Why a watch was canceled, with the message of etcd's client. */
 function reasonOf({ created, cancelReason, compactRevision }: pb.WatchResponse): string {
   if (created && cancelReason !== "") return cancelReason;
   if (compactRevision > 0) return new EtcdError("Compacted").message;
@@ -81,14 +84,14 @@ function reasonOf({ created, cancelReason, compactRevision }: pb.WatchResponse):
     : goErrorText(new StatusError(Code.FailedPrecondition, cancelReason));
 }
 
-/** What etcd's client tells of a watch that ended without an answer of its own. */
+/** The response that etcd's client synthesizes for a watch that closed without one. */
 function neverBegun(): pb.WatchResponse {
   return pb.WatchResponse.create({ header: pb.ResponseHeader.create(), canceled: true });
 }
 
-/** What one watch prints and runs. */
+/** Prints the events of one watch and runs its command. */
 class Output implements WatchListener {
-  /** resolves when the watch is over, rejects with ExitError when its command failed */
+  /** resolves when the watch closes; rejects with ExitError if its command failed */
   readonly over: Promise<void>;
   private end!: () => void;
   private fail!: (error: unknown) => void;
@@ -107,12 +110,12 @@ class Output implements WatchListener {
   async heard(response: pb.WatchResponse): Promise<void> {
     const { header, events, created, canceled } = response;
     if (canceled) {
-      // a watch that never began is told without the answer to it
+      // a watch that never started is reported without the server's response
       this.ended(reasonOf(response), created ? neverBegun() : response);
       return;
     }
     if (created) return;
-    // a progress notification is a line of its own in every format
+    // a progress notification is printed on its own line in every format
     if (events.length === 0) this.io.stdout.write(`progress notify: ${header?.revision ?? 0}\n`);
     printResult({ kind: "watch", response }, this.flags, this.io);
     if (this.command.length === 0) return;
@@ -155,7 +158,7 @@ class Output implements WatchListener {
   }
 }
 
-/** -i: every line of stdin is `watch [flags] key [end] [-- cmd]` or `progress`. Ends with its input. */
+/** -i: every line of stdin is `watch [flags] key [end] [-- cmd]` or `progress`. Returns at the end of input. */
 async function interactive(
   watches: Watches,
   io: ProgramIo,
@@ -220,7 +223,7 @@ async function run(
       await Promise.race([begin(flags, words), stopped]);
       throw new ExitError(Exit.Interrupted, "watch is canceled by the server");
     }
-    // the first command that fails ends it all
+    // the first failing command stops all watches
     const failure = new Promise<never>((_, reject) => {
       void Promise.race([
         interactive(watches, io, (own, given) => void begin(own, given).catch(reject)),

@@ -8,7 +8,7 @@ import type { PrintableResult } from "./result.ts";
 
 type Headed = { readonly header: pb.ResponseHeader | undefined };
 
-/** @param fields lines of `-w fields` after the header's; undefined where that format does not know the answer */
+/** @param fields the lines of `-w fields` after the header; undefined if that format does not support the response */
 function answer<T extends Headed>(
   codec: Codec<T>,
   response: T,
@@ -79,7 +79,7 @@ export function permissionRevoked(
 
 export function roleGot(role: string, response: pb.AuthRoleGetResponse): PrintableResult {
   const lines: Buffer[] = [Buffer.from(`Role ${role}\n`)];
-  // servers before 3.6 say nothing about root
+  // servers before 3.6 return no permissions for the root role
   const all = role === "root" && response.perm.length === 0 ? [Buffer.from("\t[, <open ended>\n")] : undefined;
   for (const [title, type] of [
     ["KV Read", Permission_Type.READ],

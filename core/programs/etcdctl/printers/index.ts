@@ -56,7 +56,7 @@ const codecs = {
 function printProtobuf(answer: PrintableResult): Buffer {
   if (answer.kind === "watch")
     return pb.WatchResponse.encode({ ...answer.response, watchId: 0, cancelReason: "", fragment: false });
-  // etcd's client has types of its own for leases, of which protobuf sees the header alone
+  // etcd's client has its own lease response types, of which protobuf encodes only the header
   if (
     answer.kind === "grant" ||
     answer.kind === "keep-alive" ||

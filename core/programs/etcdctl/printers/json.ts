@@ -52,7 +52,7 @@ function messageJson(codec: Codec<unknown>, message: Record<string, unknown>): s
 const json = <T>(codec: Codec<T>, message: T | undefined): string =>
   message === undefined ? "null" : messageJson(codec as Codec<unknown>, message as Record<string, unknown>);
 
-/** Lease answers carry the header's fields beside their own. */
+/** Lease responses have the header's fields inline. */
 function flat(header: pb.ResponseHeader | undefined, own: readonly (readonly [string, string])[]): string {
   const head = json(pb.ResponseHeader, header ?? pb.ResponseHeader.create()).slice(1, -1);
   return `{${[...(head === "" ? [] : [head]), ...own.map(([name, value]) => `"${name}":${value}`)].join(",")}}`;

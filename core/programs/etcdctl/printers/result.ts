@@ -56,7 +56,7 @@ export type PrintableResult =
       readonly codec: Codec<{ readonly header: pb.ResponseHeader | undefined }>;
       readonly response: { readonly header: pb.ResponseHeader | undefined };
       readonly simple: Buffer;
-      /** lines after the header's; undefined: not in this format */
+      /** the lines after the header; undefined if `-w fields` is unsupported */
       readonly fields: readonly string[] | undefined;
     };
 

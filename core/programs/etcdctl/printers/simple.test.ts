@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import * as pb from "../../../base/proto/gen/etcdserverpb.ts";
 import { printSimple } from "./simple.ts";
 
-it("pads short ids in sentences about members, and not in the one about leadership", () => {
+it("pads short IDs in member messages, but not in the leadership transfer message", () => {
   const leader = 0xa8f3458387986dn;
   const moved = printSimple(
     { kind: "move-leader", leader, target: 0xc61f33e98087dec2n, response: pb.MoveLeaderResponse.create({}) },

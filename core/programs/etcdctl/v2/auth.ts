@@ -61,7 +61,7 @@ async function userGet(context: V2Context): Promise<number> {
     roles?: readonly { role: string }[];
   };
   const names = (answer.roles ?? []).map(({ role }) => role);
-  // 3.4's client has as many empty names in front
+  // the 3.4 client prepends one empty name for each role
   return say(context, `User: ${answer.user}\nRoles: ${[...names.map(() => ""), ...names].join(" ")}`);
 }
 
@@ -106,7 +106,7 @@ async function roleAdd(context: V2Context): Promise<number> {
   const known = await client.json("GET", path("roles", role), [200]).then(
     () => true,
     (error: unknown) => {
-      // whatever else is wrong shows when it is made
+      // any other error surfaces in the create request
       if (error instanceof V2ServerError) return false;
       throw error;
     },
@@ -139,7 +139,7 @@ async function roleRemove(context: V2Context): Promise<number> {
   return say(context, `Role ${name} removed`);
 }
 
-/** One slash between names, no dots; a slash at the end stays. */
+/** Removes repeated slashes and dot segments, but keeps a trailing slash. */
 function canonical(text: string): string {
   const names: string[] = [];
   for (const name of text.split("/")) {

@@ -6,7 +6,7 @@ import type { V2Client } from "./http.ts";
 /** A failure with v2's exit code: 1 bad arguments, 3 unknown command, 4 server, 5 unhealthy cluster. */
 export class V2Exit extends Error {
   override readonly name = "V2Exit";
-  /** @param form "error": behind `Error: `, as of commands on keys; "plain": as it is */
+  /** @param form "error" adds the `Error: ` prefix, as key commands do; "plain" adds none */
   constructor(
     readonly code: number,
     message: string,
@@ -16,14 +16,11 @@ export class V2Exit extends Error {
   }
 }
 
-/** A failure of the commands on members, users and roles: told as it is. */
+/** A failure of a member, user or role command, printed without a prefix. */
 export const failure = (message: string): V2Exit => new V2Exit(1, message, "plain");
 
 export interface V2Context {
-  /**
-   * asks for a password where one is missing, and learns the members' addresses first. @throws V2Exit,
-   * V2ConnectionError
-   */
+  /** Prompts for a missing password, and first fetches the members' addresses. @throws V2Exit, V2ConnectionError */
   client(options?: { readonly sync: boolean }): Promise<V2Client>;
   readonly io: ProgramIo;
   readonly flags: V2Flags;
@@ -33,11 +30,11 @@ export interface V2Context {
 export interface V2Command {
   readonly name: string;
   readonly usage: string;
-  /** behind the name in the help; " " for none */
+  /** shown after the name in the help; " " for none */
   readonly argsUsage?: string;
   readonly description?: string;
   readonly flags?: readonly V2Flag[];
-  /** subcommands; then it does nothing by itself */
+  /** a command with subcommands has no action of its own */
   readonly commands?: readonly V2Command[];
   run?(context: V2Context): Promise<number>;
 }

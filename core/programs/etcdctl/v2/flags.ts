@@ -8,9 +8,9 @@ export interface V2Flag {
   /** "strings" may be given more than once */
   readonly kind: "bool" | "string" | "strings" | "int" | "duration";
   readonly usage: string;
-  /** what stands for the value in the help; default "value" */
+  /** the value's placeholder in the help; defaults to "value" */
   readonly placeholder?: string;
-  /** as the help tells it */
+  /** as shown in the help */
   readonly default?: string;
 }
 
@@ -20,14 +20,14 @@ export class V2FlagError extends Error {
 
 export interface V2Flags {
   readonly values: ReadonlyMap<string, string>;
-  /** of the flags that may be given more than once */
+  /** the values of repeatable flags */
   readonly lists: ReadonlyMap<string, readonly string[]>;
   readonly args: readonly string[];
 }
 
 export const isOn = ({ values }: V2Flags, name: string): boolean => values.get(name) === "true";
 
-/** @param stopAtWord true for global flags: the first word is the command. @throws V2FlagError in Go's words */
+/** @param stopAtWord true for global flags, which end at the command name @throws V2FlagError with Go's message */
 export function parseV2Flags(argv: readonly string[], definitions: readonly V2Flag[], stopAtWord: boolean): V2Flags {
   const values = new Map<string, string>();
   const lists = new Map<string, string[]>();

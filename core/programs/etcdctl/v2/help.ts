@@ -27,7 +27,7 @@ export function programHelp(commands: readonly V2Command[], flags: readonly V2Fl
   );
 }
 
-/** @param path names that lead to the command, its own the last */
+/** @param path the command path, ending with the command's own name */
 export function commandHelp(command: V2Command, path: readonly string[]): string {
   const name = ["etcdctl", ...path].join(" ");
   const head = `NAME:\n   ${name} - ${command.usage}\n\nUSAGE:\n   ${name}`;

@@ -25,7 +25,7 @@ export interface V2Response {
   readonly index: number;
 }
 
-/** An answer of the server that is an error: `100: Key not found (/m) [9]`. */
+/** An error response from the server, such as `100: Key not found (/m) [9]`. */
 export class V2ServerError extends Error {
   override readonly name = "V2ServerError";
   constructor(
@@ -36,10 +36,10 @@ export class V2ServerError extends Error {
   }
 }
 
-/** No endpoint could be asked. */
+/** No endpoint was reachable. */
 export class V2ConnectionError extends Error {
   override readonly name = "V2ConnectionError";
-  /** what was wrong with each endpoint, a line each */
+  /** the error of each endpoint, one per line */
   readonly detail: string;
 
   constructor(failures: readonly string[]) {
@@ -72,18 +72,18 @@ export class V2Client {
     private endpoints: readonly string[],
     private readonly io: ProgramIo,
     private readonly timeoutMs: number,
-    /** for https endpoints; absent: the system's authorities */
+    /** for https endpoints; defaults to the system CAs */
     dialer: TlsDialer = new TlsDialer(noTls, []),
     /** "name:password" */
     private readonly credentials: string | undefined = undefined,
-    /** is told of each request before it is sent */
+    /** called with each request before it is sent */
     private readonly told: (curl: string) => void = () => undefined,
   ) {
     this.named = endpoints;
     this.secure = new TlsAgent(dialer, { keepAlive: false });
   }
 
-  /** Replaces the endpoints by those the members advertise, unless nobody answers. */
+  /** Replaces the endpoints with those that the members advertise, unless none responds. */
   async sync(): Promise<void> {
     const members = await this.members();
     const urls = members.flatMap((member) => member.clientURLs);
@@ -101,10 +101,8 @@ export class V2Client {
   }
 
   /**
-   * A request whose answers are JSON, errors of it too.
-   * @param accepted status codes of success
-   * @returns the answer; undefined where it is empty
-   * @throws V2ServerError with the answer's message, V2ConnectionError
+   * A request whose responses, including errors, are JSON. @param accepted the success status codes @returns the
+   * response; undefined if it is empty @throws V2ServerError with the response's message, V2ConnectionError
    */
   async json(method: string, path: string, accepted: readonly number[], body?: object): Promise<unknown> {
     const { status, body: text } = await this.ask(
@@ -120,7 +118,7 @@ export class V2Client {
     } catch (error) {
       throw new V2ServerError(0, (error as Error).message);
     }
-    // an answer that is no error, but not the one wanted, has no message: 3.4 prints an empty line
+    // an unexpected non-error response has no message, so 3.4 prints an empty line
     if (!accepted.includes(status))
       throw new V2ServerError(
         0,
@@ -129,13 +127,13 @@ export class V2Client {
     return answer;
   }
 
-  /** @returns id of the leading member, "" where there is none */
+  /** @returns the leader's ID, or "" if there is no leader */
   async leaderId(): Promise<string> {
     const { status, body } = await this.ask("GET", "/v2/members/leader");
     return status === 200 ? (JSON.parse(body) as { id: string }).id : "";
   }
 
-  /** One request about keys. @throws V2ServerError, V2ConnectionError */
+  /** A request to the keys API. @throws V2ServerError, V2ConnectionError */
   async keys(
     method: string,
     key: string,
@@ -244,7 +242,7 @@ export class V2Client {
   }
 }
 
-/** A connection that did not come about, in Go's words. */
+/** Go's message for a failed connection. */
 function dialErrorText({
   code,
   message,

@@ -89,7 +89,7 @@ async function endpointsOf({ values }: V2Flags, io: ProgramIo): Promise<readonly
     .map((endpoint) => (endpoint.includes("://") ? endpoint : `http://${endpoint}`));
 }
 
-/** The certificates that are given, or the environment names. @throws V2Exit where they are not such */
+/** Loads the certificates from the flags or the environment. @throws V2Exit if they are invalid */
 function dialerOf({ values }: V2Flags, io: ProgramIo): TlsDialer | undefined {
   const file = (flag: string, variable: string): string => values.get(flag) || io.env[variable] || "";
   const [certFile, keyFile, trustedCaFile] = [
@@ -111,7 +111,7 @@ function dialerOf({ values }: V2Flags, io: ProgramIo): TlsDialer | undefined {
   }
 }
 
-/** "name:password", asked for where only the name is given. */
+/** Returns "name:password", and prompts if only the name is given. */
 async function credentialsOf({ values }: V2Flags, io: ProgramIo): Promise<string | undefined> {
   const given = values.get("username") || io.env.ETCDCTL_USERNAME || "";
   if (given === "" || given.includes(":")) return given === "" ? undefined : given;
@@ -141,7 +141,7 @@ async function connect(global: V2Flags, io: ProgramIo, sync: boolean): Promise<V
       await client.sync();
     } catch (error) {
       if (error instanceof V2ConnectionError) throw new SyncFailed(error);
-      // whoever may not see the members still may ask
+      // a user who may not list members can still make other requests
       if (!(error instanceof V2ServerError)) throw error;
     }
     debug(`got endpoints(${client.list.join(",")}) after sync`);
@@ -150,7 +150,7 @@ async function connect(global: V2Flags, io: ProgramIo, sync: boolean): Promise<V
   return client;
 }
 
-/** Nobody could be asked even before the command: exit code 2, otherwise 4. */
+/** No endpoint was reachable in the sync before the command. The exit code is 2 instead of 4. */
 class SyncFailed extends Error {
   override readonly name = "SyncFailed";
   constructor(readonly reason: V2ConnectionError) {
@@ -158,7 +158,7 @@ class SyncFailed extends Error {
   }
 }
 
-/** Commands on keys tell errors of the server as `Error:  100: ...`, all others as they are. */
+/** Key commands print server errors as `Error:  100: ...`; other commands print them without the prefix. */
 function isOnKeys(path: readonly string[]): boolean {
   return keyCommands.some(({ name }) => name === path[0]) || path[0] === "cluster-health";
 }

@@ -103,7 +103,7 @@ async function remove(context: V2Context, parameters: Record<string, string>): P
   return 0;
 }
 
-/** Events from the asked index on, of files only. */
+/** Events from the requested index on, excluding directories. */
 async function* changes(context: V2Context, key: string): AsyncGenerator<V2Response> {
   const client = await context.client();
   const recursive = given(context, { recursive: "recursive" });
@@ -130,7 +130,7 @@ async function watch(context: V2Context): Promise<number> {
   return 0;
 }
 
-/** `key -- command` or, where no flags came, `key command`: 3.4's own rule mixes the two up where `--` is missing. */
+/** `key -- command`, or `key command` if no flags were given. 3.4 confuses the two if `--` is missing. */
 async function execWatch(context: V2Context): Promise<number> {
   const { io, flags } = context;
   const at = flags.args.indexOf("--");

@@ -1,7 +1,7 @@
 /** v2 output: simple, extended and json, as 3.4's etcdctl prints them. */
 import type { V2Node, V2Response } from "./http.ts";
 
-/** The client's own form of a node: `nodes` always there, created before modified. */
+/** The client's JSON form of a node: `nodes` is always present, and createdIndex precedes modifiedIndex. */
 function nodeJson(node: V2Node | undefined): unknown {
   if (node === undefined) return null;
   return {
@@ -25,7 +25,7 @@ function extendedText({ action, node, prevNode, index }: V2Response): string {
   return `Key: ${node.key ?? ""}\nCreated-Index: ${node.createdIndex ?? 0}\nModified-Index: ${node.modifiedIndex ?? 0}\n${previous}TTL: ${node.ttl ?? 0}\nIndex: ${index}\n${value}`;
 }
 
-/** The text of one answer; undefined for a format that there is not. */
+/** Formats one response; undefined for an unknown format. */
 export function printed(format: string, response: V2Response): string | undefined {
   if (format === "json") return jsonText(response);
   if (format === "extended") return extendedText(response);

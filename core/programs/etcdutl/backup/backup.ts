@@ -29,26 +29,26 @@ import { copyDatabase, lockDatabase } from "./copy-database.ts";
 import { isNewerThanV2, withoutCluster } from "./log.ts";
 import { keepV2Part, removeAll } from "./v2-part.ts";
 
-/** Real paths. */
+/** All paths are resolved. */
 export interface BackupPlan {
   readonly snapDir: string;
   readonly walDir: string;
   readonly backupSnapDir: string;
   readonly backupWalDir: string;
-  /** v3 data too; then the member must not run */
+  /** include v3 data, which requires a stopped member */
   readonly withV3: boolean;
   /** ids of the new member and its cluster */
   readonly memberId: bigint;
   readonly clusterId: bigint;
   readonly signal: AbortSignal;
-  /** is told what goes on, in etcd's words */
+  /** receives etcd's progress messages */
   tell(text: string): void;
 }
 
 const consistentIndexKey = Buffer.from("consistent_index");
 const termKey = Buffer.from("term");
 
-/** @throws BackupError the target is not empty; DiskError, WalError, SnapError, BboltError */
+/** @throws BackupError if the target is not empty; DiskError, WalError, SnapError, BboltError */
 export async function backup(plan: BackupPlan): Promise<void> {
   const { backupSnapDir } = plan;
   await programDisk.makeDirectory(backupSnapDir);
@@ -75,7 +75,7 @@ export class BackupError extends Error {
   override readonly name = "BackupError";
 }
 
-/** The database before the log, which a running member writes first: so it is never behind. */
+/** Copies the database before the WAL. A running member writes the WAL first, so the copied WAL is never behind. */
 async function make(plan: BackupPlan, source: string): Promise<void> {
   const snapshot = await new Snapshotter(programDisk, plan.snapDir).load();
   const { index, term } = snapshot?.metadata ?? { index: 0, term: 0 };
@@ -89,7 +89,7 @@ async function make(plan: BackupPlan, source: string): Promise<void> {
   }
   const known = hasDatabase ? await writeDatabase(plan, target, contents.entries, contents.hardState, index) : 0;
   if (!hasDatabase) await writeEmptyDatabase(target, contents.hardState.commit);
-  // the commit index is not synced by itself: what is applied was committed
+  // the commit index is not synced on its own, but every applied entry was committed
   const commit = Math.max(contents.hardState.commit, Math.min(known, contents.entries.at(-1)?.index ?? 0));
   const entries = withoutCluster(contents.entries, plan.withV3, plan.tell);
   const confState = snapshot === undefined ? undefined : ConfState.create({ voters: [plan.memberId] });
@@ -113,11 +113,11 @@ async function make(plan: BackupPlan, source: string): Promise<void> {
 }
 
 /**
- * What a lone member has on its disk is committed, although its log says so only with the next write: without that, a
- * write that was acknowledged a moment ago would not be in the backup.
+ * In a single-member cluster, every entry on disk is committed, although the WAL records that only with the next write.
+ * Without this, a write that was just acknowledged would be missing from the backup.
  */
 function committedAlone(backend: Backend, entries: readonly Entry[]): number {
-  // a database may be younger than its first commit; the log of a cluster begins with its members
+  // the database may not have had its first commit yet; a cluster's WAL starts with its members
   const members =
     [...backend.entries("members")].length || entries.filter(({ type }) => type === EntryType.EntryConfChange).length;
   return members === 1 ? (entries.at(-1)?.index ?? 0) : 0;
@@ -169,7 +169,7 @@ async function writeEmptyDatabase(target: string, commit: number): Promise<void>
   }
 }
 
-/** The one member of the new cluster, until `--force-new-cluster` gives it addresses; 3.5's words. */
+/** The only member of the new cluster, with 3.5's placeholder values until `--force-new-cluster` sets its addresses. */
 function memberOf({ memberId }: BackupPlan): Member {
   return {
     id: memberId,
@@ -181,8 +181,9 @@ function memberOf({ memberId }: BackupPlan): Member {
 }
 
 /**
- * The v2 store of a snapshot with the new member for the old ones, as 3.5 makes it: a member started alone would first
- * have to remove the last voter. A version that is too new for 3.4 goes too; newer members do not look for it here.
+ * A snapshot's v2 store with the old members replaced by the new one, as in 3.5; otherwise a member started alone would
+ * have to remove the last voter. A cluster version that is too new for 3.4 is also removed; newer members do not read
+ * it here.
  */
 function ofNewCluster(data: Buffer | undefined, plan: BackupPlan): Buffer | undefined {
   if (data === undefined || data.length === 0) return data;

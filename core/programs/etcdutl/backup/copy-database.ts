@@ -8,13 +8,13 @@ import { nodeClock } from "../../../base/platform/node/clock.ts";
 import { programDisk } from "../../../base/platform/node/disk.ts";
 import { untilUnlocked } from "../../../base/platform/until-unlocked.ts";
 
-/** How often a copy of a database that is written meanwhile is tried, and the pause between, ms. */
+/** The number of attempts to copy a database that is being written, and the pause between them in ms. */
 const ATTEMPTS = 40;
 const PAUSE_MS = 50;
-/** A lock is waited for so long before the waiting is told, ms. */
+/** How long to wait for a lock before reporting the wait, in ms. */
 const LOCK_TOLD_MS = 1000;
 
-/** Waits until no other program has the file. @param told once, when it takes long */
+/** Waits for the file lock. @param told called once if the wait is long */
 export async function lockDatabase(path: string, signal: AbortSignal, told: () => void): Promise<HeldLock> {
   return untilUnlocked(() => programDisk.lock(path), {
     clock: nodeClock,
@@ -24,9 +24,9 @@ export async function lockDatabase(path: string, signal: AbortSignal, told: () =
 }
 
 /**
- * Without a lock, so also of a running member: pages of a commit are overwritten only after the next one, so a copy
- * during which nothing was committed is one commit's.
- * @throws BboltError a damaged file, or one that never comes to rest; DiskError
+ * Copies without a lock, so the member may be running. A commit's pages are overwritten only after the next commit, so
+ * a copy during which nothing was committed is consistent. @throws BboltError if the file is damaged or keeps changing;
+ * DiskError
  */
 export async function copyDatabase(from: string, to: string): Promise<void> {
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {

@@ -8,7 +8,7 @@ import { BackupError } from "./backup.ts";
 
 export { backup } from "./backup.ts";
 
-/** The text for the user; undefined for a defect. */
+/** The message for the user; undefined for an unexpected error. */
 export function backupFailure(error: unknown): string | undefined {
   if (error instanceof DiskError)
     return error.code === "ENOENT" ? `open ${error.path}: no such file or directory` : error.message;

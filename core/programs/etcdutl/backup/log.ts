@@ -10,7 +10,7 @@ import { WireError } from "../../../base/proto/wire.ts";
 
 const MEMBER_ATTRIBUTES = /\/0\/members\/[0-9a-fA-F]{1,16}\/attributes/;
 
-/** undefined: a bare v2 request, or none at all. */
+/** Returns undefined for a bare v2 request, or an entry without a request. */
 export function requestOf(entry: Entry): InternalRaftRequest | undefined {
   if (entry.type !== EntryType.EntryNormal || entry.data === undefined || entry.data.length === 0) return undefined;
   try {
@@ -21,10 +21,7 @@ export function requestOf(entry: Entry): InternalRaftRequest | undefined {
   }
 }
 
-/**
- * @param withV3 requests on v3 data stay
- * @param ignored is told of each entry that is taken out
- */
+/** @param withV3 keep requests for v3 data @param ignored called for each removed entry */
 export function withoutCluster(entries: readonly Entry[], withV3: boolean, ignored: (what: string) => void): Entry[] {
   return entries.map((entry) => {
     const reason = reasonAgainst(entry, withV3);
@@ -34,7 +31,7 @@ export function withoutCluster(entries: readonly Entry[], withV3: boolean, ignor
   });
 }
 
-/** Whether a request is about the cluster that the log was of, and not about what it stored. */
+/** Whether a request concerns the old cluster itself instead of its data. */
 export function isOfCluster({
   clusterMemberAttrSet,
   clusterVersionSet,
@@ -61,7 +58,7 @@ function reasonAgainst(entry: Entry, withV3: boolean): string | undefined {
     return path === "/0/version" && isNewerThanV2(val) ? `ignoring cluster version ${val}` : undefined;
   }
   if (request.clusterMemberAttrSet !== undefined) return "ignoring cluster_member_attr_set";
-  // the new cluster finds its own version; 3.4 does not know these requests
+  // the new cluster determines its own version, and 3.4 does not know these requests
   if (request.clusterVersionSet !== undefined) return "ignoring cluster_version_set";
   if (request.downgradeInfoSet !== undefined || request.downgradeVersionTest !== undefined)
     return "ignoring downgrade_info_set";

@@ -18,10 +18,10 @@ import { KeyValue } from "../../../base/proto/gen/mvccpb.ts";
 import type { Entry } from "../../../base/proto/gen/raftpb.ts";
 import { isOfCluster, requestOf } from "./log.ts";
 
-/** A write of the tree that is no event of it. */
+/** The marker for a write to the v2 tree that is not an event. */
 const noEvent = Buffer.from("null");
 
-/** @returns false, and nothing is changed, where no v2 keys are in it */
+/** @returns false, without changing anything, if the database has no v2 keys */
 export async function keepV2Part(backend: Backend, unapplied: readonly Entry[]): Promise<boolean> {
   if (!holdsV2Keys(backend) && unapplied.every((entry) => requestOf(entry)?.txn === undefined)) return false;
   const lessor = new Lessor({ backend, clock: nodeClock, minTtlSeconds: 1 });
@@ -42,7 +42,7 @@ export async function keepV2Part(backend: Backend, unapplied: readonly Entry[]):
       if (request !== undefined && !isOfCluster(request)) applier.apply(request, entry.index, entry.term, true);
     }
     if (!holdsV2Keys(backend)) return false;
-    // its revision is the last one of all, so that indexes go on where they were
+    // write at the latest revision, so that v2 indexes continue where they were
     const last = store.write();
     last.put(V2_ACTION_KEY, noEvent, 0n);
     last.end();
@@ -71,7 +71,7 @@ function holdsV2Keys(backend: Backend): boolean {
   return false;
 }
 
-/** @returns the leases of what stays */
+/** @returns the leases of the remaining keys */
 function removeOtherKeys(backend: Backend): ReadonlySet<bigint> {
   const leases = new Set<bigint>();
   for (const { key, value } of backend.entries("key")) {

@@ -97,7 +97,7 @@ export async function applyDns(machine: KubeadmHost, api: Api, plan: Plan): Prom
     verbs: ["list", "watch"],
   });
   const isNew = machine.isDry || (await api.get("Service", SYSTEM, "kube-dns")) === undefined;
-  // what an administrator has made of these stays through an upgrade
+  // an upgrade keeps an administrator's changes to these objects
   const once = (object: KubeObject): KubeObject[] => (isNew ? [object] : []);
   const deployment = objectOf("Deployment", SYSTEM, "coredns", {
     metadata: { labels },

@@ -32,7 +32,7 @@ export function clusterBinding(name: string, role: string, subjects: readonly Js
   });
 }
 
-/** A role that lets one object be read, and its binding. */
+/** A role that grants read access to one object, and its binding. */
 export function readers(role: string, { kind, metadata }: KubeObject, subjects: readonly JsonMap[]): KubeObject[] {
   const rules = [{ apiGroups: [""], resourceNames: [metadata.name], resources: [typeOf(kind).plural], verbs: ["get"] }];
   const namespace = metadata.namespace!;
@@ -45,7 +45,7 @@ export function readers(role: string, { kind, metadata }: KubeObject, subjects: 
 export class Api {
   readonly client: KubeClient;
 
-  /** @param patienceMs how long a server that does not answer is asked again */
+  /** @param patienceMs how long to retry an unresponsive server */
   constructor(
     private readonly machine: KubeadmHost,
     access: Access,
@@ -54,7 +54,7 @@ export class Api {
     this.client = new KubeClient(access, machine.io.addressBook, userAgentOf("kubeadm", machine.version), machine.now);
   }
 
-  /** Does something as whoever a kubeconfig says. @throws KubeadmError */
+  /** Runs an action with a kubeconfig's credentials. @throws KubeadmError */
   static async with<T>(
     machine: KubeadmHost,
     from: string | Access,
@@ -74,7 +74,7 @@ export class Api {
     }
   }
 
-  /** @returns undefined where there is none */
+  /** @returns undefined if the object does not exist */
   get(kind: string, namespace: string, name: string): Promise<KubeObject | undefined> {
     return this.patiently(() => this.client.find("GET", pathOf(typeOf(kind), namespace, name)));
   }
@@ -86,14 +86,14 @@ export class Api {
     ) as KubeObject[];
   }
 
-  /** @throws ApiError 409 where it is there */
+  /** @throws ApiError 409 if the object exists */
   async create(object: KubeObject): Promise<KubeObject> {
     const type = typeOf(object.kind);
     if (this.machine.isDry) return this.printDryRun("CREATE", object);
     return this.patiently(() => this.client.call("POST", pathOf(type, object.metadata.namespace), { body: object }));
   }
 
-  /** Each is made, or changed to say this. */
+  /** Creates or updates each object. */
   async put(...objects: readonly KubeObject[]): Promise<void> {
     for (const object of objects) {
       await this.create(object).catch((error: unknown) => {
@@ -123,7 +123,10 @@ export class Api {
     return object;
   }
 
-  /** An API server behind a load balancer may be one that has just gone. A refusal is final. */
+  /**
+   * Retries connection failures, because a load balancer may pick an API server that just stopped. An error response is
+   * final.
+   */
   private async patiently<T>(call: () => Promise<T>): Promise<T> {
     const outcome = await this.machine.until(this.patienceMs, () =>
       call().then(

@@ -45,7 +45,7 @@ async function mapValue(api: Api, name: string, key: string): Promise<string> {
   return textAt(map, `data.${key}`);
 }
 
-/** @param who stands before what is said, such as "preflight" */
+/** @param who the message prefix, such as "preflight" */
 export async function downloadCluster(machine: KubeadmHost, api: Api, who: string): Promise<ClusterConfiguration> {
   machine.say(`[${who}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`);
   machine.say(`[${who}] Use 'kubeadm init phase upload-config --config your-config.yaml' to re-upload it.`);
@@ -61,7 +61,7 @@ export async function downloadCluster(machine: KubeadmHost, api: Api, who: strin
 
 export const downloadKubelet = (api: Api): Promise<string> => mapValue(api, "kubelet-config", "kubelet");
 
-/** Waits until its kubelet has registered it. */
+/** Waits until the kubelet has registered the node. */
 async function patchNode(
   machine: KubeadmHost,
   api: Api,

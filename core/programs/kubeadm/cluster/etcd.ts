@@ -58,12 +58,12 @@ const within = ({ io }: KubeadmHost): { timeoutMs: number; signal: AbortSignal }
   signal: io.signal,
 });
 
-/** @throws where the member at that URL does not answer */
+/** @throws if the member at that URL does not respond */
 export async function reach(machine: KubeadmHost, cluster: ClusterConfiguration, url: string): Promise<void> {
   await ask(machine, cluster, [url], (client) => client.call(MaintenanceService.Status, {}, within(machine)));
 }
 
-/** The members on the control planes. */
+/** The etcd members on the control-plane nodes. */
 export class StackedEtcd {
   private constructor(
     private readonly machine: KubeadmHost,
@@ -71,7 +71,7 @@ export class StackedEtcd {
     private readonly urls: readonly string[],
   ) {}
 
-  /** By what their pods say of themselves. */
+  /** Finds the members from the annotations of their pods. */
   static async find(machine: KubeadmHost, api: Api, plan: Plan): Promise<StackedEtcd> {
     const urls = await machine.until(durationMs(plan.node.timeouts.kubernetesAPICall), async () => {
       const pods = await api.list("Pod", SYSTEM, "labelSelector=component%3Detcd,tier%3Dcontrol-plane");
@@ -82,7 +82,7 @@ export class StackedEtcd {
     return new StackedEtcd(machine, plan, urls);
   }
 
-  /** Every one has to answer: a dead one is to be removed before another joins. */
+  /** Every member must respond: a dead one must be removed before another joins. */
   async check(): Promise<void> {
     for (const url of (await this.members()).flatMap((one) => (one.isLearner ? [] : one.clientURLs)))
       await wrapped(
@@ -124,7 +124,7 @@ export class StackedEtcd {
     await machine.until(patience, () => this.check());
   }
 
-  /** The last one stays: it ends with its data. */
+  /** The last member is not removed; it disappears with its data. */
   async leave(): Promise<void> {
     await this.machine.until(durationMs(this.plan.node.timeouts.etcdAPICall), async () => {
       const members = await this.members();
@@ -161,7 +161,7 @@ export class StackedEtcd {
     return members;
   }
 
-  /** Of the others, where there are some: its own may be a learner, or on its way out. */
+  /** Sends a request to the other members, if any, because the local one may be a learner or be leaving. */
   private ask<T>(work: (client: Client) => Promise<T>): Promise<T> {
     const others = this.urls.filter((url) => url !== `https://${this.plan.node.address}:2379`);
     return ask(this.machine, this.plan.cluster, others.length > 0 ? others : this.urls, work);

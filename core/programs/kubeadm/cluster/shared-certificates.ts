@@ -14,7 +14,7 @@ const [NONCE, TAG] = [12, 16];
 
 export const newCertificateKey = (): string => randomBytes(32).toString("hex");
 
-/** Paths by their names in the secret. */
+/** File paths, by their keys in the Secret. */
 export function sharedFiles({
   certificatesDir,
   etcd: { external },
@@ -53,7 +53,7 @@ export async function uploadCertificates(
       "base64",
     );
   };
-  // a token that can do nothing but end, and take with it what it owns
+  // a token without usages, whose expiry deletes the Secret that it owns
   const owner = await api.create(
     tokenSecret(
       newToken(),

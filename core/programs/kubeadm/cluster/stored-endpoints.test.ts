@@ -23,7 +23,7 @@ const machine = {
   warn: () => undefined,
 } as unknown as KubeadmHost;
 
-/** Nothing connects here: the ConfigMap is given. */
+/** Makes no connection: the ConfigMap is supplied. */
 function download(fields: string): Promise<unknown> {
   const data = { ClusterConfiguration: `{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, ${fields}}` };
   return downloadCluster(machine, { get: () => Promise.resolve({ data }) } as unknown as Api, "preflight");

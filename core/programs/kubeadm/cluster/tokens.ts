@@ -108,19 +108,19 @@ export async function publishCluster(machine: KubeadmHost, api: Api): Promise<vo
   );
 }
 
-/** What --discovery-token-ca-cert-hash names: the authority's key. */
+/** The hash of the CA's public key, for --discovery-token-ca-cert-hash. */
 function pinOf(ca: string): string {
   return `sha256:${createHash("sha256")
     .update(new X509Certificate(ca).publicKey.export({ type: "spki", format: "der" }))
     .digest("hex")}`;
 }
 
-/** The parts of the command with which a node joins. */
+/** The parts of the `kubeadm join` command. */
 export function joinCommandParts({ server, ca = "" }: Access, token: string): readonly [string, string] {
   return [`kubeadm join ${new URL(server).host} --token ${token}`, `--discovery-token-ca-cert-hash ${pinOf(ca)}`];
 }
 
-/** Server and authority of a kubeconfig that has no user. */
+/** The server and CA of a kubeconfig that has no user. */
 export function clusterIn(kubeconfig: string): Access {
   const [entry] = listAt(parse(kubeconfig), "clusters");
   return {
@@ -130,9 +130,9 @@ export function clusterIn(kubeconfig: string): Access {
 }
 
 /**
- * Whoever answers at first is not believed: the token's signature says that it knows the token, the pin that its
- * authority is the one meant, and a second request that it has that authority's key.
- * @param pins none: any authority will do @throws KubeadmError
+ * The first response is untrusted. The signature proves that the server knows the token, the pin that its CA is the
+ * expected one, and a second request that it has a certificate from that CA. @param pins if empty, any CA is accepted
+ * @throws KubeadmError
  */
 export async function discover(
   machine: KubeadmHost,

@@ -23,7 +23,7 @@ const FLAGS = [
   flag.string("cert-dir", "the directory where certificates are stored", { default: DEFAULT_CLUSTER.certificatesDir }),
 ];
 
-/** Certificates that have ended are what this is for: the cluster may well not answer. */
+/** This is used for expired certificates, so the cluster may well be unreachable. */
 async function clusterFor(
   machine: KubeadmHost,
   flags: FlagSet,

@@ -21,7 +21,7 @@ export function residual(ms: number): string {
   return hours < 24 * 365 ? `${Math.trunc(hours / 24)}d` : `${Math.trunc(hours / 24 / 365)}y`;
 }
 
-/** Go's tabwriter with a width of 10 at least and 3 blanks between: all cells but the last are ended by a tab. */
+/** Go's tabwriter with a minimum width of 10 and a padding of 3. All cells but the last end in a tab. */
 export function columns(rows: readonly (readonly string[])[]): string {
   const widths = rows[0]!.map((_, at) => Math.max(10, ...rows.map((row) => (row[at]?.length ?? 0) + 3)));
   return rows

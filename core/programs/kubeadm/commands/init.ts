@@ -50,7 +50,7 @@ interface Run {
   readonly certificateKey: string;
   readonly skipPhases: readonly string[];
   readonly dryRun: boolean;
-  /** admin.conf has been given its rights in this run */
+  /** admin.conf's ClusterRoleBinding was ensured in this run */
   isAdmin: boolean;
 }
 

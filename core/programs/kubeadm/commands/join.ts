@@ -40,7 +40,7 @@ const CA = `${KUBERNETES_DIRECTORY}/pki/ca.crt`;
 const WITHOUT_DISCOVERY = /^control-plane-(join|prepare\/control-plane)/;
 const ADDS_MEMBER = /^control-plane-join(\/etcd)?$/;
 
-/** What a joining node knows, and finds out when it first needs it. */
+/** The state of a joining node, loaded on first use. */
 class Joining {
   readonly node: NodeConfiguration;
   readonly isControlPlane: boolean;
@@ -76,7 +76,7 @@ class Joining {
         : async () => admin;
   }
 
-  /** The cluster, with the token for it. */
+  /** The cluster's address and CA, with the bootstrap token. */
   access(): Promise<Access> {
     return (this.found ??= wrapped("couldn't validate the identity of the API Server", this.find()));
   }
@@ -93,7 +93,7 @@ class Joining {
     })));
   }
 
-  /** @param kubeconfig undefined: by the token */
+  /** @param kubeconfig undefined to use the token */
   async ask<T>(kubeconfig: string | Access | undefined, work: (api: Api) => Promise<T>): Promise<T> {
     return Api.with(
       this.machine,
@@ -104,7 +104,7 @@ class Joining {
   }
 }
 
-/** @throws KubeadmError where too little is said */
+/** @throws KubeadmError if the discovery options are incomplete */
 function discoveryOf(
   machine: KubeadmHost,
   flags: FlagSet,
@@ -228,7 +228,7 @@ async function startKubelet(run: Joining): Promise<void> {
   }
 }
 
-/** A phase that a worker does without. */
+/** A phase that is skipped on workers. */
 function ofControlPlane(
   name: string,
   short: string,

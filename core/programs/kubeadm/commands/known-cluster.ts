@@ -10,19 +10,19 @@ import { manifestPath } from "../files/manifests.ts";
 import type { KubeadmHost } from "../host.ts";
 import { nodeOf } from "../read-configuration.ts";
 
-/** The manifest of a static pod on this host; undefined where there is none that can be read. */
+/** The manifest of a static pod on this host; undefined if it is missing or unreadable. */
 export function ownManifest(machine: KubeadmHost, name: Parameters<typeof manifestPath>[0]): unknown {
   try {
     return parse(machine.read(manifestPath(name)));
   } catch {
-    // missing or broken: its kubelet says which
+    // missing or malformed; the kubelet reports which
     return undefined;
   }
 }
 
 export const imageIn = (pod: unknown): string => textAt(listAt(pod, "spec.containers")[0], "image");
 
-/** @param who stands before what is said */
+/** @param who the message prefix */
 export async function knownPlan(machine: KubeadmHost, api: Api, flags: FlagSet, who: string): Promise<Plan> {
   const cluster = await downloadCluster(machine, api, who);
   const usual = nodeOf(machine, flags, undefined);

@@ -7,7 +7,7 @@ import { flagsOfPhase, isBelow, type PhaseFlags } from "./phase-flags.ts";
 export interface Phase<Run> {
   readonly name: string;
   readonly short: string;
-  /** it is part of the whole, and no command of its own */
+  /** runs with the whole command, but has no subcommand */
   readonly hidden?: true;
   readonly phases?: readonly Phase<Run>[];
   run?(run: Run): Promise<void> | void;
@@ -20,8 +20,8 @@ export interface Workflow<Run> {
   readonly phases: readonly Phase<Run>[];
   readonly phaseFlags: PhaseFlags;
   /**
-   * What all phases work on. `skipPhases` are those that its configuration leaves out, and `dryRun` comes from there
-   * too. @param phase the one that is run by itself
+   * Builds the state that all phases share. `skipPhases` and `dryRun` come from its configuration. @param phase the
+   * phase that is run alone
    */
   begin(machine: KubeadmHost, flags: FlagSet, phase?: string): Promise<Run> | Run;
   /** after all phases, but not after a single one */
@@ -77,7 +77,7 @@ export const NODE_FLAGS: readonly FlagDefinition[] = [
   flag.string("token", "the bootstrap token, such as abcdef.0123456789abcdef"),
 ];
 
-/** A command that does one thing. */
+/** A command without phases. */
 export function plain(
   use: string,
   short: string,

@@ -16,7 +16,7 @@ interface Run {
   readonly machine: KubeadmHost;
   readonly flags: FlagSet;
   readonly skipPhases?: never;
-  /** undefined: the cluster cannot be asked */
+  /** undefined if the cluster is unreachable */
   readonly plan: Plan | undefined;
   /** the etcd data directory that this run has emptied */
   emptied?: string;
@@ -34,7 +34,7 @@ function empty(machine: KubeadmHost, folder: string): void {
   for (const name of machine.entries(folder)) machine.remove(`${folder}/${name}`);
 }
 
-/** From the cluster's configuration, else from the manifest, else the default. "": the manifest names none. */
+/** From the cluster's configuration, else from the manifest, else the default; "" if the manifest names none. */
 function dataDirectory({ machine, plan }: Run): string {
   const configured = plan?.cluster.etcd.local;
   if (configured !== undefined) return configured.dataDir;

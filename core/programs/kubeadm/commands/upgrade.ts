@@ -28,7 +28,7 @@ interface Run {
   readonly machine: KubeadmHost;
   readonly flags: FlagSet;
   readonly skipPhases?: never;
-  /** with the version that is wanted */
+  /** with the target version */
   readonly plan: Plan;
   /** the version that the cluster's configuration names */
   readonly from: string;
@@ -58,7 +58,7 @@ async function begin(machine: KubeadmHost, flags: FlagSet, who: string, version?
   };
 }
 
-/** By node: the tags of a component's pods. */
+/** The image tags of a component's pods, by node. */
 async function versionsOf(api: Api, component: string): Promise<(readonly [node: string, tag: string])[]> {
   return (await api.list("Pod", SYSTEM, `labelSelector=component%3D${component}`)).map((pod) => [
     textAt(pod, "spec.nodeName"),
@@ -83,7 +83,7 @@ async function checkHealth({ machine, plan, ask }: Run): Promise<void> {
   );
 }
 
-/** Kubernetes' policy of versions. @returns what can be forced, and what cannot */
+/** Kubernetes' version skew policy. @returns the errors that can be forced, and those that cannot */
 function skew(from: string, to: string, own: string): { readonly mandatory: string[]; readonly skippable: string[] } {
   const steps = kubernetesMinor(to) - kubernetesMinor(from);
   const newer = `Specified version to upgrade to "${to}" is`;
@@ -154,7 +154,7 @@ const KUBELET_PHASE: Phase<Run> = {
   },
 };
 
-/** They wait for the last control plane, as they may be no newer than any API server. */
+/** Add-ons are upgraded with the last control-plane node, because they must not be newer than any API server. */
 const ADDON_PHASE: Phase<Run> = {
   name: "addon",
   short: "Upgrade the add-ons",

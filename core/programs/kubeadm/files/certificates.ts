@@ -23,13 +23,13 @@ import {
 import { KubeadmError, type KubeadmHost } from "../host.ts";
 
 export interface Certificate {
-  /** as phases and `certs renew` name it */
+  /** the name in phases and `certs renew` */
   readonly name: string;
-  /** below the folder of certificates, without .crt and .key */
+  /** relative to the certificates directory, without .crt or .key */
   readonly file: string;
-  /** how kubeadm speaks of it */
+  /** the description in kubeadm's output */
   readonly title: string;
-  /** the name of its authority; absent: it is one */
+  /** the name of its CA; absent for a CA */
   readonly by?: string;
   readonly subject: (plan: Plan) => Subject;
   readonly usages?: CertificateRequest["usages"];
@@ -70,7 +70,7 @@ const ofEtcd = (which: "server" | "peer", title: string): Certificate => ({
   ],
 });
 
-/** In the order in which they are made. */
+/** In creation order. */
 export const CERTIFICATES: readonly Certificate[] = [
   { name: "ca", file: "ca", title: "self-signed Kubernetes CA", subject: is("kubernetes") },
   {
@@ -126,8 +126,8 @@ const embedded = (whom: string): string => `certificate embedded in the kubeconf
 const local = ({ node }: Plan): string => localServer(node);
 
 /**
- * The parts that are led by a lease ask the API server beside them: they may be no newer than it, and the others may be
- * older.
+ * The controller manager and scheduler use the local API server, because they must not be newer than their API server,
+ * and the others may be older.
  */
 export const KUBECONFIGS: readonly Kubeconfig[] = [
   {
@@ -201,13 +201,13 @@ export async function issue(
   return { cert: authority.issue({ ...what, ...span, publicKey: own.publicKey }), key: own.pem };
 }
 
-/** Names by the alphabet, then addresses as they come. */
+/** DNS names in alphabetical order, then IP addresses in their given order. */
 function hostsOf(certificate: Certificate, plan: Plan): readonly [names: string[], addresses: string[]] {
   const all = [...new Set(certificate.hosts?.(plan))];
   return [all.filter((one) => isIP(one) === 0).sort(), all.filter((one) => isIP(one) !== 0)];
 }
 
-/** @param quietly nothing is said of an authority that is there @throws KubeadmError */
+/** @param quietly print nothing for an existing CA @throws KubeadmError */
 export async function ensureCertificate(
   machine: KubeadmHost,
   plan: Plan,

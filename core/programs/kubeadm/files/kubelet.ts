@@ -15,7 +15,7 @@ export const KUBELET_CONFIG = "/var/lib/kubelet/config.yaml";
 export const KUBELET_FLAGS = "/var/lib/kubelet/kubeadm-flags.env";
 export const KUBELET_KUBECONFIG = `${KUBERNETES_DIRECTORY}/kubelet.conf`;
 export const BOOTSTRAP_KUBECONFIG = `${KUBERNETES_DIRECTORY}/bootstrap-kubelet.conf`;
-/** Certificate and key in one file, which the kubelet keeps itself. */
+/** The certificate and key in one file, which the kubelet manages. */
 export const KUBELET_CLIENT = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 
 /** "0s" stands for the kubelet's own default. */

@@ -17,7 +17,7 @@ interface Parts {
   readonly flags: readonly string[];
   readonly annotations?: JsonMap;
   readonly requests: JsonMap;
-  /** where probes ask, and the paths of those for liveness, readiness and the start; "": there is no such probe */
+  /** the probes' URL, and the liveness, readiness and startup paths; "" for no probe */
   readonly probed: readonly [url: string, live: string, ready: string, startup: string];
   readonly volumes: readonly Volume[];
   readonly extra: Component;
@@ -33,7 +33,7 @@ const folder = (name: string, path: string, readOnly = true): Volume => ({
 const kubeconfig = (path: string): Volume => ({ ...folder("kubeconfig", path), pathType: "FileOrCreate" });
 const valueOf = (flags: readonly string[], name: string): string | undefined =>
   flags.findLast((one) => one.startsWith(`--${name}=`))?.slice(name.length + 3);
-/** Folders of trusted authorities, which every host has. */
+/** Directories of trusted CAs that every host has. */
 const TRUSTED = [
   folder("ca-certs", "/etc/ssl/certs"),
   ...["/etc/ca-certificates", "/usr/local/share/ca-certificates", "/usr/share/ca-certificates"].map((path) =>
@@ -41,7 +41,7 @@ const TRUSTED = [
   ),
 ];
 
-/** @param members name=URL of all, where it joins a cluster that is there */
+/** @param members name=URL of all members, when joining an existing cluster */
 function etcd({ cluster, node, etcd: release }: Plan, members: readonly string[]): Parts {
   const local = cluster.etcd.local!;
   const pki = `${cluster.certificatesDir}/etcd`;
@@ -141,7 +141,7 @@ function apiserver(plan: Plan): Parts {
   };
 }
 
-/** What both parts have that are led by a lease. */
+/** The flags and URL that the controller manager and scheduler have in common. */
 function elected(
   config: string,
   own: Readonly<Record<string, string>>,
@@ -204,7 +204,7 @@ function scheduler({ cluster: { scheduler: extra } }: Plan): Parts {
   };
 }
 
-/** @param members of etcd, as name=URL, where it joins a cluster that is there */
+/** @param members the etcd members as name=URL, when joining an existing cluster */
 export function manifestOf(name: StaticPodName, plan: Plan, members: readonly string[] = []): string {
   const make = {
     etcd,

@@ -10,10 +10,10 @@ import { KubeadmError, type KubeadmHost } from "../host.ts";
 
 const TYPES = { strategic: "strategic-merge-patch", merge: "merge-patch", json: "json-patch" } as const;
 
-/** Runs that have said what there is. */
+/** The runs that have already listed the patch files. */
 const told = new WeakSet<KubeadmHost>();
 
-/** @param folder "": there are no patches @throws KubeadmError */
+/** @param folder "" for no patches @throws KubeadmError */
 export function patched(machine: KubeadmHost, folder: string, target: string, text: string): string {
   if (folder === "") return text;
   if (!machine.has(folder))

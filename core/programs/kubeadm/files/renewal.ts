@@ -14,16 +14,16 @@ export interface RenewableCertificate {
   /** apiserver, etcd-server, admin.conf */
   readonly name: string;
   readonly title: string;
-  /** "" of an authority itself */
+  /** "" for a CA */
   readonly authority: string;
-  /** the certificate's own file, or the kubeconfig in which it stands */
+  /** the certificate file, or the kubeconfig that embeds it */
   readonly path: string;
 }
 
 export const CERT_DATA = /(?<=^\s*client-certificate-data:\s*)\S+/m;
 const KEY_DATA = /(?<=^\s*client-key-data:\s*)\S+/m;
 
-/** By name. The kubelet renews its own. */
+/** Sorted by name. The kubelet renews its own certificate. */
 export function renewalTargets({ certificatesDir, etcd }: ClusterConfiguration): RenewableCertificate[] {
   const files = CERTIFICATES.filter((one) => etcd.external === undefined || !isEtcdCertificate(one));
   return [
@@ -42,7 +42,7 @@ export function renewalTargets({ certificatesDir, etcd }: ClusterConfiguration):
   ].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** @returns undefined where there is none, or what is there is none */
+/** @returns undefined if the certificate is missing or invalid */
 export function certificateOf(machine: KubeadmHost, { path }: RenewableCertificate): X509Certificate | undefined {
   if (!machine.has(path)) return undefined;
   const text = machine.read(path);
@@ -64,7 +64,7 @@ export async function renew(
   const { cert, key } = await issue(machine, loadCa(machine, cluster, authority), cluster, {
     ...subjectOf(partsOf(old).subject),
     hosts: (old.subjectAltName ?? "").split(", ").flatMap((one) => /^(?:DNS|IP Address):(.+)$/.exec(one)?.[1] ?? []),
-    // node calls extended uses keyUsage
+    // Node calls the extended key usages keyUsage
     usages: (["server", "client"] as const).filter((usage) => old.keyUsage?.includes(PURPOSE[`${usage}Auth`])),
   });
   if (path.endsWith(".conf")) {

@@ -23,11 +23,11 @@ export interface ApiRequestOptions {
   readonly query?: Readonly<Record<string, string | undefined>>;
   readonly accept?: string;
   readonly contentType?: string;
-  /** bytes that are sent as they are, in place of `body` */
+  /** sent unchanged, instead of `body` */
   readonly raw?: Buffer;
 }
 
-/** A watch or a log: bytes as they come. */
+/** A streamed response, such as a watch or a log. */
 export interface Streamed {
   readonly chunks: AsyncIterable<Buffer>;
   close(): void;
@@ -35,14 +35,14 @@ export interface Streamed {
 
 export const CLIENT_VERSION = "v1.32.5";
 const AGENT_NAME = `kubectl/${CLIENT_VERSION} (linux/amd64) quorum-lab`;
-/** Most of an answer that is kept: far more than any list of a lab. */
+/** The maximum response size, far above any list in a lab. */
 const BODY_BYTES_MAX = 256 * 1024 * 1024;
 
 export class ApiClient {
   private readonly agent: HttpAgent;
   private readonly url: URL;
   readonly warned = new Set<string>();
-  /** what the command is, and one name for all its requests, unless its user does not want it told */
+  /** headers with the command name and one session ID for all its requests, unless the user disabled them */
   private readonly introduction: Readonly<Record<string, string>>;
 
   /** @param command such as "kubectl scale" */
@@ -130,7 +130,7 @@ export class ApiClient {
     };
   }
 
-  /** The events of a watch: one JSON a line. */
+  /** The events of a watch, one JSON document per line. */
   async *watch(path: string, asked: ApiRequestOptions = {}): AsyncGenerator<{ type: string; object: Json }> {
     const stream = await this.stream(path, asked);
     try {
@@ -215,7 +215,7 @@ export class ApiClient {
           },
         );
       } catch (error) {
-        // keys and certificates that do not fit are found before anything is dialled
+        // a mismatched key and certificate are detected before dialing
         reject(new KubectlError(`tls: ${(error as Error).message}`));
         return;
       }
@@ -227,8 +227,8 @@ export class ApiClient {
         sent.once("close", () => clearTimeout(timer));
       }
       sent.once("error", (error: NodeJS.ErrnoException) => {
-        // the server has closed a connection that lay idle: as Go's client does, a question goes out again on another;
-        // a change may have been made already
+        // The server closed an idle connection. As Go's client does, retry a GET on a new one, but not a write, which
+        // may already have been applied.
         if (!answered && method === "GET" && sent.reusedSocket && error.code === "ECONNRESET" && !io.signal.aborted)
           this.open(method, path, asked).then(resolve, reject);
         else reject(this.lost(method, path, asked, error));

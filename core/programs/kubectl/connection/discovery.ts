@@ -22,7 +22,7 @@ export interface Mapping {
 
 const ACCEPT =
   "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json";
-/** how often kubectl's cached discovery asks before it gives up */
+/** The number of attempts that kubectl's cached discovery makes. */
 const TRIES = 5;
 
 export function apiVersionOf({ group, version }: { readonly group: string; readonly version: string }): string {
@@ -60,7 +60,7 @@ export class Discovery {
     return this.loaded;
   }
 
-  /** Each resource once, in the version that its group prefers: versions stand in that order. */
+  /** Each resource once, in its group's preferred version; versions are listed in order of preference. */
   async preferred(): Promise<readonly Mapping[]> {
     const seen = new Set<string>();
     return (await this.all()).filter((one) => !seen.has(qualified(one)) && seen.add(qualified(one)));
@@ -69,7 +69,7 @@ export class Discovery {
   private async load(): Promise<readonly Mapping[]> {
     try {
       const found: Mapping[] = [];
-      // in turn, as kubectl asks: a second connection's handshake takes longer than the answer
+      // sequentially, as kubectl does: a second connection's handshake takes longer than the response
       for (const path of ["/api", "/apis"])
         found.push(...(await this.read(await this.client.get(path, { accept: ACCEPT, query: { timeout: "32s" } }))));
       return found;
@@ -85,7 +85,7 @@ export class Discovery {
 
   private async read(document: Json): Promise<Mapping[]> {
     if (document["kind"] === "APIGroupDiscoveryList") return mapsAt(document, "items").flatMap(aggregated);
-    // a server that knows only the plain documents
+    // a server without aggregated discovery
     const versions =
       document["kind"] === "APIVersions"
         ? listAt(document, "versions").map((one) => `/api/${String(one)}`)
@@ -95,10 +95,7 @@ export class Discovery {
     return (await Promise.all(versions.map(async (path) => plain(await this.client.get(path))))).flat();
   }
 
-  /**
-   * What "po", "pods", "Pod", "deployments.apps", "deployments.v1.apps" mean.
-   * @throws KubectlError
-   */
+  /** Resolves names such as "po", "pods", "Pod", "deployments.apps" and "deployments.v1.apps". @throws KubectlError */
   async resolve(word: string): Promise<Mapping> {
     const found = await this.lookUp(word);
     if (found === undefined) throw new KubectlError(`the server doesn't have a resource type ${JSON.stringify(word)}`);
@@ -135,7 +132,7 @@ export class Discovery {
     return [...new Set(found)];
   }
 
-  /** @throws KubectlError in the words of a manifest's reader */
+  /** @throws KubectlError with the message for an unknown kind in a manifest */
   async kind(apiVersion: string, kind: string, source: string): Promise<Mapping> {
     const found = (await this.all()).find((one) => apiVersionOf(one) === apiVersion && one.kind === kind);
     if (found !== undefined) return found;

@@ -16,13 +16,13 @@ import { decodeYaml } from "../../../base/platform/decode-yaml.ts";
 export interface Named {
   readonly name: string;
   readonly value: Json;
-  /** real path of the file that it stands in */
+  /** the resolved path of the file that contains it */
   readonly file: string;
 }
 
 export type Section = "clusters" | "users" | "contexts";
 const INNER = { clusters: "cluster", users: "user", contexts: "context" } as const;
-/** Each names a file, whose content may stand in NAME-data instead. */
+/** Each names a file, whose content may be embedded in NAME-data instead. */
 export const FILE_FIELDS: readonly string[] = ["certificate-authority", "client-certificate", "client-key"];
 
 export class Kubeconfig {
@@ -30,24 +30,24 @@ export class Kubeconfig {
   readonly users: Named[] = [];
   readonly contexts: Named[] = [];
   currentContext = "";
-  /** the file that the current context stands in; undefined: none says one */
+  /** the file that sets the current context, if any */
   private currentFile: string | undefined;
   private readonly documents = new Map<string, Json>();
 
   constructor(
-    /** real paths, in the order in which they count */
+    /** resolved paths, in order of precedence */
     readonly files: readonly string[],
     private readonly shown: ReadonlyMap<string, string>,
   ) {
     for (const file of files) if (existsSync(file)) this.take(file);
   }
 
-  /** Whether any file is there. */
+  /** Whether any of the files exists. */
   get found(): boolean {
     return this.documents.size > 0;
   }
 
-  /** as the user sees it */
+  /** The path as the user sees it. */
   shownPath(file: string): string {
     return this.shown.get(file) ?? file;
   }
@@ -89,7 +89,7 @@ export class Kubeconfig {
     return this[section].find((one) => one.name === name);
   }
 
-  /** Sets the current context and writes it down. */
+  /** Sets and saves the current context. */
   use(name: string): void {
     const file = this.currentFile ?? this.newFile();
     this.change(file, (document) => {
@@ -97,7 +97,7 @@ export class Kubeconfig {
     });
   }
 
-  /** An entry's own file, or that for new ones. */
+  /** The file that contains an entry, or the file for new entries. */
   fileOf(section: Section, name: string): string {
     return this.find(section, name)?.file ?? this.newFile();
   }
@@ -134,10 +134,7 @@ export class Kubeconfig {
     this.documents.set(file, document);
   }
 
-  /**
-   * All of it as one document, as `config view` has it. @param shown what stands there for an entry; undefined: it is
-   * left out
-   */
+  /** The merged document, as `config view` prints it. @param shown returns an entry's value, or undefined to omit it */
   merged(shown: (entry: Named) => Json | undefined): Json {
     const list = (section: Section): Json[] | null => {
       const entries = this[section]
@@ -158,7 +155,7 @@ export class Kubeconfig {
   }
 }
 
-/** @param explicit `--kubeconfig`. @throws KubectlError when it names no file */
+/** @param explicit `--kubeconfig` @throws KubectlError if that file does not exist */
 export function readKubeconfig(io: ProgramIo, explicit: string, toWrite = false): Kubeconfig {
   const listed = io.env["KUBECONFIG"];
   const typed =

@@ -25,7 +25,7 @@ export interface Target {
   readonly asUser: string;
   readonly asUid: string;
   readonly asGroups: readonly string[];
-  /** 0: for ever */
+  /** 0 for no timeout */
   readonly timeoutMs: number;
 }
 
@@ -35,7 +35,7 @@ function invalid(problem: string): KubectlError {
   return new KubectlError(`Error in configuration: ${problem}`, 1, true);
 }
 
-/** @throws KubectlError in clientcmd's words */
+/** @throws KubectlError with clientcmd's message */
 export function targetOf(io: ProgramIo, config: Kubeconfig, flags: FlagSet): Target {
   // some commands have flags of their own by this name, which are lists
   const asked: unknown = flags.string("user");

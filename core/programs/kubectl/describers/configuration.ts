@@ -63,7 +63,7 @@ interface Rule {
   readonly verbs: string[];
 }
 
-/** Each resource of each rule by itself; what is about the same one has its verbs together. */
+/** One rule for each resource, with the verbs of all rules for that resource merged. */
 function rulesOf(role: unknown): Rule[] {
   const found = new Map<string, Rule>();
   const add = (rule: Omit<Rule, "verbs">, verbs: readonly string[]): void => {
@@ -81,7 +81,7 @@ function rulesOf(role: unknown): Rule[] {
       for (const resource of words(rule, "resources"))
         for (const one of names.length === 0 ? [""] : names) add({ group, resource, urls: "", names: one }, verbs);
   }
-  // in the order of what Go prints of a whole rule: its verbs, groups and resources, each list with its bracket
+  // sort by Go's string form of a whole rule: its verbs, groups and resources, each list in brackets
   const order = ({ verbs, group, resource, names, urls }: Rule): string =>
     `[${verbs.join(" ")}] [${group}] [${resource}] [${names}] [${urls}]`;
   return [...found.values()].sort((a, b) => (order(a) < order(b) ? -1 : 1));

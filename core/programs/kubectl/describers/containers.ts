@@ -38,10 +38,10 @@ function probe(value: Json): string {
     : `unknown ${times}`;
 }
 
-/** What kubectl can tell without the kubelet. */
+/** The fields that kubectl can resolve without the kubelet. */
 const KNOWN_FIELDS = /^metadata\.(name|namespace|uid)$/;
 
-/** In units of its divisor, rounded up. Without a limit, that of the node counts. */
+/** In units of its divisor, rounded up. Without a limit, the node's applies. */
 function resourceValue(container: Json, reference: Json): string {
   const [, which, name = ""] = /^(\w+)\.(.*)$/.exec(textAt(reference, "resource")) ?? [];
   const nanos = (amount: unknown): bigint => parseQuantity(textOf(amount))?.nanos ?? 0n;
@@ -115,7 +115,7 @@ function environment(page: Page, container: Json, pod: unknown): void {
   }
 }
 
-/** @param space of a template, which stands further in. @param pod undefined: there is only a template */
+/** @param space the extra indentation of a template @param pod undefined for a template */
 export function describeContainers(
   page: Page,
   title: string,
@@ -185,7 +185,7 @@ export function describeContainers(
     const devices = mapsAt(container, "volumeDevices").map(
       (one) => `${textAt(one, "devicePath")} from ${textAt(one, "name")}`,
     );
-    // kubectl says of the devices what it said of the mounts
+    // kubectl prints "<none>" for the devices if there are no mounts
     if (devices.length > 0) page.line(2, "Devices:", ...(mounts.length === 0 ? ["<none>"] : []));
     for (const device of devices.sort()) page.line(3, device);
   }

@@ -22,7 +22,7 @@ function scopes(page: Page, level: number, quota: Json): void {
   for (const name of names) if (name in SCOPES) page.line(level, `${level === 0 ? " " : ""}* ${SCOPES[name]!}`);
 }
 
-/** @param alike what is used is written in the units of what is allowed */
+/** @param alike print usage in the units of the limit */
 function usage(quota: Json, alike: boolean): string[][] {
   const [hard, used] = [mapAt(quota, "status.hard"), mapAt(quota, "status.used")];
   const rows = Object.keys(hard)

@@ -11,7 +11,7 @@ import { seenText } from "../objects/events.ts";
 import type { Session } from "../session.ts";
 
 const LONGEST_ANNOTATION = 140;
-/** It repeats the object. */
+/** Omitted, because it repeats the whole object. */
 const NOT_SHOWN = "kubectl.kubernetes.io/last-applied-configuration";
 
 /** Describes an object; the page is aligned afterwards, so a tab ends a cell. */
@@ -33,7 +33,7 @@ export class Page {
     this.annotations("Annotations", object.metadata.annotations);
   }
 
-  /** One after the other below the title. */
+  /** Prints a title, and the values one per line. */
   list(title: string, values: readonly string[], none = "<none>"): void {
     if (values.length === 0) this.line(0, `${title}:`, none);
     for (const [index, value] of values.entries()) this.line(0, index === 0 ? `${title}:` : "", value);
@@ -65,7 +65,7 @@ export class Page {
     this.list(title, lines);
   }
 
-  /** @param rows with their heads first; a dash for each of its letters follows it */
+  /** @param rows the header comes first, and is underlined with dashes */
   table(
     level: number,
     [head = [], ...rows]: readonly (readonly string[])[],
@@ -80,14 +80,14 @@ export class Page {
     const conditions = mapsAt(object, "status.conditions");
     if (conditions.length === 0) return;
     this.line(0, "Conditions:");
-    // Kubernetes has a blank behind the first of them
+    // kubectl prints a space after the first cell
     this.table(1, [
       fields.map(([title]) => title),
       ...conditions.map((one) => fields.map(([, path], index) => `${textAt(one, path)}${index === 0 ? " " : ""}`)),
     ]);
   }
 
-  /** As nodes and claims have them. @param probed the title of the time at which they were last looked at */
+  /** The conditions of nodes and claims. @param probed the column title for the last probe time */
   timedConditions(object: unknown, probed: "LastHeartbeatTime" | "LastProbeTime"): void {
     const conditions = mapsAt(object, "status.conditions");
     if (conditions.length === 0) return;
@@ -100,7 +100,7 @@ export class Page {
       return `${title.endsWith("Time") ? timeText(text) : text}${title === "Message" ? "" : " "}`;
     };
     this.line(0, "Conditions:");
-    // kubectl has as many dashes for the one as for the other
+    // kubectl underlines both titles with the same number of dashes
     const dashes = titles.map((title) => "-".repeat((title === probed ? "LastHeartbeatTime" : title).length));
     this.table(1, [titles, ...conditions.map((one) => titles.map((title) => cell(one, title)))], dashes);
   }
@@ -108,7 +108,7 @@ export class Page {
   async events(session: Session, { object, namespace, name, mapping }: Info): Promise<void> {
     if (!session.flags.bool("show-events")) return;
     const events = await session.discovery.resolve("events");
-    // kubelets name their node by its name, where controllers have its uid; a static pod is known by its hash
+    // kubelets refer to their node by name and controllers by UID; a static pod is identified by its hash
     const uid = object.metadata.annotations?.[MIRROR] ?? textAt(object, "metadata.uid");
     const uids = mapping.kind === "Node" ? [uid, name] : [uid];
     const selector = [
@@ -173,10 +173,10 @@ function pairsOf(map: unknown): string[] {
     : [];
 }
 
-/** The same in one cell. */
+/** The same pairs in one cell. */
 export const pairsText = (map: unknown): string => pairsOf(map).join(",") || "<none>";
 
-/** A label selector as one text: "app=web,tier in (a,b)"; "<none>" where it chooses all. */
+/** A label selector as a string, such as "app=web,tier in (a,b)"; "<none>" if it matches everything. */
 export function selectorText(selector: unknown): string {
   const keyOf = (requirement: string): string => /[^!= ]+/.exec(requirement)?.[0] ?? "";
   const labels = isPlainObject(selector) ? pairsOf(selector["matchLabels"]) : [];

@@ -18,7 +18,7 @@ async function endpointsOf(session: Session, namespace: string, service: string,
       .flatMap((one) =>
         mapsAt(slice, "endpoints")
           .filter((endpoint) => at(endpoint, "conditions.ready") !== false)
-          // more addresses of one endpoint lead to the same place
+          // an endpoint's other addresses are equivalent to its first
           .map(
             (endpoint) => `${textOf(listAt(endpoint, "addresses")[0]).replace(/.*:.*/, "[$&]")}:${textAt(one, "port")}`,
           ),

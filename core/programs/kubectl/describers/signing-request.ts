@@ -21,7 +21,7 @@ const SUBJECT = {
 const IP_ADDRESS = 0x87;
 const OTHER_NAMES = { "DNS Names": 0x82, "Email Addresses": 0x81, URIs: 0x86, "IP Addresses": IP_ADDRESS };
 
-/** A URL writes IPv6 as short as Go does. */
+/** A URL abbreviates IPv6 addresses as Go does. */
 const addressText = (bytes: Buffer): string =>
   bytes.length === 16
     ? new URL(`http://[${bytes.toString("hex").replace(/....(?!$)/g, "$&:")}]`).hostname.slice(1, -1)

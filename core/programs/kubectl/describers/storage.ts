@@ -17,7 +17,7 @@ function accessModes(object: unknown, path: string): string {
     .join(",");
 }
 
-/** Objects from before the field have it as an annotation. */
+/** Objects that predate the field have it as an annotation. */
 export const classOf = (object: unknown): string =>
   textOf(
     mapAt(object, "metadata.annotations")["volume.beta.kubernetes.io/storage-class"] ??

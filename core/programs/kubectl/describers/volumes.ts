@@ -2,13 +2,13 @@
 import { at, isPlainObject, type Json, mapAt, mapsAt, textAt } from "../objects/json.ts";
 import type { Page } from "./page.ts";
 
-/** A title, the field, and what stands there without it. */
+/** A title, the field, and the text to show if the field is absent. */
 type Shown = readonly [title: string, field: string, otherwise?: string];
 
 interface Source {
   readonly what: string;
   readonly fields: readonly Shown[];
-  /** what is no single field */
+  /** prints details that are not a single field */
   readonly more?: (page: Page, source: Json) => void;
 }
 
@@ -41,7 +41,7 @@ function downward(page: Page, volume: Json): void {
     );
 }
 
-/** kubectl gives the lists of a volume their indent behind the title. */
+/** kubectl indents the lists of a volume after the title. */
 function indentedList(page: Page, title: string, map: unknown, separator: string): void {
   const lines = Object.entries(isPlainObject(map) ? map : {}).map((pair) => pair.join(separator));
   for (const [index, line] of (lines.length === 0 ? ["<none>"] : lines.sort()).entries())
@@ -54,7 +54,7 @@ function ephemeral(page: Page, volume: Json): void {
   page.line(2, "Volume:", textAt(claim, "spec.volumeName"));
   indentedList(page, "Labels", at(claim, "metadata.labels"), "=");
   indentedList(page, "Annotations", at(claim, "metadata.annotations"), ": ");
-  // those of the volume that it is bound to: a template has none
+  // these come from the bound volume, which a template does not have
   for (const title of ["Capacity:", "Access Modes:"]) page.line(2, title, "");
   page.line(2, "VolumeMode:", textAt(claim, "spec.volumeMode"));
 }
@@ -65,7 +65,7 @@ function driven(page: Page, volume: Json): void {
   indentedList(page, "VolumeAttributes", volume["volumeAttributes"], "=");
 }
 
-/** By the field that tells a volume's kind. */
+/** By the field that determines a volume's type. */
 const SOURCES: Readonly<Record<string, Source>> = {
   hostPath: {
     what: "HostPath (bare host directory volume)",
@@ -123,7 +123,7 @@ export function describeVolumeSource(page: Page, volume: unknown): void {
   more?.(page, source);
 }
 
-/** @param space of a template, which stands further in */
+/** @param space the extra indentation of a template */
 export function describeVolumes(page: Page, list: readonly Json[], space: string): void {
   page.line(0, `${space}Volumes:`, ...(list.length === 0 ? ["<none>"] : []));
   for (const volume of list) {

@@ -79,7 +79,7 @@ export const describeReplicaSet: Describer = async (page, info, session) => {
   page.line(0, "Name:", info.name);
   page.line(0, "Namespace:", namespace);
   const selector = at(object, "spec.selector");
-  // those that were before replica sets choose by labels alone
+  // ReplicationControllers select by a plain label map
   page.line(
     0,
     "Selector:",
@@ -151,7 +151,7 @@ export const describeStatefulSet: Describer = async (page, info, session) => {
   await page.events(session, info);
 };
 
-/** The four numbers of an autoscaler's metric: what it is about, how it is, and how it should be. */
+/** An autoscaler's metric: its description, and its current and target values. */
 function metricLine(metric: Json, current: Json | undefined): readonly [string, string] {
   const source = Object.keys(metric).find((key) => key !== "type") ?? "";
   const each = textAt(metric, `${source}.target.averageValue`);

@@ -1,4 +1,4 @@
-/** Splits the arguments of a kubectl command into flags and other words, as pflag does. */
+/** Splits the arguments of a kubectl command into flags and positional arguments, as pflag does. */
 import { BARE } from "../command.ts";
 import { CannotDelegateError } from "./files.ts";
 import type { KnownFlag } from "./known-commands.ts";
@@ -8,7 +8,7 @@ export type Flag = readonly [name: string, value: string];
 export interface Arguments {
   /** None of them begins with a dash, except for "-". */
   readonly positional: readonly string[];
-  /** by their long names; a switch has a value too */
+  /** by long name; a boolean flag has a value too */
   readonly flags: readonly Flag[];
   /** `--` and what follows it */
   readonly rest: readonly string[];

@@ -1,6 +1,6 @@
 /**
- * Rewrites a command line from a lab host for the installed kubectl. Every flag becomes one word, `--name=value`, so
- * kubectl cannot split the line differently and take an unchecked word for a flag.
+ * Rewrites a command line from a lab host for the installed kubectl. Every flag becomes one argument, `--name=value`,
+ * so kubectl cannot split the line differently and take an unchecked argument for a flag.
  */
 import { FlagError, FlagSet } from "../../cobra/flags.ts";
 import type { ProgramIo } from "../../program.ts";
@@ -57,7 +57,7 @@ export function delegateCommand(verb: string, argv: readonly string[], io: Progr
         ? listeningOnHost(verb, passed, io)
         : passed;
   const own = [...positional, ...flags.map(wordOf)];
-  // Not for -i: no container of a lab reads, and what was read for it would be missing from the next command.
+  // Not for -i: no lab container reads stdin, and input consumed for it would be missing from the next command.
   const readsInput = own.some((word) => /(?:^|[=,])-(?:$|,)/.test(word));
   return { words: [verb, ...own, ...rest], target, files, readsInput };
 }

@@ -31,7 +31,7 @@ export class CopiedFiles {
 
   constructor(private readonly io: Pick<ProgramIo, "cwd" | "path">) {}
 
-  /** @returns the path of the copy. A missing file has none there, and kubectl reports that in its own words. */
+  /** @returns the path of the copy. For a missing file nothing is there, and kubectl reports its own error. */
   file(name: string): string {
     return this.argument(name, () => undefined);
   }
@@ -50,7 +50,7 @@ export class CopiedFiles {
     return word.slice(0, at) + copy;
   }
 
-  /** Has `add` copy what a command line names. @returns the path of the copy */
+  /** Calls `add` to copy a path from the command line. @returns the path of the copy */
   named(name: string, add: (path: string) => void): string {
     const path = posix.resolve("/", this.io.cwd, name);
     add(path);

@@ -3,18 +3,18 @@ import { statSync } from "node:fs";
 import { delimiter, isAbsolute, join, resolve } from "node:path";
 
 export const VARIABLE = "QUORUM_LAB_KUBECTL";
-/** The variable's word for ours. */
+/** The variable's value that selects the built-in kubectl. */
 const OWN = "own";
-/** An app that the Finder starts has these not in its PATH. */
+/** These are not in the PATH of an app started from the Finder. */
 const MAC_FOLDERS = ["/opt/homebrew/bin", "/usr/local/bin"];
 
-/** Of the program that has the lab open, not of a host. */
+/** The environment of the process that opened the lab, not of a host. */
 export interface Search {
   readonly env: Readonly<Record<string, string | undefined>>;
   readonly platform: NodeJS.Platform;
 }
 
-/** @returns `isNamed`: the user has chosen */
+/** @returns `isNamed` is true if the user chose the program */
 export function findKubectl({ env, platform }: Search): {
   readonly program: string | undefined;
   readonly isNamed: boolean;
@@ -35,6 +35,6 @@ function isFile(path: string): boolean {
   try {
     return statSync(path).isFile();
   } catch {
-    return false; // not there, or in a folder of somebody else's
+    return false; // missing, or in an inaccessible directory
   }
 }

@@ -37,7 +37,7 @@ export function installedKubectl(search: Search): Program {
     return undefined;
   };
   return async (io) => {
-    // the installed kubectl would validate certificates by the machine's clock
+    // the installed kubectl would validate certificates by the local computer's clock
     const line = (io.clockSkewMs?.() ?? 0) === 0 ? delegated(io) : undefined;
     const program = line && (await (chosen ??= choose(io)));
     if (line !== undefined && program !== undefined) {
@@ -45,7 +45,7 @@ export function installedKubectl(search: Search): Program {
       io.stderr.write(`error: the lab does not pass this to your computer's kubectl: ${line.message}\n`);
       return 1;
     }
-    // not into what a script reads
+    // print the notice only to a terminal, not into a script's input
     if (unsaid !== "" && io.stderr.isTerminal) {
       io.stderr.write(unsaid);
       unsaid = "";
@@ -65,7 +65,7 @@ function delegated(io: ProgramIo): DelegatedCommand | CannotDelegateError | unde
       return error instanceof KustomizationError || absentCommands.some(({ name }) => name === verb)
         ? error
         : undefined;
-    // The built-in kubectl reports what is wrong with a kubeconfig in the same words.
+    // The built-in kubectl reports an invalid kubeconfig with the same message.
     if (error instanceof KubectlError) return undefined;
     throw error;
   }

@@ -14,7 +14,7 @@ export class KustomizationError extends CannotDelegateError {}
 const FILE_NAMES = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 const DEPTH_MAX = 32;
 const MIB_MAX = 1;
-/** What kustomize takes for a URL or a repository, even if a directory has that name. */
+/** Names that kustomize treats as a URL or a repository, even if a directory has that name. */
 const REMOTE = /^(?:[a-z][a-z0-9+.-]*:[/:]|[a-z][a-z0-9-]*@[^/]*[:/]|github\.com[:/])/i;
 
 /** A kustomization file, and the directories of those that include it, with its own last. */

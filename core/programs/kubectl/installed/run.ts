@@ -82,9 +82,7 @@ export async function runInstalled(
   }
 }
 
-/**
- * With the address at which the machine finds the server, and the name by which the host knows it for its certificate.
- */
+/** Has the server's address on the local computer, and the host's name for it to verify its certificate. */
 function kubeconfigOf(
   target: Target,
   { addressBook }: ProgramIo,

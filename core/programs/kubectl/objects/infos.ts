@@ -7,17 +7,15 @@ import type { Manifest } from "./manifests.ts";
 
 export interface Info {
   readonly mapping: Mapping;
-  /** "" where it has none */
+  /** "" for a cluster-scoped object */
   readonly namespace: string;
   readonly name: string;
   readonly object: KubeObject;
-  /** the file that it is from, "" for the server */
+  /** the source file; "" for an object from the server */
   readonly source: string;
 }
 
-/**
- * Finds an object's type and gives it a namespace, as the command line and its own words have it. @throws KubectlError
- */
+/** Finds an object's type and sets its namespace, from the command line and the object itself. @throws KubectlError */
 export async function ensureNamespace(session: Session, { object, source }: Manifest): Promise<Info> {
   const apiVersion = textAt(object, "apiVersion");
   const kind = textAt(object, "kind");

@@ -44,7 +44,7 @@ function filesOf(session: Session, name: string, recursive: boolean): string[] {
   return found;
 }
 
-/** By the host's curl, which knows what a lab has at addresses of the web. */
+/** Fetches with the host's curl, which knows the URLs that a lab simulates. */
 async function fetched({ io }: Session, url: string): Promise<string> {
   const said = { out: "", err: "" };
   const into = (stream: "out" | "err"): ProgramOutput => ({
@@ -81,7 +81,7 @@ function documentsOf(text: string, source: string): Json[] {
   return found;
 }
 
-/** @param check refuse what has no kind in the validator's words rather than the decoder's. @throws KubectlError */
+/** @param check report a missing kind with the validator's message instead of the decoder's @throws KubectlError */
 export async function readManifests(
   session: Session,
   names: readonly string[],

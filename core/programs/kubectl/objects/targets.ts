@@ -16,7 +16,7 @@ export interface Wanted {
   readonly mapping: Mapping;
   /** "" for all */
   readonly namespace: string;
-  /** undefined: the collection */
+  /** undefined for the whole collection */
   readonly name: string | undefined;
 }
 
@@ -32,7 +32,7 @@ export interface WantedOptions {
 const BOTH_FORMS =
   "there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'";
 
-/** @returns what the words mean, and whether several types were asked for. @throws KubectlError */
+/** @returns the resolved targets, and whether several types were requested @throws KubectlError */
 export async function wantedOf(
   session: Session,
   args: readonly string[],
@@ -89,17 +89,17 @@ export async function wantedOf(
 export interface InfosOptions extends WantedOptions {
   readonly filenames?: readonly string[];
   readonly recursive?: boolean;
-  /** what the command says when it is given nothing */
+  /** the error message if there are no arguments */
   readonly nothing?: string;
   readonly ignoreNotFound?: boolean;
-  /** the objects of files as they are on the server */
+  /** fetch the objects in files from the server */
   readonly live?: boolean;
 }
 
 const NO_RESOURCES =
   "You must provide one or more resources by argument or filename.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'\n   '<resource> <name>'\n   '<resource>'";
 
-/** Every object that is meant, as it is on the server (those of files as they are written, unless `live`). */
+/** Every selected object, fetched from the server. Objects from files are returned as written, unless `live` is set. */
 export async function infosOf(
   session: Session,
   args: readonly string[],
@@ -148,7 +148,7 @@ export async function infosOf(
   return { infos, errors };
 }
 
-/** The objects on the server that the words and those flags mean which the command has. */
+/** The objects on the server that the arguments and the command's selection flags refer to. */
 export function selectedObjects(
   session: Session,
   args = session.args,
@@ -181,8 +181,7 @@ function labelled(manifests: readonly Manifest[], selector = ""): readonly Manif
 }
 
 /**
- * Works through the objects of -f in their order, in which one may bring the type of the next. One that fails stops no
- * other.
+ * Processes the objects of -f in order, since one may define the type of the next. A failure does not stop the others.
  */
 export async function eachOfFiles(
   session: Session,
@@ -240,7 +239,7 @@ export async function listAll(
         continue: next || undefined,
       },
     });
-    // items of a list do not say what they are
+    // the items of a list have no apiVersion or kind
     for (const item of mapsAt(page, "items"))
       found.push({ apiVersion: apiVersionOf(mapping), kind: mapping.kind, ...item } as KubeObject);
     next = textAt(page, "metadata.continue") || undefined;

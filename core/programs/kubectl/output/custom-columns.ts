@@ -28,7 +28,7 @@ export function readColumnFile(text: string): CustomColumn[] {
   return words(headers).map((header, index) => ({ header, path: new JsonPath(relaxed(specs[index]!)) }));
 }
 
-/** Go's `%v` of what JSON was read as. */
+/** Go's `%v` of a decoded JSON value. */
 export function goValue(value: unknown): string {
   if (value === null || value === undefined) return "<nil>";
   if (Array.isArray(value)) return `[${value.map(goValue).join(" ")}]`;

@@ -21,7 +21,7 @@ function fail(message: string): KubectlError {
   return new KubectlError(`error parsing template: ${message}`);
 }
 
-/** The words of an action: literals, parentheses, pipes, fields. */
+/** The tokens of an action: literals, parentheses, pipes and fields. */
 function wordsOf(action: string): string[] {
   const words = action.match(/"(?:\\.|[^"\\])*"|`[^`]*`|'(?:\\.|[^'\\])*'|:=|[()|,=]|[^\s()|,="`]+/g) ?? [];
   return [...words];
@@ -250,7 +250,7 @@ function block(node: Node & { kind: "block" }, scope: Scope): string {
   return run(node.body, bind(scope.inner(node.of === "with" ? value : scope.dot), [value]));
 }
 
-/** A template, understood once. */
+/** A parsed template. */
 export class GoTemplate {
   private readonly nodes: readonly Node[];
 

@@ -42,7 +42,7 @@ function unquoted(text: string): string {
     .replace(/\\(["'\\nrt])/g, (_, char: string) => ({ n: "\n", r: "\r", t: "\t" })[char] ?? char);
 }
 
-/** Where the quotes of `text` at `at` end. */
+/** The end of the quoted string that starts at `at`. */
 function quoteEnd(text: string, at: number): number {
   for (let index = at + 1; index < text.length; index++) {
     if (text[index] === "\\") index++;
@@ -222,7 +222,7 @@ function apply(values: readonly unknown[], step: Step, root: unknown): unknown[]
   }
 }
 
-/** @param missing told of a field that nothing has */
+/** @param missing called for a field that no value has */
 function walk(values: readonly unknown[], path: Path, root: unknown, missing?: (name: string) => void): unknown[] {
   let found = [...values];
   for (const step of path) {
@@ -240,7 +240,7 @@ function shown(value: unknown): string {
   return String(value as string | number | boolean);
 }
 
-/** A template, understood once. */
+/** A parsed template. */
 export class JsonPath {
   private readonly pieces: readonly Piece[];
 
@@ -256,7 +256,7 @@ export class JsonPath {
     return this.run(root, root, 0, this.pieces.length).text;
   }
 
-  /** What its only path finds. */
+  /** The results of the template's only path. */
   find(root: unknown): unknown[] {
     const piece = this.pieces.find((one) => "path" in one);
     return piece === undefined || !("path" in piece) ? [] : walk([root], piece.path, root);

@@ -35,7 +35,7 @@ const FORMATS = [
   "templatefile",
   "yaml",
 ];
-/** The others that `get` has. */
+/** The additional formats of `get`. */
 export const GET_FORMATS = ["custom-columns", "custom-columns-file", "wide"];
 
 export type ObjectPrinter = (object: Json, mapping?: Mapping) => string;
@@ -69,7 +69,7 @@ function unknownFormat(format: string, more: readonly string[] = []): KubectlErr
   );
 }
 
-/** The printer that `-o` asks for; undefined where it asks for none. @throws KubectlError */
+/** The printer that `-o` selects, if any. @throws KubectlError */
 export function printerOf(session: Session, more: readonly string[] = []): ObjectPrinter | undefined {
   const { format, template } = formatOf(session);
   if (format === "") return undefined;
@@ -118,7 +118,7 @@ export function printerOf(session: Session, more: readonly string[] = []): Objec
   }
 }
 
-/** "deployment.apps/web" of an object that says what it is. */
+/** A name such as "deployment.apps/web", from the object's own apiVersion and kind. */
 function plainName(object: Json): string {
   const [group, version] = String(object["apiVersion"] ?? "").split("/");
   const kind = String(object["kind"] ?? "").toLowerCase();
@@ -141,7 +141,7 @@ export function dryRunOf(session: Session): DryRun {
   if (value === "none" || value === "client" || value === "server") return value;
   if (value === "unchanged") {
     session.warn(klogLine("W", "helpers.go:702", "--dry-run is deprecated and can be replaced with --dry-run=client."));
-    // so that it is said once
+    // so that the warning is printed only once
     session.flags.set("dry-run", "client");
     return "client";
   }
@@ -152,8 +152,8 @@ export const dryRunSuffix = (session: Session): string =>
   ({ none: "", client: " (dry run)", server: " (server dry run)" })[dryRunOf(session)];
 
 /**
- * Prints what was done to an object: `pod/web created (dry run)`, or the object as `-o` says.
- * @param tellDry whether a dry run is said
+ * Prints the result for an object: `pod/web created (dry run)`, or the object in the `-o` format. @param tellDry
+ * whether to mention a dry run
  */
 export function resultPrinter(
   session: Session,
@@ -162,7 +162,7 @@ export function resultPrinter(
 ): (mapping: Mapping, object: Json, done: string) => void {
   const printer = session.flags.has("output") ? printerOf(session, more) : undefined;
   const suffix = tellDry ? dryRunSuffix(session) : "";
-  // a binding is not stored: the server answers it with a Status
+  // a binding is not stored, so the server responds with a Status
   const named = (mapping: Mapping, object: Json): string =>
     object["kind"] === "Status" ? "status/<unknown>" : objectName(mapping, nameOf(object));
   return (mapping, object, done) =>

@@ -5,17 +5,14 @@ export interface TabFormat {
   readonly padding: number;
 }
 
-/** What describe writes with. */
+/** The format of `describe`. */
 const DESCRIBE: TabFormat = { minWidth: 0, padding: 2 };
-/** What `kubectl get` and its like write with (cli-runtime printers.GetNewTabWriter). */
+/** The format of `kubectl get` and similar commands (cli-runtime printers.GetNewTabWriter). */
 const TABLE: TabFormat = { minWidth: 6, padding: 3 };
 
 const wide = (text: string): number => [...text].length;
 
-/**
- * @param remembered widths of columns that earlier calls had (liggitt/tabwriter's RememberWidths); it is brought up to
- *   date
- */
+/** @param remembered the column widths of earlier calls (liggitt/tabwriter's RememberWidths), updated in place */
 export function tabbed(text: string, format: TabFormat = DESCRIBE, remembered?: number[]): string {
   const ended = text.endsWith("\n");
   const lines = text.split("\n").map((line) => line.split("\t"));

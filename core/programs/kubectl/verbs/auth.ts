@@ -13,7 +13,7 @@ interface Rule {
   readonly verbs: readonly string[];
 }
 
-/** One for each thing that a review speaks of, with all its verbs, in kubectl's order. */
+/** One rule for each resource in a review, with all its verbs, in kubectl's order. */
 function rulesOf(review: Json): Rule[] {
   const each = (rule: Json, list: string): string[] =>
     listAt(rule, list).length === 0 ? [""] : listAt(rule, list).map(String);

@@ -46,7 +46,7 @@ const scale: KubectlCommand = {
       if (before >= 0 && before !== now) throw new KubectlError(`Expected replicas to be ${before}, was ${now}`);
       if (wanted !== "" && wanted !== version)
         throw new KubectlError(`Expected resource version to be ${wanted}, was ${version}`);
-      // what was expected has to hold when it is written
+      // the preconditions must still hold at the time of the write
       const metadata = before >= 0 || wanted !== "" ? { resourceVersion: version } : {};
       if (dryRunOf(session) !== "client")
         await patch(session, info, "merge", { metadata, spec: { replicas } }, {}, "scale");
@@ -115,11 +115,11 @@ const autoscale: KubectlCommand = {
   },
 };
 
-/** An object without what every write changes. */
+/** An object without the fields that every write changes. */
 const bare = (object: Json): Json =>
   ["managedFields", "resourceVersion"].reduce((one, name) => withAt(one, ["metadata", name], undefined), object);
 
-/** What the server would make of it. */
+/** Applies the patch locally, as the server would. */
 function patched(object: Json, kind: string, body: unknown): Json {
   try {
     if (kind === "strategic")
@@ -167,7 +167,7 @@ const patchVerb: KubectlCommand = {
       );
     }
     const { infos, errors } = await selectedObjects(session);
-    // this verb says nothing of a dry run
+    // this verb does not mention a dry run
     const print = resultPrinter(session, [], false);
     for (const info of infos) {
       const after =

@@ -21,7 +21,7 @@ async function labelled(session: Session, labelSelector: string): Promise<readon
   return mapsAt(await session.client.get(await podsPath(session), { query: { labelSelector } }), "items");
 }
 
-/** The pods that POD or TYPE/NAME stands for, those that run first; at least one. */
+/** The pods that POD or TYPE/NAME refers to, running ones first; at least one. */
 async function podsOf(session: Session, word: string): Promise<readonly Json[]> {
   const [type = "", name] = word.includes("/") ? word.split("/") : ["pods", word];
   const mapping = await session.discovery.resolve(type);
@@ -54,10 +54,10 @@ async function loggedPods(session: Session): Promise<readonly Json[]> {
   return pods.slice(0, 1);
 }
 
-/** Lines of each pod that a selector has found, unless more are asked for. */
+/** The default number of lines per pod with a selector. */
 const SELECTOR_TAIL = 10;
 
-/** Those whose logs are meant. */
+/** The containers whose logs were requested. */
 function loggedContainers(session: Session, pod: Json): string[] {
   const names = (list: string): string[] => mapsAt(pod, `spec.${list}`).map((one) => textAt(one, "name"));
   const all = ["initContainers", "containers", "ephemeralContainers"].flatMap(names);
@@ -126,8 +126,8 @@ const logs: KubectlCommand = {
 };
 
 /**
- * A host's shell enters the pods in which something runs by itself. Of all others the server tells why there is nothing
- * to enter.
+ * A host's shell handles exec itself for pods that really run. For all others, the server explains why exec is not
+ * possible.
  */
 const exec: KubectlCommand = {
   name: "exec",
@@ -145,7 +145,7 @@ const exec: KubectlCommand = {
   },
 };
 
-/** As kubectl does it, by tar on both sides. "$@" runs a command in the container. */
+/** Uses tar on both sides, as kubectl does. "$@" runs a command in the container. */
 const COPY = {
   out: '"$@" tar cf - -C "$FOLDER" "$NAME" > "$T.tar" && tar xof "$T.tar" -C "$T" && cp -rT "$T/$NAME" "$LOCAL"',
   in: 'cp -rT "$LOCAL" "$T/$NAME" && tar cf - -C "$T" "$NAME" | "$@" tar xmf - -C "$FOLDER"',

@@ -45,7 +45,7 @@ async function run(session: Session): Promise<undefined> {
   const force = flags.bool("force");
   let grace = flags.bool("now") ? 1 : flags.int("grace-period");
   if (force && grace < 0) grace = 0;
-  // at once only with --force
+  // immediate deletion requires --force
   if (!force && grace === 0) grace = 1;
   const cascade = flags.string("cascade");
   const policy = {

@@ -69,7 +69,7 @@ function outline(value: Json, level: number): string {
     .join("");
 }
 
-/** Types that have a page of their own, by "Kind.group". */
+/** The types that have their own describer, by "Kind.group". */
 const DESCRIBERS: Readonly<Record<string, Describer>> = {
   Pod: describePod,
   Node: describeNode,
@@ -106,7 +106,7 @@ const DESCRIBERS: Readonly<Record<string, Describer>> = {
   "ClusterRoleBinding.rbac.authorization.k8s.io": describeBinding,
 };
 
-/** Every other type: its fields, as they are. */
+/** The generic describer, which prints all fields. */
 const describeAnything: Describer = async (page, info, session) => {
   const {
     name: _,
@@ -128,7 +128,7 @@ async function describeOne(session: Session, info: Info): Promise<string> {
   return tabbed(page.text);
 }
 
-/** A name that nobody has may be the beginning of some. @returns whether there were such */
+/** Treats a name that matches no object as a prefix. @returns whether any object matched */
 async function describeByBeginning(session: Session, errors: readonly unknown[]): Promise<boolean> {
   const [type = "", name = ""] = session.args;
   if (session.args.length !== 2 || type.includes("/") || !errors.some((error) => isReason(error, "NotFound")))

@@ -20,7 +20,7 @@ async function liveAndMerged(session: Session, info: Info): Promise<[KubeObject 
   try {
     const live = await session.client.get<KubeObject>(pathOf(info.mapping, info.namespace, info.name));
     const last = jsonValue(live.metadata.annotations?.[LAST_APPLIED] ?? "{}") as Json;
-    // what was applied last has annotations, if only empty ones, which must not be taken for dropped
+    // the last applied configuration always has annotations, even if empty, which must not appear as removed
     const made = threeWayPatch(last, { ...info.object, metadata: { annotations: {}, ...info.object.metadata } }, live);
     return [live, await patch(session, info, made.kind, made.patch, DRY)];
   } catch (error) {
@@ -61,7 +61,7 @@ export const diff: KubectlCommand = {
       }
       return (await io.spawn?.(["diff", "-u", "-N", ...folders], {})) ?? 2;
     } catch (error) {
-      // 1 says that something differs
+      // exit code 1 is reserved for differences
       throw new KubectlError(failureText(error), 2, true);
     } finally {
       for (const folder of folders) rmSync(io.path(folder), { recursive: true, force: true });

@@ -14,7 +14,7 @@ import { untilGone } from "./delete.ts";
 import { SELECTOR_FLAG } from "./flags.ts";
 import { cordon } from "./nodes.ts";
 
-/** After a disruption budget has refused. */
+/** The retry delay after a disruption budget rejects an eviction. */
 const REFUSED_MS = 5000;
 
 const ownerOf = (pod: KubeObject): string | undefined =>
@@ -22,7 +22,7 @@ const ownerOf = (pod: KubeObject): string | undefined =>
 const isMirror = (pod: KubeObject): boolean => pod.metadata.annotations?.[MIRROR] !== undefined;
 const hasEnded = (pod: KubeObject): boolean => ["Succeeded", "Failed"].includes(textAt(pod, "status.phase"));
 
-/** Pods that stop a drain unless a flag is given; the first that fits counts. */
+/** Pods that block a drain unless a flag is given; the first match applies. */
 const OBSTACLES = [
   {
     flag: "ignore-daemonsets",
@@ -44,7 +44,7 @@ const OBSTACLES = [
   },
 ] as const;
 
-/** @returns those that are to go, or why none is */
+/** @returns the pods to evict, and the problems that prevent the drain */
 function judge(
   session: Session,
   pods: readonly KubeObject[],
@@ -69,7 +69,7 @@ async function sendAway(session: Session, pod: Info, deadline: number): Promise<
   const { flags, client } = session;
   const { mapping, namespace, name } = pod;
   const dry = dryRunOf(session);
-  // a deletion asks no budget
+  // deletion bypasses disruption budgets
   const evicts = !flags.bool("disable-eviction");
   const options = filled({
     gracePeriodSeconds: flags.int("grace-period") < 0 ? undefined : flags.int("grace-period"),
@@ -106,7 +106,7 @@ async function sendAway(session: Session, pod: Info, deadline: number): Promise<
   session.print(`pod/${name} ${evicts ? "evicted" : "deleted"}\n`);
 }
 
-/** @returns why it could not be done */
+/** @returns the reasons for a failure */
 async function drainNode(session: Session, node: string): Promise<readonly string[]> {
   const { flags } = session;
   const mapping = await session.discovery.resolve("pods");
@@ -119,7 +119,7 @@ async function drainNode(session: Session, node: string): Promise<readonly strin
   );
   if (problems.length > 0) return problems;
   const deadline = Date.now() + (flags.durationMs("timeout") || Number.POSITIVE_INFINITY);
-  // all of them come to their end, so that none goes on asking behind the prompt
+  // wait for all of them, so that none keeps retrying after the command has returned
   const ends = await Promise.allSettled(
     leaving.map((object) =>
       sendAway(

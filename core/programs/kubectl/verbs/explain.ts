@@ -9,7 +9,7 @@ const DEPTH_MAX = 12;
 
 type Schemas = Json;
 
-/** The schema that a property is of: what `$ref`, `allOf` and the elements of lists and maps lead to. */
+/** Resolves a property's schema through `$ref`, `allOf`, and the elements of lists and maps. */
 function target(schemas: Schemas, property: Json): Json {
   const reference = textAt(property, "$ref") || textAt(mapsAt(property, "allOf")[0], "$ref");
   if (reference !== "") {

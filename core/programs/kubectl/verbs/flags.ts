@@ -3,7 +3,7 @@ import { canonicalQuantity } from "../../../kubernetes/schema/quantity.ts";
 import { flag } from "../command.ts";
 import { KubectlError } from "../failures.ts";
 
-/** Known, so that its refusal can say what is missing. */
+/** Defined only so that the error can explain what is missing. */
 export const KUSTOMIZE_FLAG = flag.string("kustomize", "a kustomization directory", {
   shorthand: "k",
   hidden: true,
@@ -23,13 +23,13 @@ export const VALIDATE_FLAG = flag.string("validate", "strict, warn or ignore", {
 export const SAVE_FLAG = flag.bool("save-config", "save the configuration in an annotation");
 export const RECORD_FLAG = flag.bool("record", "record this command as the cause of the change", { hidden: true });
 
-/** Of words such as name=value. */
+/** Parses arguments such as name=value. */
 export const pairsOf = (words: readonly string[]): Record<string, string> =>
   Object.fromEntries(
     words.filter((word) => word !== "").map((word) => [word.split("=")[0]!, word.split("=").slice(1).join("=")]),
   );
 
-/** Of words such as cpu=100m. */
+/** Parses arguments such as cpu=100m. */
 export function amountsOf(words: readonly string[]): Record<string, string> {
   const odd = words.find((word) => word.split("=").length !== 2);
   if (odd !== undefined) throw new KubectlError(`Invalid argument syntax ${odd}, expected <resource>=<value>`);

@@ -35,7 +35,7 @@ interface Row {
   readonly cells: readonly unknown[];
   readonly object: Json;
 }
-/** What came of one thing that was asked for. */
+/** The result for one requested target. */
 interface Page {
   readonly wanted: Wanted;
   readonly columns: readonly Column[];
@@ -53,7 +53,7 @@ function readTable(answer: Json, mapping: Mapping): { columns: Column[]; rows: R
       rows: mapsAt(answer, "rows").map((row) => ({ cells: listAt(row, "cells"), object: mapAt(row, "object") })),
     };
   }
-  // a server that prints no tables
+  // a server that does not support Tables
   const objects = Array.isArray(answer["items"]) ? mapsAt(answer, "items") : [answer];
   return {
     columns: [
@@ -140,7 +140,7 @@ class Getter {
     throwAll(this.errors);
   }
 
-  /** What the server refuses is told at the end. */
+  /** Collects a server error, to report it at the end. */
   private failed({ mapping: { group, version, plural }, name }: Wanted, error: unknown): void {
     const { flags } = this.session;
     if (!(error instanceof StatusError)) throw error;
@@ -261,13 +261,13 @@ class Getter {
       if (event.type === "BOOKMARK") continue;
       if (event.type === "ERROR") throw new KubectlError(textAt(event.object, "message"));
       const table = readTable(event.object, wanted.mapping);
-      // only the first table of a watch says its columns
+      // only the first Table of a watch has column definitions
       page = { ...page, columns: table.columns.length > 0 ? table.columns : page.columns };
       show(page, table.rows, event.type);
     }
   }
 
-  /** Every other form than a table. */
+  /** Prints any format other than a table. */
   async objects(wanted: readonly Wanted[], single: boolean): Promise<void> {
     const { session } = this;
     const { flags, client } = session;
@@ -376,7 +376,7 @@ async function run(session: Session): Promise<undefined> {
   const { flags, args } = session;
   if (flags.string("raw") !== "") {
     if (args.length > 0) throw session.usage("arguments may not be passed when --raw is specified");
-    // as it comes, and byte for byte: it may be a watch, or a profile
+    // stream the bytes unchanged, since this may be a watch or a profile
     const { chunks } = await session.client.stream(flags.string("raw"), { accept: "application/json, */*" });
     for await (const chunk of chunks) {
       session.io.stdout.write(chunk);

@@ -5,7 +5,7 @@ import type { Session } from "../session.ts";
 
 export const LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
-/** The object with itself, as it is written, in its annotation. */
+/** The object with its own configuration in the last-applied annotation. */
 export function annotated(object: KubeObject): KubeObject {
   const annotations = { ...(object.metadata.annotations ?? {}) };
   delete annotations[LAST_APPLIED];
@@ -15,7 +15,7 @@ export function annotated(object: KubeObject): KubeObject {
 
 const isSet = ({ flags }: Session, name: string): boolean => flags.has(name) && flags.bool(name);
 
-/** An object, or a patch that merges, as --record wants it. */
+/** Adds the --record annotation to an object or a merge patch. */
 export function recorded<T extends Json>(session: Session, object: T): T {
   if (!isSet(session, "record")) return object;
   const { command, args, flags } = session;
@@ -29,7 +29,7 @@ export function recorded<T extends Json>(session: Session, object: T): T {
   );
 }
 
-/** As --record and --save-config want it. */
+/** Adds the annotations for --record and --save-config. */
 export function saved(session: Session, object: KubeObject): KubeObject {
   const noted = recorded(session, object);
   return isSet(session, "save-config") ? annotated(noted) : noted;

@@ -9,7 +9,7 @@ import type { Session } from "../session.ts";
 import { ALL_FLAG, manager, SELECTOR_FLAG } from "./flags.ts";
 import { change } from "./write.ts";
 
-/** Lets no pods onto the nodes that the line means, or lets them again. @returns those nodes */
+/** Cordons or uncordons the selected nodes. @returns those nodes */
 export async function cordon(session: Session, wanted: boolean): Promise<readonly Info[]> {
   const { args, flags, command } = session;
   if (args.length === 0 && !flags.changed("selector"))
@@ -46,7 +46,7 @@ interface TaintChange {
   readonly removes: boolean;
 }
 
-/** key=value:Effect, key:Effect, and with a dash behind it key or key:Effect */
+/** Parses key=value:Effect or key:Effect; with a trailing dash, key or key:Effect. */
 function taintChange(session: Session, word: string): TaintChange {
   const [, key = "", value = "", effect, minus] = /^([^=:]*?)(?:=([^:]*?))?(?::(\w*))?(-?)$/.exec(word) ?? [];
   if (key === "" || (effect === undefined && (minus === "" || value !== "")))

@@ -54,7 +54,7 @@ function overridden({ flags }: Session, object: Json): Json {
   }
 }
 
-/** @returns what makes objects of the core group, and tells of them */
+/** @returns a function that creates objects of the core group and prints the result */
 function maker(session: Session, done: string): (object: Json, namespace?: string) => Promise<void> {
   const print = resultPrinter(session);
   return async (made, namespace = session.namespace) => {
@@ -151,7 +151,7 @@ const run: KubectlCommand = {
   },
 };
 
-/** Those of --port, or all that the object has. */
+/** The ports from --port, or else all ports of the object. */
 function exposedPorts({ flags }: Session, { mapping: { kind }, object }: Info): Json[] {
   const containers = mapsAt(object, `${kind === "Pod" ? "spec" : "spec.template.spec"}.containers`);
   const own = (

@@ -96,7 +96,7 @@ const history: KubectlCommand = {
   },
 };
 
-/** @param ofTools those that kubectl and the controller keep, or all the others */
+/** @param ofTools selects the annotations that kubectl and the controller manage, instead of all others */
 const notes = (annotations: Revision["annotations"], ofTools: boolean): Json =>
   Object.fromEntries(
     Object.entries(annotations ?? {}).filter(
@@ -133,7 +133,7 @@ const undo: KubectlCommand = {
           path: "/spec/template",
           value: withAt(found.template, ["metadata", "labels", "pod-template-hash"], undefined),
         },
-        // the cause of that revision comes back with it
+        // restore that revision's change cause too
         ...(info.mapping.kind === "Deployment"
           ? [
               {

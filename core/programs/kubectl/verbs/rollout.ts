@@ -14,8 +14,8 @@ import { rollbackCommands } from "./rollback.ts";
 import { patch } from "./write.ts";
 
 /**
- * Calls `done` with the object as it is and as it changes, until it says so. `undefined`: it is gone. @throws
- * KubectlError when time is out
+ * Calls `done` with the object and each update until it returns true; `undefined` means deleted. @throws KubectlError
+ * on timeout
  */
 async function until(
   session: Session,
@@ -46,7 +46,7 @@ async function until(
   throw new KubectlError(`timed out waiting for the condition on ${mapping.plural}/${name}`);
 }
 
-/** What `rollout status` says, and whether it is over (polymorphichelpers/rollout_status.go). */
+/** The message of `rollout status`, and whether the rollout is finished (polymorphichelpers/rollout_status.go). */
 interface Progress {
   readonly text: string;
   readonly done: boolean;
@@ -261,7 +261,7 @@ export const wait: KubectlCommand = {
     };
     const print = resultPrinter(session);
     for (const info of infos) {
-      // 0 looks once, where it means for ever to `rollout status`
+      // a timeout of 0 checks once here, but means no limit in `rollout status`
       if (timeoutMs === 0 && !met(info.object))
         throw new KubectlError(`condition not met for ${info.mapping.plural}/${info.name}`);
       await until(session, info, timeoutMs, met);

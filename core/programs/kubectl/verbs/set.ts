@@ -26,7 +26,7 @@ const CONTAINERS_FLAG = flag.string("containers", "the containers to change; * i
   default: "*",
 });
 
-/** @param edit changes the object that it is given, which is a copy */
+/** @param edit modifies a copy of the object */
 async function setEach(
   session: Session,
   words: readonly string[],
@@ -63,7 +63,7 @@ function containersOf(info: Info, pattern: string): Json[] {
     .filter((one) => wanted.test(textAt(one, "name")));
 }
 
-/** The words that name objects, and the changes behind them. */
+/** Splits the arguments into object names and the changes after them. */
 function apart({ args }: Session): [objects: readonly string[], changes: readonly string[]] {
   const first = args.findIndex((word) => /=|.-$/.test(word));
   return first < 0 ? [args, []] : [args.slice(0, first), args.slice(first)];

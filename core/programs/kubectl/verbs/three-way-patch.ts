@@ -12,7 +12,7 @@ function fieldOf(schema: Schema | undefined, name: string): Schema | undefined {
   return schema?.kind === "map" ? schema.element() : undefined;
 }
 
-/** What turns `live` into `wanted`, and takes away what only `last` had. */
+/** The patch that turns `live` into `wanted`, and removes the fields that only `last` had. */
 function diffMap(last: Json, wanted: Json, live: Json, schema: Schema | undefined): Json {
   const patch: Json = {};
   for (const [name, value] of Object.entries(wanted)) {

@@ -31,7 +31,7 @@ const VALIDATION: Readonly<Record<string, string>> = {
   false: "Ignore",
 };
 
-/** What the server is to do about fields that it does not know. */
+/** The fieldValidation mode, which tells the server how to handle unknown fields. */
 export function validationOf({ flags }: Session): string {
   const asked = flags.has("validate") ? flags.string("validate") : "strict";
   if (!Object.hasOwn(VALIDATION, asked))
@@ -41,10 +41,7 @@ export function validationOf({ flags }: Session): string {
   return VALIDATION[asked]!;
 }
 
-/**
- * Has the server make an object what `wanted` is, by a patch of what differs; a dry run on this side only says so.
- * @returns undefined where nothing does
- */
+/** Patches an object to match `wanted`; a client-side dry run sends nothing. @returns undefined if nothing differs */
 export async function change(session: Session, info: Info, wanted: KubeObject): Promise<KubeObject | undefined> {
   const made = threeWayPatch(info.object, recorded(session, wanted), info.object);
   if (Object.keys(made.patch).length === 0) return undefined;

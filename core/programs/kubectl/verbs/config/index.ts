@@ -8,7 +8,7 @@ import { filled, type Json } from "../../objects/json.ts";
 import type { Session } from "../../session.ts";
 import { showCommands } from "./show.ts";
 
-/** The fields of entries that `set` knows, and those that stand there even when empty. */
+/** The entry fields that `set` supports, and those that are written even when empty. */
 const FIELDS: Readonly<Record<Section, readonly string[]>> = {
   clusters: [
     "server",
@@ -37,7 +37,10 @@ const ALWAYS: Readonly<Record<Section, Json>> = {
   contexts: { cluster: "", user: "" },
 };
 
-/** @param use one word for each that `work` gets, unless it begins with a bracket. @param work gives what is said */
+/**
+ * @param use one placeholder for each argument of `work`, unless it starts with a bracket @param work returns the
+ * message to print
+ */
 function command(
   name: string,
   use: string,
@@ -55,13 +58,13 @@ function command(
   return { name, use, short, run, ...more };
 }
 
-/** Fields that are empty go. */
+/** Empty fields are removed. */
 function amend(session: Session, section: Section, name: string, fields: Json): void {
   const all = session.readConfig(true);
   all.put(section, name, { ...ALWAYS[section], ...filled({ ...all.find(section, name)?.value, ...fields }) });
 }
 
-/** What the flags say of an entry. A file below the kubeconfig's folder is named from there. */
+/** An entry's fields from the flags. A file under the kubeconfig's directory gets a relative path. */
 function given(session: Session, section: Section, name: string): Json {
   const { flags, io } = session;
   const all = session.readConfig(true);
@@ -170,7 +173,7 @@ function deleter(section: Section): KubectlCommand {
   });
 }
 
-/** `current-context`, or a path such as users.jane@shop.example.token. @param value undefined: it goes */
+/** `current-context`, or a path such as users.jane@shop.example.token. @param value undefined unsets the property */
 function setProperty(session: Session, path: string, value?: string): string {
   const all = session.readConfig(true);
   const said = `Property "${path}" ${value === undefined ? "un" : ""}set.`;

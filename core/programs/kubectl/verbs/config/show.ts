@@ -17,7 +17,7 @@ const HIDDEN: Readonly<Record<string, string>> = {
 const hidden = ({ value }: Named): Json =>
   Object.fromEntries(Object.entries(value).map(([name, one]) => [name, HIDDEN[name] ?? one]));
 
-/** With the content of the files that it names. */
+/** Embeds the content of the referenced files. */
 function flat(session: Session, all: Kubeconfig, { value, file }: Named): Json {
   const read = (path: unknown): string =>
     session.read(posix.resolve(session.io.cwd, posix.dirname(all.shownPath(file)), textOf(path))).toString("base64");

@@ -39,7 +39,7 @@ function files(session: Session, source: string): Pair[] {
   return entries.map(({ name }) => [name, session.read(join(path, name))]);
 }
 
-/** A name that stands alone has its value from the environment. */
+/** A name without a value takes it from the environment. */
 function variables(session: Session, path: string): Pair[] {
   if (isFolder(session, path)) throw new KubectlError("env config file cannot be a directory");
   return new TextDecoder()

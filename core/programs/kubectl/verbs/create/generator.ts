@@ -16,9 +16,9 @@ export const CREATE_FLAGS = [...OUTPUT_FLAGS, DRY_RUN_FLAG, manager("kubectl-cre
 export interface Generator extends Omit<KubectlCommand, "run"> {
   /** apiVersion and kind */
   readonly type: readonly [string, string];
-  /** how it names what it "failed to create" before the server's words; absent: those stand alone */
+  /** the noun for the "failed to create" prefix of a server error; if absent, there is no prefix */
   readonly failed?: string;
-  /** all but apiVersion and kind; `metadata` comes beside the name */
+  /** everything except apiVersion and kind; `metadata` is merged with the name */
   make(session: Session, name: string): Json | Promise<Json>;
 }
 

@@ -64,7 +64,7 @@ function backend(text: string): Json {
   return { service: { name, port: /^\d+$/.test(port) ? { number: Number(port) } : { name: port } } };
 }
 
-/** host/path=service:port[,tls[=secret]]; a path that ends in "*" is a beginning */
+/** host/path=service:port[,tls[=secret]]; a path that ends in "*" is a prefix */
 const RULE = /^([\w.*-]*)(\/[^=]*)=([^:,]+:[^:,]+)(,tls(?:=([\w.-]*))?)?$/;
 
 function ingressOf({ flags }: Session): Json {

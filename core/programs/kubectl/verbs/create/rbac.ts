@@ -12,10 +12,10 @@ const VERBS = "* get delete list create update patch watch proxy deletecollectio
   " ",
 );
 
-/** What rules speak of and no path serves. */
+/** Resources that appear in rules but are not served. */
 const UNSERVED = ["users", "groups", "userextras"];
 
-/** The group and the name of what was typed, as the server knows them: `deploy/scale` is of the group apps. */
+/** Resolves an argument to the server's group and resource name: `deploy/scale` is in the group apps. */
 async function resourceOf(session: Session, word: string): Promise<readonly [group: string, name: string]> {
   const [type = "", ...below] = word.split("/");
   const [name = "", ...group] = type.split(".");

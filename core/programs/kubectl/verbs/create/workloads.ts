@@ -16,7 +16,7 @@ const container = (session: Session, image: string, name: string): Json => ({
   ...filled({ command: commandOf(session) }),
 });
 
-/** What no name may hold becomes a dash. */
+/** Characters that are invalid in a name become dashes. */
 const nameFor = (image: string): string => image.split("/").at(-1)!.split(/[:@]/)[0]!.replace(/[._]/g, "-");
 
 export const deployment = generator({
@@ -48,7 +48,7 @@ export const deployment = generator({
   },
 });
 
-/** What runs to its end. */
+/** The pod template of a Job. */
 const template = (session: Session, name: string, restartPolicy: string): Json => ({
   metadata: { creationTimestamp: null },
   spec: { containers: [container(session, session.flags.string("image"), name)], restartPolicy },
@@ -81,7 +81,7 @@ export const job = generator({
       ...mapAt(object, "spec.jobTemplate.metadata.annotations"),
     };
     const labels = mapAt(object, "spec.jobTemplate.metadata.labels");
-    // no blockOwnerDeletion: who may make jobs may not always set finalizers
+    // no blockOwnerDeletion, because a user who may create Jobs may lack permission to set finalizers
     const owner = {
       apiVersion: "batch/v1",
       controller: true,
