@@ -10,21 +10,21 @@ echo $((m + 1))
 echo "code $?"
 ### a month without its leading zero
 for m in 07 08 09 10; do printf '%d ' "$((10#$m + 1))"; done; echo
-### before and after
+### prefix and postfix increment
 i=5
 echo $((i++)) $((i)) $((++i)) $((i--)) $((--i))
-### assignments that compute
+### compound assignment
 x=10
 ((x += 5, x *= 2, x -= 3, x /= 4, x %= 4)); echo "$x"
 ((x <<= 4, x |= 1)); echo "$x"
-### bits
+### bitwise operators
 echo $((5 & 3)) $((5 | 3)) $((5 ^ 3)) $((~5)) $((1 << 10)) $((1024 >> 3))
 ### comparisons give one or zero
 echo $((3 > 2)) $((3 == 2)) $((3 != 2 && 1)) $((!3)) $((0 || 0))
-### one of two values
+### the conditional operator
 n=1
 echo "$n snapshot$((n == 1 ? 0 : 1))" "$((n > 5 ? 100 : 200))"
-### the exit code tells whether it is zero
+### the exit code of (( ))
 ((0)); echo $?
 ((5)); echo $?
 ((1 > 2)) || echo no
@@ -34,7 +34,7 @@ let c=0; echo "$?"
 ### names need no dollar, also unset ones
 x=4
 echo $((x * x + nothing))
-### a variable that holds a sum
+### a variable that holds an expression
 e='2 + 3'
 echo $((e * 2)) $(($e * 2))
 ### division by zero
@@ -58,9 +58,9 @@ for n in 1 2 3 4 5 7; do echo "$n members: quorum $((n / 2 + 1)), may lose $(((n
 ### seconds as hours
 s=93784
 printf '%dd %02d:%02d:%02d\n' $((s / 86400)) $((s % 86400 / 3600)) $((s % 3600 / 60)) $((s % 60))
-### 64 bits and their end
+### 64-bit overflow
 echo $((9223372036854775807 + 1)) $((2 ** 63 - 1))
-### fractions are not known
+### fractions are a syntax error
 echo $((3 / 2.0))
 echo "code $?"
 ### fractions by awk
@@ -103,7 +103,7 @@ echo $((5 +))
 echo "code $?"
 ### the comma gives the last value
 echo $((a = 2, b = 3, a * b)) "$a$b"
-### an array item in a sum
+### an array element in an expression
 a=(10 20 30)
 i=1
 echo $((a[0] + a[i] + a[i + 1]))
@@ -119,7 +119,7 @@ printf '%x\n' "$((16#$id))"
 ### expr matches and compares
 expr snap-7.db : 'snap-\([0-9]*\)'; expr abc : b; echo "code $?"; expr abc : '.*'; expr index abcd dc; expr a = a; expr a \< b; expr 7 % 4; expr 10 / 3; expr -3 + 1
 expr \( 1 + 2 \) \* 3; expr 0; echo "code $?"; expr '' \| x; expr 1 \& 0; echo "code $?"; expr 2 \>= 10
-### expr complains
+### expr errors
 expr; echo "code $?"; expr 1 +; echo "code $?"; expr 1 / 0; echo "code $?"; expr a + 1; echo "code $?"; expr 1 2; echo "code $?"; expr \( 1; echo "code $?"
 ### expr counts in a loop
 i=0; while [ "$i" -lt 3 ]; do i=$(expr "$i" + 1); done; echo "$i"
@@ -133,7 +133,7 @@ if (( $(echo "0.5 < 0.25" | bc -l) )); then echo less; else echo more; fi
 ### bc with other bases and variables
 echo 'obase=16; 255; 4096' | bc; echo 'ibase=2; 1011' | bc; echo 'ibase=16; FF' | bc; echo 'obase=2; 10' | bc
 bc <<< 'a=3; b=4; c=a*b; c; a+=2; a; a++; a'; echo '(a=5)' | bc
-### bc loops and asks
+### bc loops and conditionals
 bc << 'END'
 for (i = 1; i <= 3; i++) i^2
 s = 0
@@ -144,7 +144,7 @@ if (s > 11) "big
 /* nothing */
 print "total ", s, "\n"
 END
-### bc and mistakes
+### bc errors
 echo '1 +' | bc; echo "code $?"; echo '2^200' | bc; echo '2^300' | bc
 ### bc functions
 echo 'e(1); l(10); s(1); c(0); 4*a(1); e(0.5); l(2)/l(10)' | bc -l

@@ -13,7 +13,7 @@ seq 5 | awk 'NR == 2 || NR > 4'
 ### lines by a pattern
 printf 'm1 up\nm2 down\n' | awk '/down/ {print $1}'
 printf 'm1 up\nm2 down\n' | awk '$2 !~ /down/'
-### from one pattern to another
+### a range pattern
 seq 10 | awk '/3/,/5/'
 ### the output separator
 echo 'a b' | awk -v OFS=, '{print $1, $2}'
@@ -22,13 +22,13 @@ echo 'a b c' | awk -v OFS=- '{$1 = $1; print}'
 printf 'u1\nu2\n' | awk '{s = s (s ? "," : "") $1} END {print s}'
 ### counted by a key
 printf 'a 1\nb 2\na 3\n' | awk '{n[$1]++; s[$1] += $2} END {for (k in n) print k, n[k], s[k]}' | sort
-### doubles left out
+### removing duplicates
 printf 'b\na\nb\n' | awk '!seen[$0]++'
 ### a table by printf
 printf 'm1 2048\nm22 512\n' | awk '{printf "%-5s|%6d|%.1f\n", $1, $2, $2 / 1024}'
 ### begin and end
 printf 'x\n' | awk 'BEGIN {print "head"} {print} END {print "lines: " NR}'
-### functions of text
+### string functions
 awk 'BEGIN {
   s = "snapshot.db"
   print length(s), substr(s, 1, 4), index(s, "."), toupper(s)
@@ -44,7 +44,7 @@ limit=50
 printf '10\n60\n' | awk -v max="$limit" '$1 > max'
 ### the environment
 LEVEL=3 awk 'BEGIN {print ENVIRON["LEVEL"]}'
-### a function of one's own
+### a user-defined function
 awk 'function max(a, b) {return a > b ? a : b} BEGIN {print max(3, 9)}'
 ### loops
 awk 'BEGIN {for (i = 1; i <= 3; i++) printf "%d ", i; while (i-- > 2) printf "%d ", i; print ""}'
@@ -54,7 +54,7 @@ awk 'BEGIN {"echo hi" | getline x; print "got " x}'
 printf 'b\na\n' | awk '{print | "sort"}'
 printf 'x 1\ny 2\n' | awk '{print $2 > $1 ".txt"}'
 cat x.txt y.txt
-### two files, one a list
+### joining two files
 printf 'm1 10.0.0.1\nm2 10.0.0.2\n' > ips; printf 'm2 up\nm1 down\n' > states
 awk 'NR == FNR {ip[$1] = $2; next} {print ip[$1], $2}' ips states
 ### records by another separator
@@ -62,7 +62,7 @@ printf 'a,b' | awk 'BEGIN {RS = ","} {print NR, $0}'
 printf 'a 1\nb 2\n\nc 3\n' | awk 'BEGIN {RS = ""} {print NR ": " $1 " " $3}'
 ### fields changed and added
 echo 'a b c' | awk '{$2 = "x"; print; $5 = "e"; print; NF = 2; print}'
-### the last field but one, and all behind the second
+### the next-to-last field, and all after the second
 echo 'a b c d' | awk '{print $(NF - 1)}'
 echo 'a b c d' | awk '{for (i = 3; i <= NF; i++) printf "%s%s", $i, i < NF ? " " : "\n"}'
 ### length as a condition
@@ -73,9 +73,9 @@ printf 'ok\nbad\n' | awk '/bad/ {exit 3}'
 echo "code $?"
 ### arrays of two dimensions and delete
 awk 'BEGIN {a["x", 1] = 5; if (("x", 1) in a) print "in"; delete a["x", 1]; print length(a)}'
-### a long-running total
+### a running total
 printf '5\n7\n' | awk '{t += $1; print $1, t}'
-### the largest with its name
+### the maximum and its name
 printf 'm1 5\nm2 9\nm3 2\n' | awk '$2 > m {m = $2; n = $1} END {print n, m}'
 ### percentages of a table
 cat <<X | awk 'NR > 1 {sub("%", "", $5); if ($5 + 0 >= 80) print $6, $5}'
@@ -111,5 +111,5 @@ awk '{print}' none 2> /dev/null; echo "code $?"
 printf '10\n9\n' | awk '$1 > "5" {print "text " $1} $1 > 5 {print "number " $1}'
 ### do, break and continue
 awk 'BEGIN {do {i++; if (i == 2) continue; if (i > 3) break; print i} while (1)}'
-### a field that a line lacks is empty text, and not zero
+### a missing field is an empty string, not zero
 printf 'm1 0\nm2\n\nm3 7\n' | awk '$2 == 0 { print "zero", $1 } $2 != 0 { print "other", $1 } $2 == "" { print "none", $1 } $2 + 0 == 0 { n++ } END { print n }'

@@ -1,4 +1,4 @@
-### a snapshot with a log, a sum and a limit of copies
+### a snapshot with a log, a checksum and a retention limit
 #!/bin/bash
 set -euo pipefail
 
@@ -80,7 +80,7 @@ for n in 1 2 3 4 5; do
   echo "run $n" > snap.db
 done
 for f in snap.db*; do echo "$f: $(cat "$f")"; done
-### checked before it counts as a backup
+### a backup is verified before it is accepted
 #!/bin/bash
 set -u
 TMP=$(mktemp -d)
@@ -106,7 +106,7 @@ fi
 IFS=', ' read -r hash revision keys _ <<< "$(etcdctl snapshot status "$TMP/part.db")"
 mv "$TMP/part.db" "$target"
 echo "$target: hash $hash, revision $revision, $keys keys, $size bytes"
-### the first healthy endpoint is taken
+### the first healthy endpoint is used
 #!/bin/bash
 ENDPOINTS="http://m1:2379,http://m2:2379,http://m3:2379"
 healthy() { case $1 in *m1*) return 1 ;; *) return 0 ;; esac; }
@@ -217,7 +217,7 @@ if ((failed > 0)); then
   echo "$failed of ${#result[@]} copies failed" >&2
   exit 1
 fi
-### retried with a growing pause
+### retries with backoff
 #!/bin/bash
 attempts=0
 flaky() { ((++attempts >= 3)); }
@@ -294,7 +294,7 @@ while IFS= read -r file; do
   count=$((count + 1))
 done < <(find dump -name '*.val' | sort)
 echo "$count keys"
-### a cron line put in once
+### a cron line is added only once
 #!/bin/bash
 crontab_file=./crontab
 touch "$crontab_file"
@@ -333,7 +333,7 @@ else
   echo "nothing new"
 fi
 [ -z "$(find data -type f -newer .last)" ] && echo "up to date"
-### enough room is checked first
+### free space is checked first
 #!/bin/bash
 available_kb() { awk 'NR == 2 {print $4}' <<'DF'
 Filesystem     1K-blocks    Used Available Use% Mounted on
@@ -347,7 +347,7 @@ if ((have_mb < need_mb)); then
   exit 75
 fi
 echo never
-### locked by openssl enc
+### encryption with openssl enc
 echo secret > f; echo word > pw
 for how in '-aes-256-cbc -pbkdf2' '-aes256' '-aes-128-ctr -iter 5 -md sha512 -a'; do
   openssl enc $how -nosalt -pass pass:x -in f | od -An -tx1
@@ -358,7 +358,7 @@ echo U2FsdGVkX1+KNOWN | openssl aes-256-cbc -d -a -pbkdf2 -k x 2>&1 | head -1
 openssl enc -d -aes-256-cbc -pbkdf2 -k x -in script.sh; echo "code $?"
 seq 30 | openssl base64 | tee t; openssl base64 -d -in t | tail -1; seq 30 | openssl enc -base64 -A; echo
 openssl enc -aes256 -pbkdf2 -nosalt -k x -in f | openssl enc -d -aes256 -pbkdf2 -nosalt -k y 2>&1 >/dev/null | head -1
-### is the share mounted
+### checking that a share is mounted
 mkdir backup; mountpoint backup; echo $?; mountpoint -q / && echo root; mountpoint none; echo $?
-### how long it took, by TIMEFORMAT
+### timing with TIMEFORMAT
 TIMEFORMAT='took %0R s, 100%%'; time true; TIMEFORMAT=%0lR; t=$( { time true; } 2>&1 ); echo $t; TIMEFORMAT=; time true

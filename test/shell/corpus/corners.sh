@@ -18,7 +18,7 @@ echo "${f%.$ext}" "${f#$p}" "${f#"$p"}" "${f%%.*}"
 ### a default with an expansion and a command
 unset a; b=set
 echo "${a:-${b:+${b}-x}}" "${a:-$(echo cmd)}" "${a:=`echo tick`}" "$a"
-### a slice of arguments and of nothing
+### slices of the arguments, including empty ones
 set -- a b c d
 echo "${@:0:1}" "${@:2:2}" "[${@:5}]" "${#@}" "${*: -2:1}"
 ### quotes that are removed and kept in replacements
@@ -27,12 +27,12 @@ echo "${s/ /"$q"}" "${s/ /\"}" "${s// /\/}" ${s/ /'$q'}
 ### an ampersand in a replacement
 s=abc; shopt -u patsub_replacement 2> /dev/null
 echo "${s/b/<&>}"
-### unset against empty in all forms
+### unset versus empty in all forms
 e=; unset u
 echo "1${e-x}2${e:-x}3${u-x}4${u:-x}5${e+y}6${e:+y}7${u+y}8${u:+y}"
 ### splitting at colons keeps empty fields
 IFS=:; p="/a::/b:"; for d in $p; do echo "[$d]"; done
-### splitting with spaces and something else
+### splitting on whitespace and another separator
 IFS=' ,'; s=' a , b,,c '; set -- $s; echo "$#"; printf '<%s>' "$@"; echo
 ### IFS that is empty, and unset
 s='a b'; IFS=; set -- $s; echo "$#"; unset IFS; set -- $s; echo "$#"
@@ -56,9 +56,9 @@ echo a > f b 2>&1 c; cat f
 echo a=1 b=(2) 2> /dev/null
 ### assignments with a redirection only
 x=5 > f; echo "$x"; ls f
-### a command that becomes nothing
+### a command that expands to nothing
 $(true) ; echo "$?"; $(false); echo "$?"; "" ; echo "$?"
-### the code after an assignment by a command
+### the exit code of an assignment with a substitution
 x=$(exit 3); echo "$?"; x=$(exit 3) y=1; echo "$?"; x=1; echo "$?"
 ### functions that are defined in functions
 a() { b() { echo inner; }; }; b 2> /dev/null; echo "$?"; a; b
@@ -80,7 +80,7 @@ fi
 ### reserved words as arguments and names
 echo if then else fi for do done { } ! in case
 if=1; echo "$if"; for in in in; do echo "$in"; done
-### a semicolon list that ends in a background
+### a list that ends in a background job
 true; false & wait $!; echo "$?"
 ### a negated pipe and set -e
 set -e; ! false | true; echo "one $?"; ! true; echo two
@@ -94,7 +94,7 @@ f() { seq 5 | while read -r n; do [ "$n" = 3 ] && return 7; echo "$n"; done; ech
 ( (echo a); (echo b) ); ((1)) && echo c; ( ( exit 3 ) ); echo "$?"
 ### arithmetic with strings, quotes and assignments
 x=3; echo $(( "x" + 1 )) $(( $x$x )) $(( x = x > 2 ? 10 : 20 )) "$x" $(( x += 1, x * 2 ))
-### arithmetic with names of names
+### arithmetic with recursive variable references
 a=b; b=c; c=7; echo $((a)) $((a + 1)); d=(1 2 3); echo $((d[1] + d[-1]))
 ### a for loop with empty parts
 i=0; for ((; ; )); do ((i++ > 2)) && break; done; echo "$i"; for ((i = 0, j = 9; i < j; i += 3, j--)); do echo "$i $j"; done
@@ -104,11 +104,11 @@ f() { local -a l=(1 2); local -A m=([k]=v); l+=(3); echo "${#l[@]} ${m[k]}"; }; 
 f() { declare -g G=global; local L=1; unset L; L=2; }; f; echo "$G [${L-none}]"
 ### a name reference to an item and to a map
 declare -A m=([a]=1); declare -n r=m; r[b]=2; echo "${#m[@]} ${r[a]}"; v=(1 2); declare -n i='v[1]'; i=9; echo "${v[@]}"
-### arrays with gaps, negative items and appended text
+### sparse arrays, negative indexes and appending
 a=([2]=x [5]=y z); echo "${!a[@]}"; a[-1]+=w; echo "${a[@]}"; a+=([1]=b); echo "${a[*]}"; unset 'a[-1]'; echo "${#a[@]}"
-### every item quoted, cut and measured
+### quoting, trimming and measuring every element
 a=("x  y" 'z"' "it's"); echo "${a[@]@Q}"; echo "${a[@]%?}"; echo "${#a[0]} ${#a[2]}"
-### keys and values side by side
+### the @K transformation
 declare -A m=([one]=1); echo "${m[@]@K}"; a=(x "y z"); echo "${a[@]@K}"
 ### a regular expression with spaces, classes and alternatives
 s='key = some value'
@@ -121,9 +121,9 @@ while read -r a <&3 && read -r b <&4; do echo "$a-$b"; done 3<<X 4<<< $'1\n2'
 x
 y
 X
-### a printf of many things
+### printf with many conversions
 printf '%s %s\n' a b c; printf '%3d|%-3s|%03x\n' 5 a 10 6 b 11; printf '%s\n'; printf '%b' 'a\0101\n'
-### echo of odd words
+### echo with unusual arguments
 echo -e -n 'a\n'; echo -nn b; echo; echo - ; echo -z; echo -e 'a\x4' 'b\101' '\u263a'
 ### traps in functions, subshells and substitutions
 trap 'echo "exit $?"' EXIT
@@ -141,7 +141,7 @@ set -- -n; echo "$@" x; test "$1" = -n && echo yes; [ -n ] && echo one; [ ! ] ||
 [ ! = x ] || echo a; [ '(' = '(' ] && echo b; [ ! -n '' ] && echo c; [ -f = -f ] && echo d; [ a -a '' ] || echo e
 ### time, negation and groups as commands
 ! { true; false; } && echo a; { echo b; } 2>&1 | cat; if ! [[ a == b ]]; then echo c; fi
-### numbers of lines in errors of functions and blocks
+### line numbers in errors inside functions and blocks
 f() {
   none-a
 }
@@ -161,7 +161,7 @@ f() { (($1 == 0)) && return; f $(($1 - 1)); }; f 200; echo "$?"; n=0; for i in {
 for s in 'if' 'if x; then fi' 'for 1a in b; do :; done' 'while do done' 'a && ' '( a' 'case x in' 'a |' '} a' 'f( { :; }' 'echo ${' 'done' '[[ a' '((1' ';;'; do
   bash -c "$s" 2> /dev/null; echo "$? $s"
 done
-### a for loop without a good name
+### a for loop with an invalid variable name
 for a.b in 1; do echo never; done; echo "code $?"
 ### a descriptor moved, copied and closed
 exec 4>&1 5>&4 4>&-; echo five >&5; { echo four >&4; } 2> /dev/null || echo closed; exec 5>&-
@@ -176,11 +176,11 @@ printf '1\n2\n3\n4\n' | { read -r a; head -n 1 > /dev/null; read -r b; echo "$a 
 echo 1 > f; n=0; while read -r x; do ((++n < 4)) && echo "$((x + 1))" >> f; done < f; cat f; echo "$n"
 ### an exit code of a process substitution is not seen
 cat <(echo a; exit 3); echo "$?"; while read -r x; do echo "$x"; done < <(printf 'p\nq\n'); echo "$?"
-### several processes behind one tee
+### tee into several process substitutions
 printf 'b\na\n' | tee >(sort > s) >(wc -l > n) > /dev/null; while ! [ -s s ] || ! [ -s n ]; do sleep 0.02; done; cat s n
 ### options of set in a function and a subshell
 f() { set -f; }; touch a; f; echo *; (set +f; echo *); echo *; local=1; echo "$local"
-### a local dash keeps the options
+### local - restores the options
 f() { local -; set -f; echo *; }; touch a; f; echo *
 ### set -e in functions, groups and tests
 set -e
@@ -196,42 +196,42 @@ set -x; a='b c' d= ; x=1 true "$a" '' "it's" > /dev/null; a+=e; b=(1 '2 3'); : $
 ### a pattern with a quote, a backslash and a variable
 p='a*'; for s in 'a*' ab 'a\*'; do case $s in "$p") echo "text $s" ;; $p) echo "pattern $s" ;; esac; done
 case '\' in \\) echo backslash ;; esac; case 'a b' in a\ b) echo space ;; esac; case ']' in []]) echo bracket ;; esac
-### the longest and the shortest cut with patterns
+### longest and shortest prefix and suffix removal
 s=/a/b/a/b; echo "${s#*/}" "${s##*/}" "${s%/*}" "${s%%/*}|" "${s%%+(/b)}" "${s/%b/X}" "${s/#\/a/X}" "${s//[!\/]/.}"
 ### a replacement with patterns from variables
 s='a.b.c'; from=. to='*'; echo "${s//$from/$to}"; p='?b'; echo "${s/$p/-}" "${s/"$p"/-}"; touch x; echo ${s//$from/$to}
-### cases turned by a pattern
+### case conversion with a pattern
 s='hello world'; echo "${s^[hw]}" "${s^^[ol]}" "${s^?}"; a=(one two); echo "${a[@]^}" "${a[*]^^t}"; declare -c c='ab CD' 2> /dev/null; echo "$c"
-### the length of things
+### lengths of strings, arrays and arguments
 a=(x yyy); set -- p qq; s='日本'; echo "${#a}" "${#a[1]}" "${#a[@]}" "${#@}" "${#1}" "${#s}" "${##}" "${#?}"
 ### special variables inside a function with its own arguments
 f() { echo "$0 $# $1 $FUNCNAME"; g "$@" 3; }; g() { shift; echo "$# $* ${FUNCNAME[*]}"; }; f 1 2
-### sums with all their operators
+### all arithmetic operators
 echo $((7 & ~2 | 8 ^ 1)) $((1 << 3 >> 1)) $((5 > 3 == 1)) $((!0 + 1)) $((- -3)) $((+-+2)) $((2 + 3 * 4 - 8 / 3 % 2)) $((1 ? 2 ? 3 : 4 : 5)) $((0 && 1 / 0)) $((1 || 1 / 0))
-### sums in odd places
+### arithmetic in offsets and subscripts
 a=(a b c d); s=abcdef; n=1; echo "${s:n+1:n*2}" "${a[n<<1]}" "${a[@]:n:2}"; printf '%d\n' $((n++)) $((n++)); [[ n -eq 3 ]] && echo three; a[n-1]=z; echo "${a[*]}"
-### sums of hexadecimal, binary and large numbers
+### hexadecimal, binary and large numbers
 echo $((0xFF & 0x0F)) $((2#101 + 8#17 + 64#_)) $((0x7fffffffffffffff)) $((9223372036854775807 * 2)) $((-9223372036854775807 - 1)) $((1 << 63)) $((1 << 64))
-### errors in sums
+### arithmetic errors
 for e in '1 +' '1 2' '(1' '1)' 'a b' '5 = 3' '1 ? 2' '09' '2#3' '1 % 0' '2 ** -1' '@'; do (echo "$(($e))") 2> /dev/null; echo "$? $e"; done
 ### the code of let, double parentheses and expr
 let 'x = 0'; echo "$?"; let 'x = 0' 'y = 2'; echo "$?"; ((x = 0)); echo "$?"; expr 0 > /dev/null; echo "$?"; expr a : b > /dev/null; echo "$?"
-### jobs that write while the script goes on
+### jobs that write while the script continues
 { until [ -e go ]; do sleep 0.01; done; echo second; } & echo first; touch go; wait; echo third
-### wait for one that has ended long ago
+### wait for a job that has already exited
 (exit 6) & p=$!; sleep 0.05; (exit 7) & wait $!; echo "$?"; wait "$p"; echo "$?"; wait "$p"; echo "$?"
 ### wait -n in a loop
 for c in 1 2 3; do (exit "$c") & done; while wait -n; c=$?; ((c != 127)); do ((sum += c)); done; echo "$sum"
-### wait -p names the one that ended
+### wait -p stores the finished job's PID
 (exit 4) & p=$!; wait -n -p which; echo "$?"; [ "$which" = "$p" ] && echo same
 ### a trap that is set in a trap, and one that fails
 trap 'trap "echo second" EXIT; echo first; false' EXIT; exit 0
-### signals that come together
+### simultaneous signals
 trap 'echo a' USR1; trap 'echo b' USR2; kill -USR1 $$; kill -USR2 $$; kill -s USR1 $$; kill -10 $$; echo end
 ### a trap of a child that gets a signal
 bash -c 'trap "echo child; exit 9" TERM; echo ready; while :; do sleep 0.02; done' > out & p=$!
 until grep -q ready out 2> /dev/null; do sleep 0.02; done; kill "$p"; wait "$p"; echo "$?"; cat out
-### the err trap in its places
+### where the ERR trap fires
 trap 'echo "err $?"' ERR; f() { return 2; }; f; f || :; f && :; ! f; x=$(exit 3); (exit 4); false | true; true | false; [ 1 = 2 ]; ((0)); echo end
 ### a source that fails half way
 printf 'a=1\nif then\nb=2\n' > s; . ./s 2> /dev/null; echo "$? $a [$b]"
@@ -246,13 +246,13 @@ g
 echo() { printf 'mine\n'; }; echo a; command echo b; builtin echo c; unset -f echo; echo d; builtin none; printf '%s\n' "$?"
 ### mapfile with a callback and other options
 printf '1\n2\n3\n4\n' > f; cb() { echo "at $1: $2"; }; mapfile -t -c 2 -C cb a < f; echo "${#a[@]}"; mapfile -t -d '' b < <(printf 'x\0y z\0'); echo "${b[1]}"; mapfile -u 3 -t c 3< f; echo "${c[3]}"
-### read with several separators and a rest
+### read with several separators and a remainder
 IFS=', ' read -r a b c <<< ' 1 , 2,,3 , 4 '; echo "[$a][$b][$c]"; IFS=: read -r a b <<< '1:2:3:'; echo "[$a][$b]"; IFS=: read -r a b <<< '1:2:'; echo "[$a][$b]"
-### getopts with joined letters and a second round
+### getopts with grouped options, called twice
 f() { local OPTIND=1 o; while getopts :ab:c o "$@"; do echo "$o ${OPTARG-}"; done; shift $((OPTIND - 1)); echo "rest $*"; }; f -acb x y; f -b; f -d -- -a; f x -a
 ### type and command -v of everything
 f() { :; }; alias l=ls; for n in f cd for ls none l; do type -t "$n"; command -v "$n"; done; type -a echo | head -n 1
-### export, readonly and declare print what is there
+### the output of export, readonly and declare
 export E='a b'; readonly R="x'y"; declare -i I=3; declare -a A=(1 '2 3'); declare -p E R I A; declare -p none; echo "$?"
 ### the last exit code inside of blocks
 if false; then :; else echo "$?"; fi
@@ -261,10 +261,10 @@ false; for ((i = 0; i < 2; i++)); do echo "$?"; done
 case $(echo a; exit 3) in a) echo "$?" ;; esac
 false; case a in b) ;; esac; echo "$?"; false; case a in a) ;; esac; echo "$?"
 false; for i in; do :; done; echo "$?"; false; if false; then :; fi; echo "$?"
-### a list that is joined keeps its empty items
+### a joined array keeps its empty elements
 a=(7 "" x ""); b=${a[@]}; c=x${a[@]}y; echo "[$b] [$c]"; a[1]=${a[@]}; echo "${a[1]}"
-### a list with gaps is cut by its numbers
+### a sparse array is sliced by index
 a=([3]=x [5]=y [9]=z); echo "${a[@]:1}" "|" "${a[@]:4:1}" "|" "${a[@]: -1}" "|" "${a[*]:5}" "|" "${#a[@]}"
-### a directory that is read, and links that go in circles
+### reading a directory, and symlink loops
 mkdir d; read -r x < d; echo "$?"; mapfile a < d; echo "$?"; ln -s b a; ln -s a b
 [ -e a ]; echo "$?"; [ -L a ]; echo "$?"; [[ a -nt d ]]; echo "$?"; ./a; echo "$?"; PATH=$PWD:$PATH; a; echo "$?"; cd a; echo > a; . ./a; echo "$?"

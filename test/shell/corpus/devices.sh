@@ -1,4 +1,4 @@
-### cat and its kin read devices
+### cat and similar tools read devices
 echo a | cat /dev/null /dev/stdin; echo b | cat /dev/fd/0; cat /proc/self/fd/3 3<<< c
 for p in head tail sort uniq wc tac nl rev base64 md5sum sha256sum cksum od xxd fold paste strings; do $p /dev/null; echo x | $p /dev/stdin; done
 ### cut, join, comm, split and cmp read devices
@@ -28,7 +28,7 @@ echo a | dd if=/dev/stdin of=/dev/stdout status=none; echo b | dd of=/dev/stderr
 ### tee to devices and descriptors
 echo a | tee /dev/stderr /dev/null /dev/fd/3 3> f
 echo b | tee -a /dev/stdout; echo c | tee /proc/self/fd/2
-### outputs that are named
+### devices as output files
 printf 'b\na\na\n' > f
 sort -o /dev/stdout f; sort -o /dev/null f; uniq f /dev/stdout; sed -n 'w /dev/stderr' f; xxd f /dev/stdout
 ### tar with devices
@@ -37,7 +37,7 @@ tar czf /dev/stdout f | tar tzf /dev/stdin; echo f | tar cf /dev/null -T /dev/st
 tar cf - -X /dev/null f | tar t
 ### gzip with devices
 echo a | gzip -c /dev/stdin | gzip -dc /dev/stdin; echo b | gzip | zcat /dev/stdin
-### sums that are checked from stdin
+### checksums verified from stdin
 echo a > f; sha256sum f | sha256sum -c /dev/stdin
 ### xargs, source and bash with devices
 echo a | xargs -a /dev/stdin echo; xargs -a /dev/null echo none
@@ -52,7 +52,7 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyou
 openssl req -new -key k -subj /CN=a -out r
 echo subjectAltName=DNS:a | openssl x509 -req -in r -CA c -CAkey k -extfile /dev/stdin 2> /dev/null | openssl x509 -noout -ext subjectAltName
 rm -f k c r c.srl
-### a link to nothing is copied and packed as a link
+### a link to /dev/null is copied and archived as a link
 mkdir a; ln -s /dev/null a/masked.service; cp -a a b; tar cf - a | tar xf - --transform s/a/d/; rsync -a a/ e; diff -r a b
 for one in b d e; do readlink $one/m*sked.service; done; grep -r x a; rm -r a b d e
 ### rsync's lists from devices
@@ -64,24 +64,24 @@ PATH=$PATH:/usr/sbin
 logrotate -f -s /dev/null conf; rm conf
 ### patch from stdin by name
 echo a > f; echo b > g; diff -u f g | patch -i /dev/stdin f
-### what devices are
+### the properties of devices
 readlink -f /dev/null; ls /dev/null /dev/stdin; touch /dev/null
 ln -s /dev/null gone; echo a > gone; cat gone; wc -c < gone; rm gone
-### a link to nothing is written to and read by programs
+### programs write to and read from a link to /dev/null
 ln -s /dev/null log; echo a | tee log; echo b >> log; sort log; grep -c a log; rm log
 ### a full device
 echo a > /dev/full; echo "code $?"
 echo a | cat > /dev/full; echo "code $?"
-### what is written by name comes while the program runs
+### output to a device path arrives while the program runs
 exec 3> >(read -r line; echo "$line" > seen)
 { echo first; until [ -s seen ]; do sleep 0.05; done; } | tee /dev/fd/3 > /dev/null; cat seen
-### a program that is started by another reads stdin as it comes
+### a wrapped program streams /dev/stdin
 yes | timeout 20 head -2 /dev/stdin; echo a | env cp /dev/stdin f
 ### a descriptor that is not open
 cat /dev/fd/7; echo a | tee /dev/fd/7; . /dev/fd/7; bash /dev/fd/7
-### nothing stays in the place of a device
+### a device cannot be replaced by a file
 echo a > f; mv f g; cp g /dev/null; sort -o /dev/null g; cat /dev/null; cp /dev/null g; touch -r /dev/null h
-### what stdin is
+### the file type of stdin
 what() { for test in e p c f s; do [ -$test /dev/stdin ] && printf %s $test; done; echo; }
 echo a > f; : > g
 echo a | what; what < f; what < g; what < /dev/null; what <<< a; what < <(echo a); what <&-
@@ -89,5 +89,5 @@ test -e /dev/fd/1 && echo open; test -e /dev/fd/9 || echo closed; [[ -p /proc/se
 ### a file or stdin
 lines() { while read -r line; do echo "<$line>"; done < "${1:-/dev/stdin}"; }
 echo a | lines; echo b > f; lines f; echo c | { all=$(< /dev/stdin); echo "$all"; }
-### the shell's own output by its process
+### the shell's output through /proc/$$/fd
 echo a > /proc/$$/fd/1; echo b >> /proc/$$/fd/2; echo c > /dev//null

@@ -12,7 +12,7 @@ export interface Difference {
 
 export const differences: readonly Difference[] = [
   { topic: "archives", title: "xz and bzip2", reason: "lab hosts support only gzip, and report that" },
-  { topic: "functions", title: "type tells what a name is", reason: "functions are shown as they were written" },
+  { topic: "functions", title: "type classifies names", reason: "functions are shown as they were written" },
   { topic: "functions", title: "shown by declare", reason: "functions are shown as they were written" },
   { topic: "pipelines", title: "named pipes", reason: "hosts of a lab have no named pipes" },
 ];

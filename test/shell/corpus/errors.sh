@@ -1,7 +1,7 @@
-### a command that is not there
+### an unknown command
 etcdctll get a
 echo "code $?"
-### a path that is not there
+### a missing path
 ./backup.sh; echo "code $?"
 /usr/local/sbin/none-such -v; echo "code $?"
 ### a directory as a command
@@ -34,19 +34,19 @@ esac
 ### an unclosed substitution
 echo $(date
 echo more
-### eval of something broken
+### eval with a syntax error
 eval 'if true'; echo "code $?"
 eval 'echo )'; echo "code $?"
-### a fixed value cannot change
+### a read-only variable cannot change
 readonly A=1
 A=2
 echo "still $A"
-### a fixed value in a function
+### a read-only variable in a function
 readonly B=1
 f() { local B=2; echo "code $?"; }
 f
 unset B; echo "code $?"
-### cd to nowhere, and what follows
+### cd to a missing directory
 cd none && touch wrong
 cd none || echo "stays here"
 ### export with a bad name
@@ -58,7 +58,7 @@ unset 1a; echo "code $?"
 ### exit with words and large numbers
 (exit 256); echo "$?"; (exit 300); echo "$?"; (exit -1); echo "$?"
 (exit abc); echo "$?"
-### a source that is not there
+### sourcing a missing file
 . ./none.sh; echo "code $?"
 source none.sh; echo "code $?"
 ### break outside of a loop
@@ -69,7 +69,7 @@ local x=1; echo "code $?"
 a=(1 2)
 echo "${a[-5]}"
 echo "code $?"
-### carriage returns from another system
+### CRLF line endings
 printf 'echo one\r\necho two\r\n' > s.sh
 bash s.sh | cat -A
 ### carriage returns break a condition
@@ -81,70 +81,70 @@ bash s.sh 2> /dev/null; echo "code $?"
 ### smart quotes of a web page
 echo “two words”
 echo ‘$HOME’ | grep -c HOME
-### a long dash of a web page
+### an en dash from a web page
 ls –l
 echo "code $?"
-### a prompt that was pasted with it
+### a pasted prompt
 $ echo hi
 echo "code $?"
-### a space that is none
+### a non-breaking space
 printf 'echo\xc2\xa0hi\n' > s.sh; bash s.sh 2> /dev/null; echo "code $?"
-### an option of another system
+### BSD options
 date -v-1d 2> /dev/null || date -d '2026-01-02 -1 day' +%F
 sed -i '' 's/a/b/' none 2> /dev/null; echo "code $?"
 ### too few arguments
 cp a; mv a; ln; chmod 644; mkdir; echo "code $?"
-### test for a command
+### testing whether a command exists
 command -v bash; command -v none-such; echo "code $?"
 for c in cat none-such; do command -v "$c" > /dev/null || echo "$c is missing"; done
 ### which, type and hash
 which cat; which none-such; echo "code $?"
 type none-such; echo "code $?"; hash none-such; echo "code $?"
-### an error message of one's own
+### a custom error function
 die() { printf '%s: %s\n' "${0##*/}" "$1" >&2; exit "${2:-1}"; }
 [ -f config.yaml ] || die "config.yaml is missing" 78
 ### numbers that are too large
 [ 99999999999999999999 -gt 1 ]; echo "code $?"
-### a help text for a builtin's wrong option
+### the usage text for an invalid builtin option
 cd -z; echo "code $?"
 read -z; echo "code $?"
-### a pattern that fits nothing given to a command
+### an unmatched glob as an argument
 ls *.db; echo "code $?"
 cat *.db 2> /dev/null || echo "no databases"
-### a function for commands that are not there
+### command_not_found_handle
 command_not_found_handle() { echo "no $1 ($#)"; x=1; return 9; }; frob a b; echo $? "$x"; frob | cat; ./frob; A=1 frob > f; cat f
-### words where numbers belong
+### non-numeric values for numeric options
 read -u x 2> e; echo "code $?"; sed 's/.*read: //' e
 mapfile -u x 2> e; echo "code $?"; sed 's/.*mapfile: //' e
 mapfile -u 7 2> e; echo "code $?"; sed 's/.*mapfile: //' e
 TZ=UTC printf '%(%Y)T\n' x 2> e; echo "code $?"; sed 's/.*printf: //' e
 printf '%*s|\n' x a 2> e; echo "code $?"; sed 's/.*printf: //' e
 printenv constructor; echo "code $?"
-### an archive is no script to read
+### source rejects a binary file
 echo x > f; tar -cf f.tar f; source ./f.tar 2> /dev/null; echo "code $?"
-### a script with a stray zero byte is read all the same
+### a script with a stray NUL byte is still sourced
 printf 'a=1\n# \0\nb=2\n' > f; source ./f; echo "$? $a $b"
-### set -e ends over a loop whose file is missing
+### set -e exits on a failed redirection of a compound command
 set -e
 trap 'echo "failed with $?"' ERR
 { echo never; } > /no/such/folder/log || echo caught
 while read -r member; do echo "$member"; done < members.txt
 echo "not here"
-### set -e ends over a constant that is set again, and not over a sum
+### set -e exits on assigning a read-only variable, but not on an arithmetic error
 set -e
 echo $((1 / 0))
 readonly DATA_DIR=/var/lib/etcd
 DATA_DIR=/tmp
 echo "not here"
-### set -e ends over a pattern that must match
+### set -e exits on failglob
 set -e; shopt -s failglob
 for file in *.db; do echo "$file"; done
 echo "not here"
-### a name with a carriage return is spelt out
+### a carriage return in a name is escaped in errors
 name=$'snapshot.db\r'
 cat "$name"; ls "$name"; head -1 "$name"; cp "$name" b; rm "$name"; sha256sum "$name"; stat "$name"; mv $'a\n\nit\'s\e.' b; wc -l $'\r'
-### a list of sums with a name that has a blank
+### a checksum file with a space in a name
 echo a > 'a b'; sha256sum 'a b' > sums; rm 'a b'; sha256sum -c sums; md5sum ''
-### exit codes of those that cannot write
+### exit codes on write errors
 echo a > f; echo b > g
 for line in 'grep a f' 'sed p f' 'awk 1 f' 'sort f' 'ls f' 'cat f' 'diff f g' 'cmp f g' 'jq -R . f'; do $line > /dev/full 2> /dev/null; echo "$line: $?"; done

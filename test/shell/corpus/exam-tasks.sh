@@ -35,7 +35,7 @@ diff <(grep -n backup etcd.yaml) - <<X
 7:      path: /var/lib/etcd-from-backup
 X
 echo "code $?"
-### pods of a listing that do not run
+### pods in a listing that are not running
 cat > pods <<X
 NAMESPACE     NAME         READY   STATUS             RESTARTS   AGE
 default       web-1        1/1     Running            0          5d
@@ -82,7 +82,7 @@ X
 awk '/password:/ {print $2}' secret.yaml | base64 -d; echo
 grep user: secret.yaml | cut -d: -f2 | tr -d ' ' | base64 --decode; echo
 echo -n 'new-pass' | base64
-### the answer goes to a file with a given form
+### an answer file in a given format
 mkdir -p opt/course/1
 cat > opt/course/1/contexts.sh <<'X'
 awk '/^- name:/ {print $3}' config
@@ -106,7 +106,7 @@ State  Recv-Q Send-Q Local          Peer      Process
 LISTEN 0      128    127.0.0.1:2379 0.0.0.0:* users:(("etcd",pid=812,fd=7))
 LISTEN 0      128    127.0.0.1:2380 0.0.0.0:* users:(("etcd",pid=812,fd=6))
 X
-### a certificate's dates of a listing
+### certificate expiry from a listing
 cat <<X | awk 'NR > 1 && $7 ~ /d$/ && $7 + 0 < 30 {print $1 ": " $7}'
 CERTIFICATE EXPIRES x x x UTC RESIDUAL
 apiserver Jan 31, 2026 10:00 UTC 29d
@@ -157,7 +157,7 @@ members=(m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3)
 cluster=
 for m in "${members[@]}"; do cluster+="${cluster:+,}${m%%=*}=https://${m#*=}:2380"; done
 echo "--initial-cluster=$cluster"
-### an address of this host among others
+### extracting this host's address
 cat <<X | awk '/inet / && $2 !~ /^127/ {sub("/.*", "", $2); print $2; exit}'
 1: lo: <LOOPBACK,UP>
     inet 127.0.0.1/8 scope host lo

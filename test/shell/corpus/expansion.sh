@@ -6,7 +6,7 @@ echo "${a:-one} ${a-two} ${b:-three} [${b-four}]"
 unset PORT
 : "${PORT:=2379}"
 echo "$PORT"
-### an alternative value when something is set
+### an alternative value when a variable is set
 TLS=1
 echo "etcdctl ${TLS:+--cacert ca.crt} get ${NONE:+--never}a"
 ### a required variable stops the script
@@ -19,13 +19,13 @@ echo "code $?"
 ### the length of a string
 s=snapshot
 echo "${#s}"
-### a part of a string
+### substrings
 s=snapshot-2026.db
 echo "${s:0:8} ${s:9:4} ${s: -2} ${s:(-7):4} ${s:9:-3}"
-### prefix and suffix cut off
+### prefix and suffix removal
 f=/backup/etcd/snap.2026.tar.gz
 echo "${f##*/} ${f%/*} ${f%%.*} ${f%.gz} ${f#/backup/}"
-### the name without its ending
+### removing a file extension
 for f in a.db b.tar.gz noending; do echo "${f%.*} ${f##*.}"; done
 ### replaced text
 v=1.2.3
@@ -41,16 +41,16 @@ s=Hello
 echo "${s^^} ${s,,} ${s^} ${s,} ${s~~}"
 t=world
 echo "${t^} ${t^^[o-r]}"
-### a variable named by another one
+### indirect expansion
 m1_url=http://10.0.0.1:2379
 name=m1_url
 echo "${!name}"
 for n in 1; do v="m${n}_url"; echo "${!v}"; done
-### names that begin alike
+### variable names by prefix
 ETCD_A=1 ETCD_B=2
 echo ${!ETCD_*}
 for v in "${!ETCD_@}"; do echo "$v=${!v}"; done
-### quoted for the next shell
+### the @Q transformation
 s="it's a \$5 test"
 echo "${s@Q}"
 eval "copy=${s@Q}"
@@ -72,7 +72,7 @@ find etcd | sort
 echo v1 > conf.yaml
 cp conf.yaml{,.bak}
 ls
-### braces do not know variables
+### braces do not expand variables
 n=3
 echo {1..$n}
 eval "echo {1..$n}"
@@ -103,15 +103,15 @@ for i in $list; do echo "<$i>"; done
 ### globs of files
 touch a1 a2 b1 .hidden
 echo a? [ab]1 [!a]* * .h*
-### a glob without a match stays as it is
+### an unmatched glob stays literal
 echo *.none
 for f in *.none; do [ -e "$f" ] || echo "no file: $f"; done
-### nullglob makes it go
+### nullglob removes an unmatched glob
 shopt -s nullglob
 echo before *.none after
 files=(*.none)
 echo "${#files[@]}"
-### failglob makes it an error
+### failglob rejects an unmatched glob
 shopt -s failglob
 echo *.none
 echo "code $?"
@@ -121,11 +121,11 @@ touch snap-1.db snap-22.db snap-x.db notes.txt
 echo snap-+([0-9]).db
 echo !(*.db|script.sh)
 v=000123; echo "${v##+(0)}"
-### globstar finds files below
+### globstar matches recursively
 shopt -s globstar
 mkdir -p a/b/c; touch a/1.db a/b/2.db a/b/c/3.db
 echo **/*.db
-### dotglob takes hidden files
+### dotglob matches hidden files
 shopt -s dotglob
 touch .a b
 echo *
@@ -138,9 +138,9 @@ set -- a b c d e f g h i j k
 echo "$10 ${10} ${11}"
 shift 9
 echo "$1 $#"
-### a word that is not a good name
+### a bad substitution
 echo "${a.b}"
 echo "code $?"
-### nullglob leaves a bracket that does not close
+### nullglob keeps an unclosed bracket
 shopt -s nullglob; check='[ -d . ]'
 $check && echo yes; text='a[b'; echo $text none[ab]

@@ -35,10 +35,10 @@ exec 3> out; echo three >&3; exec 3>&-; cat out
 echo -n a | od -An -tx1
 expr match etcd-3.5.9 '.*-\(.*\)'
 set -x; echo traced; set +x
-### a trap for the end, and all output through a pipe
+### an EXIT trap with all output piped
 trap 'echo cleaned up' EXIT
 exec > >(sed 's/^/log: /'); echo "goes to the log"
-### certificates by hand
+### creating certificates manually
 openssl genrsa -out ca.key 2048
 openssl req -x509 -new -nodes -key ca.key -subj "/CN=etcd-ca" -days 365 -out ca.crt
 openssl genrsa -out server.key 2048

@@ -3,11 +3,11 @@ f() { echo "$# $1 $2"; }
 f a b c
 function g { echo "g $*"; }
 g 1 2
-### the code that is returned
+### the return code
 ok() { return 0; }; bad() { return 3; }
 ok && echo fine
 bad; echo "code $?"
-### without return the last command counts
+### without return, the last command sets the exit code
 f() { false; }; f; echo $?
 f() { false; echo x; }; f; echo $?
 ### local variables
@@ -27,15 +27,15 @@ n=$(double 21); echo "$n"
 ### recursion
 fact() { (($1 <= 1)) && echo 1 || echo $(($1 * $(fact $(($1 - 1))))); }
 fact 10
-### defined twice, the last one counts
+### a redefinition replaces the function
 f() { echo one; }
 f() { echo two; }
 f
-### not defined yet
+### a call before the definition
 f
 f() { echo late; }
 f
-### a function in place of a command
+### a function overrides a command
 ls() { echo "my ls $*"; }
 ls -l
 command ls
@@ -59,11 +59,11 @@ echo hello | upper
 ### a body in parentheses is a subshell
 f() (cd /; x=2; pwd)
 x=1; f; [ "$PWD" = "$HOME" ] && echo "still here $x"
-### its name and its caller
+### FUNCNAME and the caller
 inner() { echo "${FUNCNAME[0]} from ${FUNCNAME[1]} line ${BASH_LINENO[0]}"; }
 outer() { inner; }
 outer
-### type tells what a name is
+### type classifies names
 f() { :; }
 type -t f cd ls if none
 type f
@@ -74,7 +74,7 @@ declare -f f
 hi() { echo "hi $1"; }
 export -f hi
 bash -c 'hi there'
-### several results by names
+### several results through named variables
 split() { printf -v "$2" '%s' "${1%%:*}"; printf -v "$3" '%s' "${1##*:}"; }
 split m1:2379 host port
 echo "$host $port"
@@ -95,11 +95,11 @@ parse() {
 }
 parse -v -d /backup -n7 file
 parse -x -d
-### getopts tells errors itself
+### getopts prints its own errors
 while getopts a:b opt; do echo "$opt"; done < /dev/null
 set -- -z -a
 while getopts a:b opt; do echo "$opt"; done
-### long options by hand
+### parsing long options manually
 set -- --dir=/b --keep 5 -v name
 while [ $# -gt 0 ]; do
   case $1 in
@@ -132,7 +132,7 @@ greet; greet lab
 ### a function that reads its input line by line
 number() { local i=0 l; while IFS= read -r l; do echo "$((++i)) $l"; done; }
 printf '  a\nb\n' | number
-### a library knows its own file, in its functions too
+### BASH_SOURCE in a library and its functions
 mkdir lib
 cat > lib/common.sh <<'END'
 here() { dirname "${BASH_SOURCE[0]}"; echo "$(echo "${BASH_SOURCE[*]}")"; caller 0; }

@@ -1,16 +1,16 @@
-### variables are filled in
+### variables are expanded
 name=m1
 cat <<X
 name: $name
 url: http://${name}:2379
 sum: $((1 + 2)) $(echo sub) \$name
 X
-### a quoted end keeps the text
+### a quoted delimiter prevents expansion
 name=m1
 cat <<'EOF'
 $name `date` \n $(none)
 EOF
-### tabs are taken from the front
+### <<- strips leading tabs
 if true; then
 	cat <<-END
 		indented
@@ -28,7 +28,7 @@ ExecStart=/usr/local/bin/etcd \
 UNIT
 grep -c . etcd.service
 sed -n 5,6p etcd.service
-### a file is lengthened
+### a file is appended to
 echo first > f
 cat >> f <<X
 second
@@ -45,18 +45,18 @@ cat <<X > out 2>&1
 text
 X
 cat out
-### two here-documents of one line
+### two here-documents on one line
 cat <<A - <<B
 from a
 A
 from b
 B
-### one for a loop
+### as input of a loop
 while read -r host port; do echo "$host:$port"; done <<LIST
 m1 2379
 m2 2380
 LIST
-### one in a function
+### inside a function
 usage() {
   cat <<USAGE
 usage: ${0##*/} [options]
@@ -71,11 +71,11 @@ read -r a b <<< "one two three"; echo "$b"
 ### a here-string keeps lines and spaces
 v=$'a  b\n  c'
 cat <<< "$v"
-### an empty one
+### an empty here-document
 cat <<X
 X
 echo "code $?"
-### quotes inside are plain
+### quotes inside are literal
 x=1
 cat <<X
 "double" 'single' "$x" '$x'
@@ -89,7 +89,7 @@ cat <<'X'
 one \
 two
 X
-### one with a command behind it
+### followed by another command
 cat <<X && echo "and then"
 text
 X
@@ -97,7 +97,7 @@ X
 cat <<X
 ${name:-no name} ${name:-"quoted"} ${name:+never}
 X
-### one inside a substitution
+### inside a command substitution
 json=$(cat <<X
 {"a": 1}
 X
@@ -122,7 +122,7 @@ spec:
     - name: etcd
       args: ["--name", "m1"]
 X
-### the end is missing
+### a missing delimiter
 cat <<X
 text
 ### variables in an awk program
@@ -131,26 +131,26 @@ awk -v u="$user" '$1 == u { print $2 }' <<X
 root 0
 www 33
 X
-### input for a program that asks
+### input for a prompting program
 bash -c 'read -r -p "sure? " a; echo "answer: $a"' <<X
 yes
 X
-### one in a loop
+### inside a loop
 for t in a b; do
 cat <<X
 select count(*) from $t;
 X
 done
-### text in front of the end is no end
+### the delimiter must be alone on its line
 cat <<X
  X
 aX
 X
-### an end of several words
+### a delimiter of several words
 cat <<'THE END'
 text
 THE END
-### quotes in a default are characters
+### quotes in a default value are literal
 cat > f <<EOF
 name: ${N:-m1}
 $(for i in 1 2; do echo "- $i"; done)

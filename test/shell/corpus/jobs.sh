@@ -1,7 +1,7 @@
-### wait tells the code of a job
+### wait returns a job's exit code
 (exit 3) & wait $!
 echo "code $?"
-### wait for all gives zero
+### wait without arguments returns 0
 false & true & wait; echo "code $?"
 ### several jobs and their codes
 pids=()
@@ -11,11 +11,11 @@ for p in "${pids[@]}"; do wait "$p"; echo "$?"; done
 sleep 20 & pid=$!
 kill "$pid"; wait "$pid" 2> /dev/null
 echo "code $?"
-### killed hard
+### SIGKILL
 sleep 20 & pid=$!
 kill -9 "$pid"; wait "$pid" 2> /dev/null
 echo "code $?"
-### is a process there
+### kill -0 tests for a process
 sleep 20 & pid=$!
 kill -0 "$pid" && echo alive
 kill "$pid"; wait "$pid" 2> /dev/null
@@ -28,11 +28,11 @@ echo "code $?"
 for m in m1 m2 m3; do echo "from $m" > "$m.out" & done
 wait
 cat m?.out
-### wait for the next one
+### wait -n
 (until [ -e go ]; do sleep 0.01; done; exit 1) & (exit 5) &
 wait -n; echo "code $?"
 touch go; wait
-### wait for something that is no child
+### wait for a process that is not a child
 wait 99999999
 echo "code $?"
 ### kill without a process
@@ -53,9 +53,9 @@ cat out
 work() { sleep 0.05; echo "$1 done"; }
 work a & wait
 work b & wait
-### the job's variables stay there
+### a job's variables do not affect the parent
 x=1; { x=2; } & wait; echo "$x"
-### no more than two at a time
+### at most two concurrent jobs
 run() { echo "$1" >> log; sleep 0.05; }
 for i in 1 2 3 4; do
   run "$i" &
@@ -68,7 +68,7 @@ nohup sh -c 'exit 4' 2> /dev/null; echo "code $?"
 ### disown
 sleep 0.1 & disown
 jobs | wc -l
-### an answer waited for
+### polling for a file
 (sleep 0.1; touch ready) &
 for _ in {1..200}; do [ -e ready ] && break; sleep 0.05; done
 [ -e ready ] && echo ready
@@ -90,20 +90,20 @@ echo "$sum"
 ### parallel by xargs
 printf '%s\n' 3 1 2 | xargs -P 3 -I{} sh -c 'echo {} > {}.txt'
 cat ?.txt
-### sleep takes units and refuses words
+### sleep accepts units and rejects invalid intervals
 sleep 0.01s; echo "$?"
 sleep x; echo "$?"
-### the subshell's own number
+### BASHPID in a subshell
 [ "$BASHPID" = "$$" ] && echo same
 (exec [ "$BASHPID" = "$$" ]) || (echo "$((BASHPID != $$)) $BASH_SUBSHELL")
-### a stopped job does nothing until it goes on
+### a stopped job does nothing until it is continued
 (until [ -e go ]; do sleep 0.01; done; echo late) &
 kill -STOP $!; touch go; sleep 0.1; echo first; kill -CONT $!; wait $!; echo $?
-### all jobs are ended by their list
+### killing all jobs from jobs -p
 sleep 5 & sleep 5 &
 sleep 0.1; jobs -p | wc -l; jobs -p | xargs kill; wait; echo ended
-### a process is waited for by its number, from a file
+### tail --pid with a PID file
 : > log; (sleep 0.3; echo last >> log) & echo $! > pid; tail --pid=$! -f log; echo $?; tail --pid=x -f log; tail -f none; echo $?
 sleep 30 & echo $! > pid; [ "$(pgrep -F pid)" = $! ] && echo runs; pkill -F pid; wait $! 2> /dev/null; echo $?; pgrep -F pid; echo $?; pgrep -F none 2> /dev/null || echo none; rm pid
-### a pipe that has ended is not followed
+### tail -f exits at the end of a pipe
 echo a | tail -f; echo $?; seq 3 | tail -fn1

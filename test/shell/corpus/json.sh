@@ -1,7 +1,7 @@
 ### a field
 echo '{"name":"m1","port":2379}' | jq .name
 echo '{"name":"m1","port":2379}' | jq -r .name
-### the whole, pretty and compact
+### pretty and compact output
 echo '{"b":1,"a":[1,2,{"c":null}],"e":{},"f":[]}' > j
 jq . j; jq -c . j; jq -S -c . j
 ### items of a list
@@ -22,7 +22,7 @@ jq '.[0].Status.header.revision' status.json
 ### select, length, keys
 echo '[{"n":"a","s":5},{"n":"b","s":9}]' > j
 jq -c '.[] | select(.s > 6)' j; jq length j; jq -c '.[0] | keys' j; jq -c 'map(.s)' j; jq 'map(.s) | add' j
-### text made of values
+### string interpolation
 echo '[{"n":"a","s":5},{"n":"b","s":9}]' | jq -r '.[] | "\(.n)=\(.s)"'
 ### a table
 echo '[{"n":"a","s":5},{"n":"b","s":9}]' | jq -r '.[] | [.n, .s] | @tsv'
@@ -32,17 +32,17 @@ echo '{"a":null}' | jq '.a, .b, (.c // "none"), .d.e'
 ### variables
 jq -n --arg name m1 --argjson port 2379 '{name: $name, port: $port}'
 jq -nc --arg a 'it "is"' '[$a]'
-### the exit code tells about null and false
+### -e exit codes for null and false
 echo '{"ok":false}' | jq -e .ok; echo "code $?"
 echo '{"ok":true}' | jq -e .ok > /dev/null && echo healthy
-### broken text
+### invalid JSON
 # jq 1.6 ends with 4, later ones with 5
 echo '{"a":' | jq . 2> /dev/null; echo "code $?" | tr 4 5
-### a broken filter
+### an invalid filter
 echo '{}' | jq '.a[' 2> /dev/null; echo "code $?"
 ### a changed value
 echo '{"a":1,"b":{"c":2}}' | jq -c '.b.c = 5 | .a += 1 | del(.none) | .d = "new"'
-### values of keys and values by base64
+### base64-encoded keys and values
 cat <<X | jq -r '.kvs[] | (.key | @base64d) + " " + (.value | @base64d)'
 {"kvs":[{"key":"a2V5MQ==","value":"dmFsMQ=="},{"key":"a2V5Mg==","value":"dmFsMg=="}]}
 X
@@ -66,7 +66,7 @@ printf 'a\nb\n' | jq -Rnc '[inputs]'
 ### paths and recursion
 echo '{"a":{"b":[{"id":1},{"id":2}]}}' | jq -c '[.. | .id? // empty]'
 echo '{"a":{"b":1}}' | jq -c 'paths'
-### strings cut, split and replaced
+### string slicing, splitting and replacement
 echo '"http://m1:2379"' | jq -r 'split("://")[1], .[0:4], ltrimstr("http://"), sub(":[0-9]+$"; ""), ascii_upcase'
 ### types and numbers
 echo '[1,"a",null,true,[],{}]' | jq -c 'map(type)'
@@ -91,36 +91,36 @@ echo '{"a":1,"b":{"x":1}}' > one; echo '{"b":{"y":2}}' > two
 jq -sc '.[0] * .[1]' one two
 ### a missing file
 jq . none; echo "code $?"
-### an error of types
+### a type error
 # jq 1.8 writes the key in brackets
 echo '"text"' | jq '.a' 2> said; echo "code $?"; tr -d '()' < said; rm said
 echo '"text"' | jq '.a?'; echo "code $?"
-### an assignment makes what is missing
+### an assignment creates missing paths
 jq -nc '{} | .spec.containers[0].command += ["--quota-backend-bytes=1"]'
 ### a filter, a module and values from files
 echo '.a' > filter; echo '{"a":" x "}' > j; echo 'def next: . + 1;' > m.jq
 jq -r -f filter j; jq -n -L . 'include "m"; 1 | next'
 jq -nc --slurpfile a j --rawfile b filter '[$a, $b, input_filename]'
 jq -r 'input_filename' j j
-### a process and the input as files
+### process substitution and stdin as files
 jq -c . <(echo 1) /dev/stdin <<< 2
 ### the environment and further arguments
 NAME=m1 jq -nr 'env.NAME, $ENV.NAME'
 jq -nc '$ARGS.positional' --args a 'b c'
 jq -n --arg long "$(seq 20000)" '$long | length'
-### output as it is
+### raw and ASCII output
 jq -nj '" a", "\n\n"'; jq -nr '"é😀"'; jq -na '"é"'; jq -n --tab '{a: [1]}'; jq -nr '["a b", "it'\''s"] | @sh'
 ### times
 jq -nr '1700000000 | todate, strftime("%F %T"), (localtime | mktime)'
 jq -n '"2026-01-02T03:04:05Z" | fromdate'
-### an end of its own
+### halt_error and error
 jq -n '"too old\n" | halt_error(3)'; echo "code $?"
 jq -n 'error("no leader")' 2> /dev/null; echo "code $?"
-### without end
+### infinite filters
 jq -n 'repeat(1)' | head -2
 timeout 0.3 jq -n 'last(range(1e12))'; echo "code $?"
 jq -n '"and on"'
-### much, through two of them
+### large output through two jq processes
 jq -n 'range(30000)' | jq -s add
 ### a database's size in a table
 cat <<X | jq -r '.[] | [.Endpoint, (.Status.dbSize / 1048576 * 10 | round / 10), (100 * .Status.dbSizeInUse / .Status.dbSize | floor)] | @tsv'

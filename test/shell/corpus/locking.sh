@@ -16,15 +16,15 @@ flock -u 9
   flock -x 200
   echo "inside"
 ) 200> block.lock
-### flock gives up with a code of one's own
+### flock fails with a custom exit code
 flock l -c 'touch held; until [ -e go ]; do sleep 0.01; done' &
 until [ -e held ]; do sleep 0.02; done
 flock -n -E 75 l echo never; echo "code $?"
 flock -w 0.05 l echo never; echo "code $?"
 touch go; wait; flock -n l echo now; rm held
-### flock with a whole line
+### flock -c
 flock l -c 'echo "a line" | tr a-z A-Z'
-### only one of the script at a time
+### only one instance of a script
 #!/bin/bash
 LOCK=./backup.lock
 acquire() {
@@ -37,7 +37,7 @@ acquire() {
 if acquire; then echo "runs"; else echo "another one runs" >&2; exit 1; fi
 [ "$(cat "$LOCK")" = "$$" ] && echo "its pid is in the lock"
 ( (set -o noclobber; echo x > "$LOCK") 2> /dev/null || echo "locked out")
-### a lock that was left behind
+### a stale lock
 #!/bin/bash
 lock=run.pid
 (exit 0) & dead=$!
@@ -63,12 +63,12 @@ count() { for _ in 1 2 3; do flock l -c 'n=$(cat n); sleep 0.01; echo $((n + 1))
 echo 0 > n
 count & count & wait
 cat n
-### waited for until it is free
+### waiting for a lock
 mkdir lock
 (sleep 0.1; rmdir lock) &
 until mkdir lock 2> /dev/null; do sleep 0.02; done
 echo "got it"; wait; rmdir lock
-### a shared lock lets readers in
+### a shared lock admits readers
 exec 5> l; flock -s 5
 flock -n -s l echo "reader two"
 flock -n -x l echo never || echo "no writer"
@@ -76,10 +76,10 @@ flock -n -x l echo never || echo "no writer"
 [ "${LOCKED:-}" = yes ] || exec env LOCKED=yes flock -en "$0" bash "$0" "$@" || exit 1
 echo "alone"
 flock -n "$0" echo never || echo "code $?"
-### flock that is called in a wrong way
+### flock usage errors
 flock; echo "code $?"; flock l; echo "code $?"; flock 9; echo "code $?"; flock none/l true; echo "code $?"
 flock l -c; echo "code $?"; flock -n; echo "code $?"; flock -w x l true; echo "code $?"; flock -z l true; echo "code $?"
-### the lock goes with the last who has the file open
+### the lock is released when the last descriptor closes
 exec 9> l; flock 9
 sleep 20 & exec 9>&-
 flock -n l echo never || echo "the job still has it"
@@ -91,7 +91,7 @@ kill $!; wait; flock -n l echo free
 mkdir d; ln -s d e; exec 7< d; flock -x 7; flock -n e echo never || echo "the same folder"; flock -n ./d/../d true; echo "code $?"
 ### a copy of the descriptor is the same lock
 exec 8> l 9>&8; flock 8; flock -n 9 && echo "mine already"; flock -u 9; flock -n l echo free
-### a reader becomes a writer
+### upgrading a shared lock
 exec 5> l 6> l; flock -s 5; flock -s 6; flock -n -x 5 || echo "another reads"; flock -u 6; flock -n -x 5 && echo alone
 ### only one backup at a time
 #!/bin/bash

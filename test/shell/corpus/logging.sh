@@ -20,10 +20,10 @@ LEVEL=debug log debug "for one call"
 ### to the screen and a file
 say() { echo "$@" | tee -a run.log; }
 say one; say two > /dev/null; cat run.log
-### all output with a time in front
+### all output with timestamps
 work() { echo one; echo two; }
 work | while IFS= read -r line; do printf '%s %s\n' "$(date -d @0 +%T)" "$line"; done
-### all output by a process
+### all output through a process substitution
 exec > >(while IFS= read -r l; do echo "| $l"; done)
 echo one
 printf 'two\nthree\n'
@@ -50,7 +50,7 @@ timeout 0.5 tail -n 2 -f log; echo "code $?"
 if [ -t 1 ]; then red=$'\e[31m' off=$'\e[0m'; else red='' off=''; fi
 echo "${red}error${off}"
 printf '\033[1mbold\033[0m\n' | cat -v
-### an error with its line
+### an error with its line number
 #!/bin/bash
 set -Eeuo pipefail
 on_error() {
@@ -65,12 +65,12 @@ step .
 echo "step 2"
 step none
 echo never
-### a stack of calls
+### a stack trace
 trace() { local i; for ((i = 1; i < ${#FUNCNAME[@]}; i++)); do echo "  ${FUNCNAME[i]}:${BASH_LINENO[i - 1]}"; done; }
 inner() { trace; }
 outer() { inner; }
 outer
-### how long it took
+### elapsed time
 start=$SECONDS
 sleep 0.01
 printf 'done in %02d:%02d\n' $(((SECONDS - start) / 60)) $(((SECONDS - start) / 600))
@@ -92,12 +92,12 @@ quiet ls none; echo "code $?"
 cmd() { echo 1; echo 2 >&2; echo 3; }
 cmd > log 2>&1; cat log
 cmd 2>&1 | tee log2 | wc -l
-### syslog's form
+### syslog format
 printf '<%d>%s %s: %s\n' $((3 * 8 + 6)) "$(date -d @0 '+%b %e %T')" backup "all good"
 ### colours where there is a terminal, and none under cron
 for t in xterm-256color dumb; do for c in bold sgr0 clear el "cup 2 3" "cuu 2" smul rmul civis cnorm "setaf 1" "setaf 9" "setaf 100" "setab 2" "setab 12" colors cols bel none; do tput -T $t $c | cat -v; echo " ${PIPESTATUS[0]}"; done; done
 env -u TERM tput bold; echo $?; TERM=nosuch tput bold; echo $?; COLUMNS=33 TERM=xterm tput cols; TERM=xterm tput colors
-### set -x stays out of what a command's own errors are caught in
+### set -x output is not captured with a command's stderr
 set -x
 said=$(ls missing 2>&1)
 printf a 2> errors.log

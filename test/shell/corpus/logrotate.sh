@@ -1,4 +1,4 @@
-### three are kept
+### rotate 3
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -10,7 +10,7 @@ $PWD/log/etcd.log {
 }
 END
 for i in 1 2 3 4; do echo $i >> log/etcd.log; turn -f; done; stat -c %a log/*
-### packed, but not the youngest
+### compress with delaycompress
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -25,7 +25,7 @@ $PWD/log/etcd.log {
 }
 END
 for i in 1 2 3 4; do echo $i >> log/etcd.log; turn -f; done; turn -f; zcat log/*.gz
-### copied and emptied
+### copytruncate
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -37,7 +37,7 @@ $PWD/log/etcd.log {
 }
 END
 for i in 1 2 3 4; do echo $i >> log/etcd.log; turn -f; done
-### copied only
+### copy
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -59,7 +59,7 @@ $PWD/log/etcd.log {
 }
 END
 turn; seq 9 >> log/etcd.log; turn; turn
-### a day has to pass
+### daily rotation waits a day
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -71,7 +71,7 @@ $PWD/log/etcd.log {
 }
 END
 turn; sed -i -E 's/ [0-9]+-[0-9]+-[0-9]+-/ 2020-1-1-/' state; turn; turn
-### a size written in other ways
+### size units
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -84,7 +84,7 @@ $PWD/log/etcd.log {
 }
 END
 turn; seq 999 >> log/etcd.log; turn
-### with dates
+### dateext
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -96,7 +96,7 @@ $PWD/log/etcd.log {
 }
 END
 touch log/etcd.log-2020010{1,2,3}; turn -f; turn -f
-### with dates in a form of one's own
+### a custom dateformat
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -109,7 +109,7 @@ $PWD/log/etcd.log {
 }
 END
 touch log/etcd.log-2020-01-0{1,2}.gz; turn -f
-### in a directory of their own
+### olddir
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -132,7 +132,7 @@ $PWD/log/etcd.log {
 }
 END
 turn -f
-### old ones go by their age
+### maxage
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -143,7 +143,7 @@ $PWD/log/etcd.log {
 }
 END
 touch -d '9 days ago' log/etcd.log.2; touch log/etcd.log.1; turn -f
-### the ending stays at the end
+### extension
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -154,7 +154,7 @@ $PWD/log/etcd.log {
 }
 END
 for i in 1 2 3 4; do echo $i >> log/etcd.log; turn -f; done
-### counted from nought
+### start 0
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -165,7 +165,7 @@ $PWD/log/etcd.log {
 }
 END
 for i in 1 2 3 4; do echo $i >> log/etcd.log; turn -f; done
-### scripts for each, and for all
+### per-log and shared scripts
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -225,13 +225,13 @@ $PWD/log/none.log $PWD/log/etcd.log {
 }
 END
 turn -f; sed -i '2i missingok' conf; turn -f
-### settings for all, and files that are included
+### global settings and includes
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
 mkdir conf.d; printf 'rotate 2\ncompress\ninclude %s\n' "$PWD/conf.d" > conf; printf '%s {\n  nocompress\n}\n' "$PWD/log/etcd.log" | tee conf.d/etcd > conf.d/etcd.dpkg-old
 for i in 1 2 3 4; do echo $i >> log/etcd.log; turn -f; done; rm -r conf.d
-### a word that nobody knows
+### an unknown directive
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -242,7 +242,7 @@ $PWD/log/etcd.log {
 }
 END
 turn -f
-### a count that is none
+### an invalid count
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -252,7 +252,7 @@ $PWD/log/etcd.log {
 }
 END
 turn -f
-### named twice
+### a log listed twice
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -262,12 +262,12 @@ $PWD/log/etcd.log {
 }
 END
 cat conf conf > twice; mv twice conf; turn -f
-### a setting behind the brace, and a comment behind a count
+### a directive after the brace, and a comment after a count
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
 printf '%s { daily\n rotate 1 # one\n missingok\n}\n' "$PWD/log/*.log" > conf; turn -f; sed -i "s/ # one//" conf; turn -f
-### dates, packed a day later
+### dateext with delaycompress
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -281,7 +281,7 @@ $PWD/log/etcd.log {
 }
 END
 echo old > log/etcd.log-20200102; touch log/etcd.log-20200101.gz; turn -f
-### a size in bytes that are not known
+### an unknown size unit
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
@@ -292,7 +292,7 @@ $PWD/log/etcd.log {
 }
 END
 turn -f
-### none is kept
+### rotate 0
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT

@@ -11,7 +11,7 @@ for i in $(seq -w 8 11); do echo "node-$i"; done
 n=3
 while [ "$n" -gt 0 ]; do echo "$n"; n=$((n - 1)); done
 echo lift-off
-### until something holds
+### until
 n=0
 until [ -e ready ]; do ((++n == 3)) && touch ready; done
 echo "after $n"
@@ -21,7 +21,7 @@ m1 10.0.0.1 leader
 m2 10.0.0.2 follower  spare
 X
 while read -r name ip role; do echo "$name/$ip/$role"; done < members
-### a loop behind a pipe loses its variables
+### a loop in a pipeline loses its variables
 count=0
 printf 'a\nb\n' | while read -r _; do ((count++)); done
 echo "$count"
@@ -59,11 +59,11 @@ PS3='which? '
 select m in m1 m2 quit; do
   case $m in quit) break ;; '') echo "no such answer: $REPLY" ;; *) echo "$m chosen" ;; esac
 done <<< $'1\n7\n3'
-### a loop over nothing
+### a loop over an empty list
 for x in; do echo never; done
 for x in $none; do echo never; done
 echo "code $?"
-### an endless loop with an end
+### an infinite loop with break
 i=0
 while :; do ((++i > 4)) && break; done; echo "$i"
 ### two lists side by side

@@ -29,7 +29,7 @@ quorum=$((total / 2 + 1))
 echo "$up of $total members are healthy"
 jq -r '.[] | select(.health == false) | "\(.endpoint): \(.error)"' <<< "$health"
 if [ "$up" -lt "$quorum" ]; then exit 2; elif [ "$up" -lt "$total" ]; then exit 1; fi
-### metrics in prometheus' form
+### metrics in Prometheus format
 cat > metrics <<X
 # HELP etcd_server_has_leader Whether or not a leader exists.
 # TYPE etcd_server_has_leader gauge
@@ -194,13 +194,13 @@ X
 total=$(awk '/^MemTotal/ {print $2}' meminfo)
 avail=$(awk '/^MemAvailable/ {print $2}' meminfo)
 echo "$((100 * avail / total))% available"
-### a port out of urls
+### the port of a URL
 for u in http://m1:2379 https://10.0.0.1:2380/health http://m2/; do
   rest=${u#*://}; hostport=${rest%%/*}
   case $hostport in *:*) port=${hostport##*:} ;; *) port=80 ;; esac
   echo "${hostport%%:*} $port"
 done
-### http codes sorted out
+### classifying HTTP status codes
 for code in 200 404 503 000; do
   case $code in
     2??) echo "$code fine" ;;

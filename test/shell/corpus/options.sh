@@ -1,9 +1,9 @@
-### set -e ends at the first failure
+### set -e exits at the first failure
 set -e
 echo one
 false
 echo never
-### set -e heeds no conditions
+### set -e ignores conditions
 set -e
 if false; then :; fi
 false || echo "or"
@@ -51,7 +51,7 @@ set -eo pipefail
 echo a | grep a
 echo a | grep b | cat
 echo never
-### the usual beginning
+### strict mode
 set -euo pipefail
 IFS=$'\n\t'
 list="a b
@@ -64,7 +64,7 @@ echo "value $x" a
 [ "$x" = 1 ] && echo yes
 { set +x; } 2> /dev/null
 echo quiet
-### set -x with another mark
+### set -x with a custom PS4
 PS4='+ line $LINENO: '
 set -x
 echo a
@@ -112,7 +112,7 @@ set -C
 [[ -o noclobber ]] && echo on
 set +C
 [[ -o noclobber ]] || echo off
-### the letters of the options
+### option letters in $-
 set -eu
 case $- in *e*u*) echo "e and u" ;; esac
 ### an unknown option
@@ -135,25 +135,25 @@ bash -x s.sh
 ### bash -c with arguments
 bash -c 'echo "$0 $1 $#"' name a b
 bash -ec 'false; echo never'; echo "code $?"
-### bash -n looks only
+### bash -n only checks syntax
 printf 'echo a\nif true; then\n' > s.sh
 bash -n s.sh; echo "code $?"
 ### bash -u
 bash -uc 'echo "$nothing"'; echo "code $?"
 ### bash reads from its input
 echo 'echo "fed $1"' | bash -s arg
-### bash without such a file
+### bash with a missing file
 bash none.sh; echo "code $?"
 ### a script with its own options
 printf '#!/bin/bash -e\necho one; false; echo two\n' > e.sh
 chmod +x e.sh; ./e.sh; echo "code $?"
-### a script that may not be run
+### a non-executable script
 echo 'echo hi' > s.sh
 ./s.sh; echo "code $?"
 bash s.sh
-### a script without a first line
+### a script without a shebang
 echo 'echo "no shebang $1"' > s; chmod +x s; ./s a
-### an interpreter that is not there
+### a missing interpreter
 printf '#!/no/such/shell\necho a\n' > s; chmod +x s
 ./s; echo "code $?"
 ### set without options sets arguments
@@ -188,16 +188,16 @@ parse() { getopt -o hvd:k:: --long help,dir:,keep::,dry-run -n backup -- "$@"; e
 parse -d '/a b' rest --keep=3 -vh "it's"; parse --dr -k -k2 -- -x; parse -x; parse --dir; parse
 getopt ab: -a -b 1 c; getopt -T; echo "code $?"; getopt -o +a -- -a b -a; getopt -q -o a -- -b; echo "code $?"
 eval set -- "$(getopt -o '' -l dir: -- --dir "x'y" z)"; printf '<%s>' "$@"; echo
-### where set -e looks away
+### contexts in which set -e is ignored
 set -e; f() { false; echo in; }; f || echo no; if f; then :; fi; x=$(f); echo $x; [ a = b ] && echo no; { false && true; }; ! f; false | true; g() { [ a = b ] && echo no; }; g; echo unreachable
 ### getopts restarts on fewer arguments
 set -- -a -b; while getopts ab name; do :; done
 set --; getopts ab name; echo "$OPTIND"
-### scripts find out that the tools are GNU's
+### scripts detect GNU tools
 for tool in date stat sort head tail sha256sum readlink timeout sleep cp ls; do $tool --version | grep -o 'GNU coreutils'; done
 for tool in find xargs tar diff; do $tool --version | head -1 | grep -o '(GNU [a-z]*)'; done
 if date --version > /dev/null 2>&1; then date -d '2026-01-08 7 days ago' +%F; else date -v-7d +%F; fi
 gzip --version > /dev/null && gunzip --help > /dev/null && echo gzip
-### --help is a word like others where it is a value, or another program's
+### --help is ordinary as an option value or a wrapped command's argument
 echo --help > f; timeout 5 grep -ce --help f; echo a | xargs echo --version; flock f printf '%s\n' --help; find . -name --help; date -d --help
 tar cf a.tar --exclude --help f; tar tf a.tar; head -- --help

@@ -1,4 +1,4 @@
-### the code of a pipe is that of its end
+### a pipeline's exit code is that of its last command
 false | true; echo $?
 true | false; echo $?
 ### pipefail
@@ -8,7 +8,7 @@ false | true; echo $?
 ### the codes of all commands
 false | (exit 7) | true
 echo "${PIPESTATUS[0]} ${PIPESTATUS[1]} ${PIPESTATUS[2]}"
-### not
+### negation
 ! false; echo $?
 ! true | false; echo $?
 ### the most frequent words
@@ -17,19 +17,19 @@ printf 'b a\nc a\nb a\n' | tr ' ' '\n' | sort | uniq -c | sort -rn | head -n 2
 printf '3\n1\n2\n' |
   sort -n |
   tail -n 1
-### head ends an endless writer
+### head stops an infinite writer
 yes | head -n 3
 seq 1 100000 | head -n 1
-### a writer that is cut off
+### a writer killed by SIGPIPE
 set -o pipefail
 seq 1 100000 | head -n 1
 echo "code $?"
 ### a group in a pipe
 { echo head; printf 'b\na\n' | sort; } | cat -n
-### a subshell in a pipe keeps its changes
+### a pipeline stage's variables stay in its subshell
 echo a | { read -r x; echo "in: $x"; }
 echo "out: [$x]"
-### lastpipe keeps them here
+### lastpipe runs the last stage in the current shell
 shopt -s lastpipe
 echo a | read -r x
 echo "[$x]"
@@ -44,7 +44,7 @@ find . -type f -name '[ac]*' -print0 | sort -z | xargs -0 ls -1
 ### xargs without input
 printf '' | xargs echo empty
 printf '' | xargs -r echo never
-### xargs tells when a command fails
+### xargs reports a failed command
 echo a | xargs false
 echo "code $?"
 echo a | xargs none-such
@@ -55,13 +55,13 @@ printf '1 2 3 4' | xargs -n 2 sh -c 'echo "$0-$1"'
 false || echo a && echo b
 true || echo c && echo d
 false && echo e; echo f
-### lists in braces decide together
+### a brace group in an or-list
 [ -f none ] || { echo "missing"; false; } || echo "so what"
 ### a semicolon in front of a pipe
 ; | cat
 ### two pipes without a command
 echo a | | cat
-### a command that is not there in a pipe
+### an unknown command in a pipeline
 none-such | cat
 echo "${PIPESTATUS[*]}"
 ### tee in the middle
@@ -80,7 +80,7 @@ seq 3 | while read -r n; do echo "$((n * n))"; done | paste -sd+ | bc
 ### a long chain in one substitution
 ver=$(echo 'etcd Version: 3.5.12' | grep -o '[0-9.]*$' | cut -d. -f1-2)
 echo "$ver"
-### time is reported on the side
+### time reports on stderr
 { time true; } 2>&1 | grep -c real
 ### named pipes
 mkfifo p
@@ -88,5 +88,5 @@ echo through > p &
 cat p
 wait
 rm p
-### xargs with its words in a file
+### xargs -a reads a file
 echo a b | xargs -a /dev/stdin echo; echo c > l; xargs -a l echo; xargs -a none echo; echo $?

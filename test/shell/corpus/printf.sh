@@ -1,12 +1,12 @@
 ### columns
 printf '%-10s|%5d|%8.2f|\n' m1 42 3.14159
 printf '%-10s|%5s|\n' 'long member name' x
-### the format is used again
+### the format is reused
 printf '%s=%s\n' a 1 b 2 c
-### a name gets the result
+### -v assigns a variable
 printf -v stamp '%04d-%02d-%02d' 2026 3 7
 echo "$stamp"
-### an array item gets the result
+### -v assigns an array element
 printf -v 'a[2]' '%s' x
 echo "${!a[@]} ${a[2]}"
 ### a line of dashes
@@ -22,10 +22,10 @@ printf '%q\n' "a b" "it's" '$x' '' 'plain'
 ### a date in the format
 printf '%(%Y-%m-%d %H:%M:%S)T\n' 0
 printf '%(%F)T\n' 1767225600
-### a word where a number must be
+### a non-numeric argument for %d
 printf '%d\n' abc
 echo "code $?"
-### a number with rest
+### a number with trailing text
 printf '%d\n' 12abc
 echo "code $?"
 ### an unknown directive
@@ -55,7 +55,7 @@ printf '%s\n' "$msg"
 printf '%d\n' 9223372036854775807
 printf '%u\n' -1
 printf '%x\n' -1
-### the program has its own
+### the external printf program
 env printf '%s-%s\n' a b
 ### the length in characters and bytes
 printf '%-6s|\n' é
@@ -65,11 +65,11 @@ printf '%+d % d %06.2f %-6d|\n' 5 5 3.14159 7
 echo -n a; echo -e '\x41\0102'; echo -E 'a\nb'; echo -nx
 ### echo stops at \c
 echo -e 'one\c two'; echo
-### halves are rounded to the even neighbour
+### halves are rounded to even
 printf '%.0f %.0f %.1f %.1f %.0e %.2g %#g\n' 0.5 2.5 1.25 -0.75 2.5 0.125 1; printf '%.0f\n' 1e22
 seq -f '%.0f' 0.5 1 3; seq -f '%g' 999999 1000001; seq -f '%e' -1 0
 ### precision counts bytes
 printf '%.2s|%.3s|%5.1s|💾\n' üö üö ü | od -An -tx1; echo -e '💾\xff' | od -An -tx1
-### a format keeps \c, and its numbers have three digits
+### \c is literal in a format, and octal escapes have three digits
 printf 'C:\config\n'; printf 'a\cb%s\n' x; printf '%b|' 'a\cb' z; echo
 printf '\0101\101\n' | od -c; printf '%b\n' '\0101\101'; echo -e '\0101\101'

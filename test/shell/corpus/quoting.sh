@@ -14,7 +14,7 @@ echo "$dir"/etcd'/member'/snap"/db"
 echo 'it'\''s up'
 echo 'it'"'"'s up'
 echo "it's up"
-### dollar quotes know escapes
+### $'...' interprets escapes
 printf '%s\n' $'tab\there' $'two\nlines' $'quote\'s' $'\x41\102\u00e9' $'bell\\a'
 ### an empty word counts when it is quoted
 count() { echo "$#"; }
@@ -73,7 +73,7 @@ echo $p
 echo a#b # c
 echo a #b
 echo "#c"
-### an exclamation mark is plain in a script
+### an exclamation mark is literal in a script
 echo "done!" 'wow!!' hey!
 ### backslashes and echo
 echo 'a\tb'
@@ -91,7 +91,7 @@ echo after
 ### percent signs and printf
 printf '100%%\n'
 printf '%s\n' '50%'
-### curly braces that are no expansion
+### literal curly braces
 echo {} {a} {a b} "{a,b}" a{ }b
 ### tilde only without quotes
 [ ~ = "$HOME" ] && echo home

@@ -1,4 +1,4 @@
-### output to a file and behind it
+### writing and appending to a file
 echo one > f
 echo two >> f
 cat f
@@ -11,14 +11,14 @@ cat all
 { echo out; echo err >&2; } &> all2
 cat all2
 echo more &>> all2; wc -l < all2
-### the order of redirections counts
+### the order of redirections matters
 { echo out; echo err >&2; } 2>&1 > file | sed 's/^/pipe: /'
 cat file
 ### errors into a pipe
 { echo out; echo err >&2; } |& sort
-### errors thrown away
+### stderr is discarded
 ls none 2> /dev/null || echo "not there"
-### output thrown away
+### stdout is discarded
 echo a > /dev/null 2>&1; echo "code $?"
 ### a file emptied
 echo text > f
@@ -47,7 +47,7 @@ cat log; [ "$fd" -ge 10 ] && echo "a high one"
 ### output and errors swapped
 swap() { echo out; echo err >&2; }
 swap 3>&1 1>&2 2>&3 3>&- | sed 's/^/pipe: /'
-### all output of the rest goes to a file
+### exec redirects all further output
 exec 5>&1 > log
 echo hidden
 exec >&5
@@ -109,7 +109,7 @@ wc -l < errors
 ### /dev/stdin and /dev/stderr
 echo text | cat /dev/stdin
 echo oops > /dev/stderr
-### a number next to the sign is a descriptor
+### a number next to the operator is a descriptor
 echo 2> f
 echo 2 > g
 cat g
@@ -134,9 +134,9 @@ echo x > d
 echo "code $?"
 ### swapped, closed and waited for
 { echo o; echo e >&2; } 2>&1 >/dev/null | tr a-z A-Z; x=$({ echo o; echo e >&2; } 3>&1 1>&2 2>&3); echo $x; echo a &>> f; exec 3<> f; read -u3 l; echo $l; exec 3>&-; echo z >&3; echo $?; : > f; echo t > >(cat >> f); wait $!; cat f; echo x >/dev/stderr; echo y > /dev/fd/1; echo w > /proc/self/fd/1
-### both outputs into a file, with a number in front
+### 1>&file redirects both outputs
 ls missing 1>&log; cat log
 ### an assignment comes before its redirections
 x=$(echo said >&2) 2> log; wc -c < log
-### a wide umask counts for new files only
+### a permissive umask applies only to new files
 echo > old; chmod 644 old; umask 002; echo > a; echo >> b; echo > old; umask 0; echo > c; stat -c '%n %a' a b c old

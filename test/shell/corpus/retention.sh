@@ -40,10 +40,10 @@ for f in $(ls -tr s?.db); do
   ((total <= 2500)) && break
   size=$(stat -c %s "$f"); rm "$f"; total=$((total - size)); echo "$f gone, $total left"
 done
-### never the last one
+### the last copy is never removed
 touch -d '90 days ago' only.db
 if [ "$(ls ./*.db | wc -l)" -gt 1 ]; then find . -name '*.db' -mtime +30 -delete; else echo "only one left, kept"; fi
-### old logs are packed, older ones removed
+### old logs are compressed, older ones removed
 touch -d '2 days ago' a.log; touch -d '10 days ago' b.log; touch -d '40 days ago' c.log
 find . -name '*.log' -mtime +30 -exec rm {} \;
 find . -name '*.log' -mtime +7 -exec gzip {} \;

@@ -11,7 +11,7 @@ test "$a" == x; echo $?
 [ 10 -gt 9 ] && echo greater
 [ 10 -eq 010 ] && echo "same number"
 [ 3 -le 3 ] && [ 2 -lt 3 ] && [ 3 -ge 3 ] && [ 3 -ne 4 ] && echo all
-### a word where a number must be
+### a non-numeric operand
 [ abc -gt 3 ]
 echo "code $?"
 ### an empty variable without quotes
@@ -19,21 +19,21 @@ v=
 [ $v = x ]
 echo "code $?"
 [ -n $v ] && echo "and this is true"
-### too many words
+### too many arguments
 v="a b"
 [ $v = "a b" ]
 echo "code $?"
-### kinds of files
+### file types
 mkdir d; touch f; ln -s f l; ln -s none broken
 for x in d f l broken none; do
   printf '%s:' "$x"
   for t in e f d L s r; do test "-$t" "$x" && printf ' %s' "$t"; done
   echo
 done
-### a file with something in it
+### a non-empty file
 touch empty; echo x > full
 for f in empty full; do [ -s "$f" ] && echo "$f has data"; done
-### a script that may be run
+### an executable script
 touch a; chmod +x a
 [ -x a ] && echo yes; [ -x script.sh ] || echo no
 ### newer and older files
@@ -42,7 +42,7 @@ touch -d 2026-01-01 old; touch -d 2026-02-01 new
 [ old -ot new ] && echo older
 [ old -nt old ] || echo "not newer than itself"
 [ new -nt none ] && echo "newer than nothing"
-### the same file by two names
+### -ef on hard links
 touch a; ln a b; touch c
 [ a -ef b ] && echo same; [ a -ef c ] || echo other
 ### and, or, not
@@ -69,26 +69,26 @@ fi
 ### a regular expression in a variable
 re='^[a-z]+-[0-9]+$'
 for h in node-1 Node-1 node-x; do [[ $h =~ $re ]] && echo "$h ok" || echo "$h bad"; done
-### is it a number
+### testing for a number
 for n in 12 -3 1.5 a '' 007; do [[ $n =~ ^-?[0-9]+$ ]] && echo "[$n] yes" || echo "[$n] no"; done
-### a quoted regular expression is plain text
+### a quoted regular expression is literal
 [[ a.c =~ "a.c" ]] && echo 1
 [[ abc =~ "a.c" ]] || echo 2
-### the order of words
+### string ordering
 [[ apple < banana ]] && echo sorted
 [ b \> a ] && echo too
 [[ 10 < 9 ]] && echo "as text"
-### numbers in double brackets are sums
+### numeric operands in double brackets are arithmetic
 x=5
 [[ x+1 -eq 6 ]] && echo yes
 [[ $x -gt 3 && $x -lt 10 ]] && echo between
 ### groups in double brackets
 [[ ( a = b || a = a ) && ! c = d ]] && echo yes
-### without regard to case
+### nocasematch
 shopt -s nocasematch
 [[ TRUE == true ]] && echo same
 case YES in yes) echo same ;; esac
-### is it set
+### testing whether a variable is set
 a=
 [[ -v a ]] && echo set; [[ -v b ]] || echo unset
 [ -n "${a+x}" ] && echo "set, though empty"
@@ -100,12 +100,12 @@ for a in start stop STOP x; do
     *) echo "usage: $a?" ;;
   esac
 done
-### case goes on
+### case fall-through
 case a in a) echo one ;& b) echo two ;; c) echo three ;; esac
 case abc in a*) echo A ;;& *c) echo C ;;& b*) echo B ;; esac
 ### case with classes and optional parentheses
 for c in a 5 _ ''; do case $c in ([[:alpha:]]) echo letter;; ([0-9]) echo digit;; ('') echo nothing;; (*) echo other;; esac; done
-### case gives zero when nothing fits
+### case returns 0 when nothing matches
 false; case x in y) echo no ;; esac; echo $?
 ### if, elif and else
 for n in 95 75 10; do
@@ -127,7 +127,7 @@ echo "code $?"
 echo "code $?"
 ### a missing fi
 if true; then echo a
-### a negation that touches its bracket
+### a negation directly before a parenthesis
 state=up
 [[ !($state == up) ]] || echo "is up"
 [[ !(-f missing || -d missing) ]] && echo "is missing"

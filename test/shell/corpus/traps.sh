@@ -1,4 +1,4 @@
-### cleaned up at the end
+### cleanup on exit
 tmp=$(mktemp -d)
 trap 'rm -rf "$tmp"; echo cleaned' EXIT
 [ -d "$tmp" ] && echo working
@@ -8,7 +8,7 @@ exit 3
 ### the trap's own exit wins
 trap 'exit 7' EXIT
 exit 3
-### at an error
+### the ERR trap
 trap 'echo "line $LINENO failed with $?"' ERR
 true
 false
@@ -16,7 +16,7 @@ false
 if false; then :; fi
 false || true
 echo end
-### at an error that ends the script
+### the ERR trap with set -e
 set -e
 trap 'echo "error in line $LINENO"' ERR
 trap 'echo bye' EXIT
@@ -40,21 +40,21 @@ echo never
 ### a signal without a trap
 kill -TERM $$
 echo never
-### ignored
+### an ignored signal
 trap '' TERM
 kill $$
 echo "still here"
 trap - TERM
-### forgotten again
+### resetting a trap
 trap 'echo no' EXIT
 trap - EXIT
 echo end
-### listed
+### trap -p
 trap 'echo bye' EXIT
 trap 'rm -f "a b"' INT
 trap -p
 trap - EXIT
-### variables when it is set and when it runs
+### variables expanded when a trap is set and when it runs
 x=1
 trap "echo double $x" EXIT
 x=2
@@ -68,7 +68,7 @@ echo "code $?"
 finish() { local code=$?; echo "finish $code"; exit "$code"; }
 trap finish EXIT
 ls none 2> /dev/null
-### a lock is taken away at the end
+### a lock is released on exit
 mkdir lock
 trap 'rmdir lock' EXIT
 [ -d lock ] && echo locked
@@ -77,23 +77,23 @@ trap 'echo "> $BASH_COMMAND"' DEBUG
 x=1
 echo "$x"
 trap - DEBUG
-### at the return of a function
+### the RETURN trap
 f() { trap 'echo left' RETURN; echo in; }
 f
 trap - RETURN
-### a child is ended by the trap
+### a trap kills a child
 sleep 30 &
 pid=$!
 trap 'kill "$pid" 2> /dev/null; echo stopped' EXIT
 echo started
-### wait is cut short by a signal
+### a signal interrupts wait
 trap 'echo usr1' USR1
 sleep 20 & long=$!
 (sleep 1; kill -USR1 $$) &
 wait $long
 echo "code $(($? > 128))"
 kill $long
-### the last trap counts
+### a later trap replaces an earlier one
 trap 'echo one' EXIT
 trap 'echo two' EXIT
 ### a trap for a signal that does not exist
@@ -141,7 +141,7 @@ f() {
 f
 ### a trap is kept in a variable
 f() { trap 'echo ret; trap - RETURN' RETURN; echo f; }; f; trap 'rc=$?; echo "exit $rc"; exit $rc' EXIT; trap '' HUP; trap -p HUP; old=$(trap -p EXIT); echo "${old:0:7}"; trap 'echo t; exit 143' SIGTERM SIGINT 3; kill $$; sleep 1
-### set -E hands the trap for ERR to subshells
+### set -E passes the ERR trap to subshells
 set -E
 trap 'echo "line $LINENO" >&2' ERR
 (false; echo inside)
@@ -149,11 +149,11 @@ size=$(false; echo 1)
 false | true
 false & wait
 echo "$size"
-### what fails in the trap for ERR ends a script with set -e
+### a failure in the ERR trap exits a script under set -e
 set -e
 trap 'echo cleaning; rm missing 2> /dev/null; echo "not here"' ERR
 (exit 3)
-### signals by number, as old scripts have them
+### signals by number
 trap 'echo ended' 0 1 2 3 6 11 15
 trap -p ABRT SEGV
 trap : 99; echo $?

@@ -211,7 +211,7 @@ parse --endpoints=a:1 -o xml; echo "code $?"
 parse --wrong; echo "code $?"
 parse get; echo "code $?"
 parse --help
-### a log made to a table
+### a log summarized as a table
 #!/bin/bash
 # counts requests by path and status, and tells the slowest ones
 cat > access.log <<'LOG'
@@ -245,7 +245,7 @@ done
 
 errors=$(awk '$9 >= 500' access.log | wc -l)
 [ "$errors" -eq 0 ] || { echo "$errors server errors"; exit 1; }
-### a configuration changed with a way back
+### a configuration change with rollback
 #!/bin/bash
 set -u
 CONF=app.conf
@@ -403,7 +403,7 @@ for s in "${sections[@]}"; do
   printf '%s\t%s\t%s\n' "$s" "${ini[$s.ip]}" "${ini[$s.role]}"
 done
 echo "${#ini[@]} values"
-### health asked side by side
+### concurrent health checks
 #!/usr/bin/env bash
 # all members are queried concurrently; the responses are stored in files
 MEMBERS=(m1 m2 m3 m4 m5)
@@ -444,7 +444,7 @@ else
   echo "NO QUORUM"
   exit 2
 fi
-### steps that go on where they stopped
+### resumable steps
 #!/bin/bash
 set -e
 STATE=.progress
