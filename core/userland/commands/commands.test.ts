@@ -263,8 +263,8 @@ describe("systemctl status", () => {
   });
 });
 
-describe("accepts the command that systemctl suggests, and prints the requested output format", () => {
-  it("takes the line that systemctl recommends, and tells in the form that is asked for", async () => {
+describe("journalctl", () => {
+  it("accepts the command that systemctl suggests, and prints the requested output format", async () => {
     const own = smallWorld();
     own.log("m1", "etcd.service", "ready");
     const ran = await runLines(

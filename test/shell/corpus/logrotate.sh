@@ -292,7 +292,7 @@ $PWD/log/etcd.log {
 }
 END
 turn -f
-### rotate 0
+### no old log is kept
 PATH=$PATH:/usr/sbin; umask 022; mkdir log; seq 3 > log/etcd.log
 turn() { logrotate -s state "$@" conf 2>&1 | sed "s/$(date +%Y%m%d)/TODAY/"; echo "${PIPESTATUS[0]}:" $(cd log; find . -type f | sort | sed "s/$(date +%Y%m%d)/TODAY/; s/$(date +%F)/DAY/"); }
 trap 'rm -rf state conf log/*-2*' EXIT
