@@ -138,7 +138,7 @@ describe.skipIf(program === undefined || realKubectls.length === 0)(
 
     it("stores objects in our members, and survives the loss of one", async () => {
       await open(program, "systemd", ["m3"]);
-      // what Kubernetes' controller manager does for every namespace
+      // as the controller manager does for every namespace
       await at("m1", "create", "namespace", "shop");
       await at("m1", "-n", "shop", "create", "serviceaccount", "default");
       await at("m1", "apply", "-f", customType);

@@ -170,7 +170,7 @@ describe.skipIf(program === undefined)(
               },
             )
             .toEqual([200, 200]);
-        // what Kubernetes' controller manager does for every namespace
+        // as the controller manager does for every namespace
         if (object.kind === "Namespace")
           expect(
             await differences([

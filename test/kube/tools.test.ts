@@ -47,7 +47,7 @@ describe.skipIf(tools === undefined || realKubectls.length === 0 || process.plat
       expect(await run("get", "deployments,secrets", "-o", "name")).toBe("");
     });
 
-    it("what kustomize builds is applied, and its pods find the map with the hash in its name", async () => {
+    it("kustomize output is applied, and its pods find the ConfigMap with the hash in its name", async () => {
       const web = JSON.parse(
         await run("create", "deployment", "web", "--image=nginx", "--dry-run=client", "-o", "json"),
       ) as {

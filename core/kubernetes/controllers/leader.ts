@@ -11,7 +11,7 @@ import type { ApiAccess } from "./api-access.ts";
 export interface LeaderOptions {
   readonly door: ApiAccess;
   readonly clock: Clock;
-  /** of the lease in kube-system, and of the program */
+  /** the name of the Lease in kube-system, and of the program */
   readonly name: string;
   readonly identity: string;
   readonly onChange: (leads: boolean) => void;

@@ -14,7 +14,7 @@ import { toleratedMs, taintsOf } from "./taints.ts";
 export const NODE_LEASES = "kube-node-lease";
 /** The kubelet's default. */
 export const NODE_LEASE_S = 40;
-/** How long the pods of a deleted node are kept, because it may be about to register again. */
+/** How long the pods of a deleted node are kept, in case the node registers again. */
 const ORPHANED_MS = 40_000;
 
 const NAME = "node-controller";

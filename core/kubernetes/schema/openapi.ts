@@ -15,7 +15,7 @@ interface Served extends Gvk {
   readonly namespaced: boolean;
   readonly verbs: readonly string[];
   readonly subresources: readonly string[];
-  /** of the definition */
+  /** the name of the schema definition */
   readonly name: string;
 }
 

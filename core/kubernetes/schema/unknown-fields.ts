@@ -23,7 +23,7 @@ function entryOf(field: Field, value: Field["type"]): Message {
   };
 }
 
-/** The message in each occurrence of a field; undefined where there is none. */
+/** The message type of a field's values; undefined if they are not messages. */
 function innerOf(field: Field): Message | undefined {
   const { type } = field;
   if (type.kind === "message") return messageNamed(type.name);

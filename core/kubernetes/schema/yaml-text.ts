@@ -101,7 +101,7 @@ interface Looks {
 const isBreak = (char: string | undefined): boolean =>
   char === "\n" || char === "\r" || char === "\u0085" || char === "\u2028" || char === "\u2029";
 
-/** What libyaml's yaml_emitter_analyze_scalar finds: the styles in which the text may be written. */
+/** The scalar styles in which the text may be written, as in libyaml's yaml_emitter_analyze_scalar. */
 function looksOf(chars: readonly string[]): Looks {
   if (chars.length === 0) return { plain: false, single: true, block: false };
   const start = chars.slice(0, 3).join("");

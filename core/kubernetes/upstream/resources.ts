@@ -15,7 +15,7 @@ export interface UpstreamResource {
   readonly storagePrefix: string;
   /** its stable apiVersions, the preferred one first; if it has none, its last alpha or beta one */
   readonly apiVersions: readonly string[];
-  /** false if it is only alpha or beta, or has been removed: list it only where it has objects */
+  /** false if it is only alpha or beta, or has been removed: list it only if it has objects */
   readonly stable: boolean;
 }
 

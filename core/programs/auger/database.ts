@@ -16,7 +16,7 @@ import { whenUnlocked } from "../when-unlocked.ts";
 import { failure, objectIn, formatStoredValue } from "./values.ts";
 import { jsonText } from "../../kubernetes/schema/json-text.ts";
 
-/** Of each list that `analyze` prints. */
+/** The length of each list that `analyze` prints. */
 const TOP = 12;
 
 /** Runs a command on the buckets of the `--file` database. Waits if a member holds the file lock. */
@@ -73,7 +73,7 @@ interface Key {
   readonly bytes: number;
   readonly versions: number;
   readonly bytesOfAll: number;
-  /** what `typeOf` returned for its last value */
+  /** the result of `typeOf` for its last value */
   readonly type: string | undefined;
 }
 

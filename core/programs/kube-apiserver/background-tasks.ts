@@ -70,8 +70,8 @@ export function startTasks(options: TaskOptions): Tasks {
 }
 
 /**
- * Only follows the CustomResourceDefinitions. Readiness waits for the first attempt to read them from a working etcd, so
- * that a ready server serves the custom resources, and undecryptable definitions do not block it.
+ * Only follows the CustomResourceDefinitions. Readiness waits for the first attempt to read them from a working etcd,
+ * so that a ready server serves the custom resources, and undecryptable definitions do not block it.
  */
 export function startReadOnlyTasks({ api, store, settings, onBootstrapped }: TaskOptions): Tasks {
   const { root, readyMs } = settings.etcd;

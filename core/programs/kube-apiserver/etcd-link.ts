@@ -11,7 +11,7 @@ import { type StoreTrace, TraceStore, tracedGrants } from "../../kubernetes/serv
 import type { Log } from "./log.ts";
 import type { Settings } from "./settings.ts";
 
-/** /metrics must answer while etcd is down. */
+/** /metrics must respond while etcd is down. */
 const STATUS_MS = 1000;
 
 export interface EtcdLink {

@@ -9,7 +9,7 @@ import type { Settings } from "./settings.ts";
 
 const NOTICE =
   "lab: this lab holds a copy of a backup, so this API server writes nothing by itself, has no watch cache, runs no admission plugin except NamespaceLifecycle, and accepts only client certificates";
-/** What the kubelet's probes need, and `kubectl version`. */
+/** The paths that the kubelet's probes and `kubectl version` need. */
 const PUBLIC_PATH = /^\/(?:(?:healthz|livez|readyz)(?:\/|$)|version\/?$)/;
 
 export function rehearsalSettings(settings: Settings): Settings {
@@ -35,7 +35,9 @@ export function rehearsalAuthorizer(configured: Authorize): Authorize {
       : configured(user, attributes, by);
 }
 
-/** Also refuses the addresses of a Node that was applied in the lab, because it may have been extracted from the backup. */
+/**
+ * Also refuses the addresses of a Node that was applied in the lab, because it may have been extracted from the backup.
+ */
 export function withoutKubelets(book: AddressBook): AddressBook {
   const refusal = (url: string): string =>
     `not connecting to ${url}: the nodes in a copy of a backup are not part of the lab`;

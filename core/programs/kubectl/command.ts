@@ -14,7 +14,7 @@ export { flag } from "./global-flags.ts";
 export interface KubectlCommand {
   readonly name: string;
   readonly aliases?: readonly string[];
-  /** what follows the name in the usage line */
+  /** the text after the name in the usage line */
   readonly use?: string;
   readonly short: string;
   readonly examples?: readonly string[];

@@ -121,7 +121,7 @@ function invalidText({ details, message }: Status): string {
   return `${text}: \n${causes.map((cause) => `* ${cause}`).join("\n")}`;
 }
 
-/** What is printed on stderr, without the last newline. */
+/** The error text for stderr, without the final newline. */
 export function failureText(error: unknown): string {
   if (error instanceof Failures) return error.errors.map(failureText).join("\n");
   if (error instanceof StatusError) {

@@ -93,7 +93,7 @@ function decode(part: string): string {
 export interface Accepts {
   /** the requested form: whole objects, Table rows, or only metadata */
   readonly form: "object" | "table" | "partial" | "discovery";
-  /** of the table, the metadata or the discovery document */
+  /** the version of the Table, metadata or discovery document */
   readonly apiVersion: string;
   readonly encoding: "json" | "yaml" | "protobuf";
   /** the content type of the response */

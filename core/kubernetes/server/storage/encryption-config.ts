@@ -61,7 +61,7 @@ function rulesOf(text: string): { readonly names: readonly string[]; readonly pr
 
 export interface ConfiguredKey extends NamedKey {
   readonly cipher: Cipher;
-  /** the names and wildcards that it is listed for */
+  /** the resource names and wildcards that the key is listed for */
   readonly resources: readonly string[];
 }
 

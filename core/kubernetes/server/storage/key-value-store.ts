@@ -11,7 +11,7 @@ export interface KeyValue {
 
 export interface Page {
   readonly items: readonly KeyValue[];
-  /** of the whole range */
+  /** the number of keys in the whole range */
   readonly count: number;
   /** more keys follow the last one */
   readonly more: boolean;
@@ -56,7 +56,7 @@ export class StoreError extends Error {
   }
 }
 
-/** etcd did not answer in time. A write may still be applied. */
+/** etcd did not respond in time. A write may still be applied. */
 export class StoreTimeout extends StoreError {
   constructor(message: string, options?: ErrorOptions) {
     super("unavailable", message, options);

@@ -83,7 +83,7 @@ export class MemoryStore implements KeyValueStore {
   }
 
   /**
-   * Goes back to a snapshot of that revision; watches resume where they were. @param bump --bump-revision, with
+   * Restores a snapshot of that revision; watches resume where they were. @param bump --bump-revision, with
    * --mark-compacted
    */
   restore(revision: number, bump = 0): void {

@@ -22,7 +22,7 @@ export interface RequestTraceStart {
   readonly owners?: readonly ObjectName[];
 }
 
-/** What all requests of a controller have in common. */
+/** The trace fields that all requests of a controller share. */
 export function controllerTraceStart(
   agent: string,
   verb: string,

@@ -26,7 +26,7 @@ describe("servedVersions", () => {
     expect(versions("pods", "v7")).toBe("v7");
   });
 
-  it("offers what the cluster served", () => {
+  it("offers the versions that the cluster served", () => {
     const [stable, beta] = ["v1.networking.k8s.io", "v1beta1.networking.k8s.io"];
     expect(versions("servicecidrs", "networking.k8s.io/v1beta1", stable, beta)).toBe("v1beta1");
     expect(versions("servicecidrs", "networking.k8s.io/v1beta1", stable)).toBe("v1");

@@ -40,8 +40,8 @@ const defaultPhase =
   };
 
 /**
- * What the API server of every release adds when it reads an object, by "apiVersion kind". Its other defaults are
- * stored with each write.
+ * The fields that the API server of every release adds on read, by "apiVersion kind". Its other defaults are stored
+ * with each write.
  */
 const FILLED_IN: Readonly<Record<string, (object: KubeObject) => void>> = {
   "apps/v1 StatefulSet": nameClaims,

@@ -6,7 +6,7 @@ import { describeTemplate } from "./pod.ts";
 
 const go = (value: unknown): string => (value === true ? "True" : "False");
 
-/** What a job and a cron job's template have in common. */
+/** Prints the fields that a Job and a CronJob's template share. */
 function counts(page: Page, spec: unknown): void {
   page.line(0, "Parallelism:", textAt(spec, "parallelism") || "<unset>");
   page.line(0, "Completions:", textAt(spec, "completions") || "<unset>");

@@ -1,6 +1,7 @@
 /**
- * Copies a kustomization and all that it names. kubectl reads a rewritten one, which has only the fields listed here and
- * names only other copies. It would download a URL, clone a repository with git, and start Helm or a plugin.
+ * Copies a kustomization and every file that it references. kubectl reads a rewritten one, which has only the fields
+ * listed here and references only other copies. It would download a URL, clone a repository with git, and start Helm or
+ * a plugin.
  */
 import { posix } from "node:path";
 import { parseDocument } from "yaml";

@@ -355,8 +355,8 @@ function objectPrinter(session: Session): (object: Json) => string {
 }
 
 /**
- * By a field, as `--sort-by` sorts: numbers and quantities by value, text in natural order, objects without the field
- * first.
+ * Sorts by a field, as `--sort-by` does: numbers and quantities by value, text in natural order, objects without the
+ * field first.
  */
 function sortObjects<T>(rows: readonly T[], path: JsonPath, of: (row: T) => unknown): T[] {
   const keyed = rows.map((row) => ({ row, key: path.find(of(row))[0] }));

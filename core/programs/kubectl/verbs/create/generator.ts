@@ -23,7 +23,7 @@ export interface Generator extends Omit<KubectlCommand, "run"> {
 }
 
 export function nameOnly(session: Session): string {
-  // what follows -- is the container's command
+  // the arguments after -- are the container's command
   const words = session.flags.dashIndex < 0 ? session.args : session.args.slice(0, session.flags.dashIndex);
   const [name] = words;
   if (name === undefined || words.length !== 1)
