@@ -288,7 +288,10 @@ const may = {
   ],
   lessons: ["drills", "lab", "hosts", "contract", "userland", "programs", "base/platform"],
   classroom: ["lessons", "drills", "lab", "userland", "contract", "base/platform"],
+  // From programs it needs the edit distance, for suggestions.
+  "command-line": ["contract", "programs"],
   rehearsal: [
+    "command-line",
     "findings",
     "backup",
     "drills",
@@ -310,6 +313,7 @@ const may = {
   ],
   api: ["lab", "hosts", "cli", "base/platform"],
   cli: [
+    "command-line",
     "findings",
     "backup",
     "live",

@@ -3,7 +3,7 @@
  * own.
  */
 import { fileURLToPath } from "node:url";
-import { positionalArguments } from "../core/cli/arguments.ts";
+import { findTopic, scan } from "../core/command-line/parse.ts";
 import { type PublishedPort, readPublishedPort } from "../core/lab/published-ports.ts";
 
 export interface AppOptions {
@@ -25,7 +25,6 @@ export interface AppOptions {
 const DEFAULT_MEMBERS = 3;
 const TOOLS = new Set(["etcd", "etcdctl", "etcdutl"]);
 const WINDOW_VERBS = new Set(["start", "open"]);
-const TERMINAL_VERBS = new Set(["sh", "lab", "drill", "lesson", "class", "exam", "backup", "check", "info"]);
 const TERMINAL_OPTION = /^(?:-h|-c|--help|--version|--browser|--no-open|--port(?:=.*)?)$/;
 
 /** Some desktop environments pass a file as a URL. */
@@ -42,8 +41,9 @@ export function programFor(
   const args = argv[0] === "--no-sandbox" ? argv.slice(1) : argv;
   const [first = "", ...rest] = args;
   if (TOOLS.has(first)) return { name: first, args: rest };
-  const [argument = "start"] = positionalArguments(args);
-  const opens = WINDOW_VERBS.has(argument) || (!TERMINAL_VERBS.has(argument) && exists(pathOf(argument)));
+  const [argument = "start"] = scan(args).words;
+  const isCommand = findTopic([argument]).topic !== undefined;
+  const opens = WINDOW_VERBS.has(argument) || (!isCommand && exists(pathOf(argument)));
   return opens && !args.some((arg) => TERMINAL_OPTION.test(arg)) ? undefined : { name: "quorum-lab", args };
 }
 
@@ -63,8 +63,8 @@ export function readOptions(argv: readonly string[], own: number): AppOptions {
     return port;
   });
   const members = Number(valueOf("--members") ?? DEFAULT_MEMBERS);
-  const named = positionalArguments(argv)
-    .slice(own)
+  const named = scan(argv)
+    .words.slice(own)
     .filter((argument, at) => at > 0 || !WINDOW_VERBS.has(argument));
   return {
     lab: valueOf("--lab"),

@@ -1,8 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { readArguments, UsageError } from "./arguments.ts";
+import { COMMANDS } from "../command-line/commands/index.ts";
+import { UsageError } from "../command-line/usage-error.ts";
+import { readArguments } from "./arguments.ts";
 
-describe("ports that other machines reach", () => {
-  test("are told one by one, to a lab that is started", () => {
+describe("--publish", () => {
+  test("can be repeated, and defaults to no ports", () => {
     expect(readArguments(["--publish", "12379:m1:2379", "--publish=127.0.0.1:6443:m2:6443"])).toMatchObject({
       command: "serve",
       published: [{ port: 12379 }, { host: "m2" }],
@@ -15,13 +17,13 @@ describe("ports that other machines reach", () => {
     [["sh", "-c", "true", "--publish", "1:m1:2"]],
     [["lab", "list", "--publish", "1:m1:2"]],
     [["open", "a.qrec", "--publish", "1:m1:2"]],
-  ])("%j is no way to do it", (argv) => {
+  ])("rejects %j", (argv) => {
     expect(() => readArguments(argv)).toThrow(UsageError);
   });
 });
 
 describe("opening a recording", () => {
-  test("by a command of its own, and by an option of start", () => {
+  test("accepts both open FILE and start --open FILE", () => {
     expect(readArguments(["open", "a.qrec", "--no-open"])).toMatchObject({
       command: "open",
       file: "a.qrec",
@@ -37,7 +39,23 @@ describe("opening a recording", () => {
     expect(readArguments(["--open=a.qrec"])).toMatchObject({ command: "open", file: "a.qrec" });
   });
 
-  test.each([[["open"]], [["open", "a.qrec", "b.qrec"]], [["--open"]]])("%j is no way to do it", (argv) => {
+  test.each([[["open"]], [["open", "a.qrec", "b.qrec"]], [["--open"]]])("rejects %j", (argv) => {
     expect(() => readArguments(argv)).toThrow(UsageError);
   });
+});
+
+test.each(COMMANDS.flatMap(({ examples }) => examples))("accepts the example '%s' without a warning", (example) => {
+  const words = example.replace(/\\\n| > .*/g, "").match(/'[^']*'|\S+/g)!;
+  const warnings: string[] = [];
+  readArguments(words, (warning) => warnings.push(warning));
+  expect(warnings).toEqual([]);
+});
+
+test.each([
+  ["-c ls", "-c applies only to quorum-lab sh"],
+  ["sh", "sh takes a FILE or -c"],
+  ["--open a --publish 1:m1:2", "--publish cannot be combined with --open"],
+  ["completion powershell", "completion takes one of bash, zsh, fish"],
+])("rejects '%s'", (line, message) => {
+  expect(() => readArguments(line.split(" "))).toThrow(message);
 });

@@ -1,15 +1,14 @@
-/** The command line of quorum-lab. */
-import { parseArgs } from "node:util";
+/** Converts a parsed command line into the typed arguments of the function that runs it. */
+import { SHELLS } from "../command-line/commands/about.ts";
+import { COMPLETE_REQUEST } from "../command-line/completion-scripts.ts";
+import { type HelpTopic, lastWord } from "../command-line/definition.ts";
+import type { CommandInput } from "../command-line/input.ts";
+import { parseCommandLine } from "../command-line/parse.ts";
+import { similarNames, UsageError } from "../command-line/usage-error.ts";
 import { type PublishedPort, readPublishedPort } from "../lab/published-ports.ts";
-import { LAB_OPTIONS, LAB_USAGE, labArguments, type LabArguments } from "./lab-arguments.ts";
-import {
-  CLASS_USAGE,
-  classArguments,
-  type ClassArguments,
-  type LessonArguments,
-  lessonArguments,
-} from "./class-arguments.ts";
-import { EXAM_OPTIONS, EXAM_USAGE, examArguments, type ExamArguments } from "./exam-arguments.ts";
+import { classArguments, type ClassArguments, type LessonArguments, lessonArguments } from "./class-arguments.ts";
+import { examArguments, type ExamArguments } from "./exam-arguments.ts";
+import { labArguments, type LabArguments } from "./lab-arguments.ts";
 
 export interface ShArguments {
   readonly command: "sh";
@@ -45,7 +44,7 @@ export interface OpenArguments extends Omit<ServeArguments, "command"> {
   readonly file: string;
 }
 
-export type DrillVerb = (typeof DRILL_VERBS)[number];
+type DrillVerb = "list" | "show" | "run" | "new" | "lint" | "progress" | "overview";
 
 export interface DrillArguments {
   readonly command: "drill";
@@ -78,149 +77,69 @@ export type Arguments =
   | ClassArguments
   | LessonArguments
   | LabArguments
-  /** Its subcommands have options of their own; see backup/index.ts. */
-  | { readonly command: "backup"; readonly argv: readonly string[] }
-  /** It has etcdctl's options; see check/arguments.ts. */
-  | { readonly command: "check"; readonly argv: readonly string[] }
-  | { readonly command: "help" }
+  /** These read their input themselves, with code that only they load. */
+  | { readonly command: "backup" | "check"; readonly input: CommandInput }
+  | { readonly command: "completion"; readonly shell: (typeof SHELLS)[number] }
+  | { readonly command: "complete"; readonly typed: readonly string[] }
+  | { readonly command: "help"; readonly topic: HelpTopic | undefined }
   | { readonly command: "version" };
 
-export class UsageError extends Error {
-  constructor(message: string) {
-    super(message);
-    this.name = "UsageError";
-  }
+/** By the first word of a command's name. */
+const READERS: Readonly<Record<string, (input: CommandInput) => Arguments>> = {
+  start: startArguments,
+  open: (input) => ({ command: "open", file: input.operands[0]!, ...uiArguments(input) }),
+  sh: shArguments,
+  lab: labArguments,
+  drill: drillArguments,
+  exam: examArguments,
+  lesson: lessonArguments,
+  class: classArguments,
+  backup: (input) => ({ command: "backup", input }),
+  check: (input) => ({ command: "check", input }),
+  completion: completionArguments,
+  info: (input) => ({ command: "info", library: input.text("labs"), json: input.has("json") }),
+};
+
+/**
+ * @param warn called for each option that the command ignores
+ * @throws UsageError
+ */
+export function readArguments(argv: readonly string[], warn?: (warning: string) => void): Arguments {
+  if (argv[0] === COMPLETE_REQUEST) return { command: "complete", typed: argv.slice(1) };
+  const line = parseCommandLine(argv);
+  if (line.kind === "help") return { command: "help", topic: line.topic };
+  if (line.kind === "version") return { command: "version" };
+  const { name } = line.input.command;
+  const args = READERS[name.split(" ")[0]!]!(line.input);
+  for (const option of line.input.ignored) warn?.(`${option} does not apply to ${name}, and is ignored`);
+  return args;
 }
 
-export const USAGE = `quorum-lab: learn, practice and rehearse etcd operations on a simulated cluster
-
-  quorum-lab [start] [--port N] [--lab DIR|NAME] [--members N] [--drills DIR] [--lessons DIR] [--no-open] [--browser]
-      Start a lab and open it in a browser. Ctrl-C stops all its processes.
-      --publish [ADDRESS:]PORT:HOST:HOSTPORT makes a port of a lab host reachable from other computers,
-      for example 12379:m1:2379. Can be repeated.
-  quorum-lab open FILE [--port N] [--no-open]
-      Open an etcd backup in the Backups view, a recording or a class. Same as start --open FILE.
-  quorum-lab sh [--lab DIR|NAME] [--members N] [--host m1] (FILE | -c 'LINE')
-      Run a script on a host of a temporary lab, or of the lab given by --lab. FILE can be - for standard input.
-${LAB_USAGE}  quorum-lab drill list [--json]
-      List the drills and your best results.
-  quorum-lab drill show NAME [--seed N]
-      Print a drill's task without starting it.
-  quorum-lab drill run NAME [--seed N] [--solution reference|correct-1|wrong-1|FILE] [--report FILE] [--json]
-      Run a drill in its own lab, interactively or with a solution script. Exits with 0 if it is passed.
-  quorum-lab drill new NAME, drill lint [NAME...], lesson new NAME, lesson lint [NAME...]
-      Write a working example to drills/NAME or lessons/NAME, or validate. --drills DIR replaces the built-in
-      drills, and --lessons DIR adds lessons.
-  quorum-lab drill progress [--json], drill overview FILE... [--report FILE]
-      Show your progress, or summarize the results of several learners.
-${EXAM_USAGE}${CLASS_USAGE}  quorum-lab backup check|size|get|extract|diff|serve FILE ...
-      Check your own etcd backup, see what fills it, and get objects back from it. See quorum-lab backup --help.
-  quorum-lab check --endpoints URLS [--cacert FILE --cert FILE --key FILE] [--cluster] [--json]
-      Check your own running etcd cluster, without changing its data. See quorum-lab check --help.
-  quorum-lab info [--json]
-      Print the versions, the platform and the directories, for a bug report.
-  quorum-lab --version
-      Print the version and the commit it was built from.
-`;
-
-const text = { type: "string" } as const;
-const plain = { type: "boolean" } as const;
-const OPTIONS = {
-  lab: text,
-  members: text,
-  host: text,
-  port: text,
-  line: { ...text, short: "c" },
-  drills: text,
-  lessons: text,
-  name: text,
-  solution: text,
-  seed: text,
-  report: text,
-  open: text,
-  publish: { ...text, multiple: true },
-  "no-open": plain,
-  browser: plain,
-  help: { ...plain, short: "h" },
-  version: plain,
-  json: plain,
-  ...LAB_OPTIONS,
-  ...EXAM_OPTIONS,
-} as const;
-
-type Values = ReturnType<typeof parse>["values"];
-
-function parse(argv: readonly string[]) {
-  try {
-    return parseArgs({ args: [...argv], options: OPTIONS, allowPositionals: true });
-  } catch (error) {
-    // The rest of Node's message is about arguments that begin with a dash.
-    throw new UsageError((error as Error).message.split(". ")[0]!);
+function startArguments(input: CommandInput): ServeArguments | OpenArguments {
+  const file = input.text("open");
+  if (file !== undefined) {
+    if (input.has("publish")) throw new UsageError("--publish cannot be combined with --open");
+    return { command: "open", file, ...uiArguments(input) };
   }
+  // The user forgot "sh", and does not expect a lab that runs until it is stopped.
+  const forSh = input.ignored.find((option) => ["-c", "--line", "--host"].includes(option));
+  if (forSh !== undefined) throw new UsageError(`${forSh} applies only to quorum-lab sh`);
+  return { command: "serve", ...uiArguments(input) };
 }
 
-/** The positional arguments, even among options that this program does not know. */
-export function positionalArguments(argv: readonly string[]): string[] {
-  return parseArgs({ args: [...argv], options: OPTIONS, strict: false }).positionals;
+function uiArguments(input: CommandInput): Omit<ServeArguments, "command"> {
+  return {
+    ...labChoice(input),
+    drills: input.text("drills"),
+    lessons: input.text("lessons"),
+    port: input.integer("port", 0, 65535) ?? 0,
+    open: !input.has("no-open"),
+    published: input.list("publish").map(publishedPort),
+  };
 }
 
-/** @throws UsageError */
-export function readArguments(argv: readonly string[]): Arguments {
-  if (argv[0] === "backup") return { command: "backup", argv: argv.slice(1) };
-  if (argv[0] === "check") return { command: "check", argv: argv.slice(1) };
-  const { values, positionals } = parse(argv);
-  if (values.help === true) return { command: "help" };
-  if (values.version === true) return { command: "version" };
-  const [verb = "start", ...rest] = positionals;
-  const published = (values.publish ?? []).map(publishedPort);
-  if (published.length > 0 && (verb !== "start" || values.open !== undefined))
-    throw new UsageError("--publish applies only to quorum-lab start");
-  if (verb === "info") return infoArguments(rest, values);
-  if (verb === "class") return classArguments(rest, values, fail);
-  if (values.name !== undefined) fail("--name applies only to quorum-lab class export");
-  if (verb === "lab") return labArguments(rest, values, { fail, count: wholeNumber });
-  for (const name of Object.keys(LAB_OPTIONS))
-    if (name !== "labs" && name in values) fail(`--${name} applies only to quorum-lab lab`);
-  if (verb === "exam") return examArguments(rest, values, { fail, count: wholeNumber });
-  for (const name of Object.keys(EXAM_OPTIONS))
-    if (name in values) fail(`--${name} applies only to quorum-lab exam${name === "kubernetes" ? " and lab" : ""}`);
-  const members = wholeNumber("members", values.members, 3, 1, 9);
-  const { lab, labs: library } = values;
-  if (verb === "sh") {
-    const { line } = values;
-    const file = rest[0];
-    if ((line === undefined) === (file === undefined) || rest.length > 1)
-      throw new UsageError("sh takes a FILE or -c 'LINE'");
-    return {
-      command: "sh",
-      lab,
-      library,
-      members,
-      host: values.host ?? "m1",
-      script: line === undefined ? { file: file! } : { line },
-    };
-  }
-  if (verb === "drill") return drillArguments(rest, values);
-  if (verb === "lesson") return lessonArguments(rest, values, fail);
-  const port = wholeNumber("port", values.port, 0, 0, 65535);
-  const { drills, lessons } = values;
-  const served = { lab, library, members, drills, lessons, port, open: values["no-open"] !== true, published };
-  const files =
-    verb === "open"
-      ? rest
-      : values.open !== undefined && verb === "start" && rest.length === 0
-        ? [values.open]
-        : undefined;
-  if (files !== undefined) {
-    const [file] = files;
-    if (file === undefined || files.length > 1)
-      throw new UsageError("open takes the FILE of a backup, a recording or a class");
-    return { command: "open", file, ...served };
-  }
-  if (verb !== "start" || rest.length > 0) throw new UsageError(`unknown command ${[verb, ...rest].join(" ")}`);
-  if (values.line !== undefined || values.host !== undefined)
-    fail(`${values.host === undefined ? "-c" : "--host"} applies only to quorum-lab sh`);
-  return { command: "serve", ...served };
+function labChoice(input: CommandInput): Pick<ServeArguments, "lab" | "library" | "members"> {
+  return { lab: input.text("lab"), library: input.text("labs"), members: input.integer("members", 1, 9) ?? 3 };
 }
 
 function publishedPort(text: string): PublishedPort {
@@ -229,45 +148,29 @@ function publishedPort(text: string): PublishedPort {
   return port;
 }
 
-function fail(message: string): never {
-  throw new UsageError(message);
+function shArguments(input: CommandInput): ShArguments {
+  const [line, file] = [input.text("line"), input.operands[0]];
+  if ((line === undefined) === (file === undefined)) throw new UsageError("sh takes a FILE or -c 'LINE'");
+  const script = line === undefined ? { file: file! } : { line };
+  return { command: "sh", ...labChoice(input), host: input.text("host") ?? "m1", script };
 }
 
-function infoArguments(words: readonly string[], { json, labs, ...others }: Values): InfoArguments {
-  if (words.length > 0 || Object.keys(others).length > 0) fail("info takes only --json and --labs DIR");
-  return { command: "info", library: labs, json: json === true };
-}
-
-const DRILL_VERBS = ["list", "show", "run", "new", "lint", "progress", "overview"] as const;
-
-function drillArguments(words: readonly string[], values: Values): DrillArguments {
-  const [given = "list", ...names] = words;
-  const verb = DRILL_VERBS.find((one) => one === given);
-  if (verb === undefined) throw new UsageError(`drill takes one of ${DRILL_VERBS.join(", ")}`);
-  if ((verb === "run" || verb === "show" || verb === "new") && names.length !== 1)
-    throw new UsageError(`drill ${verb} takes the name of one drill`);
-  if ((verb === "list" || verb === "progress") && names.length > 0)
-    throw new UsageError(`drill ${verb} takes no names`);
-  if (verb === "overview" && names.length === 0)
-    throw new UsageError("drill overview takes the files that learners have exported");
-  const seed = values.seed === undefined ? undefined : wholeNumber("seed", values.seed, 1, 0, 4_294_967_295);
+function drillArguments(input: CommandInput): DrillArguments {
   return {
     command: "drill",
-    verb,
-    names,
-    library: values.drills,
-    solution: values.solution,
-    seed,
-    json: values.json === true,
-    report: values.report,
+    verb: lastWord(input.command) as DrillVerb,
+    names: input.operands,
+    library: input.text("drills"),
+    solution: input.text("solution"),
+    seed: input.integer("seed", 0, 4_294_967_295),
+    json: input.has("json"),
+    report: input.text("report"),
   };
 }
 
-/** An option's value, or `initial` if it was not given. */
-function wholeNumber(name: string, given: string | undefined, initial: number, min: number, max: number): number {
-  if (given === undefined) return initial;
-  const value = Number(given);
-  return /^\d+$/.test(given) && value >= min && value <= max
-    ? value
-    : fail(`--${name} must be an integer from ${min} to ${max}`);
+function completionArguments({ operands: [given = ""] }: CommandInput): Arguments {
+  const shell = SHELLS.find((one) => one === given);
+  if (shell === undefined)
+    throw new UsageError(`completion takes one of ${SHELLS.join(", ")}`, similarNames(given, SHELLS));
+  return { command: "completion", shell };
 }

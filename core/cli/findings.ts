@@ -1,7 +1,7 @@
 /** What `backup check` and `check` share: how findings are printed, and which of them set the exit code. */
 import { plural } from "../base/text/numbers.ts";
 import type { Finding, FindingStatus } from "../contract/backups.ts";
-import { UsageError } from "./arguments.ts";
+import { UsageError } from "../command-line/usage-error.ts";
 import { table } from "./backup/table.ts";
 import { plainLine } from "./plain-line.ts";
 

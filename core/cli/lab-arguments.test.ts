@@ -43,7 +43,7 @@ describe("quorum-lab lab", () => {
     ["lab delete a --confirm a", { verb: "delete", lab: "a", confirm: "a" }],
     ["lab save a x.tar.gz", { verb: "save", lab: "a", file: "x.tar.gz" }],
     ["lab open x.tar.gz", { verb: "open", file: "x.tar.gz", name: "" }],
-  ])("%s", (line, request) => {
+  ])("parses %s", (line, request) => {
     expect(read(line)).toMatchObject({ command: "lab", request });
   });
   it.each([
@@ -58,10 +58,10 @@ describe("quorum-lab lab", () => {
     ["lab create a --kubernetes --auth", "cannot use an etcd password"],
     ["start --tls", "applies only to quorum-lab lab"],
     ["sh --template tls -c x", "applies only to quorum-lab lab"],
-  ])("%s is refused: %s", (line, words) => {
+  ])("rejects %s: %s", (line, words) => {
     expect(() => read(line)).toThrow(words);
   });
-  it("start and sh take a library, too", () => {
+  it("accepts --labs with start and sh", () => {
     expect(read("--lab a --labs /x")).toMatchObject({ command: "serve", lab: "a", library: "/x" });
     expect(read("sh --labs /x -c ls")).toMatchObject({ command: "sh", library: "/x" });
   });

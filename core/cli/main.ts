@@ -1,12 +1,17 @@
 /** The program quorum-lab: `dist/bin/quorum-lab`. */
 import { InputError } from "../base/platform/input-text.ts";
 import { describeUnexpected, nameSources } from "../base/platform/node/source-stack.ts";
+import { COMPLETION_SCRIPTS } from "../command-line/completion-scripts.ts";
+import { helpText } from "../command-line/help.ts";
+import { usageAdvice } from "../command-line/parse.ts";
+import { UsageError } from "../command-line/usage-error.ts";
 import { CommandError } from "../contract/backend.ts";
-import { LabDirectoryError } from "../lab/index.ts";
-import { readArguments, USAGE, UsageError } from "./arguments.ts";
+import { readArguments } from "./arguments.ts";
 import { thisBuild, versionLine } from "./build-identity.ts";
+import { plainLine } from "./plain-line.ts";
 
 const { version } = thisBuild();
+const argv = process.argv.slice(2);
 
 nameSources();
 const stop = new AbortController();
@@ -29,20 +34,25 @@ process.stdout.on("error", (error: NodeJS.ErrnoException) => {
 });
 
 async function run(): Promise<number> {
-  const args = readArguments(process.argv.slice(2));
+  const args = readArguments(argv, (warning) => process.stderr.write(`quorum-lab: warning: ${warning}\n`));
   switch (args.command) {
     case "help":
-      process.stdout.write(USAGE);
+      process.stdout.write(helpText(args.topic));
       return 0;
+    case "completion":
+      process.stdout.write(COMPLETION_SCRIPTS[args.shell]);
+      return 0;
+    case "complete":
+      return (await import("./run-complete.ts")).runComplete(args.typed);
     case "version":
       process.stdout.write(`${versionLine(thisBuild())}\n`);
       return 0;
     case "info":
       return (await import("./run-info.ts")).runInfo(args, thisBuild());
     case "backup":
-      return (await import("./backup/index.ts")).runBackup(args.argv, stop.signal);
+      return (await import("./backup/index.ts")).runBackup(args.input, stop.signal);
     case "check":
-      return (await import("./check/index.ts")).runCheck(args.argv, stop.signal);
+      return (await import("./check/index.ts")).runCheck(args.input, stop.signal);
     case "sh":
       return (await import("./run-sh.ts")).runSh(args, version, stop.signal);
     case "lab":
@@ -62,21 +72,26 @@ async function run(): Promise<number> {
   }
 }
 
-run().then(
-  (code) => {
-    process.exitCode = code;
-  },
-  (error: unknown) => {
-    if (error instanceof UsageError) process.stderr.write(`quorum-lab: ${error.message}\n\n${USAGE}`);
+/** Prints an error. @returns the exit code */
+async function report(error: unknown): Promise<number> {
+  if (error instanceof UsageError) {
+    process.stderr.write(`quorum-lab: ${plainLine(error.message)}\n${usageAdvice(error, argv)}`);
+    return 2;
+  }
+  // Loaded here, so that help and completion do not load the lab.
+  const { LabDirectoryError } = await import("../lab/index.ts");
+  const isExplained =
+    error instanceof LabDirectoryError ||
+    error instanceof CommandError ||
+    error instanceof InputError ||
     // A system error, such as a full or read-only disk, already names the cause and the path.
-    else if (
-      error instanceof LabDirectoryError ||
-      error instanceof CommandError ||
-      error instanceof InputError ||
-      (error instanceof Error && "syscall" in error)
-    )
-      process.stderr.write(`quorum-lab: ${error.message}\n`);
-    else process.stderr.write(`quorum-lab: ${describeUnexpected(error)}\n`);
-    process.exitCode = error instanceof UsageError ? 2 : 1;
-  },
-);
+    (error instanceof Error && "syscall" in error);
+  process.stderr.write(`quorum-lab: ${isExplained ? error.message : describeUnexpected(error)}\n`);
+  return 1;
+}
+
+void run()
+  .catch(report)
+  .then((code) => {
+    process.exitCode = code;
+  });

@@ -1,12 +1,13 @@
 /** --etcd on the command line, and how the output names real etcd. */
 import { homedir } from "node:os";
+import { UsageError } from "../command-line/usage-error.ts";
 import type { RealEtcdChoice, RealEtcdRelease } from "../contract/labs.ts";
 
-/** @param values each is DIR or HOST,...=DIR */
-export function realEtcdChoices(values: readonly string[] = [], fail: (message: string) => never): RealEtcdChoice[] {
+/** @param values each is DIR or HOST,...=DIR @throws UsageError */
+export function realEtcdChoices(values: readonly string[]): RealEtcdChoice[] {
   return values.map((value) => {
     const [, hosts, directory = ""] = /^(?:([\w,-]+)=)?(.*)$/s.exec(value)!;
-    if (directory === "") fail("--etcd takes a directory, such as /opt/etcd or m1,m2=/opt/etcd");
+    if (directory === "") throw new UsageError("--etcd takes a directory, such as /opt/etcd or m1,m2=/opt/etcd");
     // Not every shell expands ~ after an equals sign.
     return { directory: directory.replace(/^~(?=$|\/)/, () => homedir()), hosts: hosts?.split(",") ?? [] };
   });

@@ -26,6 +26,7 @@ import { nodeClock } from "../base/platform/node/clock.ts";
 import { withInstalledPrograms } from "../userland/programs.ts";
 import { CapturingTerminal, type ShellTerminal } from "../userland/terminal.ts";
 import type { DrillArguments } from "./arguments.ts";
+import { table } from "./backup/table.ts";
 import { progressFile, etcdProgram } from "./directories.ts";
 import { runInteractively } from "./drill-shell.ts";
 import { Keyboard } from "./keyboard.ts";
@@ -115,13 +116,12 @@ function list(library: DrillLibrary, json: boolean): number {
     );
     return code;
   }
-  const width = Math.max(...drills.map((drill) => drill.name.length), 4);
-  for (const drill of drills) {
-    const top = best(known, drill.name);
-    process.stdout.write(
-      `${drill.name.padEnd(width)}  level ${drill.level}  ${String(drill.minutes).padStart(3)} min  ${drill.flavour.padEnd(7)}  ${drill.title}${top === undefined ? "" : ` (${top.passed ? "passed" : "not passed"}, ${top.points} points)`}\n`,
-    );
-  }
+  const rows = drills.map(({ name, level, minutes, flavour, title }) => {
+    const top = best(known, name);
+    const result = top === undefined ? "" : ` (${top.passed ? "passed" : "not passed"}, ${top.points} points)`;
+    return [name, `level ${level}`, `${String(minutes).padStart(3)} min`, flavour, title + result];
+  });
+  process.stdout.write(table(rows, [], 2));
   return code;
 }
 

@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import { ETCD_RELEASES } from "../base/platform/etcd-versions.ts";
 import { KUBERNETES_VERSION } from "../base/platform/kubernetes-versions.ts";
 import type { InfoArguments } from "./arguments.ts";
+import { table } from "./backup/table.ts";
 import { type BuildIdentity, isRelease, versionLine } from "./build-identity.ts";
 import {
   classesDirectory,
@@ -53,8 +54,6 @@ export function runInfo({ json, library }: InfoArguments, build: BuildIdentity):
     "Temporary files": directories.temporary,
     ...info.environment,
   });
-  const width = Math.max(...rows.map(([label]) => label.length));
-  const lines = [versionLine(build), ...rows.map(([label, value]) => `${label.padEnd(width)}  ${value}`)];
-  process.stdout.write(`${json ? JSON.stringify(info, null, 1) : lines.join("\n")}\n`);
+  process.stdout.write(json ? `${JSON.stringify(info, null, 1)}\n` : `${versionLine(build)}\n${table(rows, [], 2)}`);
   return 0;
 }

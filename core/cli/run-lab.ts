@@ -9,6 +9,7 @@ import { warnOfBackupCopy } from "./backup-copy-warning.ts";
 import { plainLine } from "./plain-line.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
+import { table } from "./backup/table.ts";
 import { libraryDirectory, realEtcdChoicesDirectory, savedLabsDirectory } from "./directories.ts";
 import { RealEtcdChoices } from "../lab/real-etcd/choices.ts";
 import { realEtcdWords } from "./real-etcd.ts";
@@ -53,7 +54,7 @@ async function perform({ request, json }: LabArguments, catalogue: LabCatalog, s
       const labs = await catalogue.list(() => false);
       if (json) say(JSON.stringify(labs, null, 1));
       else if (labs.length === 0) say(`No labs in ${catalogue.folder} yet. Create one: quorum-lab lab create NAME`);
-      else for (const line of table(labs)) say(line);
+      else process.stdout.write(labTable(labs));
       return;
     }
     case "create": {
@@ -130,7 +131,7 @@ async function typed(question: string): Promise<string> {
   }
 }
 
-function table(labs: readonly LabEntry[]): string[] {
+function labTable(labs: readonly LabEntry[]): string {
   const rows = labs.map((lab) => [
     lab.id,
     lab.name,
@@ -139,13 +140,7 @@ function table(labs: readonly LabEntry[]): string[] {
     lab.usedAt === 0 ? "never used" : new Date(lab.usedAt).toISOString().slice(0, 16).replace("T", " "),
     lab.state === "stopped" ? "" : "open",
   ]);
-  const widths = [0, 1, 2, 3, 4].map((column) => Math.max(...rows.map((row) => row[column]!.length)));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column] ?? 0))
-      .join("  ")
-      .trimEnd(),
-  );
+  return table(rows, [], 2);
 }
 
 function shapeWords(

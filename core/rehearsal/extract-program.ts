@@ -1,40 +1,40 @@
 /** `quorum-lab backup extract` in a rehearsal's shells: the real command, with its paths translated to the host's. */
 import { dirname, join } from "node:path";
-import { parseArgs } from "node:util";
+import { backupExtract } from "../command-line/commands/backup.ts";
+import { findTopic, parseCommandLine, scan, usageAdvice } from "../command-line/parse.ts";
+import { UsageError } from "../command-line/usage-error.ts";
 import { cleanEnvironment, type SpawnMember } from "../hosts/member/member-process.ts";
 import type { Program, ProgramIo } from "../programs/program.ts";
 
-const OPTIONS = {
-  namespace: { type: "string", short: "n" },
-  revision: { type: "string" },
-  prefix: { type: "string" },
-  "encryption-config": { type: "string" },
-  "no-secrets": { type: "boolean" },
-  json: { type: "boolean" },
-  help: { type: "boolean", short: "h" },
-} as const;
-
-/** Only known options pass, so that no untranslated path can name a file of the user's computer. @throws TypeError */
+/** Only known options pass, so that no untranslated path can name a file of the user's computer. @throws UsageError */
 function translated(io: ProgramIo, real: (name: string) => string): string[] {
-  const { values, positionals } = parseArgs({ args: [...io.argv], options: OPTIONS, allowPositionals: true });
-  const [group, command, file, ...selection] = positionals;
-  if (group !== "backup" || command !== "extract") throw new TypeError("only backup extract is available in the lab");
-  const flags = Object.entries(values).map(([name, value]) =>
-    typeof value === "string" ? `--${name}=${name === "encryption-config" ? real(value) : value}` : `--${name}`,
+  const command = backupExtract.name.split(" ");
+  const line = parseCommandLine(io.argv);
+  if (line.kind !== "command") return [...command, "--help"];
+  const [file = "", ...selection] = line.input.operands;
+  const flags = line.input.options.map(({ name, value }) =>
+    value === undefined
+      ? `--${name}`
+      : `--${name}=${backupExtract.options[name]!.complete === "files" ? real(value) : value}`,
   );
-  return [group, command, ...flags, "--", ...(file === undefined ? [] : [real(file)]), ...selection];
+  return [...command, ...flags, "--", real(file), ...selection];
 }
 
 /** @param etcdProgram quorum-lab is in the same directory */
 export function extractProgram(etcdProgram: string, spawn: SpawnMember): Program {
   return async (io) => {
+    const { words } = scan(io.argv);
+    if (findTopic(words[0] === "help" ? words.slice(1) : words).topic !== backupExtract) {
+      io.stderr.write("quorum-lab: only backup extract is available in the lab\n");
+      return 2;
+    }
     const typed = new Map<string, string>();
     let args: string[];
     try {
       args = translated(io, (name) => (typed.set(io.path(name), name), io.path(name)));
     } catch (error) {
-      if (!(error instanceof TypeError)) throw error;
-      io.stderr.write(`quorum-lab: ${error.message.split(/\.\s/)[0]}\n`);
+      if (!(error instanceof UsageError)) throw error;
+      io.stderr.write(`quorum-lab: ${error.message}\n${usageAdvice(error, io.argv)}`);
       return 2;
     }
     const cwd = dirname(etcdProgram);

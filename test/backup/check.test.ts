@@ -110,6 +110,24 @@ describe("the command", () => {
     expect((await check("--config", a, "--config", b, plain)).stdout).toContain("Read 2 files of --config.");
   });
 
+  it("gives no verdict if the backup is not the first operand", async () => {
+    const [a, b] = [checks.file("ETCD_NAME=a\n"), checks.file("ETCD_NAME=b\n")];
+    for (const args of [
+      ["--config", a, b, plain],
+      ["--config", a, b, `${plain}.missing`],
+      ["--config", a, encrypted, plain],
+      [encrypted, plain, "--config", a],
+      ["--config", plain, a],
+      ["--token-file", plain, a],
+      ["--encryption-config", plain, keys],
+    ]) {
+      const { code, stdout, stderr } = await check(...args);
+      expect([code, stdout, stderr]).toEqual([2, "", expect.stringContaining("put one backup first")]);
+    }
+    expect((await check("--config", a, plain, b)).stdout).toContain("Read 2 files of --config.");
+    expect((await check("--config", a, b)).verdict).toContain("Will not restore");
+  }, 120_000);
+
   it("keeps control characters in keys out of the terminal", async () => {
     expect((await check(await checks.snapshot([["a\x1b[2J\nb", "1"]]))).stdout).toContain("a [2J b");
   });

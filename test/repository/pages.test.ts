@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { DrillLibrary } from "../../core/drills/index.ts";
 import { FAULT_USAGE } from "../../core/userland/commands/lab/fault.ts";
 import { ownCommands } from "../../core/userland/commands/index.ts";
-import { USAGE } from "../../core/cli/arguments.ts";
+import { commandReference } from "../../core/command-line/help.ts";
 import { text } from "../../renderer/text/index.ts";
 import { KNOWN_DIFFERENCES } from "../peers/differential/known-differences.ts";
 
@@ -29,7 +29,7 @@ function drills(): string {
 
 /** between `<!-- name -->` and `<!-- /name -->` of a page */
 const blocks: Readonly<Record<string, () => string>> = {
-  "quorum-lab": () => printed(USAGE),
+  "quorum-lab": commandReference,
   terminal: () =>
     [...ownCommands.keys()]
       .sort()

@@ -6,8 +6,9 @@ import { Keyring } from "../../backup/objects/keyring.ts";
 import { goError } from "../../base/platform/errno-text.ts";
 import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
+import type { CommandInput } from "../../command-line/input.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "../../command-line/usage-error.ts";
 import { plainLine } from "../plain-line.ts";
 import type { BackupCall } from "./command.ts";
 
@@ -16,8 +17,6 @@ const QUIET_MS = 500;
 /** For a token or an encryption configuration. */
 const TEXT_BYTES_MAX = MEBIBYTE;
 
-type Values = Readonly<Record<string, string | boolean | (string | boolean)[] | undefined>>;
-
 export class ProcessCall implements BackupCall {
   readonly task: BackupCall["task"];
   private readonly opened: Backup[] = [];
@@ -25,8 +24,7 @@ export class ProcessCall implements BackupCall {
   private progressLine = "";
 
   constructor(
-    readonly positionals: readonly string[],
-    private readonly values: Values,
+    readonly input: CommandInput,
     signal: AbortSignal,
   ) {
     this.task = { signal, onProgress: (progress) => this.showProgress(progress) };
@@ -37,17 +35,15 @@ export class ProcessCall implements BackupCall {
   }
 
   text(option: string): string | undefined {
-    const value = this.values[option];
-    return typeof value === "string" ? value : undefined;
+    return this.input.text(option);
   }
 
   flag(option: string): boolean {
-    return this.values[option] === true;
+    return this.input.has(option);
   }
 
   list(option: string): readonly string[] {
-    const value = this.values[option];
-    return Array.isArray(value) ? value.map(String) : [];
+    return this.input.list(option);
   }
 
   count(option: string): number | undefined {

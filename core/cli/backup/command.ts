@@ -1,15 +1,9 @@
-/** What a subcommand of `quorum-lab backup` declares, and what it is called with. */
-import type { ParseArgsConfig } from "node:util";
+/** How a subcommand of `quorum-lab backup` is run. Its options and help are in core/command-line. */
 import type { Backup } from "../../backup/backup.ts";
 import type { Task } from "../../backup/task.ts";
+import type { CommandInput } from "../../command-line/input.ts";
 
 export interface BackupCommand {
-  /** its arguments after `quorum-lab backup` */
-  readonly synopsis: string;
-  /** what it does, then its own options; lines of at most 110 characters */
-  readonly help: string;
-  /** beside --json, --encryption-config, --prefix and --help */
-  readonly options: NonNullable<ParseArgsConfig["options"]>;
   /**
    * @returns the exit code
    * @throws UsageError (exit code 2), BackupError (exit code 1)
@@ -18,8 +12,8 @@ export interface BackupCommand {
 }
 
 export interface BackupCall {
-  /** the arguments after the subcommand's name */
-  readonly positionals: readonly string[];
+  /** The number of operands has been checked against the command's definition. */
+  readonly input: CommandInput;
   readonly json: boolean;
   /** the values of an option, by its type */
   text(option: string): string | undefined;

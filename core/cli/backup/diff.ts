@@ -4,23 +4,14 @@ import { checkpoint } from "../../backup/task.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
 import { nameOf } from "../../findings/format.ts";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "../../command-line/usage-error.ts";
 import { plainLine } from "../plain-line.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { table } from "./table.ts";
 
 export const diff: BackupCommand = {
-  synopsis: "diff OLD NEW [-n NAMESPACE] [--summary]",
-  help: `Show what a restore of OLD would lose: the objects that were added, removed and changed, with a YAML diff
-of the changed ones. Leases and events are only counted, and the values of Secrets are masked.
-Exits with 0 whether or not they differ.
-  -n, --namespace NAMESPACE   compare only this namespace
-  --summary                   list the objects without their diffs`,
-  options: { namespace: { type: "string", short: "n" }, summary: { type: "boolean" } },
   async run(call) {
-    const [oldFile, newFile, ...rest] = call.positionals;
-    if (oldFile === undefined || newFile === undefined || rest.length > 0)
-      throw new UsageError("diff takes two files, OLD and NEW");
+    const [oldFile = "", newFile = ""] = call.input.operands;
     const namespace = call.text("namespace");
     if (namespace === "") throw new UsageError("--namespace must not be empty");
     const old = await call.open(oldFile);

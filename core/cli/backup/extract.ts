@@ -3,36 +3,22 @@ import { extractObjects } from "../../backup/extract/index.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import type { BackupObjectName, ExtractReport } from "../../contract/backups.ts";
 import { nameOf } from "../../findings/format.ts";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "../../command-line/usage-error.ts";
 import type { BackupCommand } from "./command.ts";
 
 /** More objects than this are counted by resource instead of named. */
 const NAMED_MAX = 5;
 
 export const extract: BackupCommand = {
-  synopsis: "extract FILE -n NAMESPACE [TYPE [NAME]] [--revision N] [--no-secrets]",
-  help: `Print YAML for "kubectl apply -f": a namespace, its objects of one type, or one object, with the
-CustomResourceDefinitions and PersistentVolumes that they need. A deleted namespace or object is exported as
-it was before its deletion began. What was left out, and what to know first, goes to standard error.
-Exits with 1 if an object is missing because it cannot be decrypted or decoded.
-  -n, --namespace NAMESPACE   not needed for a cluster-scoped TYPE
-  --revision N                read the backup as it was at this revision
-  --no-secrets                leave out Secrets; by default their values are in the YAML`,
-  options: {
-    namespace: { type: "string", short: "n" },
-    revision: { type: "string" },
-    "no-secrets": { type: "boolean" },
-  },
   async run(call) {
-    const [file, ...words] = call.positionals;
+    const [file = "", ...words] = call.input.operands;
     // As with kubectl, TYPE/NAME is the same as TYPE NAME.
     const [resource, name, ...rest] = words.length === 1 ? words[0]!.split("/") : words;
     const namespace = call.text("namespace") ?? "";
     if (words[0]?.startsWith("/") === true)
       throw new UsageError("extract exports Kubernetes objects; read keys with get");
     if (resource?.includes(",") === true) throw new UsageError("extract takes one TYPE at a time");
-    if (file === undefined || rest.length > 0)
-      throw new UsageError("extract takes a FILE, and at most a TYPE and a NAME");
+    if (rest.length > 0) throw new UsageError("extract takes a FILE, and at most a TYPE and a NAME");
     if (namespace === "" && resource === undefined) throw new UsageError("extract needs -n NAMESPACE or a TYPE");
     const options = { ...call.task, secrets: !call.flag("no-secrets"), revision: call.count("revision") };
     const report = await extractObjects(await call.open(file), { namespace, resource, name }, options);

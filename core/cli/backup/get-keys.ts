@@ -5,7 +5,7 @@ import { keyDocument, keysWithPrefix } from "../../backup/get/keys.ts";
 import type { ReadProblems } from "../../backup/get/read-problems.ts";
 import { checkpoint } from "../../backup/task.ts";
 import { formatBytes, plural } from "../../base/text/numbers.ts";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "../../command-line/usage-error.ts";
 import { plainLine } from "../plain-line.ts";
 import type { BackupCall } from "./command.ts";
 import type { GetOptions } from "./get-options.ts";

@@ -11,7 +11,7 @@ import { resolveTargets, type Target, targetWords } from "../../backup/get/targe
 import type { ObjectEntry } from "../../backup/objects/object-store.ts";
 import { checkpoint } from "../../backup/task.ts";
 import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "../../command-line/usage-error.ts";
 import { plainLine } from "../plain-line.ts";
 import type { BackupCall } from "./command.ts";
 import type { GetOptions } from "./get-options.ts";

@@ -14,51 +14,20 @@ import {
   SCENARIO_TITLES,
   SCENARIOS,
 } from "../../contract/rehearsal.ts";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "../../command-line/usage-error.ts";
 import { thisBuild } from "../build-identity.ts";
 import { Keyboard } from "../keyboard.ts";
 import { realEtcdChoices } from "../real-etcd.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
+import { fileAndConfigPaths, rejectMisplacedFile } from "./file-operand.ts";
 
 const RUNBOOK_BYTES_MAX = 4 * 1024 * 1024;
 
 export const rehearse: BackupCommand = {
-  synopsis: "rehearse FILE [--config PATH...] [--etcd DIR] [--scenario NAME] [--auto] [--runbook FILE] [--keep]",
-  help: `Rehearse the recovery of your cluster in a private lab with its names, paths and data, and write a runbook.
-Exits with 0 if every scenario is passed.
-  --scenario NAME       ${SCENARIOS.join(", ")}. Default: the first; with --auto, all
-  --auto                run the runbook's commands unattended, instead of opening a shell
-  --runbook FILE        write the runbook, as Markdown
-  --config PATH...      etcd's manifest, or its unit with its environment or configuration file, as for check
-  --distribution NAME   ${DISTRIBUTIONS.join(", ")}. Default: detected
-  --set [MEMBER:]KEY=VALUE
-                        decide a fact, whatever the backup and --config say. Repeat it for more; the last one wins
-                        for all members or one: data-dir, wal-dir, client-url, cacert, cert, key
-                        for one member: name, peer-urls, host
-                        for the cluster: members, learners (both as in --initial-cluster), unit, owner,
-                        etcd-version, control-plane-hosts, control-plane (static-pods or units), and the file
-                        with etcd's settings: manifest, flags-file, environment-file or config-file
-  --etcd DIR            run the etcd, etcdctl and etcdutl in this directory, instead of the built-in ones
-  -n, --namespace NAME  the namespace that deleted-namespace deletes. Default: one of typical size
-  --keep                keep each scenario's lab in the library, instead of deleting it`,
-  options: {
-    scenario: { type: "string" },
-    auto: { type: "boolean" },
-    runbook: { type: "string" },
-    config: { type: "string", multiple: true },
-    distribution: { type: "string" },
-    set: { type: "string", multiple: true },
-    etcd: { type: "string" },
-    namespace: { type: "string", short: "n" },
-    keep: { type: "boolean" },
-  },
   async run(call) {
-    // As in `check`, the further paths of `--config a b c` arrive as positionals.
-    const [file, ...morePaths] = call.positionals;
-    const paths = call.list("config");
-    if (file === undefined || (morePaths.length > 0 && paths.length === 0))
-      throw new UsageError("rehearse takes one FILE");
-    const [scenario, distribution] = [choice(call, "scenario", SCENARIOS), choice(call, "distribution", DISTRIBUTIONS)];
+    const { file, configPaths } = await fileAndConfigPaths(call.input);
+    const scenario = call.input.choice("scenario", SCENARIOS, { ignoreCase: true });
+    const distribution = call.input.choice("distribution", DISTRIBUTIONS, { ignoreCase: true });
     const overrides = call.list("set");
     // Before the backup is read, which can take minutes.
     try {
@@ -71,16 +40,20 @@ Exits with 0 if every scenario is passed.
       throw new UsageError(`${call.json ? "--json needs" : "without a terminal, rehearse needs"} --auto`);
     const keyboard = auto ? undefined : new Keyboard();
     const runbook = runbookPath(call.text("runbook"));
-    // Loaded here, so that `backup --help` does not load the lab.
+    // Loaded here, so that a usage error does not wait for the lab.
     const [{ Rehearsal }, { inspectRelease, playScenario }, { profileText }] = await Promise.all([
       import("../../rehearsal/index.ts"),
       import("./rehearse-scenario.ts"),
       import("./rehearse-text.ts"),
     ]);
     const realEtcd = etcdDirectory(call, inspectRelease);
-    const source = await readRehearsalSource(await call.open(file), {
+    const backup = await call.open(file).catch(async (error: unknown) => {
+      if (error instanceof BackupError) await rejectMisplacedFile(call.input);
+      throw error;
+    });
+    const source = await readRehearsalSource(backup, {
       ...call.task,
-      configPaths: [...paths, ...morePaths],
+      configPaths,
       distribution,
       overrides,
       namespace: call.text("namespace"),
@@ -121,19 +94,9 @@ function rethrowAsUsage(error: unknown): never {
   throw error instanceof OverrideError ? new UsageError(error.message) : error;
 }
 
-function choice<T extends string>(call: BackupCall, option: string, values: readonly T[]): T | undefined {
-  const given = call.text(option);
-  const found = values.find((one) => one === given?.toLowerCase());
-  if (given !== undefined && found === undefined)
-    throw new UsageError(`--${option} must be one of ${values.join(", ")}`);
-  return found;
-}
-
 function etcdDirectory<T>(call: BackupCall, inspect: (directory: string) => T): T | undefined {
   const given = call.text("etcd");
-  const [one] = realEtcdChoices(given === undefined ? [] : [given], (message) => {
-    throw new UsageError(message);
-  });
+  const [one] = realEtcdChoices(given === undefined ? [] : [given]);
   if (one !== undefined && one.hosts.length > 0) throw new UsageError("--etcd takes one directory, for all members");
   return one && inspect(one.directory);
 }

@@ -4,22 +4,14 @@ import { resolve } from "node:path";
 import { parse } from "yaml";
 import { type BackupServer, serveBackup } from "../../backup/serve/index.ts";
 import { writeKubeconfig } from "../../backup/serve/kubeconfig-file.ts";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "../../command-line/usage-error.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 
 const PORT_MAX = 65_535;
 
 export const serve: BackupCommand = {
-  synopsis: "serve FILE [--port N] [--kubeconfig FILE] [--revision N]",
-  help: `Serve the backup as a read-only Kubernetes API on 127.0.0.1, for kubectl, k9s and helm, until Ctrl-C.
-Prints a kubeconfig. Its token gives access to everything in the backup, Secrets included.
-  --port N            the port (default: any free one)
-  --kubeconfig FILE   write the kubeconfig to a new file instead, which is removed at exit
-  --revision N        serve the backup as of an earlier revision`,
-  options: { port: { type: "string" }, kubeconfig: { type: "string" }, revision: { type: "string" } },
   async run(call) {
-    const [file] = call.positionals;
-    if (file === undefined || call.positionals.length > 1) throw new UsageError("serve takes one FILE");
+    const file = call.input.operands[0]!;
     const port = call.text("port") === "0" ? 0 : call.count("port");
     if (port !== undefined && port > PORT_MAX) throw new UsageError(`--port must be at most ${PORT_MAX}`);
     const revision = call.count("revision");

@@ -2,7 +2,6 @@
 import { measureSize } from "../../backup/size/index.ts";
 import { formatBytes, formatCount, plural } from "../../base/text/numbers.ts";
 import type { NamedUsage, SizeReport } from "../../contract/backups.ts";
-import { UsageError } from "../arguments.ts";
 import { plainLine } from "../plain-line.ts";
 import type { BackupCommand } from "./command.ts";
 import { table } from "./table.ts";
@@ -10,13 +9,8 @@ import { table } from "./table.ts";
 const TOP = 10;
 
 export const size: BackupCommand = {
-  synopsis: "size FILE [--top N]",
-  help: `Show what fills the database: by kind, namespace and key, and what compaction and defragmentation would free.
-  --top N   rows in each table (default ${TOP}); --json always has all kinds and namespaces`,
-  options: { top: { type: "string" } },
   async run(call) {
-    const [file] = call.positionals;
-    if (file === undefined || call.positionals.length > 1) throw new UsageError("size takes one FILE");
+    const file = call.input.operands[0]!;
     const top = call.count("top") ?? TOP;
     const report = await measureSize(await call.open(file), { ...call.task, top });
     await call.print(call.json ? `${JSON.stringify(report, null, 2)}\n` : sizeText(report, top));

@@ -1,8 +1,12 @@
 import { expect, it } from "vitest";
+import { parseCommandLine } from "../../command-line/parse.ts";
 import { type CheckArguments, readCheckArguments } from "./arguments.ts";
 
-const read = (line: string, env: NodeJS.ProcessEnv = {}) =>
-  readCheckArguments(line.match(/\S+/g) ?? [], env) as CheckArguments;
+function read(line: string, env: NodeJS.ProcessEnv = {}): CheckArguments {
+  const parsed = parseCommandLine(["check", ...(line.match(/\S+/g) ?? [])]);
+  if (parsed.kind !== "command") throw new Error(`parsed as ${parsed.kind}`);
+  return readCheckArguments(parsed.input, env);
+}
 
 it("takes etcdctl's flags and variables, except ETCDCTL_ENDPOINTS", () => {
   const env = { ETCDCTL_ENDPOINTS: "other:1", ETCDCTL_CACERT: "ca.crt", ETCDCTL_COMMAND_TIMEOUT: "1m30s" };

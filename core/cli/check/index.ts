@@ -3,17 +3,17 @@ import { existsSync, statSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { MEBIBYTE } from "../../base/platform/node/input-file.ts";
 import { TlsError } from "../../base/tls/tls-info.ts";
+import type { CommandInput } from "../../command-line/input.ts";
 import { observe, reportOf } from "../../live/index.ts";
-import { UsageError } from "../arguments.ts";
+import { UsageError } from "../../command-line/usage-error.ts";
 import { findingsText } from "../findings.ts";
 import { plainLine } from "../plain-line.ts";
-import { CHECK_HELP, readCheckArguments } from "./arguments.ts";
+import { readCheckArguments } from "./arguments.ts";
 
-/** @param argv the arguments after `check` @returns the exit code */
-export async function runCheck(argv: readonly string[], signal: AbortSignal): Promise<number> {
+/** @returns the exit code @throws UsageError */
+export async function runCheck(input: CommandInput, signal: AbortSignal): Promise<number> {
   try {
-    const args = readCheckArguments(argv, process.env);
-    if (args === "help") return (process.stdout.write(CHECK_HELP), 0);
+    const args = readCheckArguments(input, process.env);
     for (const file of args.tls ? [args.tls.trustedCaFile, args.tls.certFile, args.tls.keyFile] : []) checkSize(file);
     const user = args.user && { name: args.user.name, password: args.user.password ?? (await askPassword(signal)) };
     const report = reportOf(await observe({ ...args, user, signal }));
@@ -21,10 +21,8 @@ export async function runCheck(argv: readonly string[], signal: AbortSignal): Pr
     return report.available && !report.findings.some(args.fails) ? 0 : 1;
   } catch (error) {
     if (signal.aborted) return signal.reason === "SIGINT" ? 130 : 143;
-    if (error instanceof UsageError) process.stderr.write(`quorum-lab: ${plainLine(error.message)}\n\n${CHECK_HELP}`);
-    else if (error instanceof TlsError)
-      process.stderr.write(`quorum-lab: cannot use --cacert, --cert or --key: ${plainLine(error.message)}\n`);
-    else throw error;
+    if (!(error instanceof TlsError)) throw error;
+    process.stderr.write(`quorum-lab: cannot use --cacert, --cert or --key: ${plainLine(error.message)}\n`);
     return 2;
   }
 }

@@ -60,7 +60,7 @@ export function commandName(command: Command): string {
 }
 
 /** The edit distance of two strings, for suggestions. */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i++) {
     const next = [i];

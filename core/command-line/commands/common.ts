@@ -1,0 +1,47 @@
+/** Options and operands that several commands share. */
+import type { Completion, Operands, OptionDefinition } from "../definition.ts";
+
+export const file = (help: string): OptionDefinition => ({ help, value: "FILE", complete: "files" });
+export const directory = (help: string): OptionDefinition => ({ help, value: "DIR", complete: "directories" });
+
+export const json: OptionDefinition = { help: "print JSON" };
+export const labs = directory("use this directory as the library of labs");
+export const drills = directory("use the drills in this directory instead of the built-in ones");
+export const lessons = directory("add the lessons in this directory to the built-in ones");
+
+/** For `check` and `backup check`. */
+export const FINDING_OPTIONS = {
+  "fail-on": {
+    value: "LEVEL",
+    complete: ["error", "warning"],
+    help: "error (the default), or warning to also exit with 1 if there are warnings",
+  },
+  ignore: {
+    value: "RULE,...",
+    multiple: true,
+    help: "still list the findings of these rules, but do not exit with 1 because of them",
+  },
+} as const;
+
+export function one(expected: string, complete?: Completion): Operands {
+  return { min: 1, max: 1, expected, complete: [complete] };
+}
+
+/** Releases up to 0.3 accepted these with most commands. The list is closed: add no new option to it. */
+export const FORMERLY_GLOBAL: readonly string[] = [
+  "lab",
+  "labs",
+  "members",
+  "host",
+  "port",
+  "line",
+  "drills",
+  "lessons",
+  "solution",
+  "seed",
+  "report",
+  "open",
+  "no-open",
+  "browser",
+  "json",
+];

@@ -1,0 +1,65 @@
+/** The commands that run a lab: `start`, `open` and `sh`. */
+import type { CommandDefinition, Options } from "../definition.ts";
+import { drills, file, FORMERLY_GLOBAL, labs, lessons, one } from "./common.ts";
+
+const members = { value: "N", help: "the number of members of a new lab, 1 to 9 (default 3)" };
+
+const UI_OPTIONS: Options = {
+  lab: { value: "DIR|NAME", complete: "labs", help: "a lab's directory, or a lab in your library" },
+  labs,
+  members,
+  drills,
+  lessons,
+  port: { value: "N", help: "the UI's port on 127.0.0.1 (default: any free one)" },
+  "no-open": { help: "print the UI's address without opening a browser" },
+  browser: { help: "use a browser instead of the desktop app's window" },
+};
+
+export const start: CommandDefinition = {
+  name: "start",
+  summary: "Start a lab and open it in a browser (the default command)",
+  description: "Without --lab, it starts your default lab. Ctrl-C stops all its processes.",
+  options: {
+    ...UI_OPTIONS,
+    open: file("the same as quorum-lab open FILE"),
+    publish: {
+      value: "[ADDRESS:]PORT:HOST:HOSTPORT",
+      multiple: true,
+      help: "make a port of a lab host reachable from other computers; can be repeated",
+    },
+  },
+  ignores: FORMERLY_GLOBAL,
+  examples: ["start", "start --lab ./five --members 5 --no-open", "start --publish 127.0.0.1:12379:m1:2379"],
+};
+
+export const open: CommandDefinition = {
+  name: "open",
+  synopsis: "FILE",
+  summary: "Open an etcd backup, a recording or a class in the UI",
+  description: "To import a saved lab, use quorum-lab lab open.",
+  operands: one("the FILE of a backup, a recording or a class", "files"),
+  options: UI_OPTIONS,
+  ignores: FORMERLY_GLOBAL,
+  examples: ["open snapshot.db"],
+};
+
+export const sh: CommandDefinition = {
+  name: "sh",
+  synopsis: "(FILE | -c LINE)",
+  summary: "Run a shell script on a host of a lab",
+  description: "FILE can be - for standard input. Exits with the script's exit code.",
+  operands: { min: 0, max: 1, expected: "a FILE or -c 'LINE'", complete: ["files"] },
+  options: {
+    line: { short: "c", value: "LINE", help: "run this command line instead of a file" },
+    host: { value: "HOST", help: "the host to run it on (default m1)" },
+    lab: {
+      value: "DIR|NAME",
+      complete: "labs",
+      help: "a lab's directory, or a lab in your library (default: a temporary lab)",
+    },
+    labs,
+    members,
+  },
+  ignores: FORMERLY_GLOBAL,
+  examples: ["sh -c 'etcdctl member list -w table'", "sh --members 1 script.sh"],
+};
