@@ -144,7 +144,7 @@ describe("the command", () => {
     expect(await check(...args)).toMatchObject({
       code: 2,
       stdout: "",
-      stderr: expect.stringContaining("check FILE") as string,
+      stderr: expect.stringContaining('Run "quorum-lab help backup check" for usage.') as string,
     });
   });
 });
