@@ -14,6 +14,7 @@ export interface BackupDatabase extends Scan {
   readonly pageSize: number;
   /** what etcd reports as the database's size, and compares with the quota */
   readonly bytes: number;
+  readonly fileBytes: number;
   /** the number of keys that exist */
   readonly liveKeys: number;
   /** Another process wrote to the file while it was read, so `damage` may be false. */
@@ -23,13 +24,18 @@ export interface BackupDatabase extends Scan {
   close(): void;
 }
 
+interface DatabaseOptions extends Task {
+  /** false in a bundle that does not have digest-thread.mjs beside it, such as Electron's main process */
+  readonly hashInThread?: boolean;
+}
+
 /** @throws BackupError if it is not a database of etcd; the signal's reason */
-export async function openDatabase(path: string, task: Task = {}): Promise<BackupDatabase> {
+export async function openDatabase(path: string, task: DatabaseOptions = {}): Promise<BackupDatabase> {
   const file = new PageFile(path);
   let check: DigestCheck | undefined;
   try {
     task.signal?.throwIfAborted();
-    const { progress } = (check = startDigestCheck(file));
+    const { progress } = (check = startDigestCheck(file, task.hashInThread ?? true));
     // Reading the pages and hashing run side by side, and the slower of them is reported.
     const report = (done: number): void =>
       task.onProgress?.({ phase: "reading", done: Math.min(done, progress() * file.bytes), total: file.bytes });
@@ -47,6 +53,7 @@ export async function openDatabase(path: string, task: Task = {}): Promise<Backu
         file.meta === undefined
           ? file.bytes - (digest.status === "none" ? 0 : DIGEST_BYTES)
           : file.meta.hwm * file.pageSize,
+      fileBytes: file.bytes,
       liveKeys,
       changedWhileRead: file.hasChanged(),
       value: (record) => file.read(record.valueOffset, record.valueBytes),

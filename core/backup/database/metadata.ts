@@ -25,8 +25,9 @@ export interface EtcdMetadata {
   readonly clusterVersion: string;
   /** "" before etcd 3.6 */
   readonly storageVersion: string;
-  /** the index of the last applied Raft entry */
+  /** the index and the term of the last applied Raft entry; the term is 0 before etcd 3.5 */
   readonly appliedIndex: number;
+  readonly appliedTerm: number;
   /** of the last compaction that began; 0 if there was none */
   readonly compactRevision: number;
   readonly members: readonly StoredMember[];
@@ -57,13 +58,17 @@ export function readMetadata(
         return [];
       }
     });
-  const index = get("meta", "consistent_index");
+  const number = (key: string): number => {
+    const value = get("meta", key);
+    return value?.length === 8 ? Number(value.readBigUInt64BE(0)) : 0;
+  };
   const clusterVersion = get("cluster", "clusterVersion")?.toString() ?? "";
   if (!/^(\d+\.\d+\.\d+.*)?$/.test(clusterVersion)) onProblem("record", "the cluster version is not valid");
   return {
     clusterVersion,
     storageVersion: get("meta", "storageVersion")?.toString() ?? "",
-    appliedIndex: index?.length === 8 ? Number(index.readBigUInt64BE(0)) : 0,
+    appliedIndex: number("consistent_index"),
+    appliedTerm: number("term"),
     compactRevision: Math.max(revision("finishedCompactRev"), revision("scheduledCompactRev")),
     members: decodeAll("members", memberOf),
     alarms: decodeAll("alarm", (key) => {

@@ -114,11 +114,15 @@ export class RecordIndex {
     for (const id of this.newest) yield this.record(id);
   }
 
-  /** All records, oldest first. `live`: it is the current value of its key. */
-  *all(): Generator<{ readonly record: StoredRecord; readonly live: boolean }> {
+  /** All records, oldest first. `live`: it is the current value of its key. `sub`: as in `add`. */
+  *all(): Generator<{ readonly record: StoredRecord; readonly live: boolean; readonly sub: number }> {
     for (const id of this.order) {
       const record = this.record(id);
-      yield { record, live: !record.deleted && this.newest[this.narrowAt(id, KEY)] === id };
+      yield {
+        record,
+        live: !record.deleted && this.newest[this.narrowAt(id, KEY)] === id,
+        sub: this.narrowAt(id, SUB),
+      };
     }
   }
 

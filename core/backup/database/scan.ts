@@ -1,5 +1,6 @@
 /** Reads a whole database once: validates every page and record, and indexes the records. */
 import { isDatabaseSize } from "../../base/platform/snapshot-digest.ts";
+import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { formatCount } from "../../base/text/numbers.ts";
 import { BUCKET_FLAG } from "../../etcd/bbolt/page.ts";
 import { isRevision, mainOf, subOf } from "../../etcd/mvcc/revision.ts";
@@ -29,6 +30,8 @@ export interface DatabaseDamage {
 
 export interface Scan {
   readonly records: RecordIndex;
+  /** the bytes of the keys that `StoredRecord.key` may have escaped; salvaged records have none */
+  readonly escapedKeys: ReadonlyMap<string, Buffer>;
   readonly metadata: EtcdMetadata;
   readonly revision: number;
   /** Pages beyond the end of a truncated file are not listed one by one. */
@@ -55,14 +58,18 @@ export async function scanDatabase(file: PageFile, task: Task): Promise<Scan> {
   const metadata = readMetadata(buckets, (kind, text) => damage.push({ kind, offset: 0, text }));
 
   const records = new RecordIndex();
+  const escapedKeys = new Map<string, Buffer>();
   let bumpedRevision = 0;
   const otherPages = walk.pagesInUse;
   for (const leaf of keyRoot === undefined ? [] : walk.leaves("key", keyRoot)) {
     for (let index = 0; index < leaf.page.count; index++) {
       const record = readRecord(leaf, index);
       const start = leaf.page.keyStartAt(index);
-      if (!("kind" in record)) records.add(record, subOf(leaf.page.data, start));
-      else if (isRevisionBump(leaf, index)) bumpedRevision = mainOf(leaf.page.data, start);
+      if (!("kind" in record)) {
+        records.add(record, subOf(leaf.page.data, start));
+        if (record.key.includes("\\x"))
+          escapedKeys.set(record.key, Buffer.from(KeyValue.decode(leaf.page.valueAt(index)).key));
+      } else if (isRevisionBump(leaf, index)) bumpedRevision = mainOf(leaf.page.data, start);
       else damage.push({ ...record, offset: leaf.offset + start });
     }
     const pause = checkpoint(task, "reading", walk.pagesInUse * pageSize, file.bytes);
@@ -80,6 +87,7 @@ export async function scanDatabase(file: PageFile, task: Task): Promise<Scan> {
   records.link(salvaged === 0);
   return {
     records,
+    escapedKeys,
     metadata,
     revision: Math.max(1, records.lastRevision, bumpedRevision, metadata.compactRevision),
     damage,

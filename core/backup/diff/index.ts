@@ -5,6 +5,7 @@ import { BackupError } from "../backup-error.ts";
 import type { Backup } from "../backup.ts";
 import { checkpoint, type Task } from "../task.ts";
 import { compareContent, type Comparison, sameBytes, type Side, sideOf } from "./compare.ts";
+import { keyChanges, type KeySet } from "./key-changes.ts";
 
 export { diffObject } from "./object-diff.ts";
 
@@ -28,20 +29,22 @@ export async function diffBackups(old: Backup, next: Backup, options: DiffOption
   const summarized = new Map<string, Counts>();
   const total = old.summary.keys + next.summary.keys;
   let [done, selected, diverged] = [0, 0, false];
-  for (const [before, after] of pairs(old, next)) {
+  const isSelected = (name: BackupObjectName): boolean =>
+    namespace === undefined || namespace === (name.resource === "namespaces" ? name.name : name.namespace);
+  // The values of other namespaces are not read.
+  const isSame = (before: Side, after: Side): boolean =>
+    (namespace !== undefined && !isSelected(next.objects.layout.locate(after.record.key))) || sameBytes(before, after);
+  for (const { change, before, after } of keyChanges(keysOf(old), keysOf(next), isSame)) {
     await checkpoint(options, "comparing", (done += before && after ? 2 : 1), total);
     const { backup, record } = (after ?? before)!;
     const name = backup.objects.layout.locate(record.key);
-    if (namespace !== undefined && namespace !== (name.resource === "namespaces" ? name.name : name.namespace))
-      continue;
+    if (!isSelected(name)) continue;
     selected++;
     const group = summaryGroup(backup, name);
-    let result: Comparison | BackupChange["change"];
-    if (before === undefined || after === undefined) result = before === undefined ? "added" : "removed";
-    else if (sameBytes(before, after)) result = "unchanged";
-    else {
-      diverged ||= before.record.revision === after.record.revision;
-      result = compareContent(before, after, name.resource !== "" && group === undefined);
+    let result: Comparison | BackupChange["change"] = change;
+    if (change === "changed") {
+      diverged ||= before!.record.revision === after!.record.revision;
+      result = compareContent(before!, after!, name.resource !== "" && group === undefined);
     }
     if (group !== undefined) {
       if (result === "unchanged") continue;
@@ -66,12 +69,14 @@ export async function diffBackups(old: Backup, next: Backup, options: DiffOption
   };
 }
 
-/** Each key that exists in either backup. The order of revisions is about that of the file, which suits a disk. */
-function* pairs(old: Backup, next: Backup): Generator<readonly [Side | undefined, Side | undefined]> {
-  for (const { record, live } of old.database.records.all())
-    if (live) yield [{ backup: old, record }, sideOf(next, record.key)];
-  for (const record of next.database.records.latest())
-    if (!record.deleted && sideOf(old, record.key) === undefined) yield [undefined, { backup: next, record }];
+/** The order of revisions is about that of the file, which suits a disk. */
+function keysOf(backup: Backup): KeySet<Side> {
+  return {
+    *entries() {
+      for (const { record, live } of backup.database.records.all()) if (live) yield [record.key, { backup, record }];
+    },
+    get: (key) => sideOf(backup, key),
+  };
 }
 
 function summaryGroup({ summary }: Backup, { key, resource }: BackupObjectName): string | undefined {

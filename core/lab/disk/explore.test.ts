@@ -1,3 +1,4 @@
+import { createHash } from "node:crypto";
 import {
   mkdtempSync,
   openSync,
@@ -39,7 +40,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
  * Writes each [key, value, deleted] at its own revision, like a store. The file is truncated to its pages, like a
  * snapshot.
  */
-async function store(path: string, writes: readonly (readonly [string, string, boolean?])[]): Promise<void> {
+async function store(path: string, writes: readonly (readonly [string | Buffer, string, boolean?])[]): Promise<void> {
   const database = await Database.open(nodeDisk, path);
   const transaction = database.beginWrite();
   const bucket = transaction.root.createBucket(Buffer.from("key"));
@@ -90,8 +91,8 @@ describe("a snapshot file", () => {
     closeSync(file);
     expect((await readSnapshot(flipped, "/opt/flipped.db")).damage).toMatchObject({
       file: "/opt/flipped.db",
-      offset: 4 * 4096 + 16,
-      text: expect.stringContaining("/opt/flipped.db at offset"),
+      offset: 4 * 4096,
+      text: expect.stringContaining("/opt/flipped.db at offset 16384: element 0 of page 4 starts at the wrong offset"),
     });
     const cut = join(folder, "cut.db");
     writeFileSync(cut, bytes.subarray(0, bytes.length - 8192));
@@ -104,7 +105,7 @@ describe("a snapshot file", () => {
     expect((await readSnapshot(cut, "/opt/cut.db")).damage).toMatchObject({ file: "/opt/cut.db" });
   });
 
-  it("an undecodable record also counts as damage, reported by bucket and key", async () => {
+  it("reports an undecodable record by its revision, and refuses to compare the file", async () => {
     const path = join(folder, "lies.db");
     await store(path, many("v"));
     const database = await Database.open(nodeDisk, path);
@@ -114,8 +115,12 @@ describe("a snapshot file", () => {
     await database.close();
     const { damage, report } = await readSnapshot(path, "/opt/lies.db");
     expect(report).toBeNull();
-    expect(damage).toMatchObject({ file: "/opt/lies.db", expected: "an mvccpb.KeyValue" });
-    expect(damage?.text).toContain("bucket key, key 00000000000000095f0000000000000000");
+    expect(damage).toMatchObject({
+      file: "/opt/lies.db",
+      offset: readFileSync(path).lastIndexOf(Buffer.concat([encodeRevision(9, 0), Buffer.from("nonsense")])),
+    });
+    expect(damage?.text).toContain("the record of revision 9 cannot be decoded");
+    await expect(fileKeys(path)).rejects.toThrow("the record of revision 9 cannot be decoded");
   });
 
   it("is compared with another key by key, with both values returned", async () => {
@@ -142,6 +147,33 @@ describe("a snapshot file", () => {
       ["removed", "removed", 1, -1],
     ]);
     expect((await fileValue(after, rows[0]!.to!))?.toString()).toBe("22");
+  });
+
+  it.each([1, 9_000_000])("verifies the digest of a snapshot with a value of %i bytes", async (bytes) => {
+    const path = join(folder, `digest-${bytes}.db`);
+    await store(path, [["a", "x".repeat(bytes)]]);
+    const database = readFileSync(path);
+    const read = (trailer: Buffer): ReturnType<typeof readSnapshot> => {
+      writeFileSync(path, Buffer.concat([database, trailer]));
+      return readSnapshot(path, "/opt/a.db");
+    };
+    const digest = createHash("sha256").update(database).digest();
+    expect(await read(digest)).toMatchObject({ digest: "right", damage: null, report: { keys: 1 } });
+    expect(await read(Buffer.alloc(32))).toMatchObject({
+      digest: "wrong",
+      damage: { offset: database.length, found: digest.toString("hex") },
+    });
+    expect((await read(digest.subarray(1))).damage?.text).toContain("its digest is cut off");
+  });
+
+  it("compares keys by their bytes, whether or not they are UTF-8", async () => {
+    const path = join(folder, "binary-keys.db");
+    const keys = [Buffer.from([0x61, 0xff]), Buffer.from("é"), Buffer.from("b\\xff")];
+    await store(
+      path,
+      keys.map((key) => [key, "1"]),
+    );
+    expect([...(await fileKeys(path)).keys.keys()]).toEqual(keys.map((key) => key.toString("latin1")));
   });
 });
 
@@ -170,7 +202,13 @@ describe("a database", () => {
           .bucket(Buffer.from("key"))!
           .put(
             encodeRevision(round + 2, 0),
-            KeyValue.encode(KeyValue.create({ key: Buffer.from("k/1"), value: Buffer.from(`round ${round}`) })),
+            KeyValue.encode(
+              KeyValue.create({
+                key: Buffer.from("k/1"),
+                value: Buffer.from(`round ${round}`),
+                modRevision: round + 2,
+              }),
+            ),
           );
         await transaction.commit();
         await new Promise((resolve) => setTimeout(resolve, 15));

@@ -1,23 +1,10 @@
 /** Converts the errors of the file readers into `Damage`, with the location and the path on the host. */
+import { BackupError } from "../../backup/backup-error.ts";
 import { BboltError } from "../../etcd/bbolt/errors.ts";
 import { DiskError } from "../../base/platform/disk.ts";
 import { SnapError } from "../../etcd/snap/snap-error.ts";
 import { WalError } from "../../etcd/wal/wal-error.ts";
 import type { Damage } from "../../contract/damage.ts";
-
-/** An intact page contains a record that is not valid for its bucket. */
-export class UnreadableRecord extends Error {
-  override readonly name = "UnreadableRecord";
-  constructor(
-    readonly bucket: string,
-    readonly key: Buffer,
-    readonly expected: string,
-    readonly found: string,
-    options?: ErrorOptions,
-  ) {
-    super(`bucket ${bucket}, key ${key.toString("hex")}: expected ${expected}, found ${found}`, options);
-  }
-}
 
 /** @param file path on the host @throws `error` itself if it is not a file error */
 export function damageOf(error: unknown, file: string, real: string): Damage {
@@ -25,8 +12,8 @@ export function damageOf(error: unknown, file: string, real: string): Damage {
     const { offset, expected = "", found = "" } = error;
     return { file, offset: offset ?? null, expected, found, text: error.message.replaceAll(real, file) };
   }
-  if (error instanceof UnreadableRecord)
-    return { file, offset: null, expected: error.expected, found: error.found, text: `${file}: ${error.message}` };
+  if (error instanceof BackupError)
+    return { file, offset: null, expected: "", found: "", text: `${file}: ${error.message}` };
   if (error instanceof DiskError)
     return { file, offset: null, expected: "", found: error.code, text: error.message.replaceAll(real, file) };
   throw error;

@@ -1,4 +1,5 @@
-/** Compares two sets of keys. Pure. */
+/** The counts and rows of a comparison. Unlike `backup diff`, it lists every key, and one side can be the cluster. */
+import { keyChanges } from "../../backup/diff/key-changes.ts";
 import { DIFF_ROWS_MAX, type DifferenceKind, type DifferenceRow } from "../../contract/snapshots.ts";
 import type { KeyAt, KeyState } from "./key-state.ts";
 
@@ -19,30 +20,18 @@ export interface Comparison {
   readonly rows: readonly Difference[];
 }
 
-/** Compares values by size and CRC, not by revision, because a restored cluster reuses revisions. */
 function isSame(from: KeyAt, to: KeyAt): boolean {
   return from.bytes === to.bytes && from.crc === to.crc;
 }
 
 export function compare(from: KeyState, to: KeyState): Comparison {
   const rows: Difference[] = [];
-  let [added, changed, removed, same] = [0, 0, 0, 0];
-  for (const [key, before] of from.keys) {
-    const after = to.keys.get(key);
-    if (after === undefined) {
-      removed++;
-      rows.push({ kind: "removed", key, from: before, to: undefined });
-    } else if (isSame(before, after)) same++;
-    else {
-      changed++;
-      rows.push({ kind: "changed", key, from: before, to: after });
-    }
+  const counts = { added: 0, changed: 0, removed: 0, unchanged: 0 };
+  for (const { key, change, before, after } of keyChanges(from.keys, to.keys, isSame)) {
+    counts[change]++;
+    if (change !== "unchanged") rows.push({ kind: change, key, from: before, to: after });
   }
-  for (const [key, after] of to.keys) {
-    if (from.keys.has(key)) continue;
-    added++;
-    rows.push({ kind: "added", key, from: undefined, to: after });
-  }
+  const { added, changed, removed, unchanged: same } = counts;
   rows.sort((a, b) => (a.key < b.key ? -1 : 1));
   return { added, changed, removed, same, rows: rows.length > DIFF_ROWS_MAX ? rows.slice(0, DIFF_ROWS_MAX) : rows };
 }

@@ -2,14 +2,14 @@
  * The live keys on one side of a comparison: a snapshot file or the current cluster. Only each value's revision, size
  * and CRC are kept.
  */
-import { Database } from "../../etcd/bbolt/database.ts";
+import { BackupError } from "../../backup/backup-error.ts";
+import { yieldIfDue } from "../../base/platform/time-slice.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import { encodeRevision } from "../../etcd/mvcc/revision.ts";
 import { crc32c } from "../../base/platform/crc32c.ts";
-import { nodeDisk } from "../../base/platform/node/disk.ts";
 import { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import { rangePages } from "../keys/range-pages.ts";
-import { keyRecords } from "./key-records.ts";
+import { withTransaction, withVerified } from "./open-snapshot.ts";
 
 export interface KeyAt {
   readonly main: number;
@@ -37,20 +37,23 @@ export class TooManyKeys extends Error {
   }
 }
 
-/** @throws BboltError, DiskError, TooManyKeys */
+/** @throws BackupError, DiskError, TooManyKeys */
 export async function fileKeys(real: string): Promise<KeyState> {
-  return withDatabase(real, async (transaction) => {
+  return withVerified(real, async (database) => {
+    const { records, escapedKeys, damage, liveKeys: count } = database;
+    // A key that cannot be read would be shown as added or removed.
+    const loss = damage.find(({ kind }) => kind !== "length" && kind !== "meta" && kind !== "freelist");
+    if (loss !== undefined) throw new BackupError("damaged", loss.text);
+    if (count > KEYS_MAX) throw new TooManyKeys();
     const keys = new Map<string, KeyAt>();
-    let revision = 0;
-    for await (const batch of keyRecords(transaction)) {
-      for (const { main, sub, tombstone, key, value } of batch) {
-        revision = main;
-        if (tombstone) keys.delete(key);
-        else keys.set(key, { main, sub, bytes: value.length, crc: crc32c(value) });
-      }
-      if (keys.size > KEYS_MAX) throw new TooManyKeys();
+    for (const { record, live, sub } of records.all()) {
+      if (!live) continue;
+      const key = (escapedKeys.get(record.key) ?? Buffer.from(record.key)).toString("latin1");
+      keys.set(key, { main: record.revision, sub, bytes: record.valueBytes, crc: crc32c(database.value(record)) });
+      const pause = yieldIfDue();
+      if (pause !== undefined) await pause;
     }
-    return { revision, keys };
+    return { revision: database.revision, keys };
   });
 }
 
@@ -74,25 +77,8 @@ export async function liveKeys(client: Client): Promise<KeyState> {
 
 /** The value that a file has at a revision; undefined if it has none. */
 export async function fileValue(real: string, { main, sub }: KeyAt): Promise<Buffer | undefined> {
-  return withDatabase(real, (transaction) => {
+  return withTransaction(real, (transaction) => {
     const record = transaction.bucket(Buffer.from("key"))?.get(encodeRevision(main, sub));
     return record === undefined ? undefined : Buffer.from(KeyValue.decode(record).value);
   });
-}
-
-async function withDatabase<T>(
-  real: string,
-  read: (transaction: ReturnType<Database["beginRead"]>) => T | Promise<T>,
-): Promise<T> {
-  const database = await Database.open(nodeDisk, real, { readOnly: true });
-  try {
-    const transaction = database.beginRead();
-    try {
-      return await read(transaction);
-    } finally {
-      transaction.rollback();
-    }
-  } finally {
-    await database.close();
-  }
 }

@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { basename, relative, sep } from "node:path";
+import { quote } from "../../base/text/shell-quote.ts";
 import type { Program } from "../../programs/program.ts";
 import type { Client } from "../../etcd/client/index.ts";
 import type { User } from "../../etcd/client/index.ts";
@@ -135,7 +136,7 @@ export class Snapshots {
     let folder = "/var/lib/etcd-restored";
     for (let n = 2; existsSync(machine.files.real(folder)); n++) folder = `/var/lib/etcd-restored-${n}`;
     const words = [
-      `etcdutl snapshot restore ${quoted(path)}`,
+      `etcdutl snapshot restore ${quote(path)}`,
       `--name ${host}`,
       `--initial-cluster ${hosts.map((one) => `${one.name}=${peer(one)}`).join(",")}`,
       "--initial-cluster-token etcd-restored",
@@ -360,10 +361,6 @@ function shownPath(host: SimulatedHost, real: string): string {
 function isBelow(folder: string, path: string): boolean {
   const way = relative(folder, path);
   return way !== "" && !way.startsWith(`..${sep}`) && way !== ".." && basename(path) !== "";
-}
-
-function quoted(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }
 
 /** etcdctl writes JSON log lines, followed by a plain-text error. */
