@@ -8,6 +8,7 @@ const may = {
   "base/h2": ["base/platform"],
   "base/proto": [],
   "base/schedule": ["base/platform"],
+  "base/systemd": ["base/schedule"],
   "base/expressions": [],
   "base/probe": [],
   // Pure functions that every directory may import.
@@ -191,6 +192,7 @@ const may = {
     "base/proto",
   ],
   hosts: [
+    "base/systemd",
     "userland",
     "contract",
     "kubernetes/client",
@@ -211,6 +213,7 @@ const may = {
   // bbolt, wal, snap and mvcc are for reading a member's data directory, never for writing.
   // From etcd/server it needs the description of a log entry, for real members.
   lab: [
+    "base/systemd",
     "etcd/server",
     "backup",
     "kubernetes/upstream",
@@ -249,10 +252,9 @@ const may = {
     "base/platform",
     "base/proto",
   ],
-  // From hosts it needs the parser of systemd units.
   backup: [
     "findings",
-    "hosts",
+    "base/systemd",
     "contract",
     "kubernetes/client",
     "kubernetes/schema",
@@ -269,6 +271,7 @@ const may = {
   live: ["findings", "contract", "etcd/client", "base/platform", "base/proto", "base/schedule", "base/tls"],
   contract: ["base/probe", "base/platform"],
   drills: [
+    "base/systemd",
     "lab",
     "hosts",
     "contract",
@@ -363,6 +366,12 @@ module.exports = {
       severity: "error",
       from: { path: "^core/", pathNot: [...Object.keys(may).map(inFolder), tests] },
       to: { path: "." },
+    },
+    {
+      name: "reading a backup does not reach the simulated hosts",
+      severity: "error",
+      from: { path: "^core/(backup|findings)/", pathNot: tests },
+      to: { path: "^core/(hosts|userland|lab)/", reachable: true },
     },
     {
       name: "renderer imports only the contract",

@@ -3,6 +3,7 @@
  */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
+import { UnitFileError } from "../base/systemd/unit-file.ts";
 import type { ProgramIo } from "../programs/program.ts";
 import { hostAddressBook } from "../programs/host-address-book.ts";
 import type { HostAddressBook } from "../base/platform/address-book.ts";
@@ -23,7 +24,6 @@ import { DEFAULT_NAMES, readServiceNames, type ServiceNames } from "./member/ser
 import { HostApiservers } from "./apiserver/host-apiservers.ts";
 import { ServiceManager } from "./units/service-manager.ts";
 import type { UnitState } from "./units/unit-state.ts";
-import { UnitFileError } from "./units/unit-file.ts";
 import { TlsError } from "../base/tls/tls-info.ts";
 import { asUser, currentUser, ROOT } from "../base/platform/permissions/user.ts";
 import type { Owners } from "../base/platform/permissions/owners.ts";

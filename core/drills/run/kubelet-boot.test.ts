@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
+import { parseUnit } from "../../base/systemd/unit-file.ts";
 import { HostTree } from "../../hosts/files/host-tree.ts";
 import type { UnitStatus } from "../../userland/world.ts";
-import { parseUnit } from "../../hosts/units/unit-file.ts";
 import { kubeletBootProblem } from "./kubelet-boot.ts";
 
 const UNIT =

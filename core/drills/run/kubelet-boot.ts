@@ -2,13 +2,13 @@
  * Predicts from a host's files whether its kubelet would start after a reboot, using the kubelet's own startup code.
  */
 import { existsSync, readFileSync } from "node:fs";
+import { expandWords, parseEnvironmentFile } from "../../base/systemd/unit-file.ts";
 import { componentFlags, StartupError } from "../../hosts/control-plane/flags.ts";
 import type { FileTree } from "../../hosts/files/host-tree.ts";
 import { isInstalled } from "../../hosts/files/installed-programs.ts";
 import { kubeletSettings, toleratesSwap } from "../../hosts/kubelet/settings.ts";
 import { listedSwaps } from "../../userland/kernel/settings.ts";
 import type { ServiceManager } from "../../hosts/units/service-manager.ts";
-import { expandWords, parseEnvironmentFile } from "../../hosts/units/unit-file.ts";
 
 /**
  * @returns undefined if it would start

@@ -1,11 +1,11 @@
 /** The interface and helpers that services and timers share. */
 import type { Clock } from "../../base/platform/clock.ts";
+import { type IgnoredLine, UnitFileError } from "../../base/systemd/unit-text.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import type { HostTree } from "../files/host-tree.ts";
 import type { Journal } from "./journal.ts";
 import type { StartProgram } from "./service-runner.ts";
 import type { UnitSource } from "./unit-directories.ts";
-import { type IgnoredLine, UnitFileError } from "./unit-text.ts";
 
 export interface HostUnit {
   readonly name: string;

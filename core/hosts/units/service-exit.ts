@@ -1,6 +1,6 @@
 /** Describes a service's exit, and decides whether to restart the service. */
+import type { UnitFile } from "../../base/systemd/unit-file.ts";
 import type { ServiceExit } from "./service-runner.ts";
-import type { UnitFile } from "./unit-file.ts";
 
 /**
  * Signals that count as a clean exit for a daemon (systemd.service(5), SuccessExitStatus=). A oneshot command must run

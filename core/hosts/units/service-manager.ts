@@ -1,5 +1,6 @@
 /** A host's service manager: loads units from their files, finds them by name, and starts and stops them. */
 import type { Clock } from "../../base/platform/clock.ts";
+import { expandWords, parseUnit, type UnitFile } from "../../base/systemd/unit-file.ts";
 import {
   type ServiceControl,
   type UnitActivity,
@@ -15,7 +16,6 @@ import { ServiceUnit } from "./service-unit.ts";
 import { parseTimer } from "./timer-file.ts";
 import { TimerUnit } from "./timer-unit.ts";
 import { environmentOf } from "./unit-environment.ts";
-import { expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
 import { KINDS, TRANSIENT, UnitDirectories, type UnitSource } from "./unit-directories.ts";
 import type { UnitState } from "./unit-state.ts";
 

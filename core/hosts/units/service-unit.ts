@@ -3,11 +3,11 @@
  * as systemd.
  */
 import type { Timer } from "../../base/platform/clock.ts";
+import { type ExecLine, expandWords, parseUnit, type UnitFile } from "../../base/systemd/unit-file.ts";
 import { type UnitActivity, UnitError, type UnitStatus } from "../../userland/world.ts";
 import { checkLoaded, type HostUnit, loadFiles, type UnitContext } from "./host-unit.ts";
 import { restarts, exitText, isClean } from "./service-exit.ts";
 import type { RunningService, ServiceExit } from "./service-runner.ts";
-import { type ExecLine, expandWords, parseUnit, type UnitFile } from "./unit-file.ts";
 import type { UnitSource } from "./unit-directories.ts";
 import type { UnitState } from "./unit-state.ts";
 import { ROOT } from "../../base/platform/permissions/user.ts";

@@ -1,7 +1,7 @@
 /** Parses systemd timer units (systemd.timer(5)). */
 import { CalendarError, type CalendarEvent, parseCalendar } from "../../base/schedule/calendar.ts";
 import { parseSpan } from "../../base/schedule/time-span.ts";
-import { type IgnoredLine, readUnitText } from "./unit-text.ts";
+import { type IgnoredLine, readUnitText } from "../../base/systemd/unit-text.ts";
 
 export interface TimerFile {
   readonly description: string;

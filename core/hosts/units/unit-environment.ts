@@ -1,7 +1,7 @@
 /** The environment that a service is started with. */
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
+import { parseEnvironmentFile, type UnitFile } from "../../base/systemd/unit-file.ts";
 import type { HostTree } from "../files/host-tree.ts";
-import { parseEnvironmentFile, type UnitFile } from "./unit-file.ts";
 import { readFileSync } from "../../base/platform/confinement/fs.ts";
 
 /** Environment= and the contents of each EnvironmentFile=. @returns the error message if a required file is missing */

@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { chmodSync, chownSync, lstatSync, mkdirSync, readdirSync } from "../../base/platform/permissions/fs.ts";
 import { ROOT, type User } from "../../base/platform/permissions/user.ts";
 import { fileError } from "../../base/platform/errno-text.ts";
+import type { UnitFile } from "../../base/systemd/unit-file.ts";
 import { Accounts } from "../../userland/accounts.ts";
 import type { HostFiles } from "../../userland/world.ts";
-import type { UnitFile } from "./unit-file.ts";
 
 /** A step that failed before the program was started. */
 export interface FailedStep {

@@ -3,10 +3,10 @@
  * it logged.
  */
 import { readFileSync, statSync } from "node:fs";
+import { parseUnit } from "../../base/systemd/unit-file.ts";
 import { parseEtcdYaml } from "../../programs/etcd-yaml.ts";
 import type { MemberConfiguration, Setting } from "../../contract/member-page.ts";
 import type { SimulatedHost } from "../../hosts/simulated-host.ts";
-import { parseUnit } from "../../hosts/units/unit-file.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 import { isPlainObject } from "../../base/proto/plain-object.ts";
 

@@ -7,7 +7,7 @@ import { goError } from "../../../base/platform/errno-text.ts";
 import { decodeInput, InputError } from "../../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputFile } from "../../../base/platform/node/input-file.ts";
 import { yamlLimitProblem } from "../../../base/platform/yaml-limits.ts";
-import { expandWords, parseUnit, UnitFileError } from "../../../hosts/units/unit-file.ts";
+import { expandWords, parseUnit, UnitFileError } from "../../../base/systemd/unit-file.ts";
 import { BackupError } from "../../backup-error.ts";
 import { checkpoint, type Task } from "../../task.ts";
 import { readEnvironmentFile } from "./environment-file.ts";

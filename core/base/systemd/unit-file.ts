@@ -1,5 +1,5 @@
 /** Parses the subset of systemd service units that the lab needs (systemd.service(5), systemd.exec(5)). */
-import { parseSpan } from "../../base/schedule/time-span.ts";
+import { parseSpan } from "../schedule/time-span.ts";
 import { type IgnoredLine, readUnitText, splitWords } from "./unit-text.ts";
 
 export { splitWords, UnitFileError } from "./unit-text.ts";
