@@ -1,7 +1,7 @@
 /** systemctl: the verbs commonly used on etcd hosts, with systemd's messages and exit codes. */
 import type { ProgramIo } from "../../../programs/program.ts";
 import { type ShellHost, UnitError, type UnitStatus } from "../../world.ts";
-import type { Commands, ShellCommand } from "../command.ts";
+import type { Commands, ShellCommand, ShellControl } from "../command.ts";
 import { shutDown } from "../system/shutdown.ts";
 import { editUnit, revertUnit } from "./systemctl-edit.ts";
 import { fileState, listFiles, listTimers, listUnits, show } from "./systemctl-lists.ts";
@@ -20,6 +20,21 @@ const WITHOUT_UNIT =
     " ",
   );
 
+interface Invocation {
+  readonly io: ProgramIo;
+  readonly shell: ShellControl;
+  readonly host: ShellHost;
+  readonly options: Arguments;
+  readonly verb: string;
+  /** the arguments after the verb */
+  readonly given: readonly string[];
+  /** the same, with patterns expanded to unit names */
+  readonly names: readonly string[];
+}
+
+/** The exit code; undefined if the verb belongs to another group. */
+type Outcome = number | Promise<number> | undefined;
+
 const systemctl: ShellCommand = async (io, shell) => {
   const options = new Arguments(io.argv, OPTIONS);
   if (options.unknown !== undefined) {
@@ -36,10 +51,11 @@ const systemctl: ShellCommand = async (io, shell) => {
   }
   const [verb = "list-units", ...given] = options.words;
   const host = shell.host;
-  // a pattern means the units that are loaded and not at rest
-  const awake = (): string[] => host.services.list().flatMap((unit) => (unit.activity === "inactive" ? [] : unit.name));
+  // A pattern matches the loaded units that are not inactive.
+  const loaded = (): string[] =>
+    host.services.list().flatMap((unit) => (unit.activity === "inactive" ? [] : unit.name));
   const names = given.flatMap((name) =>
-    /[*?]/.test(name) ? awake().filter((one) => unitPattern(name).test(one)) : name,
+    /[*?]/.test(name) ? loaded().filter((one) => unitPattern(name).test(one)) : name,
   );
   if (names.length === 0 && given.length > 0 && !verb.startsWith("list-")) return verb.startsWith("is-") ? 3 : 0;
   if (verb === "reboot" || verb === "poweroff" || verb === "halt") return shutDown(io, shell, verb === "reboot");
@@ -49,16 +65,15 @@ const systemctl: ShellCommand = async (io, shell) => {
     return 1;
   }
   if (!/^(list-|is-|get-|status|show|cat)/.test(verb) && lacksPermission(io, verb, names[0])) return 1;
-  const type = options.value("type");
-  const wanted = options.value("state");
-  const matches = (name: string): boolean =>
-    given.length === 0 ||
-    given.some((one) => [name, name.replace(/\.\w+$/, "")].some((form) => unitPattern(one).test(form)));
-  const ofType = (units: readonly UnitStatus[]): UnitStatus[] =>
-    units.filter(
-      (unit) =>
-        (type === undefined || type.split(",").some((one) => unit.name.endsWith(`.${one}`))) && matches(unit.name),
-    );
+  const invocation = { io, shell, host, options, verb, given, names };
+  const code = jobVerb(invocation) ?? unitFileVerb(invocation) ?? stateVerb(invocation) ?? listVerb(invocation);
+  if (code !== undefined) return code;
+  io.stderr.write(`Unknown command verb '${verb}'.\n`);
+  return 1;
+};
+
+/** The verbs that start, stop and signal units. */
+function jobVerb({ io, host, options, verb, names }: Invocation): Outcome {
   switch (verb) {
     case "start":
     case "stop":
@@ -66,8 +81,7 @@ const systemctl: ShellCommand = async (io, shell) => {
     case "reload-or-restart":
       return eachUnit(io, verb, names, (name) => {
         if (!options.has("no-block")) return act(host, verb, name, io);
-        // a unit that does not exist is told of at once; what else comes of it stands in the unit's status and in the
-        // journal
+        // A missing unit is reported at once. Other failures appear in the unit's status and in the journal.
         host.services.status(name);
         act(host, verb, name, io).catch(() => undefined);
         return undefined;
@@ -80,10 +94,25 @@ const systemctl: ShellCommand = async (io, shell) => {
     case "reload":
       return eachUnit(io, verb, names, (name) => {
         const unit = host.services.status(name);
-        // haproxy does the same by itself: a new process reads the file
+        // HAProxy's own reload also starts a new process, which reads the configuration.
         if (unit.name === "haproxy.service" && unit.activity === "active") return act(host, "restart", name, io);
         throw new UnitError(3, `Job type reload is not applicable for unit ${unit.name}.`);
       });
+    case "kill":
+      return eachUnit(io, verb, names, (name) =>
+        host.services.kill(name, signalName(options.value("signal") ?? "SIGTERM")),
+      );
+    case "reset-failed":
+      host.services.resetFailed(names[0]);
+      return 0;
+    default:
+      return undefined;
+  }
+}
+
+/** The verbs that read and change unit files. */
+function unitFileVerb({ io, shell, host, options, verb, names }: Invocation): Outcome {
+  switch (verb) {
     case "enable":
     case "disable":
       return eachUnit(io, verb, names, async (name) => {
@@ -94,12 +123,6 @@ const systemctl: ShellCommand = async (io, shell) => {
         if (verb === "enable" && fileState(unit) === "static") io.stderr.write(NOT_INSTALLABLE);
         if (options.has("now")) await act(host, verb === "enable" ? "start" : "stop", name, io);
       });
-    case "is-active":
-    case "is-failed":
-    case "is-enabled":
-      return ask(io, host, verb, names, options.has("quiet"));
-    case "status":
-      return status(io, host, names, Number(options.value("lines") ?? "10"));
     case "cat":
       return eachUnit(io, verb, names, (name) => {
         if (host.services.status(name).stale) io.stderr.write(staleWarning(host.services.status(name)));
@@ -125,6 +148,24 @@ const systemctl: ShellCommand = async (io, shell) => {
           io.stderr.write(verb === "mask" ? `Created symlink ${file} → /dev/null.\n` : `Removed "${file}".\n`);
         if (verb === "mask" && options.has("now")) await host.services.stop(name);
       });
+    case "daemon-reload":
+    case "daemon-reexec":
+      host.services.reload();
+      return 0;
+    default:
+      return undefined;
+  }
+}
+
+/** The verbs that print the state of units or of the system. */
+function stateVerb({ io, host, options, verb, names }: Invocation): Outcome {
+  switch (verb) {
+    case "is-active":
+    case "is-failed":
+    case "is-enabled":
+      return queryState(io, host, verb, names, options.has("quiet"));
+    case "status":
+      return status(io, host, names, Number(options.value("lines") ?? "10"));
     case "show":
       return eachUnit(io, verb, names, (name) =>
         io.stdout.write(
@@ -135,22 +176,32 @@ const systemctl: ShellCommand = async (io, shell) => {
           ),
         ),
       );
-    case "kill":
-      return eachUnit(io, verb, names, (name) =>
-        host.services.kill(name, signalName(options.value("signal") ?? "SIGTERM")),
-      );
-    case "reset-failed":
-      host.services.resetFailed(names[0]);
-      return 0;
-    case "daemon-reload":
-    case "daemon-reexec":
-      host.services.reload();
-      return 0;
     case "is-system-running": {
       const degraded = host.services.list().some((unit) => unit.activity === "failed");
       io.stdout.write(degraded ? "degraded\n" : "running\n");
       return degraded ? 1 : 0;
     }
+    case "get-default":
+      io.stdout.write("multi-user.target\n");
+      return 0;
+    default:
+      return undefined;
+  }
+}
+
+/** The verbs that list units. */
+function listVerb({ io, host, options, verb, given }: Invocation): Outcome {
+  const type = options.value("type");
+  const wanted = options.value("state");
+  const matches = (name: string): boolean =>
+    given.length === 0 ||
+    given.some((one) => [name, name.replace(/\.\w+$/, "")].some((form) => unitPattern(one).test(form)));
+  const ofType = (units: readonly UnitStatus[]): UnitStatus[] =>
+    units.filter(
+      (unit) =>
+        (type === undefined || type.split(",").some((one) => unit.name.endsWith(`.${one}`))) && matches(unit.name),
+    );
+  switch (verb) {
     case "list-units":
       io.stdout.write(
         listUnits(
@@ -181,16 +232,12 @@ const systemctl: ShellCommand = async (io, shell) => {
         ),
       );
       return 0;
-    case "get-default":
-      io.stdout.write("multi-user.target\n");
-      return 0;
     default:
-      io.stderr.write(`Unknown command verb '${verb}'.\n`);
-      return 1;
+      return undefined;
   }
-};
+}
 
-/** Only root changes units; others are told so. */
+/** Only root may change units. Prints the error for other users. */
 export function lacksPermission(io: ProgramIo, verb: string, name: string | undefined): boolean {
   if (currentUser().uid === 0) return false;
   io.stderr.write(`Failed to ${name === undefined ? verb : `${verb} ${unitName(name)}`}: Access denied\n`);
@@ -208,7 +255,7 @@ Also=, or Alias= settings in the [Install] section, and DefaultInstance= for
 template units). This means they are not meant to be enabled or disabled using systemctl.
 `;
 
-/** SIGKILL for 9, KILL and SIGKILL alike. */
+/** Normalizes 9, KILL and SIGKILL to SIGKILL. */
 function signalName(given: string): NodeJS.Signals {
   return `SIG${signalOf(given) ?? given}` as NodeJS.Signals;
 }
@@ -233,7 +280,7 @@ async function eachUnit(
   return code;
 }
 
-/** A job that systemd refuses names itself; what only reads or links files speaks of those. */
+/** The error of a rejected job names the job. Verbs that only read or link unit files report the missing file. */
 export function unitErrorText(
   verb: string,
   unit: string,
@@ -257,7 +304,7 @@ export async function act(host: ShellHost, verb: string, name: string, io: Progr
   else await host.services.restart(name);
 }
 
-function ask(io: ProgramIo, host: ShellHost, verb: string, names: readonly string[], quiet: boolean): number {
+function queryState(io: ProgramIo, host: ShellHost, verb: string, names: readonly string[], quiet: boolean): number {
   let code = verb === "is-active" ? 3 : 1;
   for (const name of names) {
     let answer: string;

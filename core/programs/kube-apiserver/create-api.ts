@@ -1,0 +1,54 @@
+/** Connects to the etcd clusters, and creates the API on top of them. */
+import { randomUUID } from "node:crypto";
+import { Api } from "../../kubernetes/server/api.ts";
+import type { KeyValueStore } from "../../kubernetes/server/storage/key-value-store.ts";
+import type { Trace } from "../../kubernetes/server/tracing/trace.ts";
+import { secondaryStoreTrace } from "../../kubernetes/server/tracing/trace-store.ts";
+import { nodeClock } from "../../base/platform/node/clock.ts";
+import type { ProgramIo } from "../program.ts";
+import { linkEtcd } from "./etcd-link.ts";
+import { serversOf } from "./etcd-overrides.ts";
+import { kinds } from "./kinds.ts";
+import type { Log } from "./log.ts";
+import { type Settings } from "./settings.ts";
+import { webhookCaller } from "./admission.ts";
+
+export interface Storage {
+  readonly api: Api;
+  /** the store of --etcd-servers */
+  readonly store: KeyValueStore;
+  /** that cluster, and those of --etcd-servers-overrides */
+  readonly etcds: readonly ReturnType<typeof linkEtcd>[];
+}
+
+export function createApi(settings: Settings, io: ProgramIo, trace: Trace, log: Log): Storage {
+  const main = linkEtcd(settings.etcd.servers, settings.etcd, io.addressBook, trace, log);
+  const others = new Map(
+    [...settings.etcd.overrides.values()].map((servers) => [
+      servers,
+      linkEtcd(servers, settings.etcd, io.addressBook, secondaryStoreTrace(trace), log),
+    ]),
+  );
+  const etcds = [main, ...others.values()];
+  const { store } = main;
+  const api = new Api({
+    storeFor: (type) => (others.get(serversOf(settings.etcd.overrides, type) ?? []) ?? main).store,
+    root: settings.etcd.root,
+    kinds,
+    transformerFor: settings.encryption,
+    eventTtl: settings.eventTtlS,
+    watchCache: settings.watchCache,
+    ips: settings.ips,
+    nodePorts: settings.nodePorts,
+    clock: nodeClock,
+    draw: Math.random,
+    newUid: randomUUID,
+    log: (text, severity) => log(text, severity ?? "W"),
+    trace,
+    plugins: settings.plugins,
+    post: webhookCaller(io.addressBook),
+    stored: io.addressBook.stored,
+    rehearsal: settings.rehearsal,
+  });
+  return { api, store, etcds };
+}
