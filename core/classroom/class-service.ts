@@ -3,6 +3,7 @@ import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
 import type { ClassCommands, OverviewFormat } from "../contract/classroom.ts";
 import type { DrillFile } from "../contract/drills.ts";
+import { dispatch, type Handlers } from "../contract/handlers.ts";
 import type { Material } from "../drills/format/material.ts";
 import { type Progress, ProgressError, readProgress, RECORD_BYTES_MAX, type RecordFile } from "../drills/progress.ts";
 import type { ClassStore, OwnMaterial } from "./class-store.ts";
@@ -36,6 +37,30 @@ export class ClassService {
   /** By their JSON, so that a file counts once however often it is dropped. */
   private collected = new Map<string, Progress>();
 
+  private readonly handlers: Handlers<ClassCommands> = {
+    "class.learner": () => this.learner(),
+    "class.export": ({ learner }) => exportResults(this.options.record, learner, this.options.now()),
+    "class.list": () => ({ classes: this.options.store.list(this.options.own) }),
+    "class.upload": async ({ upload, data }) => ({
+      upload: await this.uploads.append(upload, Buffer.from(data, "base64")),
+    }),
+    "class.add": ({ upload }) => this.uploads.finish(upload, (path) => this.options.store.add(path, this.options.own)),
+    "class.remove": ({ name }) => {
+      this.options.store.remove(name);
+      return null;
+    },
+    "class.collect": (args) => this.collect(args),
+    "class.clear": () => {
+      this.collected.clear();
+      return null;
+    },
+    "class.summary": () => {
+      const { drills, lessons } = this.options;
+      return summarize(learnersOf(this.records()), { drill: drills.names(), lesson: lessons.names() });
+    },
+    "class.overview": ({ format }) => this.overview(format),
+  };
+
   constructor(private readonly options: ClassServiceOptions) {
     this.uploads = new Uploads(options.store);
   }
@@ -43,7 +68,7 @@ export class ClassService {
   /** @throws CommandError */
   async execute(name: keyof ClassCommands, args: unknown): Promise<unknown> {
     try {
-      return await this.perform(name, args);
+      return await dispatch(this.handlers, name, args);
     } catch (error) {
       const isExpected =
         error instanceof ProgressError || error instanceof ClassError || (error instanceof Error && "syscall" in error);
@@ -53,36 +78,6 @@ export class ClassService {
 
   close(): void {
     this.uploads.close();
-  }
-
-  private async perform(name: keyof ClassCommands, args: unknown): Promise<Reply<keyof ClassCommands>> {
-    const { store, own, record, drills, lessons, now } = this.options;
-    switch (name) {
-      case "class.learner":
-        return this.learner();
-      case "class.export":
-        return exportResults(record, (args as Args<typeof name>).learner, now());
-      case "class.list":
-        return { classes: store.list(own) };
-      case "class.upload": {
-        const { upload, data } = args as Args<typeof name>;
-        return { upload: await this.uploads.append(upload, Buffer.from(data, "base64")) };
-      }
-      case "class.add":
-        return this.uploads.finish((args as Args<typeof name>).upload, (path) => store.add(path, own));
-      case "class.remove":
-        store.remove((args as Args<typeof name>).name);
-        return null;
-      case "class.collect":
-        return this.collect(args as Args<typeof name>);
-      case "class.clear":
-        this.collected.clear();
-        return null;
-      case "class.summary":
-        return summarize(learnersOf(this.records()), { drill: drills.names(), lesson: lessons.names() });
-      case "class.overview":
-        return this.overview((args as Args<typeof name>).format);
-    }
   }
 
   private learner(): Reply<"class.learner"> {

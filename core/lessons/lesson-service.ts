@@ -3,7 +3,8 @@ import { rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { CommandError } from "../contract/backend.ts";
 import { LAB_NAME_CHARS_MAX, LESSON_LAB, nameProblem } from "../contract/labs.ts";
-import type { LessonCommands, LessonPlace, LessonSummary } from "../contract/lessons.ts";
+import type { LessonCommands, LessonSummary } from "../contract/lessons.ts";
+import { dispatch, type Handlers } from "../contract/handlers.ts";
 import { ProgressError, readProgress, type RecordFile } from "../drills/progress.ts";
 import type { DrillLabOptions } from "../drills/service/drill-session.ts";
 import type { Lab, LabManagerAccess } from "../lab/index.ts";
@@ -31,34 +32,26 @@ export class LessonService {
   /** serializes starting and ending lessons */
   private queue: Promise<unknown> = Promise.resolve();
 
+  private readonly handlers: Handlers<LessonCommands> = {
+    "lessons.list": () => ({ lessons: this.list() }),
+    "lessons.start": ({ name }) => this.inTurn(() => this.start(name)),
+    "lessons.now": (args) => this.now(args),
+    "lessons.answer": ({ id, page, choice }) => this.running(id).answer(page, choice),
+    "lessons.act": ({ id, page }) => this.running(id).stepAt(page)?.act(),
+    "lessons.hurry": ({ id, page }) => this.running(id).stepAt(page)?.hurry(),
+    "lessons.next": ({ id, page }) => this.running(id).next(page),
+    "lessons.leave": ({ id }) => this.inTurn(async () => this.find(id) && this.end()),
+    "lessons.keep": ({ id }) => this.inTurn(() => this.keep(id)),
+  };
+
   constructor(
     private readonly options: LessonServiceOptions,
     private readonly labs: LabManagerAccess,
   ) {}
 
   /** @throws CommandError, DrillFormatError */
-  async execute(name: keyof LessonCommands, args: unknown): Promise<unknown> {
-    const { id, page } = args as LessonPlace;
-    switch (name) {
-      case "lessons.list":
-        return { lessons: this.list() } satisfies Reply<"lessons.list">;
-      case "lessons.start":
-        return this.inTurn(() => this.start((args as Args<"lessons.start">).name));
-      case "lessons.now":
-        return this.now(args as Args<"lessons.now">);
-      case "lessons.answer":
-        return this.running(id).answer(page, (args as Args<"lessons.answer">).choice);
-      case "lessons.act":
-        return this.running(id).stepAt(page)?.act();
-      case "lessons.hurry":
-        return this.running(id).stepAt(page)?.hurry();
-      case "lessons.next":
-        return this.running(id).next(page);
-      case "lessons.leave":
-        return this.inTurn(async () => this.find(id) && this.end());
-      case "lessons.keep":
-        return this.inTurn(() => this.keep(id));
-    }
+  execute(name: keyof LessonCommands, args: unknown): Promise<unknown> {
+    return dispatch(this.handlers, name, args);
   }
 
   labOf(id: string): Lab | undefined {

@@ -3,6 +3,7 @@ import { BackupError } from "../backup/backup-error.ts";
 import { CommandError } from "../contract/backend.ts";
 import type { RehearsalCommands, RehearsalSettings, RehearsalView } from "../contract/rehearsal-commands.ts";
 import { drillNameOf, type Scenario, SCENARIOS } from "../contract/rehearsal.ts";
+import { dispatch, type Handlers } from "../contract/handlers.ts";
 import type { DrillManager } from "../drills/service/drill-manager.ts";
 import type { BackupService } from "../lab/backups/backup-service.ts";
 import { inspectChoices } from "../lab/real-etcd/choices.ts";
@@ -29,30 +30,30 @@ export class RehearsalService {
   /** cancellations in progress, which `close` waits for */
   private readonly ending = new Set<Promise<void>>();
 
+  private readonly handlers: Handlers<RehearsalCommands> = {
+    "rehearsal.plan": async ({ id, settings }) => ({ view: viewOf(await this.plan(id, settings)) }),
+    "rehearsal.now": ({ id }) => ({ view: this.planned.has(id) ? viewOf(this.find(id)) : null }),
+    "rehearsal.run": ({ id, scenarios }) => {
+      for (const scenario of scenarios) this.find(id, scenario).queue.add(scenario);
+      return null;
+    },
+    "rehearsal.cancel": async ({ id }) => {
+      await this.find(id).queue.cancel();
+      return null;
+    },
+    "rehearsal.start": (args) => this.startDrill(args),
+    "rehearsal.runbook": ({ id }) => {
+      const { version, clock } = this.options.lab;
+      const text = this.find(id).rehearsal.runbook(version, clock.now());
+      return { name: "etcd-recovery-runbook.md", type: "text/markdown", text };
+    },
+  };
+
   constructor(private readonly options: RehearsalServiceOptions) {}
 
   /** @throws CommandError */
-  async execute(name: keyof RehearsalCommands, args: unknown): Promise<unknown> {
-    const { id } = args as { id: string };
-    switch (name) {
-      case "rehearsal.plan":
-        return { view: viewOf(await this.plan(id, (args as Args<typeof name>).settings)) };
-      case "rehearsal.now":
-        return { view: this.planned.has(id) ? viewOf(this.find(id)) : null };
-      case "rehearsal.run":
-        for (const scenario of (args as Args<typeof name>).scenarios) this.find(id, scenario).queue.add(scenario);
-        return null;
-      case "rehearsal.cancel":
-        await this.find(id).queue.cancel();
-        return null;
-      case "rehearsal.start":
-        return this.startDrill(args as Args<typeof name>);
-      case "rehearsal.runbook": {
-        const { version, clock } = this.options.lab;
-        const text = this.find(id).rehearsal.runbook(version, clock.now());
-        return { name: "etcd-recovery-runbook.md", type: "text/markdown", text } satisfies Reply<typeof name>;
-      }
-    }
+  execute(name: keyof RehearsalCommands, args: unknown): Promise<unknown> {
+    return dispatch(this.handlers, name, args);
   }
 
   async close(): Promise<void> {

@@ -15,6 +15,7 @@ import { ExamSession } from "./exam-session.ts";
 import { createExam, ownDrillNames } from "../exam/draw.ts";
 import { examReport } from "../exam/exam-report.ts";
 import { byDifficulty } from "../../contract/next-drill.ts";
+import { dispatch, type Handlers } from "../../contract/handlers.ts";
 
 export interface DrillManagerOptions {
   readonly library: DrillLibrary;
@@ -49,70 +50,66 @@ export class DrillManager {
   /** Serializes the commands that start and close drills. */
   private queue: Promise<unknown> = Promise.resolve();
 
+  private readonly handlers: Handlers<DrillCommands> = {
+    "drills.list": () => this.list(),
+    "drill.now": ({ after }) => this.now(after),
+    "drill.start": ({ name, seed }) => this.start(name, seed),
+    "drill.hint": () => {
+      const hint = this.exam === undefined ? (this.openRun.hint() ?? null) : null;
+      this.changed();
+      return { hint };
+    },
+    "drill.reveal": () => {
+      if (this.exam !== undefined) throw new CommandError("failed", "an exam does not reveal causes");
+      this.openRun.reveal();
+      return null;
+    },
+    "drill.check": async () => {
+      await this.openRun.check();
+      return null;
+    },
+    // The session receives the result or the error of these two through its own listener.
+    "drill.finish": () => {
+      this.openRun.finish().catch(() => undefined);
+      return null;
+    },
+    "drill.giveUp": () => {
+      this.openRun.giveUp().catch(() => undefined);
+      return null;
+    },
+    "drill.leave": () =>
+      this.inTurn(async () => {
+        await this.leave();
+        return null;
+      }),
+    "drill.again": ({ seed, name: other }) =>
+      this.inTurn(async () => {
+        const { name: again } = this.present.view;
+        if (other !== undefined) this.checkKnown(other);
+        await this.leave();
+        return this.begin(other ?? again, seed, other === undefined ? this.generated : undefined);
+      }),
+    "drill.exam": (settings) => this.inTurn(() => this.drawExam(settings)),
+    "drill.exam.flag": ({ name, flagged }) => {
+      this.presentExam.flag(name, flagged);
+      return null;
+    },
+    "drill.exam.end": () =>
+      this.inTurn(async () => {
+        await (this.exam?.isOver === true ? this.dismissExam() : this.exam?.submit());
+        return null;
+      }),
+    "drill.exam.debrief": ({ name }) => this.presentExam.debrief(name),
+    "drill.export": ({ format }) => this.export(format),
+  };
+
   constructor(
     private readonly options: DrillManagerOptions,
     private readonly labs: LabManagerAccess,
   ) {}
 
-  async execute(name: keyof DrillCommands, args: unknown): Promise<unknown> {
-    switch (name) {
-      case "drills.list":
-        return this.list();
-      case "drill.now":
-        return this.now((args as Args<"drill.now">).after);
-      case "drill.start": {
-        const { name: drill, seed } = args as Args<"drill.start">;
-        return this.start(drill, seed);
-      }
-      case "drill.hint": {
-        const hint = this.exam === undefined ? (this.openRun.hint() ?? null) : null;
-        this.changed();
-        return { hint } satisfies Reply<"drill.hint">;
-      }
-      case "drill.reveal":
-        if (this.exam !== undefined) throw new CommandError("failed", "an exam does not reveal causes");
-        this.openRun.reveal();
-        return null;
-      case "drill.check":
-        await this.openRun.check();
-        return null;
-      case "drill.finish":
-      case "drill.giveUp": {
-        // the session receives the result or the error through its own listener
-        (name === "drill.finish" ? this.openRun.finish() : this.openRun.giveUp()).catch(() => undefined);
-        return null;
-      }
-      case "drill.leave":
-        return this.inTurn(async () => {
-          await this.leave();
-          return null;
-        });
-      case "drill.again": {
-        const { seed, name: other } = args as Args<"drill.again">;
-        return this.inTurn(async () => {
-          const { name: again } = this.present.view;
-          if (other !== undefined) this.checkKnown(other);
-          await this.leave();
-          return this.begin(other ?? again, seed, other === undefined ? this.generated : undefined);
-        });
-      }
-      case "drill.exam":
-        return this.inTurn(() => this.drawExam(args as Args<"drill.exam">));
-      case "drill.exam.flag": {
-        const { name: task, flagged } = args as Args<"drill.exam.flag">;
-        this.presentExam.flag(task, flagged);
-        return null;
-      }
-      case "drill.exam.end":
-        return this.inTurn(async () => {
-          await (this.exam?.isOver === true ? this.dismissExam() : this.exam?.submit());
-          return null;
-        });
-      case "drill.exam.debrief":
-        return this.presentExam.debrief((args as Args<"drill.exam.debrief">).name);
-      case "drill.export":
-        return this.export((args as Args<"drill.export">).format);
-    }
+  execute(name: keyof DrillCommands, args: unknown): Promise<unknown> {
+    return dispatch(this.handlers, name, args);
   }
 
   /** @throws CommandError */

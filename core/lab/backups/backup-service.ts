@@ -12,10 +12,12 @@ import type { RehearsalSource } from "../../backup/rehearsal/index.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { BackupCommands } from "../../contract/backup-commands.ts";
 import type { RehearsalSettings } from "../../contract/rehearsal-commands.ts";
+import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { spaceProblem } from "../library/free-space.ts";
 import { type Action, BackupSession } from "./backup-session.ts";
 import { createLabFrom, type LabLibrary } from "./create-lab.ts";
 import { ReaderProcess } from "./reader-process.ts";
+import type { ReaderCommand, ReaderCommands } from "./reader-protocol.ts";
 
 /** Each has the index of its keys in memory, and may have a copy on disk. */
 export const OPEN_BACKUPS_MAX = 8;
@@ -40,6 +42,27 @@ export class BackupService {
   private readonly cleanups = new Set<Promise<void>>();
   private reader: ReaderProcess | undefined;
   private closed = false;
+
+  private readonly handlers: Handlers<BackupCommands> = {
+    "backups.list": () => ({ backups: [...this.sessions.values()].flatMap(({ view }) => view ?? []) }),
+    // Another window may have closed it already.
+    "backups.close": ({ id }) => (this.sessions.has(id) ? this.remove(this.find(id)) : null),
+    "backups.cancel": ({ id }) => this.find(id).cancel(),
+    "backups.unlock": (args) => this.unlock(args),
+    "backups.check": (args) => this.read([args.id], "backups.check", args),
+    "backups.size": (args) => this.read([args.id], "backups.size", args),
+    "backups.search": (args) => this.read([args.id], "backups.search", args),
+    "backups.object": (args) => this.read([args.id], "backups.object", args),
+    "backups.extract": (args) => this.read([args.id], "backups.extract", args),
+    "backups.diff": (args) => this.read([args.old, args.new], "backups.diff", args),
+    "backups.diffObject": (args) => this.read([args.old, args.new], "backups.diffObject", args),
+    "backups.createLab": ({ id }) =>
+      this.run([id], async (task) => {
+        const { name: fileName } = this.find(id);
+        const source = await this.reader!.call("backups.restoreSource", { id }, task);
+        return createLabFrom(this.library, fileName, source, task);
+      }),
+  };
 
   constructor(private readonly library: LabLibrary) {}
 
@@ -82,32 +105,8 @@ export class BackupService {
   }
 
   /** @throws CommandError */
-  async execute(name: keyof BackupCommands, args: unknown): Promise<unknown> {
-    const { id } = args as { id: string };
-    switch (name) {
-      case "backups.list":
-        return { backups: [...this.sessions.values()].flatMap(({ view }) => view ?? []) };
-      case "backups.close":
-        // Another window may have closed it already.
-        return this.sessions.has(id) ? this.remove(this.find(id)) : null;
-      case "backups.cancel":
-        return this.find(id).cancel();
-      case "backups.unlock":
-        return this.unlock(args as Args<typeof name>);
-      case "backups.diff":
-      case "backups.diffObject": {
-        const pair = args as Args<typeof name>;
-        return this.run([pair.old, pair.new], (task) => this.reader!.call(name, pair, task));
-      }
-      case "backups.createLab":
-        return this.run([id], async (task) => {
-          const { name: fileName } = this.find(id);
-          const source = await this.reader!.call("backups.restoreSource", { id }, task);
-          return createLabFrom(this.library, fileName, source, task);
-        });
-      default:
-        return this.run([id], (task) => this.reader!.call(name, args as Args<typeof name>, task));
-    }
+  execute(name: keyof BackupCommands, args: unknown): Promise<unknown> {
+    return dispatch(this.handlers, name, args);
   }
 
   /** @throws CommandError */
@@ -151,12 +150,21 @@ export class BackupService {
 
   private async unlock(args: Args<"backups.unlock">): Promise<null> {
     const session = this.find(args.id);
-    await this.run([args.id], (task) => this.reader!.call("backups.unlock", args, task));
+    await this.read([args.id], "backups.unlock", args);
     session.hasEncryptionConfig ||= args.encryptionConfig !== null;
     session.hasToken ||= args.token !== null;
     session.outdated.abort();
     session.outdated = new AbortController();
     return null;
+  }
+
+  /** Passes a command to the reader once the backups are ready. */
+  private read<K extends ReaderCommand>(
+    ids: readonly string[],
+    name: K,
+    args: ReaderCommands[K]["args"],
+  ): Promise<ReaderCommands[K]["reply"]> {
+    return this.run(ids, (task) => this.reader!.call(name, args, task));
   }
 
   /** Runs an action once the backups are ready. The reader is running then. */

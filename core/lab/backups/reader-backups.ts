@@ -14,6 +14,7 @@ import { measureSize } from "../../backup/size/index.ts";
 import type { Task } from "../../backup/task.ts";
 import { CommandError } from "../../contract/backend.ts";
 import type { DiffReport, SizeReport } from "../../contract/backups.ts";
+import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { type ReaderCommand, type ReaderCommands, REPLY_BYTES_MAX } from "./reader-protocol.ts";
 import { restoreSourceOf } from "./restore-source.ts";
 import { tooLarge } from "./too-large.ts";
@@ -31,19 +32,12 @@ interface Opened {
   size?: SizeReport;
 }
 
-type Handlers = {
-  readonly [K in ReaderCommand]: (
-    args: ReaderCommands[K]["args"],
-    task: Task,
-  ) => ReaderCommands[K]["reply"] | Promise<ReaderCommands[K]["reply"]>;
-};
-
 export class ReaderBackups {
   private readonly opened = new Map<string, Opened>();
   /** the last one, of which the view asks for one page at a time */
   private comparison: { readonly stores: readonly ObjectStore[]; readonly report: DiffReport } | undefined;
 
-  private readonly handlers: Handlers = {
+  private readonly handlers: Handlers<ReaderCommands, [task: Task]> = {
     "backups.open": async ({ id, path, ...options }, task) => {
       const backup = await Backup.open(path, { ...options, ...task });
       this.opened.set(id, { backup, search: new KeySearch(backup), stamp: stampOf(backup) });
@@ -103,8 +97,8 @@ export class ReaderBackups {
       readRehearsalSource(this.unchanged(id), { ...options, ...task, token: this.find(id).token }),
   };
 
-  execute(name: ReaderCommand, args: unknown, task: Task): unknown {
-    return (this.handlers[name] as (args: unknown, task: Task) => unknown)(args, task);
+  execute(name: ReaderCommand, args: unknown, task: Task): Promise<unknown> {
+    return dispatch(this.handlers, name, args, task);
   }
 
   private async compare(old: string, next: string, task: Task): Promise<DiffReport> {

@@ -9,6 +9,7 @@ import { BackupService } from "../backups/backup-service.ts";
 import type { LabLibrary } from "../backups/create-lab.ts";
 import type { Lab } from "../lab.ts";
 import { isTrainingCommand } from "../../contract/training.ts";
+import { dispatch, type Handlers } from "../../contract/handlers.ts";
 import { DOCUMENT_EXTENSION } from "./archive.ts";
 import { Imports } from "./imports.ts";
 import { LabDirectoryError } from "./lab-file.ts";
@@ -37,6 +38,23 @@ export class LabManager implements MultiLabBackend {
   private readonly queues = new Map<string, Promise<unknown>>();
   private readonly imports: Imports;
   private closed = false;
+
+  private readonly handlers: Handlers<LabsCommands, [window: LabWindow]> = {
+    "labs.list": (_args, window) => this.list(window),
+    "labs.create": ({ name, shape, realEtcd }) => ({ id: this.options.catalogue.create(name, shape, realEtcd) }),
+    "labs.clone": async ({ id, name, stopFirst }) => ({
+      id: await this.still(id, stopFirst, () => this.options.catalogue.clone(id, name)),
+    }),
+    "labs.save": ({ id, stopFirst }) =>
+      this.still(id, stopFirst, () => this.options.catalogue.save(id, undefined, DOCUMENT_EXTENSION)),
+    "labs.import": ({ path, name }, window) => this.imports.run(path, name, window),
+    "labs.importProgress": (_args, window) => this.imports.progressOf(window) ?? null,
+    "labs.cancelImport": (_args, window) => this.imports.cancel(window),
+    "labs.rename": (args) => this.rename(args),
+    "labs.delete": (args) => this.delete(args),
+    "labs.open": (args, window) => this.open(window, args),
+    "labs.stop": ({ id }) => this.stop(id),
+  };
 
   private constructor(
     private readonly options: LabManagerOptions,
@@ -107,43 +125,9 @@ export class LabManager implements MultiLabBackend {
   }
 
   private async execute(window: LabWindow, name: ManagerCommand, args: unknown): Promise<unknown> {
-    const { catalogue } = this.options;
     if (isTrainingCommand(name)) return (await this.drillsHost()).execute(name, args);
     if (isBackupCommand(name)) return this.backups.execute(name, args);
-    switch (name) {
-      case "labs.list":
-        return this.list(window);
-      case "labs.create": {
-        const { name: called, shape, realEtcd } = args as Args<"labs.create">;
-        return { id: catalogue.create(called, shape, realEtcd) };
-      }
-      case "labs.clone": {
-        const { id, name: called, stopFirst } = args as Args<"labs.clone">;
-        return { id: await this.still(id, stopFirst, () => catalogue.clone(id, called)) } satisfies Reply<"labs.clone">;
-      }
-      case "labs.save": {
-        const { id, stopFirst } = args as Args<"labs.save">;
-        return (await this.still(id, stopFirst, () =>
-          catalogue.save(id, undefined, DOCUMENT_EXTENSION),
-        )) satisfies Reply<"labs.save">;
-      }
-      case "labs.import": {
-        const { path, name: called } = args as Args<"labs.import">;
-        return (await this.imports.run(path, called, window)) satisfies Reply<"labs.import">;
-      }
-      case "labs.importProgress":
-        return (this.imports.progressOf(window) ?? null) satisfies Reply<"labs.importProgress">;
-      case "labs.cancelImport":
-        return this.imports.cancel(window);
-      case "labs.rename":
-        return this.rename(args as Args<"labs.rename">);
-      case "labs.delete":
-        return this.delete(args as Args<"labs.delete">);
-      case "labs.open":
-        return this.open(window, args as Args<"labs.open">);
-      case "labs.stop":
-        return this.stop((args as Args<"labs.stop">).id);
-    }
+    return dispatch(this.handlers, name, args, window);
   }
 
   private async list(window: LabWindow): Promise<Reply<"labs.list">> {
