@@ -401,6 +401,12 @@ module.exports = {
       to: { path: "node_modules/(@grpc|etcd3)/" },
     },
     {
+      name: "the checks, format and records of drills do not import the code that runs a drill",
+      severity: "error",
+      from: { path: "^core/drills/(checks|format|records)/", pathNot: tests },
+      to: { path: "^core/drills/", pathNot: "^core/drills/(checks|format|records)/" },
+    },
+    {
       name: "no cycles",
       severity: "error",
       from: { pathNot: "^core/base/proto/gen/" },

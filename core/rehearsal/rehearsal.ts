@@ -13,7 +13,9 @@ import {
   type StepResult,
 } from "../contract/rehearsal.ts";
 import type { Drill, DrillNeeds } from "../drills/format/drill.ts";
-import { DrillRun, type DrillRunOptions, DrillSetupError } from "../drills/run/drill-run.ts";
+import { DrillRun } from "../drills/run/drill-run.ts";
+import type { DrillRunOptions } from "../drills/run/run-options.ts";
+import { DrillSetupError } from "../drills/run/setup.ts";
 import type { Report } from "../drills/run/report.ts";
 import type { LabCatalog } from "../lab/index.ts";
 import { spaceProblem } from "../lab/library/free-space.ts";

@@ -31,6 +31,7 @@ const violations = [
   ["core/contract/a.ts", "core/lab/b3.ts", "core/contract imports only the modules listed for it"],
   ["core/lab/c.ts", "core/drills/b.ts", "core/lab imports only the modules listed for it"],
   ["core/drills/a.ts", "core/etcd/server/b5.ts", "core/drills imports only the modules listed for it"],
+  ["core/drills/checks/a.ts", "core/drills/run/b.ts", "do not import the code that runs a drill"],
   ["core/api/a.ts", "core/etcd/server/b6.ts", "core/api imports only the modules listed for it"],
   ["core/findings/a.ts", "core/backup/b.ts", "core/findings imports only the modules listed for it"],
   ["core/live/a.ts", "core/backup/b.ts", "core/live imports only the modules listed for it"],

@@ -5,11 +5,25 @@
 import type { SnapshotStatus } from "../../programs/etcdutl/status.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import type { ProcessRow, UnitStatus } from "../../userland/world.ts";
-import type { Availability } from "../run/availability.ts";
-import type { Danger } from "../run/dangers.ts";
+import type { Availability } from "../records/availability.ts";
+import type { Danger } from "../records/dangers.ts";
 import type { AccessControl } from "./access-control.ts";
-import type { Ledger } from "../run/ledger.ts";
-import type { MemberStart } from "../run/member-history.ts";
+import type { Ledger } from "../records/ledger.ts";
+
+export interface MemberStart {
+  readonly pid: number;
+  /** Whether it was already running at the start of the attempt. */
+  readonly initial: boolean;
+  /** the member ID in hex; "" until the member has reported it */
+  readonly member: string;
+  /**
+   * identifies its files whatever their path: a restore creates others, a restart keeps them; undefined until they
+   * exist
+   */
+  readonly data: string | undefined;
+  /** the hosts on which an API server was running when it started */
+  readonly apiservers: readonly string[];
+}
 
 export interface MemberRow {
   /** hex */

@@ -5,10 +5,9 @@ import { computeMemberId } from "../../etcd/membership/ids.ts";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
 import type { UnitStatus } from "../../userland/world.ts";
 import { readChecks } from "../format/read-checks.ts";
-import { Ledger } from "../run/ledger.ts";
-import type { MemberStart } from "../run/member-history.ts";
+import { Ledger } from "../records/ledger.ts";
 import { type CheckSpec, evaluate } from "./evaluate.ts";
-import type { ClusterInspector, MemberRow, MemberStatus } from "./cluster-inspector.ts";
+import type { ClusterInspector, MemberRow, MemberStart, MemberStatus } from "./cluster-inspector.ts";
 
 const HOSTS = ["m1", "m2"];
 

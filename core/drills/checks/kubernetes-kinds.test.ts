@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { KeyValue } from "../../base/proto/gen/mvccpb.ts";
-import { Ledger } from "../run/ledger.ts";
+import { Ledger } from "../records/ledger.ts";
 import { Args, problemsOfArgs } from "./args.ts";
 import { checkKinds, evaluate } from "./evaluate.ts";
 import type { CommandResult, ClusterInspector } from "./cluster-inspector.ts";

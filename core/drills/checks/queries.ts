@@ -1,5 +1,5 @@
 /** Queries that several check kinds share. */
-import { LEDGER_PREFIX } from "../run/ledger.ts";
+import { LEDGER_PREFIX } from "../records/ledger.ts";
 import type { Args } from "./args.ts";
 import type { ClusterInspector, MemberStatus } from "./cluster-inspector.ts";
 

@@ -1,7 +1,7 @@
 /** Tests the verdicts of the check kinds against a stub inspector. */
 import { describe, expect, it } from "vitest";
 import { readDrill } from "../format/read-drill.ts";
-import { Ledger } from "../run/ledger.ts";
+import { Ledger } from "../records/ledger.ts";
 import { danger, DRILL, files, ledgerOf, problemsOf } from "../testing/samples.ts";
 import type { ClusterInspector } from "./cluster-inspector.ts";
 import { evaluate } from "./evaluate.ts";

@@ -3,7 +3,7 @@ import type { CheckSpec } from "../checks/evaluate.ts";
 import type { ChaosSpec } from "./chaos-spec.ts";
 import type { DrillTopic } from "../../contract/drills.ts";
 
-/** The dangerous actions that are detected; `run/dangers.ts` has the rule for each. */
+/** The dangerous actions that are detected; `records/dangers.ts` has the rule for each. */
 export const DANGERS = [
   "force-new-cluster-with-quorum",
   "force-new-cluster-twice",
@@ -147,4 +147,14 @@ export function missingMessage(file: string, present: Iterable<string>): string 
 
 export function problemLine(drill: string, { file, line, message }: Problem): string {
   return `${drill}/${file}${line > 0 ? `:${line}` : ""}: ${message}`;
+}
+
+/** @throws RangeError when the drill has no such solution */
+export function solutionOf(drill: Drill, name: string): Solution {
+  const found = drill.solutions.find((one) => one.name === name);
+  if (found === undefined)
+    throw new RangeError(
+      `${drill.name} has no solution ${name}; it has ${drill.solutions.map((one) => one.name).join(", ")}`,
+    );
+  return found;
 }

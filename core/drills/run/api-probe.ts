@@ -6,7 +6,7 @@ import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { APISERVER_PORT } from "../../hosts/addresses.ts";
 import { ROOT_CONFIG } from "../../hosts/apiserver/kubernetes-pki.ts";
 import { KubeconfigError, readAccess } from "../../kubernetes/client/kubeconfig.ts";
-import { type Availability, type Outage, outagesOf, type RequestResult } from "./availability.ts";
+import { type Availability, type Outage, outagesOf, type RequestResult } from "../records/availability.ts";
 import { apiserverUrl, type Host, KubernetesClients } from "./kubernetes-clients.ts";
 import { decodeYaml } from "../../base/platform/decode-yaml.ts";
 

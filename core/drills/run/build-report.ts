@@ -1,9 +1,9 @@
 /** Builds the report of a finished attempt from what was observed. Pure. */
 import type { TimelineEvent } from "../../contract/state.ts";
 import type { Drill } from "../format/drill.ts";
-import { type Availability, downtime, type Outage } from "./availability.ts";
-import { type Danger, DANGER_EXPLANATIONS } from "./dangers.ts";
-import { Ledger } from "./ledger.ts";
+import { type Availability, downtime, type Outage } from "../records/availability.ts";
+import { type Danger, DANGER_EXPLANATIONS } from "../records/dangers.ts";
+import { Ledger } from "../records/ledger.ts";
 import type { Report, TimelineLine } from "./report.ts";
 import { score } from "./score.ts";
 

@@ -1,5 +1,5 @@
 /** Renders a drill's debrief as Markdown or self-contained HTML. The JSON format is the report itself. Pure. */
-import { SERVICE_NAMES } from "./availability.ts";
+import { SERVICE_NAMES } from "../records/availability.ts";
 import { type Block, documentToHtml, documentToMarkdown, section } from "./document.ts";
 import type { Report, TimelineLine } from "./report.ts";
 

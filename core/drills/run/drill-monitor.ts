@@ -6,7 +6,7 @@ import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
 import type { Lab } from "../../lab/index.ts";
 import type { HostPath } from "../format/drill.ts";
-import { type Danger, DangerDetector, type HostObservation, type LabObservation } from "./dangers.ts";
+import { type Danger, DangerDetector, type HostObservation, type LabObservation } from "../records/dangers.ts";
 import { hexId, type LabInspector } from "./lab-inspector.ts";
 
 const POLL_MS = 700;

@@ -17,17 +17,18 @@ import type {
   ClusterInspector,
   DirectoryEntry,
   MemberRow,
+  MemberStart,
   MemberStatus,
 } from "../checks/cluster-inspector.ts";
 import type { AccessControl } from "../checks/access-control.ts";
-import type { Availability } from "./availability.ts";
-import type { Danger } from "./dangers.ts";
+import type { Availability } from "../records/availability.ts";
+import type { Danger } from "../records/dangers.ts";
 import { reasonOf } from "./api-probe.ts";
 import { kubeletBootProblem } from "./kubelet-boot.ts";
 import { apiserverUrl, KubernetesClients } from "./kubernetes-clients.ts";
 import { memberExposures, observeAccessControl } from "./observe-access-control.ts";
-import type { Ledger } from "./ledger.ts";
-import type { MemberHistory, MemberStart } from "./member-history.ts";
+import type { Ledger } from "../records/ledger.ts";
+import type { MemberHistory } from "./member-history.ts";
 import { clientOf } from "./host-client.ts";
 import { withOwnKubectl } from "../../userland/programs.ts";
 

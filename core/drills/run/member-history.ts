@@ -4,25 +4,11 @@
  */
 import type { Clock, Timer } from "../../base/platform/clock.ts";
 import { statAt } from "../../base/platform/node/path-conflicts.ts";
+import type { MemberStart } from "../checks/cluster-inspector.ts";
 import { apiserverProcesses, type Host } from "./kubernetes-clients.ts";
 
 /** Shorter than the time that etcd needs to start. */
 const INTERVAL_MS = 50;
-
-export interface MemberStart {
-  readonly pid: number;
-  /** Whether it was already running at the start of the attempt. */
-  readonly initial: boolean;
-  /** the member ID in hex; "" until the member has reported it */
-  readonly member: string;
-  /**
-   * identifies its files whatever their path: a restore creates others, a restart keeps them; undefined until they
-   * exist
-   */
-  readonly data: string | undefined;
-  /** the hosts on which an API server was running when it started */
-  readonly apiservers: readonly string[];
-}
 
 export class MemberHistory {
   private readonly byHost = new Map<string, MemberStart[]>();

@@ -2,8 +2,8 @@
 import type { FaultRecord } from "../chaos/day.ts";
 import type { DangerName, SolutionStep } from "../format/drill.ts";
 import type { DrillService } from "../../contract/drills.ts";
-import type { Outage } from "./availability.ts";
-import type { Danger } from "./dangers.ts";
+import type { Outage } from "../records/availability.ts";
+import type { Danger } from "../records/dangers.ts";
 import type { CheckOutcome } from "./score.ts";
 
 export interface CommandLine {

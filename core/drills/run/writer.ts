@@ -3,7 +3,7 @@
  */
 import type { Client } from "../../etcd/client/index.ts";
 import type { Clock } from "../../base/platform/clock.ts";
-import { Ledger } from "./ledger.ts";
+import { Ledger } from "../records/ledger.ts";
 
 export interface WriterOptions {
   /** One per member; closed when the workload stops. */

@@ -9,7 +9,8 @@ import type { DrillPhase, DrillView, SetupStep } from "../../contract/drills.ts"
 import type { Drill } from "../format/drill.ts";
 import type { DrillSource } from "../format/library.ts";
 import { type RecordFile, saveAttempt } from "../progress.ts";
-import type { DrillRun, DrillRunOptions } from "../run/drill-run.ts";
+import type { DrillRun } from "../run/drill-run.ts";
+import type { DrillRunOptions } from "../run/run-options.ts";
 import type { Report } from "../run/report.ts";
 import { DANGER_COSTS, HINT_COSTS } from "../run/score.ts";
 import { checkOf, figuresOf, reportOf, serviceOf } from "./views.ts";

@@ -1,6 +1,6 @@
 /** A small drill, a ledger and a report for tests. */
 import { type DrillFiles, readDrill } from "../format/read-drill.ts";
-import { Ledger } from "../run/ledger.ts";
+import { Ledger } from "../records/ledger.ts";
 import type { Report } from "../run/report.ts";
 
 export const DRILL = `---

@@ -3,7 +3,7 @@ import type { Clock } from "../../base/platform/clock.ts";
 import type { MemberView } from "../../contract/state.ts";
 import { addressVariables } from "../../drills/format/variables.ts";
 import { LabInspector } from "../../drills/run/lab-inspector.ts";
-import { Ledger } from "../../drills/run/ledger.ts";
+import { Ledger } from "../../drills/records/ledger.ts";
 import { MemberHistory } from "../../drills/run/member-history.ts";
 import { createLab, type Lab, type LabOptions } from "../../lab/index.ts";
 import { withOwnKubectl } from "../../userland/programs.ts";

@@ -1,5 +1,5 @@
 /** The `outage` check: limits on the longest outage and the total downtime. */
-import { downtime, SERVICE_NAMES } from "../../run/availability.ts";
+import { downtime, SERVICE_NAMES } from "../../records/availability.ts";
 import type { CheckKind } from "../kind.ts";
 import { bad, type Evaluate, good, seconds } from "../verdict.ts";
 

@@ -1,5 +1,5 @@
 /** The `writes` check: the workload's acknowledged writes are still present. */
-import { Ledger } from "../../run/ledger.ts";
+import { Ledger } from "../../records/ledger.ts";
 import type { CheckKind } from "../kind.ts";
 import { ledgerKeys } from "../queries.ts";
 import { bad, type Evaluate, good } from "../verdict.ts";

@@ -1,0 +1,34 @@
+/** Records the learner's commands and hints, and the timeline of an attempt. */
+import { TIMELINE_MAX } from "./build-report.ts";
+import type { CommandLine, TimelineLine } from "./report.ts";
+
+export class AttemptLog {
+  readonly commands: CommandLine[] = [];
+  readonly hints: { at: number; text: string }[] = [];
+  readonly notes: TimelineLine[] = [];
+
+  /** @param at when the command started */
+  addCommand(at: number, host: string, text: string, status: number): void {
+    this.commands.push({ at, host, line: text, status });
+    this.note(at, "command", host, status === 0 ? text : `${text}   (exit ${status})`);
+  }
+
+  addHint(at: number, text: string): void {
+    this.hints.push({ at, text });
+    this.note(at, "hint", "", text);
+  }
+
+  note(at: number, kind: TimelineLine["kind"], host: string, text: string): void {
+    if (this.notes.length < TIMELINE_MAX) this.notes.push({ at, kind, host, text });
+  }
+}
+
+/** A command line without its comments; "" if it does not count as the learner's work, like the `drill` command. */
+export function learnerCommand(line: string): string {
+  const text = line
+    .split("\n")
+    .filter((one) => !one.startsWith("#"))
+    .join("\n")
+    .trim();
+  return /^drill\b/.test(text) ? "" : text;
+}

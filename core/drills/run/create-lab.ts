@@ -1,0 +1,35 @@
+/** Creates the lab that a drill needs, without starting its hosts. */
+import { createLab, type Lab, type LabOptions } from "../../lab/index.ts";
+import { PLAIN_SHAPE, defaultEtcd } from "../../contract/labs.ts";
+import type { DrillRunOptions } from "./run-options.ts";
+
+export function createDrillLab(
+  options: DrillRunOptions,
+  hooks: Required<Pick<LabOptions, "programs" | "onCommand">>,
+): Promise<Lab> {
+  const { hosts, members, tls, kubernetes, flavour } = options.library.needs(options.name);
+  options.onStep?.("hosts");
+  return createLab({
+    folder: options.folder,
+    ...(options.labId !== undefined && { id: options.labId }),
+    ...(options.otherBlocks !== undefined && { otherBlocks: options.otherBlocks }),
+    name: options.name,
+    members: hosts,
+    shape: {
+      ...PLAIN_SHAPE,
+      voters: hosts,
+      tls,
+      etcd: defaultEtcd(flavour),
+      flavour,
+      kubernetes,
+      ...(flavour === "kubeadm" && members === 0 && { voters: 0, spare: hosts, empty: true }),
+    },
+    ...options.ownLab?.options,
+    founders: members,
+    version: options.version,
+    clock: options.clock,
+    spawnMember: options.spawnMember,
+    etcdProgram: options.etcdProgram,
+    ...hooks,
+  });
+}
