@@ -73,12 +73,13 @@ export async function bundleScripts(entries, { external = [], rare = [], maps = 
 export const bundleScript = async (name, entry, options) =>
   (await bundleScripts({ ...entry, outfile: join(project, `${name}.js`) }, options)).scripts[0];
 
+/** The directive must come first. esbuild's own would follow `__scriptUrl`, and a bundled package gets none. */
 function asFunction(text) {
   const url = text.includes("__scriptUrl")
     ? 'const __scriptUrl=require("node:url").pathToFileURL(__filename).href;'
     : "";
   // esbuild escapes strings. Other non-ASCII characters are in regular expressions, which accept the same escapes.
-  return `(function(exports,require,module,__filename,__dirname){${url}\n${text}\n})`.replace(
+  return `(function(exports,require,module,__filename,__dirname){"use strict";${url}\n${text}\n})`.replace(
     /[^\x00-\x7f]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
   );

@@ -293,6 +293,18 @@ describe("a program", () => {
   });
 });
 
+describe("strict mode", () => {
+  test.each([
+    ["a script", ""],
+    ["a script that uses import.meta.url", "globalThis.url = import.meta.url;"],
+  ])("applies to %s", async (_name, first) => {
+    const contents = `${first} try { Object.freeze({}).x = 1; } catch (error) { process.stdout.write(error.name); }`;
+    write("lib/p.js", (await bundleScript("p", { stdin: { contents, resolveDir: folder } })).text);
+    write("bin/p", launcherText("p"));
+    expect(run()).toBe("TypeError");
+  });
+});
+
 describe("modules that a start does not need", () => {
   test("are loaded when something of theirs is first used", async () => {
     const contents = `import { Worker } from "node:worker_threads"; import * as dgram from "node:dgram"; import { join } from "node:path";
