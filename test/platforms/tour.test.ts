@@ -1,11 +1,16 @@
-/** Runs docs/tour.md on macOS and Windows, then further operations on the same lab. The tests depend on their order. */
+/**
+ * Runs docs/tour.md and docs/older-guides.md on macOS and Windows, then further operations on the same lab. The tests
+ * depend on their order.
+ */
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { OpenLab, LONG_WAIT } from "./open-lab.ts";
 import { skipReason, Laptop, systems } from "./systems.ts";
 
-const tour = readFileSync(join(import.meta.dirname, "../../docs/tour.md"), "utf8");
+const tour = ["tour.md", "older-guides.md"]
+  .map((page) => readFileSync(join(import.meta.dirname, "../../docs", page), "utf8"))
+  .join("\n");
 /** The commands in the first code block below a heading. */
 const linesOf = (heading: string): string[] =>
   /```sh\n([^]*?)\n```/
