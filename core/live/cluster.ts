@@ -1,4 +1,5 @@
 /** An observation as the rules use it: one answer for each member, names for IDs, and the count of working voters. */
+import { isUnavailable } from "../findings/unavailable.ts";
 import { isSameAddress } from "./addresses.ts";
 import type { Answer, ListedMember, Metrics, Observation } from "./observation.ts";
 
@@ -43,7 +44,7 @@ export class Cluster {
 
   metricsOf(id: string): Metrics | undefined {
     const metrics = this.answerOf(id)?.metrics;
-    return typeof metrics === "string" ? undefined : metrics;
+    return isUnavailable(metrics) ? undefined : metrics;
   }
 
   /** The member's name, or else its ID. */

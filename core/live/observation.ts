@@ -1,4 +1,5 @@
 /** What was read from a cluster. It is plain data, so the rules can be tested on recorded observations. */
+import type { Unavailable } from "../findings/unavailable.ts";
 
 export interface Failure {
   /** network: nothing answered. tls, auth: something answered, so the member may be healthy. */
@@ -75,12 +76,11 @@ export interface Answer extends Sample {
   readonly earlier: Sample;
   /** "" if a linearizable read succeeded, else why it failed; undefined for a learner, which serves none */
   readonly readError: string | undefined;
-  /** or why there are none */
-  readonly metrics: Metrics | string;
+  readonly metrics: Metrics | Unavailable;
   /** from all of its Status responses, each of which was requested after the previous one had arrived */
   readonly positions: readonly Position[];
-  /** or why there is none; undefined if it was not asked for one */
-  readonly hash: KeyHash | string | undefined;
+  /** undefined if it was not asked for one */
+  readonly hash: KeyHash | Unavailable | undefined;
 }
 
 /** How a command in a fix connects as the check did. Both are shell syntax, and have no password. */

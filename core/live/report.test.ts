@@ -35,7 +35,7 @@ const fsyncs = (count: number, slow: number): Metrics["walFsync"] => [
   [0.512, count],
   [Infinity, count],
 ];
-const withoutMetrics = { metrics: "HTTP status 404" };
+const withoutMetrics = { metrics: { unavailable: "HTTP status 404" } };
 const cutOff = { readError: "timed out" };
 
 const ca = CertificateAuthority.make("ca", new Date(NOW), 3650);
@@ -131,7 +131,12 @@ describe("a rule fires, with evidence, a threshold and a fix", () => {
       "96% of the quota of 100 MiB",
       third({ ...sized(96), quotaBytes: 0 }, { metrics: metrics({ quotaBytes: 100 * MIB }) }),
     ],
-    ["quota", "warning", "assumed", third({ ...sized(4000), quotaBytes: 0 }, { metrics: "HTTP status 404" })],
+    [
+      "quota",
+      "warning",
+      "assumed",
+      third({ ...sized(4000), quotaBytes: 0 }, { metrics: { unavailable: "HTTP status 404" } }),
+    ],
     [
       "fragmentation",
       "warning",
@@ -190,7 +195,7 @@ describe("no false alarm", () => {
       third({}, moving([90_001, 100_001, 100_000], [90_001, 100_001, 100_000])),
     ],
     ["data", "not-checked", "hashes with different compactions", hashing(hashed(8, 5))],
-    ["data", "not-checked", "a hash that timed out", hashing({ hash: "timed out" })],
+    ["data", "not-checked", "a hash that timed out", hashing({ hash: { unavailable: "timed out" } })],
     ["data", "passed", "equal hashes under load", hashing({ ...hashed(7), ...moving([5, 9, 8], [6, 10, 9]) })],
     ["peer-links", "passed", "one member without metrics", third({}, withoutMetrics)],
     ["peer-links", "not-checked", "no metrics", observation(all({}, withoutMetrics))],
@@ -211,7 +216,12 @@ describe("no false alarm", () => {
       "too few samples",
       observation(all({}, { metrics: metrics({ walFsync: histogram(5, 99) }) })),
     ],
-    ["backend-commit", "not-checked", "no metrics", observation(all({}, { metrics: "HTTP status 404" }))],
+    [
+      "backend-commit",
+      "not-checked",
+      "no metrics",
+      observation(all({}, { metrics: { unavailable: "HTTP status 404" } })),
+    ],
     ["peer-latency", "passed", "a removed member", measuring({ peerRoundTrip: { ff: histogram(3) } })],
     ["certificates", "passed", "a short-lived certificate", expiring(1, 2)],
     ["leader", "not-checked", "two clusters", third({ clusterId: "c2", leaderId: "a3" })],

@@ -2,6 +2,7 @@
 import { plural } from "../base/text/numbers.ts";
 import type { Finding } from "../contract/backups.ts";
 import { findingsOf, notChecked, type Result } from "../findings/result.ts";
+import { isUnavailable } from "../findings/unavailable.ts";
 import { Cluster } from "./cluster.ts";
 import type { Observation, Status } from "./observation.ts";
 import { clusterId, endpoints, leader, quorum } from "./rules/availability.ts";
@@ -119,7 +120,7 @@ function gapsOf(cluster: Cluster, findings: readonly Finding[]): string[] {
     )
     .map(({ rule }) => rule);
   const learners = cluster.members.filter(({ id, isLearner }) => isLearner && cluster.answerOf(id) === undefined);
-  const unread = cluster.answers.filter(({ metrics }) => typeof metrics === "string");
+  const unread = cluster.answers.filter(({ metrics }) => isUnavailable(metrics));
   return [
     ...learners.map(({ name }) => `the learner ${name}`),
     ...(unread.length > 0 ? [`the metrics of ${unread.map((one) => cluster.label(one)).join(" and ")}`] : []),

@@ -5,6 +5,7 @@ import type { RehearsalCommands, RehearsalSettings, RehearsalView } from "../con
 import { drillNameOf, type Scenario, SCENARIOS } from "../contract/rehearsal.ts";
 import { dispatch, type Handlers } from "../contract/handlers.ts";
 import type { DrillManager } from "../drills/service/drill-manager.ts";
+import { isUnavailable } from "../findings/unavailable.ts";
 import type { BackupService } from "../lab/backups/backup-service.ts";
 import { inspectChoices } from "../lab/real-etcd/choices.ts";
 import { type LabSettings, Rehearsal } from "./rehearsal.ts";
@@ -116,7 +117,7 @@ function viewOf({ settings, rehearsal, queue }: Planned): RehearsalView {
     settings,
     cluster: profile,
     labDifferences: rehearsal.plan.differences,
-    namespace: typeof namespace === "string" ? "" : namespace.name,
+    namespace: isUnavailable(namespace) ? "" : namespace.name,
     scenarios: SCENARIOS.map((scenario) => ({
       scenario,
       whyNot: rehearsal.whyNot(scenario),

@@ -17,6 +17,7 @@ import { DrillRun } from "../drills/run/drill-run.ts";
 import type { DrillRunOptions } from "../drills/run/run-options.ts";
 import { DrillSetupError } from "../drills/run/setup.ts";
 import type { Report } from "../drills/run/report.ts";
+import { isUnavailable } from "../findings/unavailable.ts";
 import type { LabCatalog } from "../lab/index.ts";
 import { spaceProblem } from "../lab/library/free-space.ts";
 import { extractProgram } from "./extract-program.ts";
@@ -83,7 +84,7 @@ export class Rehearsal {
   /** Why the scenario cannot be rehearsed with this backup; "" if it can. */
   whyNot(scenario: Scenario): string {
     const { namespace, profile } = this.source;
-    if (scenario === "deleted-namespace" && typeof namespace === "string") return namespace;
+    if (scenario === "deleted-namespace" && isUnavailable(namespace)) return namespace.unavailable;
     return whyNotApplicable(scenario, this.inputFor(profile));
   }
 
@@ -198,7 +199,7 @@ export class Rehearsal {
   runbook(version: string, now: number): string {
     const { namespace, profile } = this.source;
     // The procedure works in the user's cluster, even if the lab cannot rehearse it.
-    const isUnrehearsable = typeof namespace === "string" && profile.controlPlane !== null;
+    const isUnrehearsable = isUnavailable(namespace) && profile.controlPlane !== null;
     return runbookText({
       ...this.inputFor(profile),
       ...(isUnrehearsable && { namespace: "my-namespace" }),
@@ -209,7 +210,7 @@ export class Rehearsal {
         ...(this.results.has("nospace")
           ? ["For NOSPACE, the lab's quota was a little above the database's size."]
           : []),
-        ...(isUnrehearsable ? [`The lab cannot rehearse a deleted namespace, because ${namespace}.`] : []),
+        ...(isUnrehearsable ? [`The lab cannot rehearse a deleted namespace, because ${namespace.unavailable}.`] : []),
       ],
       writtenAt: now,
       version,
@@ -227,7 +228,7 @@ export class Rehearsal {
       profile,
       profileOptions,
       backup: { file, hasDigest: digest === "valid", revision, bytes, alarms, authEnabled, encrypted },
-      namespace: typeof namespace === "string" ? "" : namespace.name,
+      namespace: isUnavailable(namespace) ? "" : namespace.name,
     };
   }
 

@@ -2,6 +2,7 @@
 import { formatBytes, formatCount } from "../../base/text/numbers.ts";
 import type { BackupObjectDetail } from "../../contract/backup-commands.ts";
 import { hexDump } from "../../contract/hex-dump.ts";
+import { isUnavailable } from "../../findings/unavailable.ts";
 import { yamlText } from "../../kubernetes/schema/index.ts";
 import { BackupError } from "../backup-error.ts";
 import type { Backup } from "../backup.ts";
@@ -43,7 +44,7 @@ export function describeObject(
 
 function valueOf({ objects }: Backup, record: StoredRecord, resource: string, reveal: boolean): Value {
   const value = objects.plainValue(record);
-  if (typeof value === "string") return { text: "", masked: false, problems: [`This value is ${value}.`] };
+  if (isUnavailable(value)) return { text: "", masked: false, problems: [`This value is ${value.unavailable}.`] };
   // Other JSON belongs to some application, and is shown as it was written.
   const reading = resource !== "" || encodingOf(value) === "protobuf" ? objects.read(record) : undefined;
   const object = reading?.object;

@@ -1,5 +1,6 @@
 /** The input of every rule of `check`. */
 import type { BackupObjectName } from "../../contract/backups.ts";
+import { isUnavailable } from "../../findings/unavailable.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry, ObjectStore } from "../objects/object-store.ts";
@@ -35,7 +36,10 @@ export async function* readEach(
 ): AsyncGenerator<{ readonly entry: BackupObjectName; readonly object: KubeObject }> {
   for (const [done, entry] of entries.entries()) {
     await checkpoint(task, "decoding", done, entries.length);
-    if (marker !== "" && !objects.plainValue(entry.record).includes(marker)) continue;
+    if (marker !== "") {
+      const value = objects.plainValue(entry.record);
+      if (isUnavailable(value) || !value.includes(marker)) continue;
+    }
     const { object } = objects.read(entry.record);
     if (object !== undefined) yield { entry, object };
   }

@@ -1,4 +1,5 @@
 /** Decides whether two stored values of a key are the same, with as little decoding as possible. */
+import { isUnavailable } from "../../findings/unavailable.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { isPlainObject, sameJson } from "../../kubernetes/server/objects/kube-object.ts";
 import type { Backup } from "../backup.ts";
@@ -30,8 +31,8 @@ export function sameBytes(old: Side, next: Side): boolean {
 export function compareContent(old: Side, next: Side, decode: boolean): Comparison {
   const before = old.backup.objects.plainValue(old.record);
   const after = next.backup.objects.plainValue(next.record);
-  if (typeof before === "string") return { unknown: before };
-  if (typeof after === "string") return { unknown: after };
+  if (isUnavailable(before)) return { unknown: before.unavailable };
+  if (isUnavailable(after)) return { unknown: after.unavailable };
   if (before.equals(after)) return "unchanged";
   if (!decode) return "changed";
   const [first, second] = readBoth(old, next);

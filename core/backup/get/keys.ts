@@ -1,5 +1,6 @@
 /** A backup's keys by prefix, for a database without Kubernetes or for the keys that are not objects. */
 import { isUtf8 } from "node:buffer";
+import { isUnavailable } from "../../findings/unavailable.ts";
 import type { Backup } from "../backup.ts";
 import type { ObjectEntry } from "../objects/object-store.ts";
 import { checkpoint, type Task } from "../task.ts";
@@ -41,8 +42,8 @@ export function keyDocument(
   problems: ReadProblems,
 ): KeyDocument {
   const plain = objects.plainValue(record);
-  if (typeof plain === "string") problems.add("key", key, `shown as stored, ${plain}`);
-  const value = typeof plain === "string" ? database.value(record) : plain;
+  if (isUnavailable(plain)) problems.add("key", key, `shown as stored, ${plain.unavailable}`);
+  const value = isUnavailable(plain) ? database.value(record) : plain;
   const isText = isUtf8(value);
   return {
     key,

@@ -1,4 +1,5 @@
 /** Resolves kubectl's arguments: `TYPE[,TYPE...] [NAME...]`, `TYPE/NAME...`, and categories such as `all`. */
+import type { Unavailable } from "../../findings/unavailable.ts";
 import { BackupError } from "../backup-error.ts";
 import type { ObjectStore } from "../objects/object-store.ts";
 import { backupType, type BackupType } from "./served-type.ts";
@@ -13,16 +14,16 @@ export interface Target {
 export type TargetWords = readonly { readonly type: string; readonly name: string | undefined }[];
 
 /** @returns what the arguments name, or what is wrong with them */
-export function targetWords(args: readonly string[]): TargetWords | string {
+export function targetWords(args: readonly string[]): TargetWords | Unavailable {
   const [first = "", ...names] = args;
   if (first.includes("/")) {
     const parts = args.map((arg) => /^([^/,]+)\/([^/]+)$/.exec(arg));
-    if (parts.includes(null)) return "if one argument has the form TYPE/NAME, all must have it";
+    if (parts.includes(null)) return { unavailable: "if one argument has the form TYPE/NAME, all must have it" };
     return parts.map((part) => ({ type: part![1]!, name: part![2]! }));
   }
-  if (names.some((name) => name.includes("/"))) return "give either TYPE NAME or TYPE/NAME, not both";
+  if (names.some((name) => name.includes("/"))) return { unavailable: "give either TYPE NAME or TYPE/NAME, not both" };
   const types = [...new Set(first.split(","))].filter((type) => type !== "");
-  if (types.length === 0) return "TYPE is empty";
+  if (types.length === 0) return { unavailable: "TYPE is empty" };
   return types.flatMap((type) => (names.length === 0 ? [undefined] : names).map((name) => ({ type, name })));
 }
 

@@ -1,6 +1,7 @@
 /** The keys of an EncryptionConfiguration, for decrypting values. */
 import { YAMLError } from "yaml";
 import { yamlLimitProblem } from "../../base/platform/yaml-limits.ts";
+import type { Unavailable } from "../../findings/unavailable.ts";
 import { encryptionKeys, EncryptionConfigError, namesType } from "../../kubernetes/server/storage/encryption-config.ts";
 import { type Transformer, transformerOf } from "../../kubernetes/server/storage/encryption.ts";
 import { BackupError } from "../backup-error.ts";
@@ -45,12 +46,14 @@ export class Keyring {
   }
 
   /** @returns the plain value, or why it cannot be decrypted */
-  decrypt(key: string, encoding: string, value: Buffer): Buffer | string {
+  decrypt(key: string, encoding: string, value: Buffer): Buffer | Unavailable {
     const { provider, keyName } = encryptionOf(encoding);
-    if (provider === "kms") return `encrypted by the KMS provider "${keyName}", which only that service can decrypt`;
+    if (provider === "kms")
+      return { unavailable: `encrypted by the KMS provider "${keyName}", which only that service can decrypt` };
     const subject = `encrypted with the ${provider} key "${keyName}"`;
-    if (this.config === undefined) return `${subject}; the cluster's encryption configuration is needed`;
-    if (!this.has(encoding)) return `${subject}, which is not in the encryption configuration`;
+    if (this.config === undefined)
+      return { unavailable: `${subject}; the cluster's encryption configuration is needed` };
+    if (!this.has(encoding)) return { unavailable: `${subject}, which is not in the encryption configuration` };
     for (const transformer of this.keys.get(encoding)!) {
       try {
         const plain = transformer.open(value, key);
@@ -59,7 +62,7 @@ export class Keyring {
         // not this key
       }
     }
-    return `${subject}, but the key of that name in the encryption configuration does not decrypt it`;
+    return { unavailable: `${subject}, but the key of that name in the encryption configuration does not decrypt it` };
   }
 }
 

@@ -1,5 +1,6 @@
 /** The Kubernetes objects of a backup, at any revision of its history. */
 import type { BackupObjectName } from "../../contract/backups.ts";
+import { isUnavailable, type Unavailable } from "../../findings/unavailable.ts";
 import { applyDefaults, DecodeError, type KubeObject, schemaOfCrd } from "../../kubernetes/schema/index.ts";
 import { at, isPlainObject, listAt } from "../../kubernetes/server/objects/kube-object.ts";
 import { typeName } from "../../kubernetes/server/served-type.ts";
@@ -130,7 +131,7 @@ export class ObjectStore {
   }
 
   /** @returns the decrypted value, or why it cannot be decrypted */
-  plainValue(record: StoredRecord): Buffer | string {
+  plainValue(record: StoredRecord): Buffer | Unavailable {
     const value = this.database.value(record);
     return isEncrypted(record) ? this.keyring.decrypt(record.key, record.encoding, value) : value;
   }
@@ -138,7 +139,7 @@ export class ObjectStore {
   /** The object in the version in which it is stored, without a resourceVersion. */
   readStored(record: StoredRecord): Reading {
     const value = this.plainValue(record);
-    if (typeof value === "string") return { object: undefined, reason: "encrypted", problem: value };
+    if (isUnavailable(value)) return { object: undefined, reason: "encrypted", problem: value.unavailable };
     try {
       return decodeUpstream(value, this.cluster);
     } catch (error) {

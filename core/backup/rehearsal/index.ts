@@ -1,6 +1,7 @@
 /** Reads everything that a rehearsal needs to know about a backup. The result is small, and can be sent as JSON. */
 import type { CheckReport } from "../../contract/backups.ts";
 import type { ClusterProfile } from "../../contract/rehearsal.ts";
+import { isUnavailable, type Unavailable } from "../../findings/unavailable.ts";
 import { BackupError } from "../backup-error.ts";
 import type { Backup } from "../backup.ts";
 import { checkBackup } from "../check/index.ts";
@@ -41,8 +42,8 @@ export interface RehearsalSource {
   readonly keys: KeyTally;
   /** of the keys with a lease. The tallies leave out every key that was last written at one of them. */
   readonly leasedRevisions: readonly number[];
-  /** for the deleted-namespace scenario; or why there is none */
-  readonly namespace: (DeletedNamespace & { readonly otherKeys: KeyTally }) | string;
+  /** for the deleted-namespace scenario */
+  readonly namespace: (DeletedNamespace & { readonly otherKeys: KeyTally }) | Unavailable;
 }
 
 export interface SourceOptions extends ProfileOptions {
@@ -69,9 +70,9 @@ export async function readRehearsalSource(backup: Backup, options: SourceOptions
   const profile = await detectProfile(backup, options);
   const namespace =
     profile.controlPlane === null && options.namespace === undefined
-      ? "the backup has no Kubernetes objects"
+      ? { unavailable: "the backup has no Kubernetes objects" }
       : await chooseNamespace(backup, options.namespace, options);
-  const isOfNamespace = typeof namespace === "string" ? () => false : namespaceKeyTest(namespace);
+  const isOfNamespace = isUnavailable(namespace) ? () => false : namespaceKeyTest(namespace);
   const [keys, otherKeys] = [0, 1].map((): KeyTally => ({ count: 0, revisionSum: 0 })) as [KeyTally, KeyTally];
   const leased = new Set<number>();
   for (const record of database.records.latest()) if (record.leased && !record.deleted) leased.add(record.revision);
@@ -98,6 +99,6 @@ export async function readRehearsalSource(backup: Backup, options: SourceOptions
     encryptionConfig: objects.keyring.config,
     keys,
     leasedRevisions: [...leased],
-    namespace: typeof namespace === "string" ? namespace : { ...namespace, otherKeys },
+    namespace: isUnavailable(namespace) ? namespace : { ...namespace, otherKeys },
   };
 }

@@ -1,6 +1,7 @@
 /** Chooses the namespace that a rehearsal deletes, and finds what belongs to it. */
 import { parseAllDocuments } from "yaml";
 import { formatCount, plural } from "../../base/text/numbers.ts";
+import { isUnavailable, type Unavailable } from "../../findings/unavailable.ts";
 import { applyDefaults, type KubeObject, readObject, ShapeError, validate } from "../../kubernetes/schema/index.ts";
 import { KUBERNETES_YAML, objectValue } from "../../kubernetes/server/objects/yaml-object.ts";
 import { BUILT_IN, groupVersion } from "../../kubernetes/server/served-type.ts";
@@ -32,30 +33,29 @@ export interface DeletedNamespace {
 
 /**
  * @param wanted undefined: a typical one
- * @returns why none can be used, if that is so
  * @throws BackupError if the wanted one cannot be used
  */
 export async function chooseNamespace(
   backup: Backup,
   wanted: string | undefined,
   task: Task,
-): Promise<DeletedNamespace | string> {
+): Promise<DeletedNamespace | Unavailable> {
   const sizes = await namespaceSizes(backup, task);
   if (wanted !== undefined) {
     if (!sizes.has(wanted)) throw new BackupError("not-found", `the backup has no namespace ${wanted}`);
     const found = await examine(backup, wanted, task);
-    if (typeof found === "string") throw new BackupError("invalid", found);
+    if (isUnavailable(found)) throw new BackupError("invalid", found.unavailable);
     return found;
   }
   const distance = (name: string): number => Math.abs(Math.log((1 + sizes.get(name)!) / USUAL_OBJECTS));
   const candidates = [...sizes.keys()].filter((name) => !SYSTEM.test(name)).sort((a, b) => distance(a) - distance(b));
-  let firstProblem: string | undefined;
+  let firstProblem: Unavailable | undefined;
   for (const name of candidates.slice(0, TRIES_MAX)) {
     const found = await examine(backup, name, task);
-    if (typeof found !== "string") return found;
+    if (!isUnavailable(found)) return found;
     firstProblem ??= found;
   }
-  return firstProblem ?? "the backup has only system namespaces";
+  return firstProblem ?? { unavailable: "the backup has only system namespaces" };
 }
 
 /** The number of objects in each existing namespace, without events. */
@@ -75,29 +75,30 @@ async function namespaceSizes({ objects, database }: Backup, task: Task): Promis
   return sizes;
 }
 
-/** @returns why it cannot be used, if that is so */
-async function examine(backup: Backup, name: string, task: Task): Promise<DeletedNamespace | string> {
+async function examine(backup: Backup, name: string, task: Task): Promise<DeletedNamespace | Unavailable> {
   const { objects } = backup;
   const [own] = objects.list("namespaces", { name });
   if (objects.read(own!.record).object?.metadata.deletionTimestamp !== undefined)
-    return `the namespace ${name} is already being deleted in the backup`;
+    return { unavailable: `the namespace ${name} is already being deleted in the backup` };
   let report;
   try {
     report = await extractObjects(backup, { namespace: name }, { ...task, secrets: true, bytesMax: YAML_BYTES_MAX });
   } catch (error) {
     if (!(error instanceof BackupError && error.code === "too-large")) throw error;
-    return `the namespace ${name} has more than ${formatCount(YAML_BYTES_MAX / 1e6)} MB of YAML`;
+    return { unavailable: `the namespace ${name} has more than ${formatCount(YAML_BYTES_MAX / 1e6)} MB of YAML` };
   }
   if (report.unreadable > 0)
-    return `${plural(report.unreadable, "object")} of the namespace ${name} cannot be decrypted or decoded${
-      objects.keyring.config === undefined ? " without the encryption configuration" : ""
-    }`;
+    return {
+      unavailable: `${plural(report.unreadable, "object")} of the namespace ${name} cannot be decrypted or decoded${
+        objects.keyring.config === undefined ? " without the encryption configuration" : ""
+      }`,
+    };
   const isCustom = (at: number): boolean => objects.resource(report.objects[at]!.resource)?.origin === "custom";
   const unsupported = exportedObjects(report.yaml)
     .map((object, at) => (isCustom(at) ? "" : unsupportedPart(object)))
     .find((part) => part !== "");
   if (unsupported !== undefined)
-    return `the lab's API server does not support ${unsupported}, in the namespace ${name}`;
+    return { unavailable: `the lab's API server does not support ${unsupported}, in the namespace ${name}` };
   const entries = objects.storedResources.flatMap((resource) => objects.list(resource, { namespace: name }));
   return {
     name,

@@ -10,6 +10,7 @@ import { type BackupType, qualifiedName } from "../../backup/get/served-type.ts"
 import { resolveTargets, type Target, targetWords } from "../../backup/get/targets.ts";
 import type { ObjectEntry } from "../../backup/objects/object-store.ts";
 import { checkpoint } from "../../backup/task.ts";
+import { isUnavailable } from "../../findings/unavailable.ts";
 import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
 import { UsageError } from "../../command-line/usage-error.ts";
 import { plainLine } from "../plain-line.ts";
@@ -35,7 +36,7 @@ export async function getObjects(
   const { objects } = backup;
   const { format, scope, labels, fields } = options;
   const words = targetWords(args);
-  if (typeof words === "string") throw new UsageError(words);
+  if (isUnavailable(words)) throw new UsageError(words.unavailable);
   const byName = words[0]!.name !== undefined;
   if (byName && labels + fields !== "") throw new UsageError("a NAME cannot be combined with a selector");
   const targets = resolveTargets(objects, words);

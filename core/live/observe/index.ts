@@ -3,6 +3,7 @@ import { StatusError } from "../../base/proto/errors.ts";
 import { certificatesIn } from "../../base/tls/chain-problem.ts";
 import { noTls, readTlsFile } from "../../base/tls/tls-info.ts";
 import type { User } from "../../etcd/client/index.ts";
+import { isUnavailable, type Unavailable } from "../../findings/unavailable.ts";
 import { isSameAddress } from "../addresses.ts";
 import type { Answer, Etcdctl, Failure, KeyHash, Metrics, Observation, Sample } from "../observation.ts";
 import { atOneIndex } from "../revisions.ts";
@@ -45,11 +46,13 @@ export async function observe(options: LiveOptions): Promise<Observation> {
 async function metricsOf(
   client: MemberClient,
   { status }: Sample,
-  given: ReadonlyMap<string, Metrics | string>,
-): Promise<Metrics | string> {
-  const isOwn = (one: Metrics | string): boolean => typeof one !== "string" && one.memberId === status.memberId;
+  given: ReadonlyMap<string, Metrics | Unavailable>,
+): Promise<Metrics | Unavailable> {
+  const isOwn = (one: Metrics | Unavailable): boolean => !isUnavailable(one) && one.memberId === status.memberId;
   const metrics = [...given.values()].find(isOwn) ?? (await client.metrics());
-  return typeof metrics === "string" || isOwn(metrics) ? metrics : "the endpoint served those of another member";
+  return isUnavailable(metrics) || isOwn(metrics)
+    ? metrics
+    : { unavailable: "the endpoint served those of another member" };
 }
 
 class Observer {
@@ -80,7 +83,7 @@ class Observer {
       atMs: Date.now(),
       etcdctl: this.options.etcdctl,
       metricsFailures: [...given].flatMap(([url, metrics]) => {
-        if (typeof metrics === "string") return [{ url, cause: metrics }];
+        if (isUnavailable(metrics)) return [{ url, cause: metrics.unavailable }];
         const isUsed = seen.some(([, details]) => details.earlier.status.memberId === metrics.memberId);
         return isUsed ? [] : [{ url, cause: `they are of the member ${metrics.memberId}, which was not checked` }];
       }),
@@ -158,7 +161,7 @@ class Observer {
   }
 
   /** By URL. */
-  private async givenMetrics(): Promise<Map<string, Metrics | string>> {
+  private async givenMetrics(): Promise<Map<string, Metrics | Unavailable>> {
     const { metricsUrls, tls = noTls, dialTimeoutMs, commandTimeoutMs, signal } = this.options;
     const all = metricsUrls.map(
       async (url) => [url, await fetchMetricsAt(url, tls, dialTimeoutMs + commandTimeoutMs, signal)] as const,
@@ -177,7 +180,7 @@ class Observer {
   }
 
   /** A learner gives no hash. Before etcd 3.6, this can be the first call that needs a login. */
-  private async hashes(): Promise<Map<MemberClient, KeyHash | string>> {
+  private async hashes(): Promise<Map<MemberClient, KeyHash | Unavailable>> {
     const voters = [...this.samples].flatMap(([client, { status }]) => (status.isLearner ? [] : [client]));
     if (voters.length < 2) return new Map();
     let hashes = await hashesOf(voters);
@@ -185,7 +188,7 @@ class Observer {
     if (user !== undefined && hashes.includes(NEEDS_ROOT) && voters.some(({ token }) => token === undefined)) {
       const failure = this.token === undefined ? await this.logIn(user) : undefined;
       for (const client of voters) client.token = this.token;
-      hashes = failure === undefined ? await hashesOf(voters) : voters.map(() => failure.cause);
+      hashes = failure === undefined ? await hashesOf(voters) : voters.map(() => ({ unavailable: failure.cause }));
     }
     return new Map(voters.map((client, at) => [client, hashes[at]!]));
   }

@@ -10,6 +10,7 @@ import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import { noTls, type TlsInfo } from "../../base/tls/tls-info.ts";
 import { type Endpoint, parseEndpoint } from "../../etcd/client/endpoint.ts";
 import { type CallOptions, Client, connect, type MemberChannel, type User } from "../../etcd/client/index.ts";
+import type { Unavailable } from "../../findings/unavailable.ts";
 import type { KeyHash, ListedMember, Metrics, Position, Sample, Status } from "../observation.ts";
 import { causeOf, isEtcdError } from "./failure.ts";
 import { fetchMetrics } from "./metrics.ts";
@@ -22,7 +23,7 @@ export interface ConnectionOptions {
   readonly signal: AbortSignal;
 }
 
-export const NEEDS_ROOT = "only a user with the root role may ask for it";
+export const NEEDS_ROOT: Unavailable = { unavailable: "only a user with the root role may ask for it" };
 
 /** An election interrupts a read, which says nothing about the quorum. */
 const READ_ATTEMPTS = 3;
@@ -85,8 +86,8 @@ export class MemberClient {
     }
   }
 
-  /** The member reads all of its keys for it. @param revision 0: the current one @returns or why there is none */
-  async hash(revision: number): Promise<KeyHash | string> {
+  /** The member reads all of its keys for it. @param revision 0: the current one */
+  async hash(revision: number): Promise<KeyHash | Unavailable> {
     try {
       const { header, hash, compactRevision } = await this.client.hashKv({ revision }, this.callOptions());
       return { hash, compactRevision, revision: revision || (header?.revision ?? 0) };
@@ -94,7 +95,9 @@ export class MemberClient {
       if (!(error instanceof StatusError)) throw error;
       // etcd 3.4 begins these with "auth:" instead of "etcdserver:".
       if (/(permission denied|user name is empty)$/.test(error.message)) return NEEDS_ROOT;
-      return error.code === Code.DeadlineExceeded ? "timed out; raise --command-timeout" : causeOf(error);
+      return {
+        unavailable: error.code === Code.DeadlineExceeded ? "timed out; raise --command-timeout" : causeOf(error),
+      };
     }
   }
 
@@ -121,7 +124,7 @@ export class MemberClient {
     return (await this.client.call(AuthService.Authenticate, user, this.callOptions())).token;
   }
 
-  metrics(): Promise<Metrics | string> {
+  metrics(): Promise<Metrics | Unavailable> {
     const { tls = noTls, dialTimeoutMs, commandTimeoutMs, signal } = this.options;
     const dialer = this.usesTls ? new TlsDialer(tls, ["http/1.1"]) : undefined;
     return fetchMetrics(this.address, dialer, dialTimeoutMs + commandTimeoutMs, signal);

@@ -46,21 +46,21 @@ it("reads the path of a URL, and refuses the metrics of another program", async 
   const url = await serve((request, response) => response.end(request.url === "/etcd" ? RECORDED_METRICS : "up 1"));
   const at = (path: string) => fetchMetricsAt(url + path, noTls, 60_000, new AbortController().signal);
   expect(await at("/etcd")).toEqual(parseMetrics(RECORDED_METRICS));
-  expect(await at("")).toBe("the response is not the metrics of an etcd member");
+  expect(await at("")).toEqual({ unavailable: "the response is not the metrics of an etcd member" });
 });
 
 it("follows no redirect", async () => {
   let requests = 0;
   const location = await serve((_, response) => response.end(String(++requests)));
-  expect(await fetched(await serve((_, response) => response.writeHead(302, { location }).end()))).toBe(
-    "HTTP status 302",
-  );
+  expect(await fetched(await serve((_, response) => response.writeHead(302, { location }).end()))).toEqual({
+    unavailable: "HTTP status 302",
+  });
   expect(requests).toBe(0);
 });
 
 it("gives up on a response that does not end or is too large", async () => {
-  expect(await fetched(await serve((_, response) => response.write("a")), 100)).toBe("timed out");
-  expect(await fetched(await serve((_, response) => response.end(Buffer.alloc(17 << 20))))).toBe(
-    "the response is too large",
-  );
+  expect(await fetched(await serve((_, response) => response.write("a")), 100)).toEqual({ unavailable: "timed out" });
+  expect(await fetched(await serve((_, response) => response.end(Buffer.alloc(17 << 20))))).toEqual({
+    unavailable: "the response is too large",
+  });
 });

@@ -7,6 +7,7 @@ import { plainAddressBook } from "../../base/platform/address-book.ts";
 import { TlsDialer } from "../../base/tls/tls-dial.ts";
 import type { TlsInfo } from "../../base/tls/tls-info.ts";
 import { dialOptions, type Endpoint, parseEndpoint } from "../../etcd/client/endpoint.ts";
+import type { Unavailable } from "../../findings/unavailable.ts";
 import type { Metrics } from "../observation.ts";
 
 /** etcd's extensive metrics take less than 1 MB. */
@@ -22,7 +23,7 @@ export function fetchMetricsAt(
   tls: TlsInfo,
   timeoutMs: number,
   signal: AbortSignal,
-): Promise<Metrics | string> {
+): Promise<Metrics | Unavailable> {
   const { protocol, hostname, port, pathname, search } = new URL(url);
   const dialer = protocol === "https:" ? new TlsDialer(tls, ["http/1.1"]) : undefined;
   const address = parseEndpoint(`${protocol}//${hostname}:${port || (dialer === undefined ? 80 : 443)}`);
@@ -39,8 +40,8 @@ export async function fetchMetrics(
   timeoutMs: number,
   signal: AbortSignal,
   path = "/metrics",
-): Promise<Metrics | string> {
-  if ("flaw" in target) return target.flaw;
+): Promise<Metrics | Unavailable> {
+  if ("flaw" in target) return { unavailable: target.flaw };
   const raw = connect(dialOptions(target, plainAddressBook));
   // The step that is waiting reports the error.
   raw.on("error", () => undefined);
@@ -54,17 +55,21 @@ export async function fetchMetrics(
       const options = { path, headers: { host: authority }, createConnection: () => socket };
       get(options, resolve).on("error", reject);
     });
-    if (response.statusCode !== 200) return `HTTP status ${response.statusCode}`;
+    if (response.statusCode !== 200) return { unavailable: `HTTP status ${response.statusCode}` };
     let text = "";
     for await (const chunk of response.setEncoding("latin1"))
-      if ((text += chunk as string).length > BYTES_MAX) return "the response is too large";
+      if ((text += chunk as string).length > BYTES_MAX) return { unavailable: "the response is too large" };
     const metrics = parseMetrics(text);
-    return metrics.memberId === undefined ? "the response is not the metrics of an etcd member" : metrics;
+    return metrics.memberId === undefined
+      ? { unavailable: "the response is not the metrics of an etcd member" }
+      : metrics;
   } catch (error) {
-    if (timedOut) return "timed out";
+    if (timedOut) return { unavailable: "timed out" };
     const { message, code } = error as NodeJS.ErrnoException;
-    if (code === "ECONNREFUSED") return "connection refused";
-    return NOT_HTTP.test(message) ? "the port does not answer HTTP requests; it may serve only gRPC" : message;
+    if (code === "ECONNREFUSED") return { unavailable: "connection refused" };
+    return {
+      unavailable: NOT_HTTP.test(message) ? "the port does not answer HTTP requests; it may serve only gRPC" : message,
+    };
   } finally {
     clearTimeout(timer);
     raw.destroy();

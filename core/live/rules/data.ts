@@ -1,6 +1,7 @@
 /** The rule on whether the members have the same data: their revisions at one applied index, and their hashes. */
 import { plural } from "../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../findings/result.ts";
+import { isUnavailable } from "../../findings/unavailable.ts";
 import type { Cluster } from "../cluster.ts";
 import { areComparable } from "../hashes.ts";
 import { pairsOf } from "../links.ts";
@@ -11,7 +12,7 @@ import { etcdctl, replacement } from "./fixes.ts";
 const SUBJECT = "Equal data";
 const threshold = "one revision at one applied index, and one hash at one revision (etcd's corruption check)";
 
-const hashOf = ({ hash }: Answer): KeyHash | undefined => (typeof hash === "object" ? hash : undefined);
+const hashOf = ({ hash }: Answer): KeyHash | undefined => (isUnavailable(hash) ? undefined : hash);
 
 function revisionsDiffer(a: Answer, b: Answer): boolean {
   return revisionsMissing(a.positions, b.positions) > 0 || revisionsMissing(b.positions, a.positions) > 0;
@@ -43,7 +44,7 @@ export function data(cluster: Cluster): Result {
   }
   const asked = answers.filter(({ hash }) => hash !== undefined);
   if (asked.length > 1) {
-    const refusal = asked.map(({ hash }) => hash).find((hash) => typeof hash === "string");
+    const refusal = asked.map(({ hash }) => hash).find(isUnavailable)?.unavailable;
     if (refusal !== undefined) return { ...details, ...notChecked(SUBJECT, `a hash of each member (${refusal})`) };
     const hashes = asked.flatMap((answer) => hashOf(answer) ?? []);
     if (!hashes.every((hash) => areComparable(hash, hashes[0]!)))
@@ -61,7 +62,7 @@ export function data(cluster: Cluster): Result {
 
 function hashText({ hash }: Answer): string {
   if (hash === undefined) return "";
-  if (typeof hash === "string") return `; no hash: ${hash}`;
+  if (isUnavailable(hash)) return `; no hash: ${hash.unavailable}`;
   return `; hash ${hash.hash} at revision ${hash.revision}, compacted at ${Math.max(0, hash.compactRevision)}`;
 }
 

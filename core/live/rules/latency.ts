@@ -3,6 +3,7 @@ import { formatSpan } from "../../base/schedule/time-span.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../findings/result.ts";
 import { HOUR_MS } from "../../findings/thresholds.ts";
+import { isUnavailable } from "../../findings/unavailable.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Histogram, Metrics } from "../observation.ts";
 
@@ -44,7 +45,7 @@ export function walFsync(cluster: Cluster): Result {
 function withSlowFsyncs(cluster: Cluster, result: Result): Result {
   const tails = cluster.answers
     .flatMap((answer) => {
-      if (typeof answer.metrics === "string") return [];
+      if (isUnavailable(answer.metrics)) return [];
       const { walFsync: histogram, startedAtMs = -Infinity } = answer.metrics;
       const all = histogram.at(-1)?.[1] ?? 0;
       const slow = all - (histogram.find(([bound]) => bound >= SLOW_SECONDS)?.[1] ?? all);
@@ -100,8 +101,8 @@ function latency(cluster: Cluster, measure: Measure): Result {
   for (const answer of cluster.answers) {
     const { metrics } = answer;
     const member = cluster.label(answer);
-    if (typeof metrics === "string") {
-      skipped.push(`${member}: cannot read /metrics: ${metrics}`);
+    if (isUnavailable(metrics)) {
+      skipped.push(`${member}: cannot read /metrics: ${metrics.unavailable}`);
       continue;
     }
     const { startedAtMs } = metrics;
@@ -123,7 +124,7 @@ function latency(cluster: Cluster, measure: Measure): Result {
   const [worst] = measured.sort((a, b) => b.seconds - a.seconds);
   const details = { evidence: [...measured.map(({ line }) => line), ...skipped], threshold: measure.threshold };
   if (worst === undefined) {
-    const needs = cluster.answers.every(({ metrics }) => typeof metrics === "string")
+    const needs = cluster.answers.every(({ metrics }) => isUnavailable(metrics))
       ? "a member's metrics (--metrics-urls)"
       : `${SAMPLES_MIN} samples, and there are fewer so far`;
     return { ...details, ...notChecked(measure.subject, needs) };

@@ -2,6 +2,7 @@
 import { formatSpan } from "../../base/schedule/time-span.ts";
 import { plural } from "../../base/text/numbers.ts";
 import { notChecked, type Result } from "../../findings/result.ts";
+import { isUnavailable } from "../../findings/unavailable.ts";
 import type { Cluster } from "../cluster.ts";
 import { linkBetween, pairsOf } from "../links.ts";
 
@@ -11,7 +12,7 @@ const CHANGES_MAX = 3;
 
 export function metricsSources(cluster: Cluster): Result {
   const unread = cluster.answers.flatMap((answer) =>
-    typeof answer.metrics === "string" ? [`${cluster.label(answer)}: ${answer.metrics}`] : [],
+    isUnavailable(answer.metrics) ? [`${cluster.label(answer)}: ${answer.metrics.unavailable}`] : [],
   );
   const unusable = cluster.observation.metricsFailures.map(({ url, cause }) => `${url}: ${cause}`);
   const read = `Read the metrics of ${cluster.answers.length - unread.length} of ${plural(cluster.answers.length, "member")}`;

@@ -10,6 +10,7 @@ import {
   QUOTA_THRESHOLD,
   QUOTA_WARNING,
 } from "../../findings/thresholds.ts";
+import { isUnavailable } from "../../findings/unavailable.ts";
 import type { Cluster } from "../cluster.ts";
 import type { Answer } from "../observation.ts";
 import { etcdctl, LONG, onceQuorate } from "./fixes.ts";
@@ -65,7 +66,7 @@ function noSpaceFix(cluster: Cluster): string {
 
 /** Before 3.6, only the metrics have it. @returns undefined if it is unknown; negative if it is disabled */
 function quotaOf({ status, metrics }: Answer): number | undefined {
-  return status.quotaBytes || (typeof metrics === "string" ? undefined : metrics.quotaBytes || undefined);
+  return status.quotaBytes || (isUnavailable(metrics) ? undefined : metrics.quotaBytes || undefined);
 }
 
 export function quota(cluster: Cluster): Result {

@@ -5,6 +5,7 @@ import { plural } from "../../base/text/numbers.ts";
 import type { CheckSpec } from "../../drills/checks/evaluate.ts";
 import { bad, good, type Verdict } from "../../drills/checks/verdict.ts";
 import type { LabInspector } from "../../drills/run/lab-inspector.ts";
+import { isUnavailable } from "../../findings/unavailable.ts";
 import type { KubeObject } from "../../kubernetes/schema/index.ts";
 import { jsonValue } from "../../kubernetes/schema/json-text.ts";
 import { isPlainObject, sameJson } from "../../kubernetes/server/objects/kube-object.ts";
@@ -17,7 +18,7 @@ const DELETE_MS = 120_000;
 export function deletedNamespace(context: ScenarioContext): ScenarioDefinition {
   const { source } = context;
   const { namespace } = source;
-  if (typeof namespace === "string") throw new RangeError(namespace);
+  if (isUnavailable(namespace)) throw new RangeError(namespace.unavailable);
   return {
     minutes: 10,
     why: "A restore of etcd would bring the namespace back, but would also undo every other change since the backup.",

@@ -2,6 +2,7 @@
 import { formatCount, plural } from "../../../base/text/numbers.ts";
 import { objectText } from "../../../findings/format.ts";
 import { notChecked, type Result } from "../../../findings/result.ts";
+import { isUnavailable } from "../../../findings/unavailable.ts";
 import { isEncrypted } from "../../database/read-record.ts";
 import type { StoredRecord } from "../../database/record-index.ts";
 import { encryptionOf } from "../../objects/keyring.ts";
@@ -72,7 +73,7 @@ export function encryptionKeys({ inventory, objects, bootstrap }: CheckContext):
     const isKms = provider === "kms";
     const name = isKms ? `the KMS provider "${keyName}"` : `the ${provider} key "${keyName}"`;
     const tried = !isKms && objects.keyring.config !== undefined;
-    const failed = tried ? samples.filter((record) => typeof objects.plainValue(record) === "string").length : 0;
+    const failed = tried ? samples.filter((record) => isUnavailable(objects.plainValue(record))).length : 0;
     const outcome = objects.keyring.has(encoding)
       ? `decrypts ${samples.length - failed} of ${samples.length} tried`
       : "is not in the encryption configuration";
