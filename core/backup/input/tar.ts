@@ -1,4 +1,9 @@
-/** The regular files of a tar archive, as far as it is readable. tar-stream handles the format. */
+/**
+ * The regular files of a tar archive, as far as it is readable. tar-stream handles the format.
+ *
+ * Its documented API cannot recover a truncated entry: it drops buffered data when the input ends early, and does not
+ * say where an entry begins. So this relies on its buffer size and on `byteOffset`, and package.json pins its version.
+ */
 import { pipeline } from "node:stream/promises";
 import { extract, type Header } from "tar-stream";
 import type { ArchiveEntry, Chunks, ReportProblem } from "./chunks.ts";

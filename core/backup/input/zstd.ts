@@ -22,7 +22,11 @@ const BUFFER_BYTES = 256 * 1024;
 const STRUCT_BYTES = 12;
 const ERRORS = { windowTooLarge: -16, checksumWrong: -22 } as const;
 
-/** The package calls `_init` once per process, and every `init()` resolves to its result. */
+/**
+ * Replacing `_init` is the only way to the compiled module: the package ships no .wasm file, only a string in a
+ * variable that it does not export. `node:zlib` can take over once the oldest supported Node is 22.15.
+ * The package calls `_init` once per process, and every `init()` resolves to its result.
+ */
 async function compile(): Promise<object> {
   const { ZSTDDecoder } = await import("zstddec/stream");
   const decoder = new ZSTDDecoder();
