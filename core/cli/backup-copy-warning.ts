@@ -1,6 +1,6 @@
 /** Warns before the data of a lab that was made from a backup is copied to another place. */
+import { plainLine } from "../base/text/plain-line.ts";
 import { readLabFile } from "../lab/library/lab-file.ts";
-import { plainLine } from "./plain-line.ts";
 
 /** @param copy what will hold the data too: "the clone" @throws LabDirectoryError */
 export function warnOfBackupCopy(folder: string, copy?: string): void {

@@ -2,6 +2,7 @@
 import { resolve } from "node:path";
 import { nodeClock } from "../base/platform/node/clock.ts";
 import { plural } from "../base/text/numbers.ts";
+import { plainLine } from "../base/text/plain-line.ts";
 import { exportLab } from "../lab/export/index.ts";
 import { createLab, type LabCatalog, spawnNodeMember } from "../lab/index.ts";
 import { hasLab } from "../lab/library/lab-file.ts";
@@ -9,7 +10,6 @@ import { quote } from "../userland/shell/quote.ts";
 import { warnOfBackupCopy } from "./backup-copy-warning.ts";
 import { etcdProgram } from "./directories.ts";
 import type { LabRequest } from "./lab-arguments.ts";
-import { plainLine } from "./plain-line.ts";
 import { resolveLabDirectory } from "./resolve-lab.ts";
 
 /** @throws CommandError, LabDirectoryError */

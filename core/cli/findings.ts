@@ -1,9 +1,9 @@
 /** What `backup check` and `check` share: how findings are printed, and which of them set the exit code. */
 import { plural } from "../base/text/numbers.ts";
+import { plainLine } from "../base/text/plain-line.ts";
 import type { Finding, FindingStatus } from "../contract/backups.ts";
 import { UsageError } from "../command-line/usage-error.ts";
 import { table } from "./backup/table.ts";
-import { plainLine } from "./plain-line.ts";
 
 /**
  * Reads the values of --fail-on and --ignore.

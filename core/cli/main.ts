@@ -1,6 +1,7 @@
 /** The program quorum-lab: `dist/bin/quorum-lab`. */
 import { InputError } from "../base/platform/input-text.ts";
 import { describeUnexpected, nameSources } from "../base/platform/node/source-stack.ts";
+import { plainLine } from "../base/text/plain-line.ts";
 import { COMPLETION_SCRIPTS } from "../command-line/completion-scripts.ts";
 import { helpText } from "../command-line/help.ts";
 import { usageAdvice } from "../command-line/parse.ts";
@@ -8,7 +9,6 @@ import { UsageError } from "../command-line/usage-error.ts";
 import { CommandError } from "../contract/backend.ts";
 import { readArguments } from "./arguments.ts";
 import { thisBuild, versionLine } from "./build-identity.ts";
-import { plainLine } from "./plain-line.ts";
 
 const { version } = thisBuild();
 const argv = process.argv.slice(2);

@@ -1,6 +1,7 @@
 /** quorum-lab open FILE: serves a backup, a recording or a class in the UI, until interrupted. */
 import { once } from "node:events";
 import { resolve } from "node:path";
+import { plainLine } from "../base/text/plain-line.ts";
 import { RecordingError } from "../contract/recording-pack.ts";
 import { kindOfFile } from "../lab/index.ts";
 import { serveUi } from "../lab/ui-server/serve-ui.ts";
@@ -8,7 +9,6 @@ import { openRecordingFile, type RecordingBackend } from "../lab/recording/recor
 import type { OpenArguments } from "./arguments.ts";
 import { uiDirectory, windowSettings } from "./directories.ts";
 import { openBrowser } from "./open-browser.ts";
-import { plainLine } from "./plain-line.ts";
 
 /** @returns the exit code @throws a system error if the file cannot be read */
 export async function openFile(args: OpenArguments, version: string, signal: AbortSignal): Promise<number> {

@@ -3,13 +3,13 @@ import { existsSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { goError } from "../base/platform/errno-text.ts";
+import { plainLine } from "../base/text/plain-line.ts";
 import { chosenName, exportResults } from "../classroom/learner.ts";
 import { ClassError } from "../classroom/manifest.ts";
 import { CLASS_EXTENSION, type ClassView } from "../contract/classroom.ts";
 import { DrillFormatError, ProgressError } from "../drills/index.ts";
 import type { ClassArguments } from "./class-arguments.ts";
 import { classStore, type GivenMaterial, learnerRecord, ownMaterial } from "./libraries.ts";
-import { plainLine } from "./plain-line.ts";
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 

@@ -1,12 +1,12 @@
 /** quorum-lab lab: manages the library of labs without the UI. */
 import { resolve } from "node:path";
 import { createInterface } from "node:readline/promises";
+import { plainLine } from "../base/text/plain-line.ts";
 import { CommandError } from "../contract/backend.ts";
 import type { LabShape, RealEtcdRelease } from "../contract/labs.ts";
 import { LabCatalog, type LabEntry, LabDirectoryError } from "../lab/index.ts";
 import { ARCHIVE_EXTENSION } from "../lab/library/archive.ts";
 import { warnOfBackupCopy } from "./backup-copy-warning.ts";
-import { plainLine } from "./plain-line.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { LabArguments } from "./lab-arguments.ts";
 import { table } from "./backup/table.ts";

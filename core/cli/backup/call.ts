@@ -6,10 +6,10 @@ import { Keyring } from "../../backup/objects/keyring.ts";
 import { goError } from "../../base/platform/errno-text.ts";
 import { InputError } from "../../base/platform/input-text.ts";
 import { MEBIBYTE, readInputText } from "../../base/platform/node/input-file.ts";
+import { plainLine } from "../../base/text/plain-line.ts";
 import type { CommandInput } from "../../command-line/input.ts";
 import type { BackupProgress } from "../../contract/backups.ts";
 import { UsageError } from "../../command-line/usage-error.ts";
-import { plainLine } from "../plain-line.ts";
 import type { BackupCall } from "./command.ts";
 
 /** A quick command shows no progress. */

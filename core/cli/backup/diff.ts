@@ -2,10 +2,10 @@
 import { diffBackups, diffObject } from "../../backup/diff/index.ts";
 import { checkpoint } from "../../backup/task.ts";
 import { formatCount, plural } from "../../base/text/numbers.ts";
+import { plainLine } from "../../base/text/plain-line.ts";
 import type { BackupChange, BackupObjectName, DiffReport } from "../../contract/backups.ts";
 import { nameOf } from "../../findings/format.ts";
 import { UsageError } from "../../command-line/usage-error.ts";
-import { plainLine } from "../plain-line.ts";
 import type { BackupCall, BackupCommand } from "./command.ts";
 import { table } from "./table.ts";
 

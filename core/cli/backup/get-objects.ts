@@ -10,10 +10,10 @@ import { type BackupType, qualifiedName } from "../../backup/get/served-type.ts"
 import { resolveTargets, type Target, targetWords } from "../../backup/get/targets.ts";
 import type { ObjectEntry } from "../../backup/objects/object-store.ts";
 import { checkpoint } from "../../backup/task.ts";
+import { plainLine } from "../../base/text/plain-line.ts";
 import { isUnavailable } from "../../findings/unavailable.ts";
 import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
 import { UsageError } from "../../command-line/usage-error.ts";
-import { plainLine } from "../plain-line.ts";
 import type { BackupCall } from "./command.ts";
 import type { GetOptions } from "./get-options.ts";
 import { DELETION_HEADER, ListOutput, TableOutput } from "./get-output.ts";

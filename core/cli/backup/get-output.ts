@@ -1,9 +1,9 @@
 /** Prints tables and Lists as kubectl does, without holding the objects in memory. */
+import { plainLine } from "../../base/text/plain-line.ts";
 import { goJson } from "../../kubernetes/schema/go-text.ts";
 import { yamlText } from "../../kubernetes/schema/yaml-text.ts";
 import { sorted } from "../../programs/kubectl/objects/json.ts";
 import { tableText } from "../../programs/kubectl/output/tabwriter.ts";
-import { plainLine } from "../plain-line.ts";
 import type { BackupCall } from "./command.ts";
 
 export const DELETION_HEADER = "DELETION-REVISION";

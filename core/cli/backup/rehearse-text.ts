@@ -1,5 +1,6 @@
 /** What `quorum-lab backup rehearse` prints. */
 import { plural } from "../../base/text/numbers.ts";
+import { plainLine } from "../../base/text/plain-line.ts";
 import {
   DISTRIBUTION_NAMES,
   isVendor,
@@ -9,7 +10,6 @@ import {
   unsupportedLayoutNotice,
 } from "../../contract/rehearsal.ts";
 import type { Rehearsal } from "../../rehearsal/index.ts";
-import { plainLine } from "../plain-line.ts";
 
 const linesOf = (lines: readonly string[]): string => lines.map((line) => `${plainLine(line)}\n`).join("");
 const section = (title: string, items: readonly string[]): string[] =>

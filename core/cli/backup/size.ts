@@ -1,8 +1,8 @@
 /** `quorum-lab backup size`. */
 import { measureSize } from "../../backup/size/index.ts";
 import { formatBytes, formatCount, plural } from "../../base/text/numbers.ts";
+import { plainLine } from "../../base/text/plain-line.ts";
 import type { NamedUsage, SizeReport } from "../../contract/backups.ts";
-import { plainLine } from "../plain-line.ts";
 import type { BackupCommand } from "./command.ts";
 import { table } from "./table.ts";
 

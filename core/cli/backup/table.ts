@@ -1,5 +1,5 @@
 /** Text in columns, as kubectl aligns them. */
-import { plainLine } from "../plain-line.ts";
+import { plainLine } from "../../base/text/plain-line.ts";
 
 /**
  * Control characters in cells are replaced, because they come from the user's file.

@@ -1,1 +1,0 @@
-export { plainLine } from "../base/text/plain-line.ts";
